@@ -60,7 +60,7 @@ class MoveInIT {
         webhook $STRIPE_SECRET r refund.created '{"id":"re_B","object":"refund","payment_intent":"pi_B","amount":1200,"currency":"usd","status":"succeeded"}'
         webhook $STRIPE_SECRET c charge.refunded '{"id":"ch_B","object":"charge","payment_intent":"pi_B","amount":5000,"amount_refunded":1200,"currency":"usd"}'
         booked re_B
-        until tallygate tasks list --status success | grep -q charge.refunded; do sleep 1; done
+        until tallygate deliveries list --status success | grep -q charge.refunded; do sleep 1; done
         """;
 
     private final List<String> accepted = new CopyOnWriteArrayList<>();
@@ -140,7 +140,7 @@ class MoveInIT {
                 .replace("127.0.0.1:8081", management)
                 .replace("--production", "--production --set api-url=" + url)
                 .replace("tallygate ledger totals", "pay $SHADOW_SECRET A 1099; booked pi_A\ntallygate ledger totals")
-                .replace("tallygate tasks list --limit", SWITCHED + "tallygate tasks list --limit");
+                .replace("tallygate deliveries list --limit", SWITCHED + "tallygate deliveries list --limit");
         Path output = folder.resolve("output.txt");
         var builder = new ProcessBuilder("bash", "-ec", HOST + page)
                 .directory(folder.toFile())

@@ -2,23 +2,29 @@ package tallygate.gateway.cli;
 
 import static tallygate.gateway.cli.support.Terminal.message;
 
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.ResourceBundle;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import picocli.AutoComplete;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.UsageMessageSpec;
 import tallygate.gateway.cli.admin.AuditCommand;
+import tallygate.gateway.cli.admin.DeliveriesCommand;
 import tallygate.gateway.cli.admin.HealthCommand;
 import tallygate.gateway.cli.admin.ImportTasksCommand;
 import tallygate.gateway.cli.admin.JobsCommand;
 import tallygate.gateway.cli.admin.KeysCommand;
-import tallygate.gateway.cli.admin.LanesCommand;
 import tallygate.gateway.cli.admin.LedgerCommand;
+import tallygate.gateway.cli.admin.PaymentsCommand;
 import tallygate.gateway.cli.admin.RejectedCommand;
 import tallygate.gateway.cli.admin.ReloadCommand;
 import tallygate.gateway.cli.admin.ReplayCommand;
-import tallygate.gateway.cli.admin.TasksCommand;
+import tallygate.gateway.cli.admin.RoutesCommand;
 import tallygate.gateway.cli.admin.TokenCommand;
 import tallygate.gateway.cli.admin.UserCommand;
 import tallygate.gateway.cli.bench.BenchCommand;
@@ -33,6 +39,7 @@ import tallygate.gateway.cli.reconcile.ReconcileCommand;
 import tallygate.gateway.cli.restore.RestoreScriptCommand;
 import tallygate.gateway.cli.serve.RecordStartCommand;
 import tallygate.gateway.cli.serve.ServeCommand;
+import tallygate.gateway.cli.support.BaseCommand;
 import tallygate.gateway.cli.support.Exit;
 import tallygate.gateway.cli.support.Terminal;
 import tallygate.gateway.cli.verify.SignCommand;
@@ -41,37 +48,58 @@ import tallygate.gateway.cli.verify.VerifyCommand;
 /** The command line: results on stdout, logs on stderr. */
 @Command(name = "tallygate", mixinStandardHelpOptions = true, versionProvider = Main.Version.class)
 public final class Main {
-    private static final List<Entry> COMMANDS = List.of(
-            new Entry("init", InitCommand::new),
-            new Entry("serve", ServeCommand::new),
-            new Entry("reload", ReloadCommand::new),
-            new Entry("check-config", CheckConfigCommand::new),
-            new Entry("check-receiver", CheckReceiverCommand::new),
-            new Entry("verify", VerifyCommand::new),
-            new Entry("sign", SignCommand::new),
-            new Entry("rejected", RejectedCommand::new),
-            new Entry("keys", KeysCommand::new),
-            new Entry("health", HealthCommand::new),
-            new Entry("reconcile", ReconcileCommand::new),
-            new Entry("ledger", LedgerCommand::new),
-            new Entry("tasks", TasksCommand::new),
-            new Entry("jobs", JobsCommand::new),
-            new Entry("replay", ReplayCommand::new),
-            new Entry("lanes", LanesCommand::new),
-            new Entry("audit", AuditCommand::new),
-            new Entry("user", UserCommand::new),
-            new Entry("token", TokenCommand::new),
-            new Entry("import-tasks", ImportTasksCommand::new),
-            new Entry("bench", BenchCommand::new),
-            new Entry("drill", DrillCommand::new),
-            new Entry("restore-script", RestoreScriptCommand::new),
-            new Entry("restore-check", RestoreCheckCommand::new),
-            new Entry("drill-service", DrillServiceCommand::new),
-            new Entry("checklist", ChecklistCommand::new),
-            new Entry("record-start", RecordStartCommand::new));
+    private static final List<Group> GROUPS = List.of(
+            new Group(
+                    "start",
+                    List.of(
+                            InitCommand.class,
+                            ServeCommand.class,
+                            CheckConfigCommand.class,
+                            CheckReceiverCommand.class,
+                            SignCommand.class,
+                            ChecklistCommand.class)),
+            new Group(
+                    "look",
+                    List.of(
+                            PaymentsCommand.class,
+                            DeliveriesCommand.class,
+                            RoutesCommand.class,
+                            RejectedCommand.class)),
+            new Group(
+                    "fix",
+                    List.of(LedgerCommand.class, ReconcileCommand.class, JobsCommand.class, ReplayCommand.class)),
+            new Group(
+                    "maintain",
+                    List.of(
+                            ReloadCommand.class,
+                            UserCommand.class,
+                            TokenCommand.class,
+                            KeysCommand.class,
+                            AuditCommand.class)),
+            new Group(
+                    "more",
+                    List.of(
+                            CompletionCommand.class,
+                            HealthCommand.class,
+                            VerifyCommand.class,
+                            RestoreScriptCommand.class,
+                            RestoreCheckCommand.class,
+                            ImportTasksCommand.class,
+                            RecordStartCommand.class,
+                            BenchCommand.class,
+                            DrillCommand.class,
+                            DrillServiceCommand.class)));
 
-    /** @param made creates the command lazily, which defers picocli's annotation scan */
-    private record Entry(String name, Supplier<Object> made) {}
+    /** The names of earlier releases, which work but are not shown. */
+    private static final Map<String, String> RENAMED = Map.of(
+            "tasks", "deliveries",
+            "lanes", "routes",
+            "deliveries run-again", "deliveries resend",
+            "ledger search", "payments list",
+            "ledger order", "payments show");
+
+    /** A section of the help. */
+    private record Group(String name, List<Class<?>> commands) {}
 
     private Main() {}
 
@@ -79,47 +107,57 @@ public final class Main {
         System.exit(commandLine(args).execute(args));
     }
 
-    /** Registers every command. */
-    public static CommandLine commandLine() {
-        return with(COMMANDS);
-    }
-
-    /** Registers only the named command, because reading the annotations of all takes a fifth of the startup time. */
-    static CommandLine commandLine(String[] args) {
-        List<Entry> named = COMMANDS.stream()
-                .filter(command -> args.length > 0 && command.name().equals(args[0]))
-                .toList();
-        return with(named.isEmpty() ? COMMANDS : named);
-    }
-
-    private static CommandLine with(List<Entry> commands) {
+    /** Registers only the named command, if any, because reading the annotations of all takes a fifth of the startup time. */
+    public static CommandLine commandLine(String... args) {
+        List<String> words = new ArrayList<>(List.of(args));
+        rename(words);
+        List<Class<?>> all =
+                GROUPS.stream().flatMap(group -> group.commands().stream()).toList();
+        List<Class<?>> named =
+                all.stream().filter(type -> words.indexOf(name(type)) == 0).toList();
         CommandLine line = new CommandLine(new Main());
-        commands.forEach(
-                command -> line.addSubcommand(command.name(), command.made().get()));
+        (named.isEmpty() ? all : named).forEach(line::addSubcommand);
+        line.getCommandSpec().preprocessor((stack, _, _, _) -> {
+            rename(stack.reversed());
+            return false;
+        });
+        line.getHelpSectionMap().put(UsageMessageSpec.SECTION_KEY_COMMAND_LIST_HEADING, _ -> "");
+        line.getHelpSectionMap().put(UsageMessageSpec.SECTION_KEY_COMMAND_LIST, Main::groupedCommands);
         line.setCaseInsensitiveEnumValuesAllowed(true);
         line.setDefaultValueProvider(Main::defaultValue);
         line.setResourceBundle(ResourceBundle.getBundle(
                 "tallygate.messages.help", Terminal.language().locale()));
         line.setExitCodeExceptionMapper(_ -> Exit.SOFTWARE);
-        line.setParameterExceptionHandler((problem, _) -> {
-            CommandLine at = problem.getCommandLine();
-            at.getErr().println("tallygate: " + problem.getMessage());
-            if (!at.getSubcommands().isEmpty()) {
-                at.getErr()
-                        .println(message(
-                                "usage.commands",
-                                String.join(", ", at.getHelp().subcommands().keySet())));
+        return line.setParameterExceptionHandler((problem, _) -> UsageErrors.report(problem));
+    }
+
+    private static String name(Class<?> command) {
+        return command.getAnnotation(Command.class).name();
+    }
+
+    private static void rename(List<String> words) {
+        for (int length = 1; length <= Math.min(2, words.size()); length++) {
+            String current = RENAMED.get(String.join(" ", words.subList(0, length)));
+            if (current != null && current.split(" ").length == length) {
+                Collections.copy(words, List.of(current.split(" ")));
             }
-            at.getErr()
-                    .println(message(
-                            "usage.see",
-                            Terminal.command()
-                                    + at.getCommandSpec()
-                                            .qualifiedName()
-                                            .substring(line.getCommandName().length())));
-            return Exit.USAGE;
-        });
-        return line;
+        }
+    }
+
+    /** The last group has only names, so that the help fits a screen. */
+    private static String groupedCommands(CommandLine.Help help) {
+        var text = new StringBuilder();
+        for (Group group : GROUPS) {
+            var commands = new LinkedHashMap<>(help.subcommands());
+            commands.keySet()
+                    .retainAll(group.commands().stream().map(Main::name).toList());
+            String heading = "%n" + message("usage.group." + group.name());
+            text.append(
+                    group.equals(GROUPS.getLast())
+                            ? help.createHeading(heading + " " + String.join(", ", commands.keySet()) + "%n")
+                            : help.createHeading(heading + "%n") + help.commandList(commands));
+        }
+        return text.toString();
     }
 
     /** {@code TALLYGATE_CONFIG} stands in for {@code --config}, except for bench, which would put load on that database. */
@@ -129,6 +167,14 @@ public final class Main {
                 && !option.command().name().equals("bench");
         String file = System.getenv().getOrDefault("TALLYGATE_CONFIG", "");
         return applies && !file.isEmpty() ? file : null;
+    }
+
+    @Command(name = "completion", mixinStandardHelpOptions = true)
+    static final class CompletionCommand extends BaseCommand implements Runnable {
+        @Override
+        public void run() {
+            out().println(AutoComplete.bash("tallygate", commandLine()));
+        }
     }
 
     /** The version of the jar. */

@@ -36,6 +36,11 @@ public final class ManagedRig implements AutoCloseable {
         return rig.failed(eventId, error).toString();
     }
 
+    public String ofOrder(String order, String task) {
+        rig.change("UPDATE async_task SET biz_id = ? WHERE id = ?", order, Long.parseLong(task));
+        return task;
+    }
+
     public void empty() {
         for (String table : List.of(
                 "async_task",

@@ -45,9 +45,6 @@ class CliReferenceTest {
         page.append((text(command.usageMessage().description()) + " "
                         + text(command.usageMessage().footer()))
                 .strip());
-        for (String alias : command.aliases()) {
-            page.append(isChinese ? "别名：`" + alias + "`。" : " Alias: `" + alias + "`.");
-        }
         page.append("\n\n");
         List<ArgSpec> arguments = command.args().stream()
                 .filter(argument -> !argument.hidden() && !isCommon(command, argument))

@@ -2,23 +2,58 @@ package tallygate.gateway.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.Map;
 import org.junit.jupiter.api.Test;
-import picocli.CommandLine;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class MainTest {
     @Test
-    void everyCommandHasTheNameThatItIsListedBy() {
-        Map<String, CommandLine> all = Main.commandLine().getSubcommands();
+    void theHelpListsEveryCommandOnOneScreen() {
+        String help = TestCommands.run("--help").out();
 
-        assertThat(all).isNotEmpty();
-        all.values()
-                .forEach(command -> assertThat(command.getCommandSpec()
-                                .userObject()
-                                .getClass()
-                                .getAnnotation(CommandLine.Command.class)
-                                .name())
-                        .isEqualTo(command.getCommandName()));
+        assertThat(help)
+                .contains(Main.commandLine().getHelp().subcommands().keySet())
+                .containsSubsequence("Start:", "init", "Look:", "deliveries", "Fix:", "Maintain:")
+                .doesNotContain(" tasks", "lanes", "drill-service");
+        assertThat(help.lines()).hasSizeLessThanOrEqualTo(36).allMatch(line -> line.length() <= 80);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "tasks list, deliveries list",
+        "tasks run-again, deliveries resend",
+        "tasks resend, deliveries resend",
+        "lanes pause, routes pause",
+        "ledger search, payments list",
+        "ledger order, payments show"
+    })
+    void releasedNamesStillWork(String released, String current) {
+        assertThat(TestCommands.run((released + " --help").split(" ")).out()).startsWith("Usage: tallygate " + current);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        paymnets                            | Did you mean: payments
+        deliveries                          | Choose a command.
+        deliveries list --stauts failed     | Did you mean: --status
+        deliveries list --limit many        | is not a valid value for --limit.
+        deliveries list --limit 1 --limit 2 | Give --limit only once.
+        deliveries retry A-1                | --reason  Note for the audit log.
+        deliveries show A-1 A-2             | does not take "A-2"
+        ledger adjust --order A-1           | --currency  ISO 4217 code.
+        """)
+    void explainsMistakes(String typed, String sentence) {
+        var result = TestCommands.run(typed.split(" "));
+
+        assertThat(result.exit()).isEqualTo(64);
+        assertThat(result.err()).contains(sentence);
+    }
+
+    @Test
+    void completesTheCurrentNames() {
+        assertThat(TestCommands.run("completion").out())
+                .contains("deliveries resend", "--order-prefix")
+                .doesNotContain("lanes");
     }
 
     @Test

@@ -26,16 +26,15 @@ final class CorrectionOptions {
     boolean isDryRun;
 
     /** @param action as the API's path names it */
-    int run(AdminApiMixin gateway, long task, String action, Optional<String> order) {
-        String path = "/api/v1/tasks/" + task;
+    int run(AdminApiMixin gateway, String delivery, String action, Optional<String> order) {
+        var lookup = DeliveryLookup.ONLY_ENTRY;
         if (isDryRun) {
-            String preview =
-                    AdminApiMixin.path(path + "/correction", Map.of("action", Optional.of(action), "orderId", order));
-            return gateway.run(api -> api.get(preview), CorrectionOptions::table);
+            String preview = AdminApiMixin.path("/correction", Map.of("action", Optional.of(action), "orderId", order));
+            return gateway.run(api -> api.get(lookup.path(gateway, api, delivery) + preview), CorrectionOptions::table);
         }
         Map<String, String> body = new HashMap<>(Map.of("reason", reason()));
         order.ifPresent(named -> body.put("orderId", named));
-        return gateway.run(api -> api.post(path + "/" + action, body), AdminApiMixin::approvalOrAccepted);
+        return gateway.request(api -> api.post(lookup.path(gateway, api, delivery) + "/" + action, body));
     }
 
     String reason() {

@@ -83,7 +83,7 @@ public final class JobsCommand extends BaseCommand {
     @Command(mixinStandardHelpOptions = true)
     int start(
             @Mixin AdminApiMixin gateway,
-            @Mixin TasksCommand.ReasonOption why,
+            @Mixin DeliveriesCommand.ReasonOption why,
             @Parameters(paramLabel = "JOB", descriptionKey = "JOB") long job,
             @Option(names = "--count", required = true, paramLabel = "N") int count,
             @Option(names = "--pace", defaultValue = "5", paramLabel = "N") int pace,

@@ -52,22 +52,18 @@ public final class KeysCommand {
             @Option(names = "--key", required = true, paramLabel = "KEY") String key,
             @Option(names = "--from", required = true, paramLabel = "TIME") Instant from,
             @Option(names = "--reason", required = true, paramLabel = "TEXT") String reason) {
-        return gateway.run(
-                api -> api.post(
-                        path(endpoint) + "/" + LocalUrls.encode(key) + "/revoke",
-                        Map.of("from", from.toString(), "reason", reason)),
-                AdminApiMixin::approvalOrAccepted);
+        return gateway.request(api -> api.post(
+                path(endpoint) + "/" + LocalUrls.encode(key) + "/revoke",
+                Map.of("from", from.toString(), "reason", reason)));
     }
 
     @Command(mixinStandardHelpOptions = true)
     int rewrap(
             @Mixin AdminApiMixin gateway,
-            @Mixin TasksCommand.ReasonOption why,
+            @Mixin DeliveriesCommand.ReasonOption why,
             @Option(names = "--tasks") boolean withTasks) {
-        return gateway.run(
-                api -> api.post(
-                        "/api/v1/privacy/" + (withTasks ? "reencrypt" : "rewrap"), Map.of("reason", why.reason)),
-                AdminApiMixin::approvalOrAccepted);
+        return gateway.request(api ->
+                api.post("/api/v1/privacy/" + (withTasks ? "reencrypt" : "rewrap"), Map.of("reason", why.reason)));
     }
 
     private static String path(String endpoint) {

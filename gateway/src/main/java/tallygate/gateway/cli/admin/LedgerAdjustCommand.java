@@ -12,27 +12,21 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
 import tallygate.gateway.cli.support.AdminApiMixin;
 import tallygate.gateway.reconcile.statement.Amounts;
 
 /** Enters a movement by hand, or undoes a void. */
 @Command(name = "adjust", mixinStandardHelpOptions = true)
 final class LedgerAdjustCommand implements Callable<Integer> {
-    @Spec
-    private CommandSpec spec;
-
     @Mixin
     private AdminApiMixin gateway;
 
     @Mixin
     private CorrectionOptions correction;
 
-    @Option(names = "--undo-void", paramLabel = "TASK", descriptionKey = "ledger-undo-void")
-    private Optional<Long> voidedTask = Optional.empty();
+    @Option(names = "--undo-void", paramLabel = "DELIVERY", descriptionKey = "ledger-undo-void")
+    private Optional<String> voidedTask = Optional.empty();
 
     @ArgGroup(exclusive = false)
     private @Nullable Movement movement;
@@ -72,7 +66,7 @@ final class LedgerAdjustCommand implements Callable<Integer> {
             return correction.run(gateway, voidedTask.get(), "undo-void", Optional.empty());
         }
         if (movement == null || voidedTask.isPresent() || correction.isDryRun) {
-            throw new ParameterException(spec.commandLine(), message("ledger.adjust-usage"));
+            throw gateway.usageError(message("ledger.adjust-usage"));
         }
         Map<String, Object> body = new HashMap<>(Map.of(
                 "endpoint", movement.endpoint,
@@ -85,7 +79,7 @@ final class LedgerAdjustCommand implements Callable<Integer> {
         movement.time.ifPresent(time -> body.put("occurredAt", time));
         movement.payment.ifPresent(id -> body.put("paymentId", id));
         movement.reference.ifPresent(id -> body.put("reference", id));
-        return gateway.run(api -> api.post("/api/v1/ledger/adjust", body), AdminApiMixin::approvalOrAccepted);
+        return gateway.request(api -> api.post("/api/v1/ledger/adjust", body));
     }
 
     /** Never rounds. */
@@ -94,9 +88,8 @@ final class LedgerAdjustCommand implements Callable<Integer> {
             return given.amount
                     .scaleByPowerOfTen(Amounts.decimals(given.currency.toUpperCase(Locale.ROOT)))
                     .longValueExact();
-        } catch (ArithmeticException e) {
-            throw new ParameterException(
-                    spec.commandLine(), message("ledger.invalid-amount", given.amount.toString(), given.currency), e);
+        } catch (ArithmeticException _) {
+            throw gateway.usageError(message("ledger.invalid-amount", given.amount.toString(), given.currency));
         }
     }
 }

@@ -8,14 +8,12 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.StringJoiner;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import tallygate.gateway.cli.support.AdminApiMixin;
 import tallygate.gateway.cli.support.Table;
-import tallygate.gateway.privacy.DisplayText;
 import tallygate.gateway.reconcile.statement.Amounts;
 
 /** Reads and corrects the ledger through the management API. */
@@ -38,59 +36,7 @@ public final class LedgerCommand {
                 + (response.path("complete").asBoolean() ? "" : "\n" + message("ledger.incomplete"));
     }
 
-    @Command(mixinStandardHelpOptions = true)
-    int order(
-            @Mixin AdminApiMixin gateway,
-            @Parameters(paramLabel = "ORDER", descriptionKey = "ledger-shown-order") String order) {
-        return gateway.run(
-                api -> api.get(AdminApiMixin.path("/api/v1/order", Map.of("orderId", Optional.of(order)))),
-                LedgerCommand::summary);
-    }
-
-    @Command(mixinStandardHelpOptions = true)
-    int search(
-            @Mixin AdminApiMixin gateway,
-            @Parameters(paramLabel = "TEXT", arity = "0..1", descriptionKey = "ledger-search-text")
-                    Optional<String> text,
-            @Option(names = "--test", descriptionKey = "ledger-test") boolean isTest,
-            @Option(names = "--after", paramLabel = "CURSOR") Optional<String> after) {
-        String path =
-                AdminApiMixin.path("/api/v1/payments", Map.of("q", text, "test", Optional.of(isTest), "after", after));
-        Table table = new Table()
-                .column("at", payment -> payment.path("occurredAt").asText())
-                .column("bizId", payment -> payment.path("orderId").asText())
-                .column("id", payment -> payment.path("paymentId").asText())
-                .column("state", LedgerCommand::headline);
-        return gateway.run(
-                api -> api.get(path),
-                page -> page.path("items").isEmpty() && !page.hasNonNull("next") && text.isPresent()
-                        ? message("ledger.nothing-found")
-                        : table.page(page));
-    }
-
-    /** Of an order or a payment. */
-    private static String headline(JsonNode order) {
-        var headline = new StringJoiner(" · ")
-                .add(order.path("state").asText() + (order.path("test").asBoolean() ? " (test)" : ""));
-        order.path("net")
-                .forEach(net -> headline.add("net " + net.path("currency").asText() + " " + major(net, "netMinor")));
-        order.path("deliveries")
-                .forEach(route -> headline.add(route.path("route").asText() + ": "
-                        + route.path("delivery").asText()));
-        return headline.toString();
-    }
-
-    private static String summary(JsonNode order) {
-        Table entries = new Table();
-        entries.column("at", entry -> entry.path("occurredAt").asText());
-        entries.fields("account", "kind", "currency");
-        entries.column("amount", entry -> major(entry, "deltaMinor"));
-        return DisplayText.text(headline(order))
-                + (order.path("entries").isEmpty() ? "" : "\n" + entries.rows(order.path("entries")))
-                + (order.path("complete").asBoolean() ? "" : "\n" + message("ledger.incomplete"));
-    }
-
-    private static String major(JsonNode line, String field) {
+    static String major(JsonNode line, String field) {
         return Amounts.major(line.path(field).asLong(), line.path("currency").asText())
                 .toPlainString();
     }
@@ -112,17 +58,17 @@ public final class LedgerCommand {
     int assign(
             @Mixin AdminApiMixin gateway,
             @Mixin CorrectionOptions correction,
-            @Parameters(index = "0", paramLabel = "TASK", descriptionKey = "TASK") long task,
+            @Parameters(index = "0", paramLabel = "DELIVERY", descriptionKey = "TASK") String delivery,
             @Parameters(index = "1", paramLabel = "ORDER", descriptionKey = "ORDER") String order) {
-        return correction.run(gateway, task, "assign-order", Optional.of(order));
+        return correction.run(gateway, delivery, "assign-order", Optional.of(order));
     }
 
     @Command(name = "void", mixinStandardHelpOptions = true)
     int voidEvent(
             @Mixin AdminApiMixin gateway,
             @Mixin CorrectionOptions correction,
-            @Parameters(paramLabel = "TASK", descriptionKey = "TASK") long task) {
-        return correction.run(gateway, task, "void", Optional.empty());
+            @Parameters(paramLabel = "DELIVERY", descriptionKey = "TASK") String delivery) {
+        return correction.run(gateway, delivery, "void", Optional.empty());
     }
 
     @Command(mixinStandardHelpOptions = true)
@@ -132,15 +78,9 @@ public final class LedgerCommand {
             @Parameters(paramLabel = "PAYMENT", descriptionKey = "ledger-rebuilt-payment") String payment,
             @Option(names = "--order", paramLabel = "ORDER", descriptionKey = "ledger-rebuilt-order")
                     Optional<String> order) {
+        String reason = correction.isDryRun ? "" : correction.reason();
         Map<String, Object> body = Map.of(
-                "payment",
-                payment,
-                "orderId",
-                order.orElse(""),
-                "dryRun",
-                correction.isDryRun,
-                "reason",
-                correction.isDryRun ? "" : correction.reason());
+                "payment", payment, "orderId", order.orElse(""), "dryRun", correction.isDryRun, "reason", reason);
         return gateway.run(
                 api -> api.post("/api/v1/ledger/rebuild", body),
                 LedgerCommand::rebuilt,

@@ -58,18 +58,12 @@ public final class ReplayCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         Map<String, Optional<?>> filters = Map.of(
-                "from",
-                Optional.of(from),
-                "to",
-                to,
-                "route",
-                route,
-                "endpoint",
-                endpoint,
-                "eventType",
-                eventType,
-                "status",
-                status);
+                "from", Optional.of(from),
+                "to", to,
+                "route", route,
+                "endpoint", endpoint,
+                "eventType", eventType,
+                "status", status.map(DeliveriesCommand::apiStatus));
         return count.isEmpty()
                 ? gateway.run(
                         api -> api.get(AdminApiMixin.path("/api/v1/replay", filters)), ReplayCommand::describePreview)

@@ -56,7 +56,7 @@ public final class UserCommand {
     @Command(mixinStandardHelpOptions = true)
     int role(
             @Mixin AdminApiMixin gateway,
-            @Mixin TasksCommand.ReasonOption why,
+            @Mixin DeliveriesCommand.ReasonOption why,
             @Parameters(paramLabel = "NAME", descriptionKey = "NAME") String name,
             @Parameters(paramLabel = "ROLE", descriptionKey = "ROLE") String role) {
         return gateway.run(

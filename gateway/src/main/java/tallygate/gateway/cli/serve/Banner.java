@@ -76,7 +76,7 @@ final class Banner {
                                 "--lifecycle",
                                 "--send",
                                 callbacks + "/callbacks/" + Demo.ACCOUNT)
-                        : Terminal.command("tasks", "list", "--config", file)));
+                        : Terminal.command("deliveries", "list", "--config", file)));
         out.println();
     }
 }

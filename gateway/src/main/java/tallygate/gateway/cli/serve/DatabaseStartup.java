@@ -163,7 +163,7 @@ final class DatabaseStartup {
     private void pause(String route) {
         stores.lanes().pause(route, STARTER, "the gateway was started with --paused");
         log.warn(
-                "event=LANE_PAUSED route={} paused by --paused; resume with `tallygate lanes resume {} --reason …`",
+                "event=LANE_PAUSED route={} paused by --paused; resume with `tallygate routes resume {} --reason …`",
                 route,
                 route);
     }

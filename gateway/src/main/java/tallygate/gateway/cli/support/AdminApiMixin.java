@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 import tallygate.gateway.admin.web.LocalUrls;
 import tallygate.gateway.privacy.DisplayText;
@@ -41,37 +42,41 @@ public final class AdminApiMixin {
      * @param isSuccess decides between exit codes 0 and 1
      */
     public int run(ApiCall apiCall, Function<JsonNode, String> text, Function<JsonNode, Boolean> isSuccess) {
-        PrintWriter out = spec.commandLine().getOut();
-        PrintWriter err = spec.commandLine().getErr();
-        try {
-            ApiAccess.Response response = apiCall.call(api);
-            if (!response.isSuccess()) {
-                return Terminal.fail(err, response.exit(), DisplayText.text(response.text()));
-            }
-            out.println(api.isJson() ? json(response.body()) : DisplayText.text(text.apply(response.body())));
-            out.flush();
-            return isSuccess.apply(response.body()) ? Exit.OK : Exit.REFUSED;
-        } catch (ApiAccess.Unreachable e) {
-            return Terminal.fail(err, Exit.UNAVAILABLE, e.getMessage());
-        }
+        return call(apiCall, body -> {
+            spec.commandLine().getOut().println(api.isJson() ? json(body) : DisplayText.text(text.apply(body)));
+            return isSuccess.apply(body) ? Exit.OK : Exit.REFUSED;
+        });
     }
 
     /** Streams a file to standard output. If its name contains the mark, the warning goes to standard error. */
     public int download(String path, String mark, String warning) {
         PrintWriter out = spec.commandLine().getOut();
-        PrintWriter err = spec.commandLine().getErr();
-        try {
-            ApiAccess.Response response = api.download(path, out);
-            if (!response.isSuccess()) {
-                return Terminal.fail(err, response.exit(), DisplayText.text(response.text()));
-            }
-            if (response.body().path("disposition").asText().contains(mark)) {
-                err.println("tallygate: " + warning);
+        return call(_ -> api.download(path, out), body -> {
+            if (body.path("disposition").asText().contains(mark)) {
+                spec.commandLine().getErr().println("tallygate: " + warning);
             }
             return out.checkError() ? Exit.UNAVAILABLE : Exit.OK;
+        });
+    }
+
+    private int call(ApiCall apiCall, Function<JsonNode, Integer> print) {
+        try {
+            return print.apply(body(apiCall.call(api)));
         } catch (ApiAccess.Unreachable e) {
-            return Terminal.fail(err, Exit.UNAVAILABLE, e.getMessage());
+            return Terminal.fail(spec.commandLine().getErr(), e.exit, e.getMessage());
         }
+    }
+
+    /** The body of a successful response. Any other ends the command. */
+    public static JsonNode body(ApiAccess.Response response) throws ApiAccess.Unreachable {
+        if (!response.isSuccess()) {
+            throw new ApiAccess.Unreachable(DisplayText.text(response.text()), response.exit());
+        }
+        return response.body();
+    }
+
+    public ParameterException usageError(String message) {
+        return new ParameterException(spec.commandLine(), message);
     }
 
     /** Serialises JSON with control and bidirectional characters escaped. */
@@ -139,9 +144,19 @@ public final class AdminApiMixin {
                 : "";
     }
 
-    /** The result of an action that needs approval unless approvals are switched off. */
-    public static String approvalOrAccepted(JsonNode response) {
-        return awaitsApproval(response) ? approvalNote(response).strip() : message("approval.not-needed");
+    /** Requests an action that needs approval unless approvals are switched off, and prints what it does. */
+    public int request(ApiCall apiCall) {
+        return run(apiCall, response -> {
+            String state = awaitsApproval(response) ? approvalNote(response).strip() : message("approval.not-needed");
+            try {
+                JsonNode approval = body(
+                        api.get("/api/v1/approvals/" + response.path("approval").asLong()));
+                return state + "\n" + approval.path("effect").asText();
+            } catch (ApiAccess.Unreachable e) {
+                // The request has committed, and an error would invite a second one.
+                return state + "\n" + message("approval.unreadable", e.getMessage());
+            }
+        });
     }
 
     private static boolean awaitsApproval(JsonNode response) {

@@ -81,12 +81,18 @@ public final class ApiAccess {
         }
     }
 
-    /** The gateway cannot be located or does not respond. */
+    /** The gateway cannot be located, does not respond, or refuses a call that the command depends on. */
     public static final class Unreachable extends Exception {
         private static final long serialVersionUID = 1;
+        final int exit;
 
         public Unreachable(String message) {
+            this(message, Exit.UNAVAILABLE);
+        }
+
+        Unreachable(String message, int exit) {
             super(message);
+            this.exit = exit;
         }
     }
 
@@ -109,15 +115,9 @@ public final class ApiAccess {
                 }
                 body.transferTo(out);
             }
-            return new Response(
-                    200,
-                    PlainJson.MAPPER
-                            .createObjectNode()
-                            .put(
-                                    "disposition",
-                                    response.headers()
-                                            .firstValue("Content-Disposition")
-                                            .orElse("")));
+            String disposition =
+                    response.headers().firstValue("Content-Disposition").orElse("");
+            return new Response(200, PlainJson.MAPPER.valueToTree(Map.of("disposition", disposition)));
         } catch (IOException e) {
             throw new Unreachable(noResponse(request.uri(), e));
         } catch (InterruptedException e) {
@@ -203,11 +203,8 @@ public final class ApiAccess {
             HttpResponse<byte[]> response = client.send(request, HttpResponse.BodyHandlers.ofByteArray());
             if (response.headers().firstValue("Content-Type").orElse("").startsWith("text/plain")
                     && (response.statusCode() >= 400 || request.uri().getPath().endsWith("/reload"))) {
-                return new Response(
-                        response.statusCode(),
-                        PlainJson.MAPPER
-                                .createObjectNode()
-                                .put("detail", new String(response.body(), StandardCharsets.UTF_8).strip()));
+                String detail = new String(response.body(), StandardCharsets.UTF_8).strip();
+                return new Response(response.statusCode(), PlainJson.MAPPER.valueToTree(Map.of("detail", detail)));
             }
             JsonNode body = response.body().length == 0
                     ? PlainJson.MAPPER.createObjectNode()

@@ -57,7 +57,7 @@ class CommandTextTest {
               [{'version': '3f9c', 'since': '2026-11-30T08:00:00Z', 'by': 'tallygate', 'why': 'refused 100 in a row'}],
              'nodes': [{'node': 'a', 'running': 1, 'limit': 8, 'waiting': 0, 'breaker': 'closed'}]}
             """);
-        assertThat(LanesCommand.line(lane))
+        assertThat(RoutesCommand.line(lane))
                 .contains(
                         "ROUTE   STATUS",
                         "orders  paused (handler version)",
@@ -67,7 +67,7 @@ class CommandTextTest {
 
     @Test
     void namesAnOpenCircuitBreaker() throws JsonProcessingException {
-        assertThat(LanesCommand.line(
+        assertThat(RoutesCommand.line(
                         json("{'route': 'orders', 'nodes': [{'breaker': 'closed'}, {'breaker': 'open'}]}")))
                 .contains("orders  circuit breaker open");
     }

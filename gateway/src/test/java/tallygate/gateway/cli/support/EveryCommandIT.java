@@ -43,7 +43,7 @@ import tallygate.gateway.cli.TestCommands.Result;
 class EveryCommandIT {
     private static final String SECRET = "whsec_every0123456789";
     private static final List<String> GROUPS =
-            List.of("ledger", "tasks", "jobs", "lanes", "audit", "user", "token", "keys", "rejected");
+            List.of("payments", "ledger", "deliveries", "jobs", "routes", "audit", "user", "token", "keys", "rejected");
     private static final Duration SOON = Duration.ofSeconds(120);
 
     private final Set<String> ran = new TreeSet<>();
@@ -141,46 +141,47 @@ class EveryCommandIT {
     @Order(1)
     void tasks() throws Exception {
         String one = task("evt_0");
-        assertThat(runForText("tasks", "list", "--status", "failed", "--from", "2026-01-01"))
+        assertThat(runForText("deliveries", "list", "--status", "failed", "--from", "2026-01-01"))
                 .contains(one, "order-evt_0");
-        assertThat(json("tasks", "list", "--order", "order-evt_1").path("items"))
+        assertThat(json("deliveries", "list", "--order", "order-evt_1").path("items"))
                 .hasSize(1);
-        assertThat(runForText("tasks", "list", "--to", "2026-01-01")).isEqualTo("none");
-        assertThat(runForText("tasks", "show", task("evt_done")))
+        assertThat(runForText("deliveries", "list", "--to", "2026-01-01")).isEqualTo("none");
+        assertThat(runForText("deliveries", "show", task("evt_done")))
                 .contains("status: success", "copies.count: 1", "copies.lastAddress: 127.0.0.1");
-        assertThat(json("tasks", "show", task("evt_done"))
+        assertThat(json("deliveries", "show", task("evt_done"))
                         .path("copies")
                         .path("count")
                         .asInt())
                 .isEqualTo(1);
-        assertThat(runForText("tasks", "timeline", task("evt_done"))).contains("received", "copy", "done");
-        assertThat(runForText("tasks", "request", one, "--body", "bizId")).contains("order-evt_0");
-        assertThat(runForText("tasks", "selection", one, "--select", "starts_with(bizId, 'order-')"))
+        assertThat(runForText("deliveries", "timeline", task("evt_done"))).contains("received", "copy", "done");
+        assertThat(runForText("deliveries", "request", one, "--body", "bizId")).contains("order-evt_0");
+        assertThat(runForText("deliveries", "selection", one, "--select", "starts_with(bizId, 'order-')"))
                 .contains("true", "evt_0", "is selected");
-        assertThat(json("tasks", "selection", one, "--select", "payload.site == 'a'")
+        assertThat(json("deliveries", "selection", one, "--select", "payload.site == 'a'")
                         .at("/events/0/result")
                         .asText())
                 .isEqualTo("unknown");
-        refused(Exit.DATA, "tasks", "selection", one, "--select", "bizId ==");
-        assertThat(runForText("tasks", "attempts", one)).contains("http://127.0.0.1:1");
-        assertThat(runForText("tasks", "list", "--order-prefix", "order-evt_d", "--event-type", "payment_intent.*"))
+        refused(Exit.DATA, "deliveries", "selection", one, "--select", "bizId ==");
+        assertThat(runForText("deliveries", "attempts", one)).contains("http://127.0.0.1:1");
+        assertThat(runForText(
+                        "deliveries", "list", "--order-prefix", "order-evt_d", "--event-type", "payment_intent.*"))
                 .contains("ORDER", "order-evt_done")
                 .doesNotContain(one);
-        assertThat(json("tasks", "timeline", one).path("items")).isNotEmpty();
-        assertThat(runForText("tasks", "retry", one, "--reason", "receiver is back"))
+        assertThat(json("deliveries", "timeline", one).path("items")).isNotEmpty();
+        assertThat(runForText("deliveries", "retry", one, "--reason", "receiver is back"))
                 .contains("pending");
-        assertThat(json("tasks", "resolve", task("evt_1"), "--reason", "paid by hand")
+        assertThat(json("deliveries", "resolve", task("evt_1"), "--reason", "paid by hand")
                         .path("status")
                         .asText())
                 .isEqualTo("compensated");
-        assertThat(runForText("tasks", "run-again", task("evt_done"), "--reason", "printer lost it"))
+        assertThat(runForText("deliveries", "resend", task("evt_done"), "--reason", "printer lost it"))
                 .contains("approval ");
-        refused(Exit.DATA, "tasks", "list", "--from", "yesterday");
-        refused(Exit.USAGE, "tasks", "show", "abc");
-        refused(Exit.DATA, "tasks", "show", "4711");
-        refused(Exit.REFUSED, "tasks", "resolve", task("evt_1"), "--reason", "again");
-        refused(Exit.REFUSED, "tasks", "release", task("evt_1"), "--reason", "not held");
-        refused(Exit.USAGE, "tasks", "retry", task("evt_2"));
+        refused(Exit.DATA, "deliveries", "list", "--from", "yesterday");
+        refused(Exit.USAGE, "deliveries", "show", "abc");
+        refused(Exit.DATA, "deliveries", "show", "4711");
+        refused(Exit.REFUSED, "deliveries", "resolve", task("evt_1"), "--reason", "again");
+        refused(Exit.REFUSED, "deliveries", "release", task("evt_1"), "--reason", "not held");
+        refused(Exit.USAGE, "deliveries", "retry", task("evt_2"));
     }
 
     @Test
@@ -211,17 +212,17 @@ class EveryCommandIT {
     @Order(3)
     void lanes() throws Exception {
         await().atMost(SOON)
-                .untilAsserted(() -> assertThat(runForText("lanes", "list")).contains("IN-FLIGHT", "active"));
-        assertThat(json("lanes", "list").path("items")).isNotEmpty();
-        assertThat(runForText("lanes", "pause", "orders", "--reason", "the shop moves"))
+                .untilAsserted(() -> assertThat(runForText("routes", "list")).contains("IN-FLIGHT", "active"));
+        assertThat(json("routes", "list").path("items")).isNotEmpty();
+        assertThat(runForText("routes", "pause", "orders", "--reason", "the shop moves"))
                 .contains("paused by", "the shop moves");
-        assertThat(runForText("lanes", "show", "orders")).contains("orders  paused");
-        assertThat(runForText("lanes", "resume", "orders", "--reason", "it is back"))
+        assertThat(runForText("routes", "show", "orders")).contains("orders  paused");
+        assertThat(runForText("routes", "resume", "orders", "--reason", "it is back"))
                 .doesNotContain("paused");
-        assertThat(runForText("lanes", "retry-now", "orders")).contains("orders");
         assertThat(runForText("routes", "retry-now", "orders")).contains("orders");
-        refused(Exit.DATA, "lanes", "show", "nowhere");
-        refused(Exit.USAGE, "lanes", "pause", "orders");
+        assertThat(runForText("routes", "retry-now", "orders")).contains("orders");
+        refused(Exit.DATA, "routes", "show", "nowhere");
+        refused(Exit.USAGE, "routes", "pause", "orders");
     }
 
     @Test
@@ -325,8 +326,9 @@ class EveryCommandIT {
         assertThat(json("ledger", "totals", "--account", "idle").path("totals").findValuesAsText("netMinor"))
                 .containsExactly("500", "-250", "1099");
 
-        assertThat(runForText("ledger", "order", "=1+1,x")).contains("net JPY 500");
-        assertThat(runForText("ledger", "search", "1+1,X")).contains("=1+1,x", "500");
+        assertThat(runForText("payments", "show", "=1+1,x")).contains("net JPY 500");
+        assertThat(runForText("payments", "list", "1+1,X")).contains("=1+1,x", "500");
+        assertThat(runForText("ledger", "assign", "=1+1,x", "A-1", "--dry-run")).contains("A-1", "500");
         assertThat(runForText("ledger", "assign", task("evt_yen"), "A-1", "--reason", "typo"))
                 .contains("approv");
         assertThat(runForText("ledger", "void", task("evt_back"), "--reason", "forged"))

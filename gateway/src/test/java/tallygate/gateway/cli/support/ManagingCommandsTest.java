@@ -73,6 +73,54 @@ class ManagingCommandsTest {
     }
 
     @Test
+    void anOrderNumberNamesItsOnlyDelivery() {
+        for (String order : List.of("A 1&b", "1001", "20261227000000000000000001")) {
+            String id = rig.ofOrder(order, rig.failed("evt-" + order, "x"));
+            assertThat(run("deliveries", "retry", order, "--reason", "r").out()).contains(id, "pending");
+        }
+    }
+
+    @Test
+    void anOrderWithSeveralDeliveriesIsListedAndNotChanged() {
+        String one = rig.ofOrder("A-1", rig.failed("evt-1", "x"));
+        String two = rig.ofOrder("A-1", rig.failed("evt-2", "x"));
+
+        for (String command : List.of(
+                "deliveries retry", "deliveries resolve", "deliveries release", "deliveries resend", "ledger void")) {
+            Result result = run((command + " A-1 --reason r").split(" "));
+            assertThat(result.exit()).as(command).isEqualTo(Exit.USAGE);
+            assertThat(result.err()).contains(one, two, "Nothing was changed");
+        }
+        assertThat(run("deliveries", "list", "--status", "failed").out()).contains(one, two);
+        assertThat(run("deliveries", "timeline", "A-1").exit()).isZero();
+    }
+
+    @Test
+    void neitherABlankNorAnIdIsReadAsAnOrder() {
+        String id = rig.ofOrder("", rig.failed("evt-1", "x"));
+        assertThat(run("deliveries", "resolve", "", "--reason", "r").exit()).isEqualTo(Exit.USAGE);
+
+        rig.ofOrder(id, rig.failed("evt-2", "x"));
+        assertThat(run("deliveries", "show", id).out()).contains("eventId: evt-1");
+    }
+
+    @Test
+    void aCorrectionByOrderNeedsExactlyOneEntry() {
+        String id = rig.ofOrder("A-1", rig.failed("evt-1", "x"));
+
+        assertThat(run("ledger", "void", "A-1", "--reason", "r").err()).contains(id, "Nothing was changed");
+    }
+
+    @Test
+    void aRequestPrintsItsSummary() {
+        String id = rig.delivered("evt-1");
+
+        assertThat(run("deliveries", "list", "--status", "delivered").out()).contains(id);
+        assertThat(run("deliveries", "resend", id, "--reason", "r").out())
+                .contains(id + " with the same idempotency key");
+    }
+
+    @Test
     void mapsErrorsToExitCodes() {
         String task = rig.failed("evt-1", "x");
         assertThat(run("tasks", "show", "999999999").exit()).isEqualTo(Exit.DATA);

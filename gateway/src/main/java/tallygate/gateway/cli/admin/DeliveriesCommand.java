@@ -3,6 +3,7 @@ package tallygate.gateway.cli.admin;
 import static tallygate.gateway.cli.support.Terminal.message;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -13,13 +14,14 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import tallygate.gateway.admin.web.LocalUrls;
 import tallygate.gateway.cli.support.AdminApiMixin;
+import tallygate.gateway.cli.support.AdminApiMixin.ApiCall;
 import tallygate.gateway.cli.support.Table;
 
-/** Lists tasks and changes their status through the management API. */
-@Command(name = "tasks", mixinStandardHelpOptions = true)
-public final class TasksCommand {
+/** Lists deliveries and changes their status through the management API. */
+@Command(name = "deliveries", mixinStandardHelpOptions = true)
+public final class DeliveriesCommand {
 
-    private static Table table() {
+    static Table table() {
         return new Table()
                 .fields("id", "status", "endpoint", "route", "bizId", "eventType")
                 .amount()
@@ -50,7 +52,7 @@ public final class TasksCommand {
         parameters.put("q", order);
         parameters.put("orderPrefix", orderPrefix);
         parameters.put("eventType", eventType);
-        parameters.put("status", status);
+        parameters.put("status", status.map(DeliveriesCommand::apiStatus));
         parameters.put("route", route);
         parameters.put("endpoint", endpoint);
         parameters.put("error", error);
@@ -60,57 +62,54 @@ public final class TasksCommand {
         return gateway.run(api -> api.get(AdminApiMixin.path("/api/v1/search", parameters)), table()::page);
     }
 
-    @Command(mixinStandardHelpOptions = true)
-    int show(@Mixin AdminApiMixin gateway, @Parameters(paramLabel = "TASK", descriptionKey = "TASK") long task) {
-        return gateway.run(api -> api.get("/api/v1/tasks/" + task), AdminApiMixin::fields);
+    static String apiStatus(String status) {
+        return Map.of("delivered", "success", "resolved", "compensated").getOrDefault(status, status);
     }
 
     @Command(mixinStandardHelpOptions = true)
-    int timeline(@Mixin AdminApiMixin gateway, @Parameters(paramLabel = "TASK", descriptionKey = "TASK") long task) {
-        return gateway.run(
-                api -> api.get("/api/v1/tasks/" + task + "/timeline"),
+    int show(@Mixin Target target) {
+        return target.gateway.run(target.get(""), AdminApiMixin::fields);
+    }
+
+    @Command(mixinStandardHelpOptions = true)
+    int timeline(@Mixin Target target) {
+        return target.gateway.run(
+                api -> api.get(DeliveryLookup.ANY.path(target.gateway, api, target.given) + "/timeline"),
                 new Table().fields("at", "actor", "kind", "text")::page);
     }
 
     @Command(mixinStandardHelpOptions = true)
-    int attempts(@Mixin AdminApiMixin gateway, @Parameters(paramLabel = "TASK", descriptionKey = "TASK") long task) {
-        return gateway.run(
-                api -> api.get("/api/v1/tasks/" + task + "/attempts"),
+    int attempts(@Mixin Target target) {
+        return target.gateway.run(
+                target.get("/attempts"),
                 page -> AdminApiMixin.lines(page, attempt -> AdminApiMixin.fields(attempt) + "\n"));
     }
 
     @Command(mixinStandardHelpOptions = true)
-    int retry(
-            @Mixin AdminApiMixin gateway,
-            @Mixin ReasonOption why,
-            @Parameters(paramLabel = "TASK", descriptionKey = "TASK") long task) {
-        return change(gateway, task, "retry", why);
+    int retry(@Mixin Target target, @Mixin ReasonOption why) {
+        return target.gateway.run(target.post("/retry", why), DeliveriesCommand::changed);
     }
 
     @Command(mixinStandardHelpOptions = true)
-    int resolve(
-            @Mixin AdminApiMixin gateway,
-            @Mixin ReasonOption why,
-            @Parameters(paramLabel = "TASK", descriptionKey = "TASK") long task) {
-        return change(gateway, task, "settle", why);
+    int resolve(@Mixin Target target, @Mixin ReasonOption why) {
+        return target.gateway.run(target.post("/settle", why), DeliveriesCommand::changed);
     }
 
     @Command(mixinStandardHelpOptions = true)
     int release(
             @Mixin AdminApiMixin gateway,
             @Mixin ReasonOption why,
-            @Parameters(paramLabel = "TASK", arity = "1..*", descriptionKey = "TASK") List<Long> tasks) {
-        return tasks.size() == 1
-                ? change(gateway, tasks.getFirst(), "release", why)
-                : gateway.run(
-                        api -> api.post(
-                                "/api/v1/tasks/release",
-                                Map.of(
-                                        "tasks",
-                                        tasks.stream().map(String::valueOf).toList(),
-                                        "reason",
-                                        why.reason)),
-                        TasksCommand::released);
+            @Parameters(paramLabel = "DELIVERY", arity = "1..*", descriptionKey = "TASK") List<String> given) {
+        ApiCall release = api -> {
+            List<String> ids = new ArrayList<>();
+            for (String each : given) {
+                ids.add(DeliveryLookup.ONLY_DELIVERY.id(gateway, api, each));
+            }
+            return ids.size() == 1
+                    ? api.post("/api/v1/tasks/" + ids.getFirst() + "/release", Map.of("reason", why.reason))
+                    : api.post("/api/v1/tasks/release", Map.of("tasks", ids, "reason", why.reason));
+        };
+        return gateway.run(release, given.size() == 1 ? DeliveriesCommand::changed : DeliveriesCommand::released);
     }
 
     private static String released(JsonNode response) {
@@ -122,20 +121,31 @@ public final class TasksCommand {
                 + AdminApiMixin.approvalNote(response);
     }
 
-    @Command(name = "run-again", aliases = "resend", mixinStandardHelpOptions = true)
-    int runAgain(
-            @Mixin AdminApiMixin gateway,
-            @Mixin ReasonOption why,
-            @Parameters(paramLabel = "TASK", descriptionKey = "TASK") long task) {
-        return gateway.run(
-                api -> api.post("/api/v1/tasks/" + task + "/force", Map.of("reason", why.reason)),
-                AdminApiMixin::approvalOrAccepted);
+    @Command(mixinStandardHelpOptions = true)
+    int resend(@Mixin Target target, @Mixin ReasonOption why) {
+        return target.gateway.request(target.post("/force", why));
     }
 
-    private static int change(AdminApiMixin gateway, long task, String action, ReasonOption why) {
-        return gateway.run(
-                api -> api.post("/api/v1/tasks/" + task + "/" + action, Map.of("reason", why.reason)),
-                changed -> table().rows(List.of(changed)) + AdminApiMixin.approvalNote(changed));
+    private static String changed(JsonNode delivery) {
+        return table().rows(List.of(delivery)) + AdminApiMixin.approvalNote(delivery);
+    }
+
+    /** One delivery of one gateway. */
+    static final class Target {
+        @Mixin
+        AdminApiMixin gateway;
+
+        @Parameters(paramLabel = "DELIVERY", descriptionKey = "TASK")
+        String given = "";
+
+        ApiCall get(String below) {
+            return api -> api.get(DeliveryLookup.ONLY_DELIVERY.path(gateway, api, given) + below);
+        }
+
+        ApiCall post(String below, ReasonOption why) {
+            return api -> api.post(
+                    DeliveryLookup.ONLY_DELIVERY.path(gateway, api, given) + below, Map.of("reason", why.reason));
+        }
     }
 
     /** The audit note that every manual change requires. */
@@ -146,23 +156,21 @@ public final class TasksCommand {
 
     @Command(mixinStandardHelpOptions = true)
     int request(
-            @Mixin AdminApiMixin gateway,
+            @Mixin Target target,
             @Option(names = "--body", paramLabel = "EXPRESSION", defaultValue = "") String expression,
-            @Option(names = "--curl") boolean asCurl,
-            @Parameters(paramLabel = "TASK", descriptionKey = "TASK") long task) {
-        return gateway.run(
-                api -> api.get("/api/v1/tasks/" + task + "/request?body=" + LocalUrls.encode(expression)),
+            @Option(names = "--curl") boolean asCurl) {
+        return target.gateway.run(
+                target.get("/request?body=" + LocalUrls.encode(expression)),
                 request -> request.path(asCurl ? "curl" : "body").asText());
     }
 
     @Command(mixinStandardHelpOptions = true)
     int selection(
-            @Mixin AdminApiMixin gateway,
-            @Option(names = "--select", paramLabel = "EXPRESSION", defaultValue = "") String expression,
-            @Parameters(paramLabel = "TASK", descriptionKey = "TASK") long task) {
-        return gateway.run(
-                api -> api.get("/api/v1/tasks/" + task + "/selection?select=" + LocalUrls.encode(expression)),
-                TasksCommand::selectionText,
+            @Mixin Target target,
+            @Option(names = "--select", paramLabel = "EXPRESSION", defaultValue = "") String expression) {
+        return target.gateway.run(
+                target.get("/selection?select=" + LocalUrls.encode(expression)),
+                DeliveriesCommand::selectionText,
                 preview -> !preview.path("result").asText().equals("failed"));
     }
 

@@ -15,17 +15,17 @@ import tallygate.gateway.cli.support.AdminApiMixin;
 import tallygate.gateway.cli.support.Table;
 
 /** Shows, pauses, resumes and retries routes, which the API calls lanes. */
-@Command(name = "lanes", aliases = "routes", mixinStandardHelpOptions = true)
-public final class LanesCommand {
+@Command(name = "routes", mixinStandardHelpOptions = true)
+public final class RoutesCommand {
 
     private static Table table() {
         return new Table()
                 .fields("route")
-                .column("status", LanesCommand::status)
+                .column("status", RoutesCommand::status)
                 .column("running", lane -> sum(lane, "running"))
                 .column("limit", lane -> sum(lane, "limit"))
                 .column("waiting", lane -> sum(lane, "waiting"))
-                .column("detail", LanesCommand::pauses);
+                .column("detail", RoutesCommand::pauses);
     }
 
     static String line(JsonNode lane) {
@@ -90,13 +90,13 @@ public final class LanesCommand {
 
     @Command(mixinStandardHelpOptions = true)
     int show(@Mixin AdminApiMixin gateway, @Parameters(paramLabel = "ROUTE", descriptionKey = "ROUTE") String route) {
-        return gateway.run(api -> api.get(path(route)), LanesCommand::line);
+        return gateway.run(api -> api.get(path(route)), RoutesCommand::line);
     }
 
     @Command(mixinStandardHelpOptions = true)
     int pause(
             @Mixin AdminApiMixin gateway,
-            @Mixin TasksCommand.ReasonOption why,
+            @Mixin DeliveriesCommand.ReasonOption why,
             @Parameters(paramLabel = "ROUTE", descriptionKey = "ROUTE") String route) {
         return change(gateway, why, route, "pause");
     }
@@ -104,7 +104,7 @@ public final class LanesCommand {
     @Command(mixinStandardHelpOptions = true)
     int resume(
             @Mixin AdminApiMixin gateway,
-            @Mixin TasksCommand.ReasonOption why,
+            @Mixin DeliveriesCommand.ReasonOption why,
             @Parameters(paramLabel = "ROUTE", descriptionKey = "ROUTE") String route) {
         return change(gateway, why, route, "resume");
     }
@@ -119,9 +119,9 @@ public final class LanesCommand {
                 result -> message("route.retried", route, result.path("tasks").asInt()));
     }
 
-    private static int change(AdminApiMixin gateway, TasksCommand.ReasonOption why, String route, String action) {
+    private static int change(AdminApiMixin gateway, DeliveriesCommand.ReasonOption why, String route, String action) {
         return gateway.run(
-                api -> api.post(path(route) + "/" + action, Map.of("reason", why.reason)), LanesCommand::line);
+                api -> api.post(path(route) + "/" + action, Map.of("reason", why.reason)), RoutesCommand::line);
     }
 
     private static String path(String route) {

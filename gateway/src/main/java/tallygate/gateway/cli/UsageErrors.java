@@ -1,0 +1,52 @@
+package tallygate.gateway.cli;
+
+import static tallygate.gateway.cli.support.Terminal.message;
+
+import java.util.List;
+import picocli.CommandLine;
+import picocli.CommandLine.Model.ArgSpec;
+import picocli.CommandLine.ParameterException;
+import tallygate.gateway.cli.support.Exit;
+import tallygate.gateway.cli.support.Terminal;
+
+/** Explains a mistake on the command line in the user's language. */
+final class UsageErrors {
+    private UsageErrors() {}
+
+    static int report(ParameterException problem) {
+        CommandLine at = problem.getCommandLine();
+        if (!at.getSubcommands().isEmpty() && problem.getClass() == ParameterException.class) {
+            return Terminal.fail(at.getErr(), Exit.USAGE, message("usage.no-command") + "\n" + at.getUsageMessage());
+        }
+        String command =
+                Terminal.command() + at.getCommandSpec().qualifiedName().replaceFirst("\\S+", "");
+        return Terminal.fail(at.getErr(), Exit.USAGE, sentence(problem) + "\n" + message("usage.see", command));
+    }
+
+    private static String sentence(ParameterException problem) {
+        return switch (problem) {
+            case CommandLine.UnmatchedArgumentException e
+            when !e.getUnmatched().isEmpty() -> {
+                List<String> similar = e.getSuggestions().stream().limit(3).toList();
+                String key = similar.isEmpty() ? "usage.unknown" : "usage.misspelt";
+                yield message(key, e.getUnmatched().getFirst(), String.join(", ", similar));
+            }
+            case CommandLine.MissingParameterException e -> message("usage.missing") + describe(e.getMissing());
+            case CommandLine.OverwrittenOptionException e -> message("usage.repeated", name(e.getOverwritten()));
+            case ParameterException e
+            when e.getArgSpec() != null && e.getValue() != null ->
+                message("usage.invalid", e.getValue(), name(e.getArgSpec())) + describe(List.of(e.getArgSpec()));
+            default -> String.valueOf(problem.getMessage());
+        };
+    }
+
+    private static String describe(List<ArgSpec> arguments) {
+        var text = new StringBuilder();
+        arguments.forEach(each -> text.append("\n  " + name(each) + "  " + String.join(" ", each.description())));
+        return text.toString();
+    }
+
+    private static String name(ArgSpec argument) {
+        return argument instanceof CommandLine.Model.OptionSpec option ? option.longestName() : argument.paramLabel();
+    }
+}

@@ -1,0 +1,72 @@
+package tallygate.gateway.cli.admin;
+
+import static tallygate.gateway.cli.admin.LedgerCommand.major;
+import static tallygate.gateway.cli.support.Terminal.message;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.util.Map;
+import java.util.Optional;
+import java.util.StringJoiner;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import tallygate.gateway.cli.support.AdminApiMixin;
+import tallygate.gateway.cli.support.Table;
+import tallygate.gateway.privacy.DisplayText;
+
+/** Finds payments and shows what became of an order. */
+@Command(name = "payments", mixinStandardHelpOptions = true)
+public final class PaymentsCommand {
+    @Command(mixinStandardHelpOptions = true)
+    int show(
+            @Mixin AdminApiMixin gateway,
+            @Parameters(paramLabel = "ORDER", descriptionKey = "ledger-shown-order") String order) {
+        return gateway.run(
+                api -> api.get(AdminApiMixin.path("/api/v1/order", Map.of("orderId", Optional.of(order)))),
+                PaymentsCommand::summary);
+    }
+
+    @Command(mixinStandardHelpOptions = true)
+    int list(
+            @Mixin AdminApiMixin gateway,
+            @Parameters(paramLabel = "TEXT", arity = "0..1", descriptionKey = "ledger-search-text")
+                    Optional<String> text,
+            @Option(names = "--test", descriptionKey = "ledger-test") boolean isTest,
+            @Option(names = "--after", paramLabel = "CURSOR") Optional<String> after) {
+        String path =
+                AdminApiMixin.path("/api/v1/payments", Map.of("q", text, "test", Optional.of(isTest), "after", after));
+        Table table = new Table()
+                .column("at", payment -> payment.path("occurredAt").asText())
+                .column("bizId", payment -> payment.path("orderId").asText())
+                .column("id", payment -> payment.path("paymentId").asText())
+                .column("state", PaymentsCommand::headline);
+        return gateway.run(
+                api -> api.get(path),
+                page -> page.path("items").isEmpty() && !page.hasNonNull("next") && text.isPresent()
+                        ? message("ledger.nothing-found")
+                        : table.page(page));
+    }
+
+    /** Of an order or a payment. */
+    private static String headline(JsonNode order) {
+        var headline = new StringJoiner(" · ")
+                .add(order.path("state").asText() + (order.path("test").asBoolean() ? " (test)" : ""));
+        order.path("net")
+                .forEach(net -> headline.add("net " + net.path("currency").asText() + " " + major(net, "netMinor")));
+        order.path("deliveries")
+                .forEach(route -> headline.add(route.path("route").asText() + ": "
+                        + route.path("delivery").asText()));
+        return headline.toString();
+    }
+
+    private static String summary(JsonNode order) {
+        Table entries = new Table();
+        entries.column("at", entry -> entry.path("occurredAt").asText());
+        entries.fields("account", "kind", "currency");
+        entries.column("amount", entry -> major(entry, "deltaMinor"));
+        return DisplayText.text(headline(order))
+                + (order.path("entries").isEmpty() ? "" : "\n" + entries.rows(order.path("entries")))
+                + (order.path("complete").asBoolean() ? "" : "\n" + message("ledger.incomplete"));
+    }
+}
