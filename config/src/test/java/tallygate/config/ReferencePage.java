@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
@@ -22,6 +23,39 @@ import tallygate.config.text.Messages;
 
 /** Generates the configuration reference from the key definitions. */
 final class ReferencePage {
+    /** What a typical shop sets. The page starts with these. */
+    private static final List<String> EVERYDAY = List.of(
+            "mode",
+            "data-dir",
+            "server.callbacks.bind",
+            "server.callbacks.trusted-proxies",
+            "server.management.bind",
+            "server.management.approvals",
+            "database.url",
+            "database.username",
+            "database.password",
+            "endpoints[].name",
+            "endpoints[].provider",
+            "endpoints[].route",
+            "endpoints[].opened",
+            "routes.NAME.handler (kind: http).url",
+            "routes.NAME.handler (kind: http).secret",
+            "routes.NAME.handler (kind: http).format",
+            "routes.NAME.handler (kind: http).timeout",
+            "routes.NAME.events",
+            "routes.NAME.concurrency",
+            "routes.NAME.retry.schedule",
+            "statements.NAME.format",
+            "statements.NAME.zone",
+            "statements.NAME.fetch",
+            "alerts.console-url",
+            "alerts.language",
+            "alerts.channels[].kind",
+            "alerts.channels[].url",
+            "retention.payloads",
+            "privacy.keys[].id",
+            "privacy.keys[].key");
+
     /** The groups and keys that most installations never set. A group's entry covers the groups below it. */
     private static final List<String> TUNING = List.of(
             "server.warm-up",
@@ -69,7 +103,8 @@ final class ReferencePage {
 
     private final Language language;
     private final Messages messages;
-    private final StringBuilder everyday = new StringBuilder();
+    private final StringBuilder sections = new StringBuilder();
+    private final Map<String, Key<?>> keysByPath = new HashMap<>();
     private final StringBuilder tuning = new StringBuilder();
     private final Set<String> unusedTuning = new TreeSet<>(TUNING);
     private final IdentityHashMap<Group, String> described = new IdentityHashMap<>();
@@ -93,8 +128,19 @@ final class ReferencePage {
             throw new IllegalStateException("Not a key or group: " + unusedTuning);
         }
         return head("reference-head." + language.locale().getLanguage() + ".md")
-                + "## %s\n\n%s\n\n%s".formatted(messages.get("everyday"), messages.get("aliases"), everyday)
+                + "## %s\n\n%s\n\n%s".formatted(messages.get("everyday"), messages.get("everyday-note"), everyday())
+                + "## %s\n\n%s\n\n%s".formatted(messages.get("sections"), messages.get("aliases"), sections)
                 + "## %s\n\n%s\n\n%s".formatted(messages.get("tuning"), messages.get("tuning-note"), tuning);
+    }
+
+    private String everyday() {
+        var table = new StringBuilder(messages.get("everyday-columns") + "\n| --- | --- | --- |\n");
+        for (String path : EVERYDAY) {
+            Key<?> key = Objects.requireNonNull(keysByPath.get(path), path);
+            table.append("| `%s` | %s | %s |\n"
+                    .formatted(path.replace(" (kind: http)", ""), cell(fallback(key)), cell(translate(key.words()))));
+        }
+        return table + "\n";
     }
 
     private boolean isTuning(String path) {
@@ -112,23 +158,24 @@ final class ReferencePage {
 
     private void group(String path, Group group) {
         String heading = "### " + (path.isEmpty() ? messages.get("top-level") : "`" + path + "`") + "\n\n";
-        StringBuilder part = isTuning(path) ? tuning : everyday;
+        StringBuilder part = isTuning(path) ? tuning : sections;
         String known = described.putIfAbsent(group, path);
         if (known != null) {
             part.append(heading).append(messages.get("same-keys", known)).append("\n\n");
             return;
         }
+        group.keys().forEach(key -> keysByPath.put(path.isEmpty() ? key.name() : path + "." + key.name(), key));
         Map<Boolean, String> rowsByTuning = group.keys().stream()
                 .collect(Collectors.partitioningBy(
                         key -> isTuning(path + "." + key.name()), Collectors.mapping(this::row, Collectors.joining())));
-        String everydayTable = table(rowsByTuning.getOrDefault(false, ""));
+        String sectionTable = table(rowsByTuning.getOrDefault(false, ""));
         String tuningTable = table(rowsByTuning.getOrDefault(true, ""));
         part.append(heading).append(translate(group.words())).append("\n\n");
         if (!isTuning(path) && !tuningTable.isEmpty()) {
-            everyday.append(messages.get("more-keys")).append("\n\n");
+            sections.append(messages.get("more-keys")).append("\n\n");
             tuning.append(heading);
         }
-        everyday.append(everydayTable);
+        sections.append(sectionTable);
         tuning.append(tuningTable);
         group.branches().forEach(branch -> branch(path, branch));
     }

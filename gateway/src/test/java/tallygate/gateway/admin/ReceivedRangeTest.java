@@ -183,7 +183,7 @@ class ReceivedRangeTest {
         Browser lin = rig.signIn("olga", Role.OPERATOR);
         String job = location(lin.post("/jobs", Map.of("match", "all", "from", EIGHT, "to", NINE)));
         assertThat(rig.column("SELECT CONCAT(total, ' ', cause) FROM bulk_job WHERE id = ?", job.replaceAll("\\D", "")))
-                .containsExactly("1 failed tasks: received from " + EIGHT + ", received before " + NINE);
+                .containsExactly("1 failed deliveries: received from " + EIGHT + ", received before " + NINE);
         HttpReply planned = rig.api("POST", "/api/v1/jobs", "{\"from\":\"" + EIGHT + "\",\"to\":\"2026-11-30\"}");
         assertThat(json(planned).get("total").asInt()).isEqualTo(2);
     }

@@ -96,7 +96,7 @@ class TaskReleaseApiTest {
                 new Header("Content-Type", "application/x-www-form-urlencoded"));
         assertThat(Browser.location(page)).matches("/approvals/\\d+");
         assertThat(body(lin.get(Browser.location(page))))
-                .contains("Release 2 tasks", "/tasks/" + tasks.get(0), "/tasks/" + tasks.get(1));
+                .contains("Release 2 deliveries", "/tasks/" + tasks.get(0), "/tasks/" + tasks.get(1));
         long approval = Long.parseLong(Browser.location(page).replaceAll("\\D", ""));
         assertThat(approvals.decide(approval, true, LIN, "")).isEqualTo(Outcome.SAME_PERSON);
         rig.change("UPDATE async_task SET lease_epoch = lease_epoch + 1");

@@ -74,7 +74,7 @@ class IncidentFlowTest {
         assertThat(gateway.get("/api/v1/alerts").body()).contains("task-failed", "failed-task-ratio");
         assertThat(gateway.get("/").body())
                 .containsOnlyOnce("/alerts/runbooks/")
-                .containsOnlyOnce("Failed tasks: 2")
+                .containsOnlyOnce("Failed deliveries: 2")
                 .contains("Undelivered: 90.00 EUR");
         assertThat(sent("alerts"))
                 .anySatisfy(alert -> assertThat(alert.path("text").asText()).contains("未投递金额：90.00 EUR"));

@@ -58,8 +58,8 @@ record StripeQuery(Api api, Set<String> assumedTypes, Set<String> eventTypes) im
             List.of(
                     QueryDefinition.secret(
                             "api-key",
-                            "a restricted key (rk_…) that may read PaymentIntents, Refunds, Events and Webhook"
-                                    + " Endpoints, and write reports where statements are fetched: for reconciliation"),
+                            "a restricted key (rk_…) that may read Events, Webhook Endpoints, PaymentIntents, Charges,"
+                                + " Refunds, Checkout Sessions and Invoices; to fetch statements, also write reports"),
                     QueryDefinition.plain(
                             EVENT_TYPES,
                             "the event types that gap checks recover; a trailing * matches any ending. Default: those"

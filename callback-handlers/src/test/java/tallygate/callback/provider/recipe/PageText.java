@@ -182,12 +182,13 @@ record PageText(Language language, ProviderNotes notes) {
 
     private String condition(Condition.Test test) {
         String source = test.value().written();
-        return (source.startsWith("key:") ? say("setting ", "配置项 ") : "")
+        String text = (source.startsWith("key:") ? say("setting ", "配置项 ") : "")
                 + field(source)
                 + say(" is ", " 为 ")
                 + test.anyOf().stream()
                         .map(matcher -> (matcher.isNegated() ? say("not ", "非 ") : "") + pattern(matcher.pattern()))
                         .collect(Collectors.joining(say(" or ", " 或 ")));
+        return text.replace("为 非空", "不为空").replace("为 空", "为空").replace("为 非 ", "不是 ");
     }
 
     private String pattern(String written) {

@@ -154,7 +154,7 @@ public final class AdminApiMixin {
                 return state + "\n" + approval.path("effect").asText();
             } catch (ApiAccess.Unreachable e) {
                 // The request has committed, and an error would invite a second one.
-                return state + "\n" + message("approval.unreadable", e.getMessage());
+                return state + "\n" + message("approval.unreadable", String.valueOf(e.getMessage()));
             }
         });
     }

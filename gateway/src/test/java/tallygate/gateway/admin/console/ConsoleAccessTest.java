@@ -257,6 +257,6 @@ class ConsoleAccessTest {
                 .contains("data-theme=\"dark\"")
                 .contains("data-keys=\"off\"")
                 .contains("按接收时间倒序");
-        assertThat(body(lin.get("/tasks/7"))).contains("任务 7 不存在").doesNotContain("There is no");
+        assertThat(body(lin.get("/tasks/7"))).contains("投递 7 不存在").doesNotContain("There is no");
     }
 }

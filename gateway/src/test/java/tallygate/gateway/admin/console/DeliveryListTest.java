@@ -93,7 +93,7 @@ class DeliveryListTest {
     @Test
     void aReplayKeepsTheFiltersAndNeedsATimeRange() {
         assertThat(body(lin.get("/tasks?provider=us&range=24h&replay=true")))
-                .contains("Tasks to send: 2 (0 delivered, 2 failed)");
+                .contains("Deliveries to send: 2 (0 delivered, 2 failed)");
         assertThat(planned(location(lin.post("/replay", Map.of("provider", "us", "range", "24h")))))
                 .containsExactly("us-1", "us-2");
         assertThat(lin.post("/replay", Map.of("provider", "us")).status()).isEqualTo(400);

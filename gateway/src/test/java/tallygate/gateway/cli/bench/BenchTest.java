@@ -156,7 +156,7 @@ class BenchTest {
         assertThat(BenchAdvice.of(seen))
                 .anyMatch(line -> line.contains("innodb_flush_log_at_trx_commit is not 1"))
                 .anyMatch(line -> line.contains("sync_binlog is not 1"))
-                .anyMatch(line -> line.contains("of 512 MiB keeps the indexes of about 2 million tasks"))
+                .anyMatch(line -> line.contains("of 512 MiB keeps the indexes of about 2 million deliveries"))
                 .anyMatch(line -> line.contains("waits 40 ms (p95) for a worker at 300 per second"));
     }
 

@@ -61,7 +61,7 @@ class ReconciliationTest extends ReconcileRig {
         assertThat(with.certificates().getFirst().json())
                 .contains(
                         "more than we booked",
-                        "Tasks that have failed: 1.",
+                        "Deliveries that have failed: 1.",
                         "Payments: the statement has 88.00 CNY, we booked 0.00 CNY.");
         assertThat(discrepancies()).containsExactly("amount-over paid:420001");
     }
