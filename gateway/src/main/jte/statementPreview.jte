@@ -1,10 +1,11 @@
 @import tallygate.config.text.Messages
-@import tallygate.gateway.admin.api.StatementsApi
+@import tallygate.gateway.reconcile.imports.StatementJob
 @import tallygate.gateway.admin.console.view.PageContext
 @param PageContext context
 @param Messages text
-@param StatementsApi.Job job
-!{var preview = job.imported().orElseThrow().preview();}
+@param StatementJob job
+@param String gaps
+!{var first = job.imported().getFirst().preview(); var isOne = job.imported().size() == 1;}
 @template.layout(context = context, title = text.get("preview.title"), content = @`
 <div class="lead">
   <div><p class="crumb"><a href="/statements">${text.get("day.title")}</a></p><h1>${text.get("preview.title")}</h1><p>${text.get("preview.lead", job.account())}</p></div>
@@ -12,12 +13,19 @@
 <section class="card" aria-label="${text.get("preview.period")}">
 <header><h2>${text.get("preview.period")}</h2></header>
 <form class="in flow" method="post" action="/statements/jobs/${job.id()}/import"><input type="hidden" name="form" value="${context.formToken()}">
-<p>${text.get(!preview.coversDays() ? "preview.covers-no-day" : preview.periodStated() ? "preview.period-stated" : "preview.period-confirm")}</p>
-<p class="line"><label><span>${text.get("upload.day")}</span> <input type="date" name="day" value="${preview.periodFrom()}" required></label><label><span>${text.get("upload.through")}</span> <input type="date" name="through" value="${preview.periodThrough()}" required></label><button class="main">${text.get("upload.import")}</button></p>
+@if(isOne)
+<p>${text.get(!first.coversDays() ? "preview.covers-no-day" : first.periodStated() ? "preview.period-stated" : "preview.period-confirm")}</p>
+@else
+<p>${text.get("preview.many", job.imported().size(), job.period().orElseThrow().first(), job.period().orElseThrow().last())}</p>
+@if(!gaps.isEmpty())<p class="say wait">${text.get("preview.gaps", gaps)}</p>@endif
+@endif
+<p class="line"><label><span>${text.get("upload.day")}</span> <input type="date" name="day" value="${isOne ? first.periodFrom() : ""}" required="${isOne}"></label><label><span>${text.get("upload.through")}</span> <input type="date" name="through" value="${isOne ? first.periodThrough() : ""}" required="${isOne}"></label><button class="main">${text.get("upload.import")}</button></p>
 </form>
 </section>
-<section class="card" aria-label="${text.get("preview.totals")}">
-  <header><h2>${text.get("preview.totals")}</h2></header>
+@for(var imported : job.imported())
+!{var preview = imported.preview(); var title = isOne ? text.get("preview.totals") : imported.file();}
+<section class="card" aria-label="${title}">
+  <header><h2><bdi>${title}</bdi></h2></header>
   <div class="in">
     @for(var file : preview.files())
       <p><bdi>${context.truncate(file.name(), 200)}</bdi>: @if(file.report().isEmpty())${text.get("kind.unread-file")}@else${file.report()}, ${text.get("row-count", context.number(file.rows()))}@endif</p>
@@ -35,5 +43,6 @@
   </table>
 </section>
 @template.statementRows(context, text, text.get("preview.not-understood"), preview.notUnderstood())
-@template.statementRows(context, text, text.get("preview.first-rows"), preview.firstRows())
+@endfor
+@if(isOne)@template.statementRows(context, text, text.get("preview.first-rows"), first.firstRows())@endif
 `)

@@ -16,9 +16,8 @@
       <details><summary>${text.get("upload.more")}</summary><div class="flow">
 <p class="line"><label><span>${text.get("upload.day")}</span><input type="date" name="day"></label><label><span>${text.get("upload.through")}</span><input type="date" name="through"></label></p>
       <label><span>${text.get("upload.sha1")}</span><input name="sha1" maxlength="40" pattern="[0-9a-fA-F]{40}" autocomplete="off"></label>
-      <label class="check"><input type="checkbox" name="replace" value="true"><span>${text.get("upload.replace")}</span></label>
       </div></details>
-<label><span>${text.get("file")}</span><input type="file" name="file" required></label>
+<label><span>${text.get("file")}</span><input type="file" name="file" multiple required></label>
       <p class="line end"><button class="main" formaction="/statements/upload?preview=true">${text.get("preview.title")}</button> </p>
     </form>
   </section>

@@ -24,8 +24,9 @@ public interface OrderStore {
     /**
      * @param account that is to have its payment; empty for any
      * @param paidAt empty for now
+     * @param file that lists it; 0 for none
      */
-    record Report(String order, ShopOrder state, String account, Optional<Instant> paidAt) {}
+    record Report(String order, ShopOrder state, String account, Optional<Instant> paidAt, long file) {}
 
     /**
      * An order that the shop calls paid.
@@ -36,10 +37,6 @@ public interface OrderStore {
 
     /** Stores the orders' states. The latest report wins. A paid order stays unverified until {@link #markVerified}. */
     void save(List<Report> reports);
-
-    default void save(String order, ShopOrder reported) {
-        save(List.of(new Report(order, reported, "", Optional.empty())));
-    }
 
     /** A page of those that name this account or none, by order number. */
     List<Unverified> unverified(String source, String afterOrder, int limit);

@@ -54,7 +54,7 @@ public interface ReportStore {
     List<StatedBalance> balances(String source, Period period);
 
     /** Each replaces the balance of the same day, side, origin and currency. */
-    void saveBalances(String source, List<StatedBalance> balances);
+    void saveBalances(String source, long file, List<StatedBalance> balances);
 
     /** Replaces the balances that the day's rows state. */
     void saveColumnBalances(String source, LocalDate day, List<StatedBalance> balances);

@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import tallygate.gateway.audit.Actor;
 import tallygate.gateway.ledger.Money;
 import tallygate.gateway.reconcile.statement.BadStatementException;
 import tallygate.gateway.reconcile.statement.Contents;
@@ -40,6 +41,7 @@ public interface StatementStore {
      */
     record StoredFile(
             long id,
+            String sha256,
             String format,
             String name,
             LocalDate day,
@@ -56,8 +58,17 @@ public interface StatementStore {
             return !contents.equals(Set.of(Contents.PAYOUTS));
         }
 
-        /** Movements replace movements, and a list of payouts only another. */
+        /** False for a file with only balances or orders. */
+        public boolean hasRows() {
+            return contents.isEmpty()
+                    || !Set.of(Contents.BALANCES, Contents.ORDERS).containsAll(contents);
+        }
+
+        /** Movements replace movements, and a list of payouts or orders only another. */
         public boolean isReplacedBy(Set<Contents> other) {
+            if (!hasRows()) {
+                return contents.contains(Contents.ORDERS) && other.contains(Contents.ORDERS);
+            }
             return hasMovements()
                     ? other.contains(Contents.ACTIVITY) || other.contains(Contents.PAYOUT_ROWS)
                     : other.contains(Contents.PAYOUTS);
@@ -111,8 +122,18 @@ public interface StatementStore {
      */
     void add(StoredFile file, String source, List<StatementRow> rows, Predicate<StatementRow> belongsToDay);
 
-    /** Removes the file's rows, in several transactions. The record of its import is kept. */
+    /** Removes all that the file brought, in several transactions. The record of its import is kept. */
     void discard(StoredFile file);
+
+    /**
+     * Discards every day of an upload, with an audit entry. Files that may rely on its rows become unfinished imports.
+     *
+     * @return its days; empty if there is no such upload
+     */
+    Optional<Period> remove(String source, String sha256, String reason, Actor actor);
+
+    /** The closed periods that have a day of the upload. */
+    List<Period> closedPeriods(String source, String sha256);
 
     /** The file's stored rows by kind, currency and result. */
     List<DayTotals.RowTotal> rowTotals(long file);
@@ -132,7 +153,11 @@ public interface StatementStore {
     }
 
     /** Ordered by day. Files with only balances or orders are left out. */
-    List<StoredFile> files(String source, Period period);
+    default List<StoredFile> files(String source, Period period) {
+        return allFiles(source, period).stream().filter(StoredFile::hasRows).toList();
+    }
+
+    List<StoredFile> allFiles(String source, Period period);
 
     /** Rows of any day that have one of these as their id, their payment's id or their order number. */
     List<StoredStatementRow> rowsNaming(String source, Collection<String> ids);

@@ -67,6 +67,7 @@ class ConsoleApiParityTest {
             Map.entry("GET /statements/jobs/{}", List.of("GET /api/v1/statement-jobs/{}")),
             Map.entry("POST /statements/jobs/{}/import", List.of("POST /api/v1/statements/{}/{}")),
             Map.entry("POST /statements/run", List.of("POST /api/v1/statements/{}/{}/run")),
+            Map.entry("POST /statements/remove", List.of("POST /api/v1/statement-files/{}/{}/remove")),
             Map.entry("GET /statements/upload", List.of("GET /api/v1/statements")),
             Map.entry("POST /statements/upload", List.of("POST /api/v1/statements/{}/{}")),
             Map.entry("GET /statements/certificates/{}/{}", List.of("GET /api/v1/certificates")),

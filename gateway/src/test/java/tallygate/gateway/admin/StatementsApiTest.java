@@ -216,7 +216,11 @@ class StatementsApiTest {
         assertThat(AdminRig.body(finance.get("/books/stripe-eu?month=2026-06")))
                 .contains("2026-06-01 to 2026-06-08: No statement of this day has been imported.");
         assertThat(AdminRig.body(finance.get("/statements?day=2026-06-09")))
-                .contains("0 matched, 1 discrepancies", "Reconcile this day again");
+                .contains(
+                        "0 matched, 1 discrepancies",
+                        "Reconcile this day again",
+                        "Remove this file",
+                        job.at("/imported/sha256").asText() + " stripe-eu");
         assertThat(finance.post("/statements/run", Map.of("account", "stripe-eu", "day", "2026-06-09"))
                         .status())
                 .isEqualTo(303);

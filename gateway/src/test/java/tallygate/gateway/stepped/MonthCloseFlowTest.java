@@ -4,10 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
@@ -16,6 +18,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tallygate.gateway.json.PlainJson;
+import tallygate.signature.HashAlgorithm;
 
 /** A month from its webhooks and files to its closing, through the API. */
 @Tag("mysql")
@@ -248,6 +251,126 @@ class MonthCloseFlowTest {
         gateway.advance(Duration.ofMinutes(5));
 
         assertThat(gateway.receiver().orders("/orders")).hasSize(1);
+    }
+
+    private SteppedGateway.Response remove(String content, String more) {
+        return gateway.post(
+                "/api/v1/statement-files/shop/" + HexFormat.of().formatHex(HashAlgorithm.SHA256.of(content))
+                        + "/remove",
+                "{\"reason\":\"wrong file\"" + more + "}");
+    }
+
+    private String paidOrder(String order) {
+        return "orderId,status,paidAt\n" + order + ",paid," + first + " 10:00:00\n";
+    }
+
+    @Test
+    void removingFilesTakesBackAllThatTheyBrought() throws Exception {
+        pay("A", 4500, "eur", 0);
+        List<String> files = List.of(
+                ACTIVITY + charge("X", 7, "7.00,eur", 2), payout(6), summary(first, 10, day(3), 99), paidOrder("Y"));
+        for (String file : files) {
+            upload("report", file);
+        }
+        assertThat(openKinds()).contains("callback-missing", "bank-miss", "balance-gap", "order-unpaid");
+
+        for (String file : files) {
+            json(remove(file, ""));
+        }
+
+        assertThat(openKinds()).isEmpty();
+        for (String table : List.of(
+                "statement_row",
+                "statement_payout",
+                "statement_balance",
+                "statement_pool",
+                "told_order",
+                "unverified_order")) {
+            assertThat(gateway.number("SELECT COUNT(*) FROM " + table))
+                    .as(table)
+                    .isZero();
+        }
+        assertThat(gateway.column("SELECT reason FROM audit_log WHERE action = 'statement-removed'"))
+                .hasSize(4)
+                .containsOnly("wrong file");
+        assertThat(remove(files.getFirst(), "").status()).isEqualTo(404);
+    }
+
+    @Test
+    void aClosedMonthLosesAFileOnlyWhenThatIsConfirmed() throws Exception {
+        pay("A", 4500, "eur", 0);
+        String file = ACTIVITY + charge("A", 45, "45.00,eur", 0);
+        upload("activity", file);
+        json(gateway.post(books("/close"), "{}"));
+
+        assertThat(remove(file, "").status()).isEqualTo(409);
+        assertThat(month().path("complete").asBoolean()).isTrue();
+
+        json(remove(file, ",\"changeClosed\":true"));
+        assertThat(month().path("complete").asBoolean()).isFalse();
+        assertThat(sheet("later")).anyMatch(line -> line.contains("45.00"));
+    }
+
+    @Test
+    void aFileThatSharedRowsWithARemovedOneMustBeImportedAgain() throws Exception {
+        String shorter = ACTIVITY + charge("A", 45, "45.00,eur", 0);
+        String longer = shorter + charge("B", 20, "20.00,eur", 0);
+        pay("B", 2000, "eur", 0);
+        upload("activity", shorter);
+        upload("activity", longer);
+
+        json(remove(shorter, ""));
+        assertThat(month().path("complete").asBoolean()).isFalse();
+
+        upload("activity", longer);
+        assertThat(gateway.number("SELECT COUNT(*) FROM statement_row")).isEqualTo(2);
+        assertThat(openKinds()).containsExactly("callback-missing");
+    }
+
+    @Test
+    void removingAForeignSummaryKeepsTheOwn() throws Exception {
+        String foreign = summary(first, 1, day(3), 2).replace("eur", "gbp");
+        upload("activity", ACTIVITY);
+        upload("summary", summary(first, 10, day(3), 10));
+        upload("summary", foreign);
+
+        json(remove(foreign, ""));
+
+        assertThat(openKinds()).isEmpty();
+        assertThat(month().path("settled").findValuesAsText("status")).containsExactly("agrees");
+    }
+
+    @Test
+    void theOrdersAndBalancesOfAnEarlierVersionCanBeRemovedToo() throws Exception {
+        List<String> files = List.of(summary(first, 10, day(3), 99), paidOrder("Y"));
+        for (String file : files) {
+            upload("report", file);
+        }
+        gateway.execute("ALTER TABLE told_order DROP COLUMN file_id");
+        gateway.execute("ALTER TABLE statement_balance DROP COLUMN file_id");
+        for (String sql : Files.readString(Path.of("src/main/resources/db/migration/V44__file_origins.sql"))
+                .split(";\n")) {
+            gateway.execute(sql);
+        }
+
+        for (String file : files) {
+            json(remove(file, ""));
+        }
+
+        assertThat(gateway.number("SELECT COUNT(*) FROM unverified_order")).isZero();
+        assertThat(gateway.number("SELECT COUNT(*) FROM statement_balance")).isZero();
+    }
+
+    @Test
+    void anOrderExportReplacesOnlyOrders() throws Exception {
+        pay("A", 4500, "eur", 0);
+        upload("activity", ACTIVITY + charge("A", 45, "45.00,eur", 0));
+        uploadAs("wrong.csv", paidOrder("#A"));
+        assertThat(openKinds()).containsExactly("order-unpaid");
+
+        uploadAs("right.csv&replace=true", paidOrder("A"));
+
+        assertThat(month().path("complete").asBoolean()).isTrue();
     }
 
     @Test

@@ -68,7 +68,8 @@ public final class OrdersApi {
                     order,
                     reported,
                     request.account().orElse(""),
-                    request.paidAt().map(Instant::parse))));
+                    request.paidAt().map(Instant::parse),
+                    0)));
             return AdminResponse.none();
         } catch (DateTimeException e) {
             throw ProblemException.badRequest(

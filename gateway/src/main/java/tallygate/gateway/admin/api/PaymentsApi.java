@@ -48,9 +48,14 @@ public final class PaymentsApi {
                 AdminRoute.get("/api/v1/orders/totals", Permission.READ, "orders.totals", this::totals)
                         .query("orderId", "the merchant's order number")
                         .responseType(OrderTotalsView.class),
-                AdminRoute.post("/api/v1/backfills", Permission.RECONCILE, "backfills.run", this::backfill)
-                        .body(BackfillRequest.class)
-                        .responseType(Backfill.BackfillReport.class));
+                backfillRoute(backfill));
+    }
+
+    public static AdminRoute backfillRoute(Backfill backfill) {
+        return AdminRoute.post(
+                        "/api/v1/backfills", Permission.RECONCILE, "backfills.run", call -> backfill(backfill, call))
+                .body(BackfillRequest.class)
+                .responseType(Backfill.BackfillReport.class);
     }
 
     private AdminResponse totals(AdminRequest call) {
@@ -61,7 +66,7 @@ public final class PaymentsApi {
         return AdminResponse.ok(new OrderTotalsView(order, account.totals(), account.isComplete()));
     }
 
-    private AdminResponse backfill(AdminRequest call) {
+    private static AdminResponse backfill(Backfill backfill, AdminRequest call) {
         BackfillRequest request = call.body(BackfillRequest.class);
         try {
             return AdminResponse.ok(backfill.run(

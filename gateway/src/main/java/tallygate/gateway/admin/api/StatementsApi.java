@@ -1,6 +1,7 @@
 package tallygate.gateway.admin.api;
 
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.LocalDate;
@@ -21,6 +22,7 @@ import tallygate.gateway.admin.web.ProblemException;
 import tallygate.gateway.discrepancy.Sentence;
 import tallygate.gateway.identity.Permission;
 import tallygate.gateway.operations.LocalizedText;
+import tallygate.gateway.operations.OperatorAction;
 import tallygate.gateway.reconcile.CompletenessCertificate;
 import tallygate.gateway.reconcile.RowAccounting;
 import tallygate.gateway.reconcile.StatementStore;
@@ -41,6 +43,8 @@ public final class StatementsApi {
     private static final Duration RUN_WAIT = Duration.ofSeconds(50);
     /** Uploads have no request timeout. */
     private static final Duration IMPORT_WAIT = Duration.ofHours(6);
+
+    private static final Period ALL_DAYS = new Period(LocalDate.EPOCH, LocalDate.of(3000, 1, 1));
 
     static final String LANG = "zh: sentences in Chinese";
     private static final String THROUGH = "the last day of a period that starts with day";
@@ -83,6 +87,9 @@ public final class StatementsApi {
 
     /** @param dryRun match only, without writing or querying the provider */
     public record Wish(Optional<Boolean> dryRun) {}
+
+    /** @param changeClosed required if the file has a day of a closed period */
+    public record Removal(Optional<String> reason, Optional<Boolean> changeClosed) {}
 
     /**
      * The result of a run.
@@ -147,7 +154,8 @@ public final class StatementsApi {
             String state,
             long rows,
             String detail,
-            Optional<RowAccounting> accounting) {}
+            Optional<RowAccounting> accounting,
+            Optional<String> sha256) {}
 
     /**
      * A background import or run.
@@ -186,7 +194,7 @@ public final class StatementsApi {
                     status.phase().name().toLowerCase(Locale.ROOT),
                     status.rows(),
                     status.totalRows(),
-                    job.imported().map(Imported::of),
+                    job.imported().stream().findFirst().map(Imported::of),
                     runs.size() == 1 ? Optional.of(runs.getFirst()) : Optional.empty(),
                     job.error().map(error -> error.in(language)),
                     job.period().map(period -> period.last().toString()).orElse(""),
@@ -248,6 +256,13 @@ public final class StatementsApi {
                         Permission.RECONCILE,
                         "statements.fetch",
                         this::fetch),
+                AdminRoute.post(
+                                "/api/v1/statement-files/{account}/{sha256}/remove",
+                                Permission.RECONCILE,
+                                "statements.remove",
+                                this::remove)
+                        .body(Removal.class)
+                        .responseType(Job.class),
                 AdminRoute.get("/api/v1/statements", Permission.READ, "statements.list", this::list)
                         .query("day", "the statement day, such as 2026-03-01")
                         .lists(Statement.class),
@@ -296,12 +311,49 @@ public final class StatementsApi {
         var step = flag(call, "dryRun")
                 ? StatementService.Step.VALIDATE
                 : async ? StatementService.Step.IMPORT_AND_RUN : StatementService.Step.IMPORT;
-        StatementJob job = start(() -> statementService.upload(
-                        account, upload, step, call.upload().content()))
+        StatementJob job = start(() -> statementService.upload(account, upload, step, folder -> oneFile(call, folder)))
                 .orElseThrow(() -> unknownAccount(account));
         return !async && succeedsWithin(job, IMPORT_WAIT, language(call))
-                ? AdminResponse.ok(Imported.of(job.imported().orElseThrow()))
+                ? AdminResponse.ok(Imported.of(job.imported().getFirst()))
                 : accepted(job);
+    }
+
+    /** Of a form, the API takes the first file. */
+    private static Map<Path, String> oneFile(AdminRequest call, Path folder) throws IOException {
+        return Map.of(call.upload().content().saveIn(folder).keySet().iterator().next(), "");
+    }
+
+    private AdminResponse remove(AdminRequest call) {
+        Removal removal = call.body(Removal.class);
+        StatementJob job =
+                remove(statementService, statements, call.path("account"), call.path("sha256"), removal, call);
+        return succeedsWithin(job, RUN_WAIT, language(call))
+                ? AdminResponse.ok(Job.of(job, language(call)))
+                : accepted(job);
+    }
+
+    /** Checks and starts the removal of a file, for console and API. */
+    public static StatementJob remove(
+            StatementService service,
+            StatementStore store,
+            String account,
+            String sha256,
+            Removal removal,
+            AdminRequest call) {
+        String reason = OperatorAction.checkedReason(removal.reason().orElse(""));
+        if (store.allFiles(account, ALL_DAYS).stream()
+                .noneMatch(file -> file.sha256().equals(sha256))) {
+            throw ProblemException.notFound("error.no-statement-file");
+        }
+        List<Period> closed = store.closedPeriods(account, sha256);
+        if (!closed.isEmpty() && !removal.changeClosed().orElse(false)) {
+            throw ProblemException.conflict(
+                    "error.period-closed",
+                    closed.getFirst().first(),
+                    closed.getFirst().last());
+        }
+        return start(() -> service.remove(account, sha256, reason, call.actor()))
+                .orElseThrow(() -> unknownAccount(account));
     }
 
     private static boolean flag(AdminRequest call, String name) {
@@ -370,7 +422,8 @@ public final class StatementsApi {
 
     private AdminResponse fetch(AdminRequest call) {
         String account = call.path("account");
-        if (!statementService.fetch(account, day(call.path("day")))) {
+        Optional<StatementJob> job = start(() -> statementService.fetch(account, day(call.path("day"))));
+        if (job.isEmpty()) {
             throw new ProblemException(Problem.of(
                     422,
                     "not-fetchable",
@@ -378,7 +431,17 @@ public final class StatementsApi {
                     "Account " + account
                             + " has no endpoint with API credentials for daily statements. Import the file instead."));
         }
-        return AdminResponse.json(202, Map.of("account", account, "day", call.path("day"), "state", "wanted"));
+        return AdminResponse.json(
+                202,
+                Map.of(
+                        "account",
+                        account,
+                        "day",
+                        call.path("day"),
+                        "state",
+                        "wanted",
+                        "id",
+                        job.get().id()));
     }
 
     private AdminResponse list(AdminRequest call) {
@@ -386,7 +449,7 @@ public final class StatementsApi {
         List<Statement> found = new ArrayList<>();
         for (String account : statementService.accounts()) {
             statements
-                    .files(account, day)
+                    .allFiles(account, Period.of(day))
                     .forEach(file -> found.add(new Statement(
                             account,
                             day.toString(),
@@ -396,7 +459,8 @@ public final class StatementsApi {
                             "",
                             file.isFund()
                                     ? Optional.empty()
-                                    : Optional.of(RowAccounting.of(file, statements.rowTotals(file.id()))))));
+                                    : Optional.of(RowAccounting.of(file, statements.rowTotals(file.id()))),
+                            Optional.of(file.sha256()))));
         }
         fetches.ofDay(day)
                 .forEach(fetch -> found.add(new Statement(
@@ -406,6 +470,7 @@ public final class StatementsApi {
                         fetch.state(),
                         0,
                         fetch.detail(),
+                        Optional.empty(),
                         Optional.empty())));
         return AdminResponse.list(found);
     }

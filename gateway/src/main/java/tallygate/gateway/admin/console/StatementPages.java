@@ -50,8 +50,11 @@ public final class StatementPages {
         List<Row> rows = new ArrayList<>();
         store.certificates(day).forEach(certificate -> rows.add(certificate(context, certificate)));
         List<Listing.Choice> imported = new ArrayList<>();
+        List<Listing.Choice> removable = new ArrayList<>();
         for (String account : accounts.get()) {
-            List<StatementStore.StoredFile> files = store.files(account, day);
+            List<StatementStore.StoredFile> files = store.allFiles(account, Period.of(day));
+            files.forEach(file ->
+                    removable.add(new Listing.Choice(file.sha256() + " " + account, account + ": " + file.name())));
             if (!files.isEmpty()) {
                 imported.add(new Listing.Choice(account, account));
             }
@@ -72,6 +75,16 @@ public final class StatementPages {
                     text.get("run.button"),
                     Listing.Field.choice(text.get("account"), "account", imported),
                     Listing.Field.preset("", "day", day.toString()));
+            list.form(
+                    text.get("remove.title"),
+                    "/statements/remove",
+                    text.get("remove.button"),
+                    Listing.Field.choice(text.get("file"), "file", removable),
+                    Listing.Field.text(text.get("remove.reason"), "reason"),
+                    Listing.Field.checks(
+                            text.get("remove.closed"),
+                            "changeClosed",
+                            List.of(new Listing.Choice("true", text.get("remove.closed.confirm")))));
         }
         return views.table(call, list);
     }
@@ -110,9 +123,11 @@ public final class StatementPages {
                         ? Cell.withIcon("good", text.get("file.imported"))
                         : Cell.withIcon("warn", text.get("file.unfinished")),
                 Cell.of(
-                        file.isFund()
-                                ? text.get("row-count", context.number(file.rowsNew() + file.rowsKnown()))
-                                : RowAccounting.of(file, store.rowTotals(file.id()))
-                                        .describe(text)));
+                        !file.hasRows()
+                                ? text.get("file.no-rows")
+                                : file.isFund()
+                                        ? text.get("row-count", context.number(file.rowsNew() + file.rowsKnown()))
+                                        : RowAccounting.of(file, store.rowTotals(file.id()))
+                                                .describe(text)));
     }
 }

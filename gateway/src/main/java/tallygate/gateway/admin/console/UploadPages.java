@@ -3,13 +3,13 @@ package tallygate.gateway.admin.console;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.LocalDate;
-import java.util.Arrays;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.IntStream;
+import java.util.Set;
+import java.util.stream.Collectors;
 import tallygate.config.text.Language;
+import tallygate.config.text.Messages;
 import tallygate.gateway.admin.api.StatementsApi;
 import tallygate.gateway.admin.console.view.PageContext;
 import tallygate.gateway.admin.console.view.Views;
@@ -29,7 +29,7 @@ import tallygate.signature.Header;
 
 /** Console pages for uploading and previewing statements, following jobs and downloading certificates. */
 public final class UploadPages {
-    private static final int CHUNK_BYTES = 8_192;
+
     /** Longer jobs get a progress page. */
     private static final Duration WAIT = Duration.ofSeconds(5);
 
@@ -50,6 +50,7 @@ public final class UploadPages {
                         .uploads(),
                 AdminRoute.get("/statements/jobs/{job}", Permission.RECONCILE, this::job),
                 AdminRoute.post("/statements/jobs/{job}/import", Permission.RECONCILE, this::confirm),
+                AdminRoute.post("/statements/remove", Permission.RECONCILE, this::remove),
                 AdminRoute.post("/statements/run", Permission.RECONCILE, this::run),
                 AdminRoute.get("/statements/certificates/{day}/{endpoint}", Permission.READ, this::certificate));
     }
@@ -69,7 +70,7 @@ public final class UploadPages {
         Map<String, String> fields = call.upload().fields();
         var upload = new StatementService.Upload(
                 period(Optional.ofNullable(fields.get("day")), Optional.ofNullable(fields.get("through"))),
-                call.upload().fileName(),
+                "",
                 fields.getOrDefault("sha1", "").strip(),
                 call.actor().name(),
                 fields.containsKey("replace"));
@@ -82,7 +83,7 @@ public final class UploadPages {
                                 fields.getOrDefault("account", ""),
                                 upload,
                                 step,
-                                call.upload().content()))
+                                call.upload().content()::saveIn))
                         .orElseThrow(UploadPages::unknownAccount));
     }
 
@@ -105,6 +106,21 @@ public final class UploadPages {
                                 StatementsApi.period(call.requiredField("day"), call.form("through")),
                                 false))
                         .orElseThrow(UploadPages::unknownAccount));
+    }
+
+    private AdminResponse remove(AdminRequest call) {
+        List<String> digestAndAccount = List.of(call.requiredField("file").split(" ", 2));
+        var removal = new StatementsApi.Removal(
+                call.form("reason"), call.form("changeClosed").map(Boolean::valueOf));
+        return follow(
+                call,
+                StatementsApi.remove(
+                        statementService,
+                        statements,
+                        digestAndAccount.getLast(),
+                        digestAndAccount.getFirst(),
+                        removal,
+                        call));
     }
 
     private static ProblemException unknownAccount() {
@@ -137,16 +153,31 @@ public final class UploadPages {
         if (finished && !job.reports().isEmpty()) {
             return follow(call, job);
         }
-        Map<String, Object> values =
-                Map.of("job", StatementsApi.Job.of(job, language), "text", StatementPages.messages(page));
+        Messages text = StatementPages.messages(page);
         if (finished) {
-            return views.page(call, "statementPreview", values);
+            return job.imported().isEmpty()
+                    ? AdminResponse.seeOther("/statements")
+                    : views.page(call, "statementPreview", Map.of("job", job, "text", text, "gaps", gaps(job)));
         }
+        Map<String, Object> values = Map.of("job", StatementsApi.Job.of(job, language), "text", text);
         return new AdminResponse.Whole(new HttpReply(
                 200,
                 List.of(new Header("Refresh", "2")),
                 "text/html; charset=utf-8",
                 views.text(page, "statementProgress", values).getBytes(StandardCharsets.UTF_8)));
+    }
+
+    /** The days between the files for which a kind of statement is missing. */
+    private static String gaps(StatementJob job) {
+        Map<String, Set<LocalDate>> byFormat = job.imported().stream()
+                .filter(file -> file.preview().coversDays())
+                .collect(Collectors.groupingBy(
+                        file -> file.preview().format(),
+                        Collectors.flatMapping(file -> file.period().days().stream(), Collectors.toSet())));
+        return job.period().orElseThrow().days().stream()
+                .filter(day -> byFormat.values().stream().anyMatch(days -> !days.contains(day)))
+                .map(LocalDate::toString)
+                .collect(Collectors.joining(", "));
     }
 
     private AdminResponse certificate(AdminRequest call) {
@@ -161,13 +192,6 @@ public final class UploadPages {
                 List.of(
                         new Header("Content-Disposition", "attachment; filename=\"" + name + "\""),
                         new Header("Tallygate-Digest", found.digest())),
-                chunks(found.body().getBytes(StandardCharsets.UTF_8)));
-    }
-
-    /** Sends exactly the bytes that the certificate's digest covers. */
-    private static Iterator<byte[]> chunks(byte[] whole) {
-        return IntStream.iterate(0, at -> at < whole.length, at -> at + CHUNK_BYTES)
-                .mapToObj(at -> Arrays.copyOfRange(whole, at, Math.min(whole.length, at + CHUNK_BYTES)))
-                .iterator();
+                List.of(found.body().getBytes(StandardCharsets.UTF_8)).iterator());
     }
 }

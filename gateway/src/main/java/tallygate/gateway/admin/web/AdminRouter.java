@@ -7,6 +7,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import tallygate.gateway.http.codec.HttpReply;
+import tallygate.gateway.identity.Caller;
+import tallygate.signature.RawRequest;
 
 /** Matches requests to routes; literal paths win over patterns. */
 public final class AdminRouter {
@@ -41,6 +44,21 @@ public final class AdminRouter {
         }
 
         record Nothing() implements Match {}
+    }
+
+    /** Runs an API route for a command that has opened the database itself, and so needs no authentication. */
+    public HttpReply callLocally(RawRequest request, Caller caller, Upload upload) {
+        try {
+            if (match(request.method(), request.path())
+                            instanceof Match.Found(AdminRoute route, Map<String, String> path)
+                    && route.action().handle(new AdminRequest(request, caller, path, "", upload))
+                            instanceof AdminResponse.Whole(HttpReply reply)) {
+                return reply;
+            }
+            throw ProblemException.notFound("error.no-page", request.path());
+        } catch (ProblemException e) {
+            return e.problem().reply(List.of());
+        }
     }
 
     /** HEAD matches GET routes. */

@@ -9,26 +9,37 @@ import com.linecorp.armeria.common.util.Exceptions;
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.file.Path;
+import java.util.Collections;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.stream.IntStream;
 
-/** Reads a form's fields, then streams its file. Armeria parses; this class enforces the limits. */
+/** Reads a form's fields, then streams its files. Armeria parses; this class enforces the limits. */
 final class MultipartForm {
     static final int CHUNK = 128 * 1024;
     private static final int FIELD_BYTES_MAX = 4_096;
     private static final int FIELDS_MAX = 20;
+    private static final int FILES_MAX = 400;
+    private static final int BOUNDARY_LINE_MAX = 256;
     private static final int FILE_NAME_MAX = 255;
-    /** Armeria buffers part headers without a limit, so the file must start within this many chunks. */
+    /** Armeria buffers part headers without a limit, so each file must start within this many chunks. */
     private static final int HEAD_CHUNKS_MAX = 4;
 
     private static final ExecutorService READERS = Executors.newVirtualThreadPerTaskExecutor();
 
     private final Map<String, String> fields = new HashMap<>();
-    private final CompletableFuture<BodyPart> file = new CompletableFuture<>();
+    private final Map<Path, String> files = Collections.synchronizedMap(new LinkedHashMap<>());
+    private final CompletableFuture<Boolean> firstFile = new CompletableFuture<>();
+    /** No file is read until the caller, who checks the fields first, names a folder. */
+    private final CompletableFuture<Path> folder = new CompletableFuture<>();
+
+    private volatile boolean isInFile;
     private int parts;
 
     private MultipartForm() {}
@@ -50,14 +61,14 @@ final class MultipartForm {
                 .executor(READERS)
                 .build();
         var decoded = Multipart.from(boundary, chunks).bodyParts();
-        var _ = decoded.mapAsync(this::accept)
-                .subscribe()
-                .whenComplete((_, failure) -> file.completeExceptionally(
-                        failure == null ? new IOException("the form has no file") : failure));
+        // Unlike subscribe, collect also waits for the last file and reports its failure.
+        CompletableFuture<?> end = decoded.mapAsync(this::accept).collect();
+        var _ = end.whenComplete((_, failure) ->
+                firstFile.completeExceptionally(failure == null ? new IOException("the form has no file") : failure));
         try {
-            BodyPart part = file.join();
-            return new Upload(fields, fileName(part), part.content().toInputStream(data -> data), () -> {
-                part.content().abort();
+            firstFile.join();
+            return new Upload(fields, target -> saveIn(target, end), () -> {
+                folder.cancel(false);
                 decoded.abort();
             });
         } catch (CompletionException e) {
@@ -66,16 +77,39 @@ final class MultipartForm {
         }
     }
 
+    private Map<Path, String> saveIn(Path target, CompletableFuture<?> end) throws IOException {
+        folder.complete(target);
+        try {
+            end.join();
+            return files;
+        } catch (CompletionException e) {
+            throw new IOException(Exceptions.peel(e).getMessage(), e);
+        }
+    }
+
+    private boolean save(BodyPart part, Path target) {
+        try (InputStream content = part.content().toInputStream(data -> data)) {
+            files.put(Upload.save(content, target), fileName(part));
+            isInFile = false;
+            return true;
+        } catch (IOException e) {
+            throw new CompletionException(e);
+        }
+    }
+
     private CompletableFuture<Boolean> accept(BodyPart part) {
-        require(part, ++parts <= FIELDS_MAX, "the form has more than " + FIELDS_MAX + " fields");
         if (part.filename() != null) {
+            require(part, files.size() < FILES_MAX, "the form has more than " + FILES_MAX + " files");
             require(
                     part,
                     fileName(part).length() <= FILE_NAME_MAX,
                     "the file name is longer than " + FILE_NAME_MAX + " characters");
-            file.complete(part);
-            return new CompletableFuture<>(); // never completed, so no later part is requested
+            isInFile = true;
+            firstFile.complete(true);
+            return folder.thenApplyAsync(target -> save(part, target), READERS)
+                    .whenComplete((_, _) -> part.content().abort());
         }
+        require(part, ++parts < FIELDS_MAX, "the form has " + FIELDS_MAX + " fields or more");
         return part.aggregate().thenApply(field -> {
             require(
                     part,
@@ -99,11 +133,12 @@ final class MultipartForm {
     }
 
     /**
-     * Armeria's parser can miss a boundary whose line is split between two chunks. So all fields arrive in the first
-     * chunk, and the end of the body is appended to the chunk before it.
+     * Armeria's parser can miss a boundary whose line is split between two chunks. So a chunk ends with a line if one ends
+     * nearby, and the end of the body is appended to the chunk before it.
      */
     private final class Chunks extends BufferedInputStream {
         private int reads;
+        private int filesSeen;
 
         Chunks(InputStream body) {
             super(body);
@@ -111,7 +146,10 @@ final class MultipartForm {
 
         @Override
         public synchronized int read(byte[] buffer, int offset, int length) throws IOException {
-            if (++reads > HEAD_CHUNKS_MAX && !file.isDone()) {
+            // Small files can begin and end between two reads.
+            reads = isInFile || filesSeen != files.size() ? 0 : reads + 1;
+            filesSeen = files.size();
+            if (reads > HEAD_CHUNKS_MAX) {
                 throw new IOException("the fields before the file are too long");
             }
             mark(length);
@@ -124,7 +162,11 @@ final class MultipartForm {
                 filled += read;
             }
             reset();
-            return (int) skip(Math.min(length, CHUNK));
+            int last = IntStream.range(CHUNK, Math.min(length, CHUNK + BOUNDARY_LINE_MAX))
+                    .filter(at -> buffer[offset + at] == '\n')
+                    .findFirst()
+                    .orElse(Math.min(length, CHUNK) - 1);
+            return (int) skip(last + 1L);
         }
 
         /** Armeria sizes its reads by this. */

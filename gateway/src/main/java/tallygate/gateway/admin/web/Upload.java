@@ -1,26 +1,49 @@
 package tallygate.gateway.admin.web;
 
+import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Map;
 
 /**
  * A streamed request body.
  *
- * @param fields of a form, before its file; empty for a bare body
- * @param fileName as the form says, without any folder; empty for a bare body
- * @param content ends where the file ends; reading it throws an IOException when the request is cut off or too long
+ * @param fields of a form, before its files; empty for a bare body
  * @param release frees the form parser's buffers
  */
-public record Upload(Map<String, String> fields, String fileName, InputStream content, Runnable release)
-        implements AutoCloseable {
+public record Upload(Map<String, String> fields, Content content, Runnable release) implements AutoCloseable {
     public static final Upload NONE = of(InputStream.nullInputStream());
+
+    public interface Content {
+        /**
+         * Saves the files in the folder, which it creates, unless they are on disk already.
+         *
+         * @return the files in their order, each with its name in the form; a bare body has an empty name
+         * @throws IOException if the request is cut off or too long
+         */
+        Map<Path, String> saveIn(Path folder) throws IOException;
+    }
 
     public Upload {
         fields = Map.copyOf(fields);
     }
 
     static Upload of(InputStream body) {
-        return new Upload(Map.of(), "", body, () -> {});
+        return new Upload(Map.of(), folder -> Map.of(save(body, folder), ""), () -> {});
+    }
+
+    public static Upload of(Path file) {
+        return new Upload(Map.of(), _ -> Map.of(file, ""), () -> {});
+    }
+
+    static Path save(InputStream content, Path folder) throws IOException {
+        Path file = Files.createTempFile(Files.createDirectories(folder), "upload", ".part");
+        try (OutputStream out = Files.newOutputStream(file)) {
+            content.transferTo(out);
+        }
+        return file;
     }
 
     @Override

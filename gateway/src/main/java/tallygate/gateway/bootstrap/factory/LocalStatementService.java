@@ -1,26 +1,32 @@
 package tallygate.gateway.bootstrap.factory;
 
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
+import tallygate.gateway.audit.Actor;
+import tallygate.gateway.discrepancy.Sentence;
+import tallygate.gateway.mysql.MySqlStores;
 import tallygate.gateway.reconcile.Account;
 import tallygate.gateway.reconcile.imports.FetchStore;
+import tallygate.gateway.reconcile.imports.StatementFetcher;
 import tallygate.gateway.reconcile.imports.StatementImport;
 import tallygate.gateway.reconcile.imports.StatementJob;
 import tallygate.gateway.reconcile.imports.StatementJobs;
 import tallygate.gateway.reconcile.imports.StatementService;
 import tallygate.gateway.reconcile.run.Reconciliation;
+import tallygate.gateway.reconcile.statement.BadStatementException;
 import tallygate.gateway.reconcile.statement.Period;
 import tallygate.gateway.runtime.RuntimeContext;
 
@@ -29,25 +35,50 @@ final class LocalStatementService implements StatementService {
     private static final Duration UPLOAD_LIFETIME = Duration.ofDays(1);
 
     private final ConfiguredAccounts accounts;
-    private final FetchStore fetches;
+    private final MySqlStores stores;
+    private final StatementFetcher fetcher;
     private final Path uploadFolder;
     private final StatementImport importer;
     private final Reconciliation reconciliation;
     private final InstantSource clock;
     private final StatementJobs jobs;
-    private final Map<String, StatementImport.Request> previews = new ConcurrentHashMap<>();
+    private final Map<String, Saved> previews = new ConcurrentHashMap<>();
+
+    /** @param files with their names */
+    private record Saved(Path folder, Map<Path, String> files, Upload upload) {
+        Saved confirmed(Optional<Period> period, String importedBy) {
+            Optional<Period> days = files.size() == 1 ? period.or(upload::period) : period;
+            return new Saved(
+                    folder, files, new Upload(days, upload.name(), upload.sha1(), importedBy, upload.replace()));
+        }
+
+        /** Only the first file replaces, so that the others are added to it. */
+        List<StatementImport.Request> requests() {
+            List<StatementImport.Request> requests = new ArrayList<>();
+            files.forEach((file, name) -> requests.add(new StatementImport.Request(
+                    file,
+                    upload.period().filter(_ -> files.size() == 1),
+                    upload.sha1(),
+                    upload.importedBy(),
+                    name.isEmpty() ? upload.name() : name,
+                    upload.replace() && requests.isEmpty())));
+            return requests;
+        }
+    }
 
     LocalStatementService(
             ConfiguredAccounts accounts,
             StatementImport importer,
             Reconciliation reconciliation,
-            FetchStore fetches,
+            StatementFetcher fetcher,
+            MySqlStores stores,
             Path uploadFolder,
             RuntimeContext runtime) {
         this.accounts = accounts;
         this.importer = importer;
         this.reconciliation = reconciliation;
-        this.fetches = fetches;
+        this.fetcher = fetcher;
+        this.stores = stores;
         this.uploadFolder = uploadFolder;
         this.jobs = new StatementJobs(runtime.random());
         this.clock = runtime.clock();
@@ -59,76 +90,106 @@ final class LocalStatementService implements StatementService {
     }
 
     @Override
-    public Optional<StatementJob> upload(String name, Upload upload, Step step, InputStream content)
-            throws IOException {
+    public Optional<StatementJob> upload(String name, Upload upload, Step step, Content content) throws IOException {
         Optional<Account> account = accounts.account(name);
         if (account.isEmpty()) {
             return Optional.empty();
         }
-        Path folder = Files.createDirectories(uploadFolder);
-        deleteAbandonedUploads(folder);
-        Path file = Files.createTempFile(folder, "upload", ".part");
+        deleteAbandonedUploads();
+        Path folder = uploadFolder.resolve(UUID.randomUUID().toString());
         try {
-            try (OutputStream out = Files.newOutputStream(file)) {
-                content.transferTo(out);
-            }
-            return Optional.of(start(
-                    account.get(),
-                    new StatementImport.Request(
-                            file, upload.period(), upload.sha1(), upload.importedBy(), upload.name(), upload.replace()),
-                    step));
+            Saved saved = new Saved(folder, content.saveIn(folder), upload);
+            return Optional.of(start(account.get(), saved, saved.files().size() > 1 ? Step.PREVIEW : step));
         } catch (IOException | RuntimeException e) {
-            Files.deleteIfExists(file);
+            delete(folder);
             throw e;
         }
     }
 
-    private void deleteAbandonedUploads(Path folder) throws IOException {
+    private void deleteAbandonedUploads() throws IOException {
         long cutoff = clock.instant().minus(UPLOAD_LIFETIME).toEpochMilli();
-        try (Stream<Path> files = Files.list(folder)) {
-            for (Path file :
-                    files.filter(path -> path.toFile().lastModified() < cutoff).toList()) {
-                Files.deleteIfExists(file);
+        for (Path upload : deletableIn(uploadFolder)) {
+            if (upload.toFile().lastModified() < cutoff) {
+                delete(upload);
             }
         }
-        previews.values().removeIf(request -> Files.notExists(request.file()));
+        previews.values().removeIf(saved -> Files.notExists(saved.folder()));
     }
 
-    private StatementJob start(Account account, StatementImport.Request request, Step step) {
-        return jobs.start(account.source(), request.period(), job -> {
+    /** A command may have no access to the data directory, and then leaves it alone. */
+    private static List<Path> deletableIn(Path folder) throws IOException {
+        if (!Files.isDirectory(folder) || !Files.isWritable(folder)) {
+            return List.of();
+        }
+        try (Stream<Path> files = Files.list(folder)) {
+            return files.toList();
+        }
+    }
+
+    private static void delete(Path upload) throws IOException {
+        for (Path file : deletableIn(upload)) {
+            Files.deleteIfExists(file);
+        }
+        if (Files.exists(upload)) {
+            Files.deleteIfExists(upload);
+        }
+    }
+
+    private StatementJob start(Account account, Saved saved, Step step) {
+        Optional<Period> requested = saved.upload().period();
+        return jobs.start(account.source(), requested, job -> {
             try {
-                job.setImported(
-                        importer.importFile(account, request, step == Step.VALIDATE || step == Step.PREVIEW, job));
+                for (StatementImport.Request request : saved.requests()) {
+                    job.addImported(
+                            importer.importFile(account, request, step == Step.VALIDATE || step == Step.PREVIEW, job));
+                }
+                Period days = Stream.concat(
+                                requested.stream(), job.imported().stream().map(StatementImport.Imported::days))
+                        .reduce(Period::span)
+                        .orElseThrow();
+                if (days.isTooLong()) {
+                    throw new BadStatementException(Sentence.of("file.long-period", days.sentence()));
+                }
                 if (step == Step.PREVIEW) {
-                    previews.put(job.id(), request);
+                    previews.put(job.id(), saved);
+                } else if (step == Step.IMPORT_AND_RUN) {
+                    if (saved.files().size() > 1 && requested.isPresent()) {
+                        Stream.concat(Stream.of(account), account.fund().stream())
+                                .forEach(kind -> importEmptyDays(kind, job, saved.upload()));
+                    }
+                    job.setReports(reconciliation.run(account, days, false, job));
                 }
             } finally {
-                if (step != Step.PREVIEW || job.imported().isEmpty()) {
-                    Files.deleteIfExists(request.file());
+                if (!previews.containsKey(job.id())) {
+                    delete(saved.folder());
                 }
             }
-            if (step == Step.IMPORT_AND_RUN) {
-                job.setReports(
-                        reconciliation.run(account, job.imported().orElseThrow().days(), false, job));
-            }
         });
+    }
+
+    /** For the days of the confirmed period that have no file of this kind, if the upload has the kind. */
+    private void importEmptyDays(Account kind, StatementJob job, Upload upload) {
+        String format = kind.format().code();
+        if (job.imported().stream()
+                .map(StatementImport.Imported::preview)
+                .noneMatch(file -> file.coversDays() && file.format().equals(format))) {
+            return;
+        }
+        for (LocalDate day : upload.period().orElseThrow().days()) {
+            if (stores.statements().files(kind.source(), day).stream()
+                    .noneMatch(file -> file.hasMovements() && file.format().equals(format))) {
+                importer.importEmptyDay(kind, day, upload.importedBy());
+            }
+        }
     }
 
     @Override
     public Optional<StatementJob> confirm(String previewId, Optional<Period> period, String importedBy) {
         return job(previewId)
+                .filter(StatementJob::isFinished)
                 .flatMap(preview -> accounts.account(preview.account()))
                 .flatMap(account -> Optional.ofNullable(previews.remove(previewId))
-                        .map(file -> start(
-                                account,
-                                new StatementImport.Request(
-                                        file.file(),
-                                        period.or(file::period),
-                                        file.sha1(),
-                                        importedBy,
-                                        file.name(),
-                                        file.replace()),
-                                Step.IMPORT_AND_RUN)));
+                        .map(saved -> start(account, saved.confirmed(period, importedBy), Step.IMPORT_AND_RUN)));
     }
 
     @Override
@@ -151,12 +212,25 @@ final class LocalStatementService implements StatementService {
     }
 
     @Override
-    public boolean fetch(String name, LocalDate day) {
-        boolean isFetchable =
-                accounts.feed(name).filter(feed -> feed.source().isByDay()).isPresent();
-        if (isFetchable) {
-            fetches.enqueueNow(new FetchStore.Item(name, day, ""));
-        }
-        return isFetchable;
+    public Optional<StatementJob> fetch(String name, LocalDate day) {
+        return accounts.feed(name).filter(feed -> feed.source().isByDay()).map(feed -> {
+            stores.fetches().enqueueNow(new FetchStore.Item(name, day, ""));
+            return jobs.start(name, Optional.of(Period.of(day)), _ -> {
+                while (fetcher.fetchDue(List.of(feed))) {
+                    // Each download queues the next supplement.
+                }
+            });
+        });
+    }
+
+    @Override
+    public Optional<StatementJob> remove(String name, String sha256, String reason, Actor actor) {
+        return accounts.account(name)
+                .map(account -> jobs.start(name, Optional.empty(), job -> {
+                    Optional<Period> days = stores.statements().remove(name, sha256, reason, actor);
+                    if (days.isPresent()) {
+                        job.setReports(reconciliation.run(account, days.get(), false, job));
+                    }
+                }));
     }
 }

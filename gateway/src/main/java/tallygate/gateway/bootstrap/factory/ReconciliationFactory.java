@@ -1,7 +1,6 @@
 package tallygate.gateway.bootstrap.factory;
 
 import java.nio.file.Path;
-import java.time.InstantSource;
 import java.time.LocalDate;
 import java.util.function.Supplier;
 import tallygate.config.AskingConfig;
@@ -53,14 +52,11 @@ public final class ReconciliationFactory {
         this.runtime = runtime;
     }
 
-    /** Static, because an import creates no tasks and so needs no node number. */
-    public static StatementImport importer(GatewayConfig config, MySqlStores stores, InstantSource clock) {
-        return new StatementImport(
-                stores.reconciliation(), new StatementReader(StatementLimits.standard(), uploadFolder(config)), clock);
-    }
-
     public StatementImport importer() {
-        return importer(config.get(), stores, runtime.clock());
+        return new StatementImport(
+                stores.reconciliation(),
+                new StatementReader(StatementLimits.standard(), uploadFolder(config.get())),
+                runtime.clock());
     }
 
     /** @param writer names the connection that stores recovered events */
@@ -79,14 +75,14 @@ public final class ReconciliationFactory {
     }
 
     public StatementFetcher fetcher(String writer) {
-        return new StatementFetcher(new StatementFetcher.Parts(
+        return new StatementFetcher(
                 stores.fetches(),
                 stores.statements(),
                 importer(),
                 reconciliation(writer),
                 runtime.queryTools(),
                 runtime.alerts(),
-                config.get().dataDir().resolve("statements")));
+                config.get().dataDir().resolve("statements"));
     }
 
     public StatementService statementService() {
@@ -94,7 +90,8 @@ public final class ReconciliationFactory {
                 accounts,
                 importer(),
                 reconciliation("reconcile-api"),
-                stores.fetches(),
+                fetcher("fetch-api"),
+                stores,
                 uploadFolder(config.get()),
                 runtime);
     }

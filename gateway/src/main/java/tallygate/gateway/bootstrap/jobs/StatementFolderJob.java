@@ -232,8 +232,9 @@ public final class StatementFolderJob {
         if (isThere) {
             runtime.alerts().resolve(LATE_ALERT, account.source());
         } else {
-            String last = stores.fetches()
-                    .find(new FetchStore.Item(account.source(), due, ""))
+            String last = stores.fetches().ofDay(due).stream()
+                    .filter(view -> view.item().source().equals(account.source()))
+                    .findFirst()
                     .map(FetchStore.View::detail)
                     .orElse("");
             runtime.alerts()

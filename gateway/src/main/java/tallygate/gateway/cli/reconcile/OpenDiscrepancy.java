@@ -2,31 +2,15 @@ package tallygate.gateway.cli.reconcile;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import java.util.Locale;
-import tallygate.gateway.discrepancy.DiscrepancyRow;
 import tallygate.gateway.json.PlainJson;
 
-/** A discrepancy for display, read from the database or the management API. */
+/** A discrepancy for display, read from the management API. */
 record OpenDiscrepancy(ObjectNode json) {
-    static OpenDiscrepancy of(DiscrepancyRow row) {
-        ObjectNode node = node().put("id", row.id())
-                .put("kind", row.finding().kind())
-                .put("account", row.finding().source())
-                .put("reference", row.finding().reference())
-                .put("orderId", row.finding().bizId())
-                .put("currency", row.finding().currency())
-                .put("detail", row.finding().sentence().in(ReconcileMixin.language()))
-                .put("status", row.status().name().toLowerCase(Locale.ROOT))
-                .put("owner", row.owner())
-                .put("note", row.note())
-                .put("openedAt", row.openedAt().toString());
-        row.finding().oursMinor().ifPresent(minor -> node.put("oursMinor", minor));
-        row.finding().theirsMinor().ifPresent(minor -> node.put("theirsMinor", minor));
-        return new OpenDiscrepancy(node);
-    }
 
     static OpenDiscrepancy of(JsonNode view) {
-        ObjectNode node = node().put("id", view.path("id").asLong())
+        ObjectNode node = PlainJson.MAPPER
+                .createObjectNode()
+                .put("id", view.path("id").asLong())
                 .put("kind", view.path("kind").asText())
                 .put("account", view.path("source").asText())
                 .put("reference", view.path("reference").asText())
@@ -40,10 +24,6 @@ record OpenDiscrepancy(ObjectNode json) {
             }
         }
         return new OpenDiscrepancy(node);
-    }
-
-    private static ObjectNode node() {
-        return PlainJson.MAPPER.createObjectNode();
     }
 
     String text() {

@@ -11,13 +11,8 @@ import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
-import tallygate.gateway.admin.web.Json;
-import tallygate.gateway.audit.Actor;
 import tallygate.gateway.cli.support.ApiAccess;
 import tallygate.gateway.cli.support.Exit;
-import tallygate.gateway.cli.support.OfflineDatabase;
-import tallygate.gateway.json.PlainJson;
-import tallygate.gateway.reconcile.recovery.Backfill;
 
 /** Previews or delivers old events from a provider's event list. */
 @Command(name = "backfill", mixinStandardHelpOptions = true)
@@ -39,23 +34,13 @@ final class ReconcileBackfillCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException {
-        return common.run((_, endpoint) -> endpoint.account().equals(account), this::onDatabase, this::throughApi);
+        return common.run((_, endpoint) -> endpoint.account().equals(account), this::backfill);
     }
 
-    private int throughApi(ApiAccess api) throws ApiAccess.Unreachable {
+    private int backfill(ReconcileApi api) throws ApiAccess.Unreachable, IOException {
         Map<String, Object> body = new HashMap<>(Map.of("account", account, "since", since.toString(), "apply", apply));
         until.ifPresent(end -> body.put("until", end.toString()));
-        return common.handleResponse(api.postLongRunning("/api/v1/backfills", body), this::print);
-    }
-
-    private int onDatabase(OfflineDatabase database) throws IOException, InterruptedException {
-        Backfill backfill = database.reconciliation().backfill();
-        try {
-            Actor actor = new Actor(System.getProperty("user.name", "cli"), "cli");
-            return print(PlainJson.MAPPER.readTree(Json.bytes(backfill.run(account, since, until, apply, actor))));
-        } catch (Backfill.InvalidRequestException e) {
-            return common.fail(Exit.REFUSED, "--" + e.field() + " " + e.getMessage());
-        }
+        return print(ReconcileMixin.body(api.post("/api/v1/backfills", body)));
     }
 
     private int print(JsonNode report) {

@@ -1,8 +1,9 @@
 package tallygate.gateway.cli.reconcile;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.List;
+import java.time.LocalDate;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -10,10 +11,10 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import tallygate.callback.provider.StatementSource.Fetched;
+import tallygate.gateway.admin.web.LocalUrls;
 import tallygate.gateway.cli.support.ApiAccess;
 import tallygate.gateway.cli.support.Exit;
 import tallygate.gateway.cli.support.OfflineDatabase;
-import tallygate.gateway.reconcile.imports.FetchStore;
 import tallygate.gateway.reconcile.imports.StatementFetcher;
 
 /** Fetches one statement from its provider. */
@@ -22,8 +23,11 @@ final class ReconcileFetchCommand implements Callable<Integer> {
     @Mixin
     private ReconcileMixin common;
 
-    @Mixin
-    private AccountDay accountDay;
+    @Option(names = "--account", paramLabel = "ACCOUNT", required = true)
+    private String account;
+
+    @Option(names = "--day", paramLabel = "DAY", required = true)
+    private LocalDate day;
 
     @Option(names = "--out", paramLabel = "FILE")
     private Optional<Path> out = Optional.empty();
@@ -33,55 +37,47 @@ final class ReconcileFetchCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException {
-        return common.run((_, endpoint) -> endpoint.account().equals(accountDay.account()), this::fetch, this::viaApi);
+        return common.run(
+                (_, endpoint) -> endpoint.account().equals(account),
+                api -> out.isPresent() ? download(api, out.get()) : fetch(api));
     }
 
-    private int viaApi(ApiAccess api) throws ApiAccess.Unreachable {
-        if (out.isPresent()) {
+    private int fetch(ReconcileApi api) throws ApiAccess.Unreachable, IOException, InterruptedException {
+        JsonNode job = common.await(
+                api, api.post("/api/v1/statements/" + LocalUrls.encode(account) + "/" + day + "/fetch", Map.of()));
+        if (job.hasNonNull("error")) {
+            return common.fail(Exit.UNAVAILABLE, job.path("error").asText());
+        }
+        // Files have a digest. The first download is the statement's, and the others are its supplements.
+        JsonNode result = ReconcileMixin.body(api.get("/api/v1/statements?day=" + day))
+                .path("items")
+                .valueStream()
+                .filter(item -> item.path("account").asText().equals(account) && !item.hasNonNull("sha256"))
+                .findFirst()
+                .orElseThrow();
+        String state = result.path("state").asText();
+        String text = account + " " + day + ": " + state + ", "
+                + result.path("detail").asText();
+        common.out().println(common.asJson() ? result : text);
+        // Released exit codes: with a gateway, a download that is still queued is no failure.
+        return state.equals("taken") || state.equals("none") || api instanceof ReconcileApi.Remote
+                ? Exit.OK
+                : Exit.REFUSED;
+    }
+
+    private int download(ReconcileApi api, Path file) throws IOException, InterruptedException {
+        if (!(api instanceof ReconcileApi.Local(OfflineDatabase database, var _))) {
             return common.fail(Exit.REFUSED, "with an embedded database, stop the gateway before using --out");
         }
-        return common.handleResponse(api.postLongRunning(accountDay.path("/fetch"), Map.of()), body -> {
-            common.out().println(common.asJson() ? body.toString() : accountDay + ": download scheduled");
-            return Exit.OK;
-        });
-    }
-
-    private int fetch(OfflineDatabase database) throws IOException, InterruptedException {
-        if (common.account(database, accountDay.account()).isEmpty()) {
-            return Exit.REFUSED;
-        }
-        Optional<StatementFetcher.Feed> feed = database.accounts().feed(accountDay.account());
-        if (out.isPresent()) {
-            if (feed.isEmpty() || !feed.get().source().kinds().contains(kind)) {
-                common.err()
-                        .println(accountDay + ": no endpoint of the account has keys for statements of kind " + kind);
-                return Exit.REFUSED;
-            }
-            return report(StatementFetcher.download(
-                    feed.get(),
-                    accountDay.day(),
-                    kind,
-                    out.get(),
-                    database.runtime().queryTools()));
-        }
-        if (feed.isEmpty() || !feed.get().source().isByDay()) {
+        Optional<StatementFetcher.Feed> feed = database.accounts().feed(account);
+        if (feed.isEmpty() || !feed.get().source().kinds().contains(kind)) {
             return common.fail(
-                    Exit.REFUSED,
-                    "no endpoint of account " + accountDay.account() + " has API credentials for daily statements");
+                    Exit.REFUSED, "no endpoint of account " + account + " has keys for statements of kind " + kind);
         }
-        FetchStore fetches = database.stores().fetches();
-        var item = new FetchStore.Item(accountDay.account(), accountDay.day(), "");
-        StatementFetcher fetcher = database.reconciliation().fetcher("reconcile");
-        fetches.enqueueNow(item);
-        fetcher.fetchDue(List.of(feed.get()));
-        FetchStore.View result = fetches.find(item).orElseThrow();
-        common.out().println(accountDay + ": " + result.state() + ", " + result.detail());
-        return result.state().equals("taken") || result.state().equals("none") ? Exit.OK : Exit.REFUSED;
-    }
-
-    private int report(Fetched fetched) {
+        Fetched fetched = StatementFetcher.download(
+                feed.get(), day, kind, file, database.runtime().queryTools());
         boolean isWhole = fetched instanceof Fetched.Whole;
-        (isWhole ? common.out() : common.err()).println(accountDay + ": " + describe(fetched));
+        (isWhole ? common.out() : common.err()).println(account + " " + day + ": " + describe(fetched));
         return isWhole ? Exit.OK : Exit.REFUSED;
     }
 

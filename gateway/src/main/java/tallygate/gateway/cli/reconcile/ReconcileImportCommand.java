@@ -1,7 +1,6 @@
 package tallygate.gateway.cli.reconcile;
 
 import java.nio.file.Path;
-import java.time.Clock;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -9,10 +8,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import tallygate.gateway.bootstrap.factory.ReconciliationFactory;
 import tallygate.gateway.cli.support.Exit;
-import tallygate.gateway.reconcile.Account;
-import tallygate.gateway.reconcile.imports.StatementImport;
 import tallygate.gateway.reconcile.statement.Period;
 
 /** Imports or previews statement files. */
@@ -47,29 +43,12 @@ final class ReconcileImportCommand implements Callable<Integer> {
                         .map(day -> Optional.of(Period.of(day)))
                         .toList())
                 .orElse(List.of(selection.period()));
-        List<StatementFiles> imports = periods.stream()
-                .map(period -> new StatementFiles(
-                        common, period, selection.account(), files, new StatementFiles.Options(sha1, dryRun, replace)))
-                .toList();
-        return common.run(
-                database -> {
-                    Optional<Account> found = common.account(database, selection.account());
-                    if (found.isEmpty()) {
-                        return Exit.REFUSED;
-                    }
-                    StatementImport importer =
-                            ReconciliationFactory.importer(database.config(), database.stores(), Clock.systemUTC());
-                    for (StatementFiles period : imports) {
-                        period.importInto(importer, found.get());
-                    }
-                    return Exit.OK;
-                },
-                api -> {
-                    int exit = Exit.OK;
-                    for (int i = 0; i < imports.size() && exit == Exit.OK; i++) {
-                        exit = imports.get(i).upload(api);
-                    }
-                    return exit;
-                });
+        var options = new StatementFiles.Options(sha1, dryRun, replace);
+        return common.run((_, _) -> false, api -> {
+            for (Optional<Period> period : periods) {
+                new StatementFiles(common, period, selection.account(), files, options).upload(api);
+            }
+            return Exit.OK;
+        });
     }
 }

@@ -4,13 +4,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
-import java.util.List;
-import java.util.Locale;
-import java.util.Optional;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicLong;
+import java.time.Duration;
 import java.util.function.BiPredicate;
-import java.util.function.ToIntFunction;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
@@ -28,14 +23,12 @@ import tallygate.gateway.cli.support.OfflineDatabase;
 import tallygate.gateway.cli.support.Terminal;
 import tallygate.gateway.embedded.DataDirLock;
 import tallygate.gateway.embedded.EmbeddedException;
-import tallygate.gateway.reconcile.Account;
-import tallygate.gateway.reconcile.Progress;
-import tallygate.gateway.reconcile.run.Reconciliation;
-import tallygate.gateway.reconcile.statement.BadStatementException;
 import tallygate.gateway.task.StoreException;
 
 /** Options, database access and error reporting for the commands that open the database themselves. */
 public final class ReconcileMixin {
+    private static final Duration POLL = Duration.ofMillis(250);
+
     @Option(names = "--config", paramLabel = "FILE")
     private Path config = ConfigFiles.standard();
 
@@ -59,38 +52,52 @@ public final class ReconcileMixin {
         return spec.commandLine().getOut();
     }
 
-    /** The same work through the API of a gateway that has the embedded database open. */
     @FunctionalInterface
     interface ApiWork {
-        int call(ApiAccess api) throws ApiAccess.Unreachable, IOException, InterruptedException;
+        int call(ReconcileApi api) throws ApiAccess.Unreachable, IOException, InterruptedException;
     }
 
-    /** Prints an error response, or passes a successful one on. Returns the exit code. */
-    int handleResponse(ApiAccess.Response response, ToIntFunction<JsonNode> onSuccess) {
+    /** Ends a command with an error response. */
+    private static final class RefusedException extends RuntimeException {
+        private static final long serialVersionUID = 1;
+        private final transient ApiAccess.Response response;
+
+        RefusedException(ApiAccess.Response response) {
+            this.response = response;
+        }
+    }
+
+    /** The body of a successful response. Any other ends the command. */
+    static JsonNode body(ApiAccess.Response response) {
         if (!response.isSuccess()) {
-
-            // An unknown account has the same exit code as offline.
-            return fail(response.status() == 404 ? Exit.REFUSED : response.exit(), response.text());
+            throw new RefusedException(response);
         }
-        return onSuccess.applyAsInt(response.body());
+        return response.body();
     }
 
-    /** Uses the database directly, or the gateway's API if a running gateway has it embedded. */
-    int run(Work work, ApiWork online) throws InterruptedException {
-        return run((_, _) -> false, work, online);
+    /**
+     * Opens the database, or calls the running gateway that has it embedded.
+     *
+     * @param callsApi selects the endpoints whose provider the work may call
+     */
+    int run(BiPredicate<GatewayConfig, EndpointConfig> callsApi, ApiWork work) throws InterruptedException {
+        return isHeldByAGateway()
+                ? call(work, new ReconcileApi.Remote(ApiAccess.of(config)))
+                : runOffline(callsApi, database -> call(work, ReconcileApi.Local.of(database)));
     }
 
-    /** @param callsApi selects the endpoints whose provider the work may call */
-    int run(BiPredicate<GatewayConfig, EndpointConfig> callsApi, Work work, ApiWork online)
-            throws InterruptedException {
-        PrintWriter err = spec.commandLine().getErr();
-        if (!isHeldByAGateway()) {
-            return runOffline(callsApi, work);
-        }
+    private int call(ApiWork work, ReconcileApi api) throws InterruptedException {
         try {
-            return online.call(ApiAccess.of(config));
+            return work.call(api);
+        } catch (RefusedException e) {
+            // Released exit codes: without a gateway, only a refused file is a data error.
+            boolean isRefused = e.response.status() == 404
+                    || (api instanceof ReconcileApi.Local
+                            && e.response.exit() == Exit.DATA
+                            && !e.response.body().path("type").asText().endsWith("statement-refused"));
+            return fail(isRefused ? Exit.REFUSED : e.response.exit(), e.response.text());
         } catch (IOException e) {
-            return Terminal.failToRead(err, e);
+            return Terminal.failToRead(err(), e);
         } catch (ApiAccess.Unreachable e) {
             return fail(
                     Exit.UNAVAILABLE,
@@ -99,7 +106,7 @@ public final class ReconcileMixin {
                             + ". Try again when it is up, or stop it first.");
         } finally {
             out().flush();
-            err.flush();
+            err().flush();
         }
     }
 
@@ -142,30 +149,15 @@ public final class ReconcileMixin {
                     }
                 }
             };
-        } catch (BadStatementException e) {
-            err.println(
-                    "tallygate: " + messages().get("import.refused", e.reason().in(language())));
-            return Exit.DATA;
+
         } catch (IOException e) {
             return Terminal.failToRead(err, e);
-        } catch (StoreException | EmbeddedException | Reconciliation.OlderNodeException e) {
+        } catch (StoreException | EmbeddedException e) {
             return Terminal.fail(err, Exit.UNAVAILABLE, e.getMessage());
         } finally {
             out().flush();
             err.flush();
         }
-    }
-
-    /** Prints an error if the account is not configured. */
-    Optional<Account> account(OfflineDatabase database, String name) {
-        Optional<Account> account = database.accounts().account(name);
-        if (account.isEmpty()) {
-            List<String> known =
-                    database.config().statements().keySet().stream().sorted().toList();
-            err().println("tallygate: unknown statement account " + name + "; the configuration has " + known
-                    + " under statements, and an endpoint must use the account");
-        }
-        return account;
     }
 
     static Messages messages() {
@@ -181,15 +173,21 @@ public final class ReconcileMixin {
         return language() == Language.CHINESE ? "lang=zh" : "lang=en";
     }
 
-    /** Prints to standard error every ten seconds, unless JSON is requested. */
-    Progress progress() {
-        AtomicLong last = new AtomicLong(System.nanoTime());
-        return (phase, rows, total) -> {
-            if (!asJson && System.nanoTime() - last.get() > TimeUnit.SECONDS.toNanos(10)) {
-                last.set(System.nanoTime());
-                err().println(messages().get("phase." + phase.name().toLowerCase(Locale.ROOT), rows, total));
+    /** Follows a job to its end. Prints its progress to standard error every ten seconds, unless JSON is requested. */
+    JsonNode await(ReconcileApi api, ApiAccess.Response started)
+            throws ApiAccess.Unreachable, IOException, InterruptedException {
+        String path = "/api/v1/statement-jobs/" + body(started).path("id").asText() + "?" + languageParameter();
+        for (int polls = 1; ; polls++) {
+            Thread.sleep(POLL);
+            JsonNode job = body(api.get(path));
+            if (!job.path("state").asText().equals("running")) {
+                return job;
+            }
+            if (!asJson && polls % Duration.ofSeconds(10).dividedBy(POLL) == 0) {
+                err().println(messages()
+                        .get("phase." + job.path("phase").asText(), job.path("rows"), job.path("totalRows")));
                 err().flush();
             }
-        };
+        }
     }
 }

@@ -6,10 +6,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
-import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -21,17 +18,10 @@ import tallygate.config.EndpointConfig;
 import tallygate.config.GatewayConfig;
 import tallygate.config.StatementConfig;
 import tallygate.config.text.Messages;
-import tallygate.gateway.admin.api.StatementsApi;
 import tallygate.gateway.admin.web.LocalUrls;
-import tallygate.gateway.bootstrap.factory.ReconciliationFactory;
 import tallygate.gateway.cli.support.ApiAccess;
 import tallygate.gateway.cli.support.Exit;
-import tallygate.gateway.cli.support.OfflineDatabase;
 import tallygate.gateway.json.PlainJson;
-import tallygate.gateway.reconcile.Account;
-import tallygate.gateway.reconcile.CompletenessCertificate;
-import tallygate.gateway.reconcile.Progress;
-import tallygate.gateway.reconcile.run.RunReport;
 import tallygate.gateway.reconcile.statement.Period;
 
 /** Reconciles a day or a period, after importing any files. */
@@ -55,8 +45,7 @@ final class ReconcileRunCommand implements Callable<Integer> {
         Optional<Period> requested = files.isEmpty() ? Optional.of(selection.requirePeriod()) : selection.period();
         StatementFiles imports = new StatementFiles(
                 common, requested, selection.account(), files, new StatementFiles.Options("", dryRun, false));
-        return common.run(
-                this::queriesProvider, database -> onDatabase(database, imports), api -> viaApi(api, imports));
+        return common.run(this::queriesProvider, api -> run(api, imports));
     }
 
     private boolean queriesProvider(GatewayConfig config, EndpointConfig endpoint) {
@@ -67,61 +56,30 @@ final class ReconcileRunCommand implements Callable<Integer> {
                 && statement.recover() == StatementConfig.Recover.ASK;
     }
 
-    private int onDatabase(OfflineDatabase database, StatementFiles imports) throws IOException, InterruptedException {
-        Optional<Account> found = common.account(database, selection.account());
-        if (found.isEmpty()) {
-            return Exit.REFUSED;
-        }
-        ReconciliationFactory factory = database.reconciliation();
-        imports.importInto(factory.importer(), found.get());
-        List<RunReport> reports = factory.reconciliation("reconcile")
-                .run(found.get(), imports.days().orElseGet(selection::requirePeriod), dryRun, common.progress());
-        List<JsonNode> runs = new ArrayList<>();
-        for (RunReport report : reports) {
-            ObjectNode run = PlainJson.MAPPER.valueToTree(StatementsApi.Run.of(report, ReconcileMixin.language()));
-            ArrayNode certificates = run.putArray("certificates");
-            for (CompletenessCertificate certificate : report.certificates()) {
-                certificates
-                        .addObject()
-                        .put("digest", certificate.digest())
-                        .set("certificate", PlainJson.MAPPER.readTree(certificate.json()));
-            }
-            runs.add(run);
-        }
-        return print(runs);
-    }
-
-    private int viaApi(ApiAccess api, StatementFiles imports)
+    private int run(ReconcileApi api, StatementFiles imports)
             throws ApiAccess.Unreachable, IOException, InterruptedException {
-        int imported = imports.upload(api);
-        if (imported != Exit.OK) {
-            return imported;
-        }
+        imports.upload(api);
         Period period = imports.days().orElseGet(selection::requirePeriod);
-        ApiAccess.Response response = api.postLongRunning(
+        ApiAccess.Response response = api.post(
                 "/api/v1/statements/" + LocalUrls.encode(selection.account()) + "/" + period.first()
                         + "/run?async=true&through=" + period.last(),
                 Map.of("dryRun", dryRun));
-        Progress progress = common.progress();
-        // Even a job that has finished at once is read again, in the user's language.
-        for (boolean isFirst = response.isSuccess();
-                isFirst || response.body().path("state").asText().equals("running");
-                isFirst = false) {
-            JsonNode job = response.body();
-            progress.update(
-                    Progress.Phase.valueOf(job.path("phase").asText().toUpperCase(Locale.ROOT)),
-                    job.path("rows").asLong(),
-                    job.path("totalRows").asLong());
-            Thread.sleep(Duration.ofMillis(500));
-            response = api.get(
-                    "/api/v1/statement-jobs/" + job.path("id").asText() + "?" + ReconcileMixin.languageParameter());
+        JsonNode job = common.await(api, response);
+        if (job.hasNonNull("error")) {
+            return common.fail(Exit.UNAVAILABLE, job.path("error").asText());
         }
-        return common.handleResponse(response, job -> {
-            if (job.hasNonNull("error")) {
-                return common.fail(Exit.UNAVAILABLE, job.path("error").asText());
+        List<JsonNode> runs = job.path("runs").valueStream().toList();
+        // Released output: JSON has whole certificates without a gateway, and their digests with one.
+        if (common.asJson() ? api instanceof ReconcileApi.Local : period.isOneDay()) {
+            for (JsonNode run : runs) {
+                List<JsonNode> digests = run.path("certificates").valueStream().toList();
+                ArrayNode whole =
+                        ReconcileShowCommand.certificates(api, run.path("day").asText());
+                whole.removeIf(one -> !digests.contains(one.path("digest")));
+                ((ObjectNode) run).set("certificates", whole);
             }
-            return print(job.path("runs").valueStream().toList());
-        });
+        }
+        return print(runs);
     }
 
     /** @return the exit code */

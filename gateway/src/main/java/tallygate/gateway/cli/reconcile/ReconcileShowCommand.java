@@ -13,10 +13,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import tallygate.gateway.cli.support.ApiAccess;
 import tallygate.gateway.cli.support.Exit;
-import tallygate.gateway.cli.support.OfflineDatabase;
-import tallygate.gateway.discrepancy.DiscrepancyQuery;
 import tallygate.gateway.json.PlainJson;
-import tallygate.gateway.reconcile.StoredCertificate;
 
 /** Shows a day's certificates or the open discrepancies. */
 @Command(name = "show", mixinStandardHelpOptions = true)
@@ -33,53 +30,37 @@ final class ReconcileShowCommand implements Callable<Integer> {
     @Override
     public Integer call() throws InterruptedException {
         return common.run(
-                database -> day.isPresent() ? certificates(database, day.get()) : unsettled(database), this::viaApi);
+                (_, _) -> false,
+                api -> day.isPresent() ? print(certificates(api, day.get().toString()), day.get()) : unsettled(api));
     }
 
-    private int viaApi(ApiAccess api) throws ApiAccess.Unreachable {
-        if (day.isPresent()) {
-            return common.handleResponse(
-                    api.get("/api/v1/certificates?day=" + day.get()), body -> certificates(body, day.get()));
-        }
+    private int unsettled(ReconcileApi api) throws ApiAccess.Unreachable, IOException {
         List<OpenDiscrepancy> found = new ArrayList<>();
         String after = "";
         do {
             ApiAccess.Response page = api.get("/api/v1/discrepancies?status=open&status=in_work&"
                     + ReconcileMixin.languageParameter() + "&limit=" + PAGE + after);
-            if (!page.isSuccess()) {
-                return common.handleResponse(page, _ -> Exit.OK);
-            }
-            page.body().path("items").forEach(item -> found.add(OpenDiscrepancy.of(item)));
+            ReconcileMixin.body(page).path("items").forEach(item -> found.add(OpenDiscrepancy.of(item)));
             after = page.body().hasNonNull("next")
                     ? "&after=" + page.body().path("next").asText()
                     : "";
         } while (!after.isEmpty() && found.size() < SHOWN_MAX);
-        return unsettled(found);
+        return print(found);
     }
 
-    private int certificates(JsonNode body, LocalDate date) {
+    static ArrayNode certificates(ReconcileApi api, String date) throws ApiAccess.Unreachable, IOException {
         ArrayNode found = PlainJson.MAPPER.createArrayNode();
-        for (JsonNode item : body.path("items")) {
+        for (JsonNode item :
+                ReconcileMixin.body(api.get("/api/v1/certificates?day=" + date)).path("items")) {
             found.addObject()
                     .put("digest", item.path("digest").asText())
                     .put("madeAt", item.path("madeAt").asText())
                     .set("certificate", item.path("certificate"));
         }
-        return certificates(found, date);
+        return found;
     }
 
-    private int certificates(OfflineDatabase database, LocalDate date) throws IOException {
-        ArrayNode found = PlainJson.MAPPER.createArrayNode();
-        for (StoredCertificate one : database.stores().statements().certificates(date)) {
-            found.addObject()
-                    .put("digest", one.digest())
-                    .put("madeAt", one.madeAt().toString())
-                    .set("certificate", PlainJson.MAPPER.readTree(one.body()));
-        }
-        return certificates(found, date);
-    }
-
-    private int certificates(ArrayNode found, LocalDate date) {
+    private int print(ArrayNode found, LocalDate date) {
         if (common.asJson()) {
             common.out().println(found);
         } else if (found.isEmpty()) {
@@ -97,13 +78,7 @@ final class ReconcileShowCommand implements Callable<Integer> {
         return isComplete ? Exit.OK : Exit.REFUSED;
     }
 
-    private int unsettled(OfflineDatabase database) {
-        return unsettled(database.stores().discrepancies().list(DiscrepancyQuery.unsettled(SHOWN_MAX)).stream()
-                .map(OpenDiscrepancy::of)
-                .toList());
-    }
-
-    private int unsettled(List<OpenDiscrepancy> found) {
+    private int print(List<OpenDiscrepancy> found) {
         if (common.asJson()) {
             ArrayNode all = PlainJson.MAPPER.createArrayNode();
             found.forEach(one -> all.add(one.json()));

@@ -12,14 +12,11 @@ import tallygate.config.text.Messages;
 import tallygate.gateway.admin.api.StatementsApi;
 import tallygate.gateway.admin.web.LocalUrls;
 import tallygate.gateway.cli.support.ApiAccess;
-import tallygate.gateway.cli.support.Exit;
 import tallygate.gateway.json.PlainJson;
-import tallygate.gateway.reconcile.Account;
-import tallygate.gateway.reconcile.imports.StatementImport;
 import tallygate.gateway.reconcile.imports.StatementPreview;
 import tallygate.gateway.reconcile.statement.Period;
 
-/** Imports the files of a command one after the other, directly or through the API, and prints each result. */
+/** Imports the files of a command one after the other, and prints each result. */
 final class StatementFiles {
 
     /** @param replace applies to the first file, so that the others are added to it */
@@ -50,26 +47,7 @@ final class StatementFiles {
                 .reduce(Period::span);
     }
 
-    void importInto(StatementImport importer, Account owner) throws IOException {
-        try {
-            for (Path file : files) {
-                var request = new StatementImport.Request(
-                        file,
-                        requested,
-                        options.sha1(),
-                        "cli",
-                        String.valueOf(file.getFileName()),
-                        options.replace() && done.isEmpty());
-                print(StatementsApi.Imported.of(
-                        importer.importFile(owner, request, options.dryRun(), common.progress())));
-            }
-        } finally {
-            reportPartialImport();
-        }
-    }
-
-    /** @return the exit code */
-    int upload(ApiAccess api) throws ApiAccess.Unreachable, IOException {
+    void upload(ReconcileApi api) throws ApiAccess.Unreachable, IOException {
         try {
             for (Path file : files) {
                 String path = "/api/v1/statements/" + LocalUrls.encode(account)
@@ -80,15 +58,9 @@ final class StatementFiles {
                         + LocalUrls.encode(options.sha1()) + "&dryRun=" + options.dryRun()
                         + "&replace=" + (options.replace() && done.isEmpty()) + "&"
                         + ReconcileMixin.languageParameter();
-                int exit = common.handleResponse(api.upload(path, file), body -> {
-                    print(PlainJson.MAPPER.convertValue(body, StatementsApi.Imported.class));
-                    return Exit.OK;
-                });
-                if (exit != Exit.OK) {
-                    return exit;
-                }
+                print(PlainJson.MAPPER.convertValue(
+                        ReconcileMixin.body(api.upload(path, file)), StatementsApi.Imported.class));
             }
-            return Exit.OK;
         } finally {
             reportPartialImport();
         }

@@ -59,10 +59,9 @@ public final class MySqlFetchStore implements FetchStore {
          WHERE source = ? AND bill_day = ? AND report = ? AND status = {fetch.wanted} AND tries = ?
         """;
 
-    private static final String SELECT =
-            "SELECT source, bill_day, report, status, tries, next_try_time, detail FROM statement_fetch";
-    private static final String FIND = SELECT + " WHERE source = ? AND bill_day = ? AND report = ?";
-    private static final String OF_DAY = SELECT + " WHERE bill_day = ? ORDER BY source, report";
+    private static final String OF_DAY =
+            "SELECT source, bill_day, report, status, tries, next_try_time, detail FROM statement_fetch WHERE bill_day"
+                    + " = ? ORDER BY source, report";
 
     private final Transactor transactor;
 
@@ -132,11 +131,6 @@ public final class MySqlFetchStore implements FetchStore {
 
     private static Object[] key(Item item) {
         return new Object[] {IdColumns.column(item.source()), item.day(), IdColumns.column(item.report())};
-    }
-
-    @Override
-    public Optional<View> find(Item item) {
-        return transactor.first("find fetch", MySqlFetchStore::view, FIND, key(item));
     }
 
     @Override

@@ -21,11 +21,11 @@ import tallygate.gateway.reconcile.ShopOrder;
 /** Stores order states reported by the shop, and finds payments across accounts. */
 public final class MySqlOrderStore implements OrderStore {
     private static final String SAVE = """
-        INSERT INTO told_order (order_no, status, closed_at, amount_minor, currency, pay_until)
-        VALUES (?, ?, CAST(? AS DATETIME(3)), ?, ?, CAST(? AS DATETIME(3)))
+        INSERT INTO told_order (order_no, status, closed_at, amount_minor, currency, pay_until, file_id)
+            VALUES (?, ?, CAST(? AS DATETIME(3)), ?, ?, CAST(? AS DATETIME(3)), ?)
             ON DUPLICATE KEY UPDATE status = VALUES(status), closed_at = VALUES(closed_at),
                                     amount_minor = VALUES(amount_minor), currency = VALUES(currency),
-                                    pay_until = VALUES(pay_until), told_at = UTC_TIMESTAMP(3)
+                                    pay_until = VALUES(pay_until), file_id = VALUES(file_id), told_at = UTC_TIMESTAMP(3)
         """;
 
     private static final MultiRowSql FIND = MultiRowSql.of("""
@@ -83,7 +83,8 @@ public final class MySqlOrderStore implements OrderStore {
                         reported.closedAt(),
                         reported.due().map(ShopOrder.Due::amountMinor),
                         reported.due().map(ShopOrder.Due::currency).orElse(""),
-                        reported.due().flatMap(ShopOrder.Due::until));
+                        reported.due().flatMap(ShopOrder.Due::until),
+                        report.file());
                 if (reported.state() == ShopOrder.State.PAID) {
                     session.update(ADD_UNVERIFIED, order, IdColumns.column(report.account()), report.paidAt());
                 } else {

@@ -61,10 +61,10 @@ public final class MySqlReportStore implements ReportStore {
     private static final String BALANCES = "SELECT bill_day, is_closing, origin, currency, minor FROM statement_balance"
             + " WHERE source = ? AND bill_day BETWEEN ? AND ?";
     private static final MultiRowSql SAVE_BALANCES = MultiRowSql.of("""
-        INSERT INTO statement_balance (source, bill_day, is_closing, origin, currency, minor)
-        VALUES (…)
-            ON DUPLICATE KEY UPDATE minor = VALUES(minor)
-        """, "(?, ?, ?, ?, ?, ?)");
+        INSERT INTO statement_balance (source, bill_day, is_closing, origin, currency, minor, file_id)
+            VALUES (…)
+            ON DUPLICATE KEY UPDATE minor = VALUES(minor), file_id = VALUES(file_id)
+        """, "(?, ?, ?, ?, ?, ?, ?)");
     private static final String DELETE_BALANCES =
             "DELETE FROM statement_balance WHERE source = ? AND bill_day = ? AND origin = ?";
     private static final String DELETE_BALANCE = DELETE_BALANCES + " AND is_closing = ? AND currency = ?";
@@ -242,11 +242,11 @@ public final class MySqlReportStore implements ReportStore {
     }
 
     @Override
-    public void saveBalances(String source, List<StatedBalance> balances) {
-        transactor.transaction("save balances", session -> saveBalances(session, source, balances));
+    public void saveBalances(String source, long file, List<StatedBalance> balances) {
+        transactor.transaction("save balances", session -> saveBalances(session, source, file, balances));
     }
 
-    private static int saveBalances(JdbcSession session, String source, List<StatedBalance> balances)
+    private static int saveBalances(JdbcSession session, String source, long file, List<StatedBalance> balances)
             throws SQLException {
         return Batches.update(
                 session,
@@ -258,14 +258,15 @@ public final class MySqlReportStore implements ReportStore {
                         balance.isClosing(),
                         balance.origin().ordinal(),
                         balance.currency(),
-                        balance.minor()));
+                        balance.minor(),
+                        file));
     }
 
     @Override
     public void saveColumnBalances(String source, LocalDate day, List<StatedBalance> balances) {
         transactor.transaction("save balances of a day", session -> {
             session.update(DELETE_BALANCES, IdColumns.column(source), day, StatedBalance.Origin.COLUMN.ordinal());
-            return saveBalances(session, source, balances);
+            return saveBalances(session, source, 0, balances);
         });
     }
 
@@ -285,7 +286,7 @@ public final class MySqlReportStore implements ReportStore {
                             + balances.stream()
                                     .map(balance -> (balance.isClosing() ? "closing " : "opening ") + balance.amount())
                                     .collect(Collectors.joining(", ")));
-            return saveBalances(session, source, balances);
+            return saveBalances(session, source, 0, balances);
         });
     }
 

@@ -18,6 +18,7 @@ import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import tallygate.gateway.audit.Actor;
 import tallygate.gateway.ledger.Money;
 import tallygate.gateway.mysql.jdbc.Batches;
 import tallygate.gateway.mysql.jdbc.IdColumns;
@@ -98,16 +99,17 @@ public final class MySqlStatementStore implements StatementStore {
 
     @Override
     public void discard(StoredFile file) {
-        transactor.autocommit("discard statement", session -> {
-            session.update(StatementSql.RESET_FILE, file.id());
-            session.update(StatementSql.DELETE_TOTALS, file.id());
-            int deleted;
-            do {
-                deleted = session.update(
-                        file.isFund() ? StatementSql.DELETE_FUND_ROWS : StatementSql.DELETE_ROWS, file.id());
-            } while (deleted > 0);
-            return session.update(StatementSql.MARK_REPLACED, file.id());
-        });
+        new FileRemoval(transactor).discard(file);
+    }
+
+    @Override
+    public Optional<Period> remove(String source, String sha256, String reason, Actor actor) {
+        return new FileRemoval(transactor).remove(source, sha256, reason, actor);
+    }
+
+    @Override
+    public List<Period> closedPeriods(String source, String sha256) {
+        return new FileRemoval(transactor).closedPeriods(source, sha256);
     }
 
     @Override
@@ -143,7 +145,7 @@ public final class MySqlStatementStore implements StatementStore {
     }
 
     @Override
-    public List<StoredFile> files(String source, Period period) {
+    public List<StoredFile> allFiles(String source, Period period) {
         return transactor.list(
                 "statement files",
                 StatementRows::file,

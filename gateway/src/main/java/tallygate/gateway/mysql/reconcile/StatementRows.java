@@ -5,6 +5,7 @@ import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.sql.SQLException;
 import java.time.LocalDate;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -134,6 +135,7 @@ final class StatementRows {
         int contents = row.getInt("contents");
         return new StoredFile(
                 row.getLong("id"),
+                HexFormat.of().formatHex(row.getBytes("sha256")),
                 row.getString("format"),
                 row.getString("file_name"),
                 row.date("bill_day"),

@@ -3,15 +3,11 @@ package tallygate.gateway.mysql.reconcile;
 import java.util.List;
 import java.util.stream.Stream;
 import tallygate.gateway.mysql.jdbc.MultiRowSql;
-import tallygate.gateway.reconcile.statement.Contents;
 
 /** SQL for statement files, their rows and the pool of unmatched tasks. */
 public final class StatementSql {
-    private static final int WITH_ROWS =
-            1 << Contents.ACTIVITY.ordinal() | 1 << Contents.PAYOUT_ROWS.ordinal() | 1 << Contents.PAYOUTS.ordinal();
-
-    private static final String FILE_COLUMNS = """
-        SELECT id, format, file_name, bill_day, status, rows_new, rows_known, covers_day, ended_at, contents
+    static final String FILE_COLUMNS = """
+        SELECT id, sha256, format, file_name, bill_day, status, rows_new, rows_known, covers_day, ended_at, contents
           FROM statement_file
         """;
 
@@ -23,9 +19,8 @@ public final class StatementSql {
 
     static final String FILE = FILE_COLUMNS + " WHERE source = ? AND sha256 = ? AND bill_day = ?";
 
-    static final String FILES =
-            FILE_COLUMNS + " WHERE source = ? AND bill_day BETWEEN ? AND ? AND status <> {file.replaced}"
-                    + " AND (contents = 0 OR contents & %d <> 0) ORDER BY bill_day, id".formatted(WITH_ROWS);
+    static final String FILES = FILE_COLUMNS
+            + " WHERE source = ? AND bill_day BETWEEN ? AND ? AND status <> {file.replaced} ORDER BY bill_day, id";
 
     /** Serialises concurrent imports of one file. */
     static final String LOCK_FILE =
@@ -99,20 +94,7 @@ public final class StatementSql {
          WHERE source = ? AND original IN ((…))
         """, "?");
 
-    /** While its rows are being removed, a file counts as an unfinished import. */
-    static final String RESET_FILE =
-            "UPDATE statement_file SET status = {file.importing}, is_summed = 0, lines_done = 0, rows_new = 0,"
-                    + " rows_known = 0 WHERE id = ?";
-
-    static final String DELETE_ROWS = "DELETE FROM statement_row WHERE file_id = ? ORDER BY line LIMIT 2000";
     static final String DELETE_TOTALS = "DELETE FROM statement_total WHERE file_id = ?";
-
-    static final String DELETE_FUND_ROWS = "DELETE FROM fund_row WHERE file_id = ? ORDER BY line LIMIT 2000";
-
-    /** The digest is changed so that the same bytes can be imported again. */
-    static final String MARK_REPLACED =
-            "UPDATE statement_file SET status = {file.replaced}, sha256 = UNHEX(SHA2(CONCAT(sha256, id), 256)) WHERE"
-                    + " id = ?";
 
     static final MultiRowSql MATCHES_OF =
             MultiRowSql.of(ROW_COLUMNS + " FORCE INDEX (k_task) WHERE r.kind = ? AND r.task_id IN ((…))", "?");

@@ -43,7 +43,5 @@ public interface FetchStore {
     /** @return false if another node has taken over the lease */
     boolean end(Leased leased, Outcome end, String detail);
 
-    Optional<View> find(Item item);
-
     List<View> ofDay(LocalDate day);
 }

@@ -29,8 +29,17 @@ import tallygate.gateway.reconcile.statement.Period;
 /**
  * Downloads, imports and reconciles statements. The queue is stored, so any node can continue it. The original files
  * are kept.
+ *
+ * @param folder holds one subfolder of downloads per account
  */
-public final class StatementFetcher {
+public record StatementFetcher(
+        FetchStore queue,
+        StatementStore statements,
+        StatementImport importer,
+        Reconciliation reconciliation,
+        QueryTools tools,
+        Alerts alerts,
+        Path folder) {
     private static final Logger log = LoggerFactory.getLogger(StatementFetcher.class);
 
     private static final String REFUSED = "statement-refused";
@@ -46,18 +55,6 @@ public final class StatementFetcher {
 
     private static final long BYTES_MAX = 2L << 30;
 
-    private final Parts parts;
-
-    /** @param folder holds one subfolder of downloads per account */
-    public record Parts(
-            FetchStore wanted,
-            StatementStore statements,
-            StatementImport importer,
-            Reconciliation reconciliation,
-            QueryTools tools,
-            Alerts alerts,
-            Path folder) {}
-
     /**
      * An account whose statements are downloaded.
      *
@@ -66,13 +63,9 @@ public final class StatementFetcher {
      */
     public record Feed(Account account, StatementSource source, Duration after, int days) {}
 
-    public StatementFetcher(Parts parts) {
-        this.parts = parts;
-    }
-
     /** Queues missing statements and downloads one that is due. Returns whether more may be due now. */
     public boolean round(List<Feed> feeds) throws InterruptedException {
-        Instant now = parts.tools().clock().instant();
+        Instant now = tools.clock().instant();
         feeds.stream().filter(feed -> feed.source().isByDay()).forEach(feed -> enqueueMissing(feed, now));
         return fetchDue(feeds);
     }
@@ -80,7 +73,7 @@ public final class StatementFetcher {
     /** Downloads one due statement. Returns false if there is none. */
     public boolean fetchDue(List<Feed> feeds) throws InterruptedException {
         List<String> names = feeds.stream().map(feed -> feed.account().source()).toList();
-        Optional<Leased> due = parts.wanted().leaseDue(names, LEASE);
+        Optional<Leased> due = queue.leaseDue(names, LEASE);
         if (due.isEmpty()) {
             return false;
         }
@@ -100,9 +93,9 @@ public final class StatementFetcher {
         LocalDate last =
                 LocalDate.ofInstant(now.minus(feed.after()), account.zone()).minusDays(1);
         for (LocalDate day = last.minusDays(feed.days() - 1L); !day.isAfter(last); day = day.plusDays(1)) {
-            boolean exists = parts.statements().files(account.source(), day).stream()
+            boolean exists = statements.files(account.source(), day).stream()
                     .anyMatch(StatementStore.StoredFile::isStatementOfDay);
-            if (!exists && parts.wanted().enqueue(new Item(account.source(), day, ""))) {
+            if (!exists && queue.enqueue(new Item(account.source(), day, ""))) {
                 log.info("account={} day={} statement download queued", account.source(), day);
             }
         }
@@ -121,7 +114,7 @@ public final class StatementFetcher {
                     isSupplement ? "" : item.report(),
                     leased.resumeToken(),
                     BYTES_MAX);
-            switch (feed.source().fetch(wanted, file, parts.tools())) {
+            switch (feed.source().fetch(wanted, file, tools)) {
                 case Fetched.Whole(String sha1) -> importAndRun(feed, leased, file, sha1);
                 case Fetched.NothingThatDay(String detail) -> recordEmptyDay(feed, leased, detail);
                 case Fetched.NotYet(String why, String resumeToken, Duration notBefore) -> {
@@ -141,7 +134,7 @@ public final class StatementFetcher {
         String name = feed.source().isByDay()
                 ? item.day() + (item.report().isEmpty() ? "" : "-" + item.report())
                 : item.report();
-        return parts.folder().resolve(safe(item.source())).resolve(safe(name));
+        return folder.resolve(safe(item.source())).resolve(safe(name));
     }
 
     private static String safe(String name) {
@@ -154,53 +147,48 @@ public final class StatementFetcher {
         Item item = leased.item();
         Account account = feed.account();
         try {
-            StatementImport.Imported imported = parts.importer()
-                    .importFile(account, new StatementImport.Request(file, item.day(), sha1, "fetch"), false);
-            parts.alerts().resolve(REFUSED, account.source());
-            parts.alerts().resolve(NOT_FETCHED, account.source());
+            StatementImport.Imported imported =
+                    importer.importFile(account, new StatementImport.Request(file, item.day(), sha1, "fetch"), false);
+            alerts.resolve(REFUSED, account.source());
+            alerts.resolve(NOT_FETCHED, account.source());
             finish(feed, leased, imported.days(), Outcome.TAKEN, imported.rows() + " rows");
         } catch (BadStatementException e) {
             String why = String.valueOf(e.getMessage());
-            log.error(
-                    "account={} day={} statement refused; the download will be retried: {}",
-                    account.source(),
-                    item.day(),
+            report(
+                    item,
+                    REFUSED,
+                    Alert.Severity.WARNING,
+                    "A downloaded statement was refused; the download will be retried.",
                     why);
-            parts.alerts()
-                    .raise(new Alert(
-                            REFUSED,
-                            account.source(),
-                            Alert.Severity.WARNING,
-                            "A downloaded statement was refused; the download will be retried.",
-                            Map.of("day", item.day().toString(), "error", why)));
+            log.error("account={} day={} statement refused: {}", item.source(), item.day(), why);
             reschedule(feed, leased, pause(leased), "", "refused: " + why);
         }
     }
 
     private void recordEmptyDay(Feed feed, Leased leased, String detail) throws InterruptedException {
         if (!feed.source().isByDay()) {
-            parts.wanted().end(leased, Outcome.NONE, detail);
+            queue.end(leased, Outcome.NONE, detail);
             return;
         }
         Item item = leased.item();
         Optional<Account> kind = item.report().isEmpty()
                 ? Optional.of(feed.account())
                 : feed.account().fund();
-        kind.ifPresent(account -> parts.importer().importEmptyDay(account, item.day(), "fetch"));
+        kind.ifPresent(account -> importer.importEmptyDay(account, item.day(), "fetch"));
         finish(feed, leased, Period.of(item.day()), Outcome.NONE, detail);
     }
 
     private void finish(Feed feed, Leased leased, Period days, Outcome outcome, String detail)
             throws InterruptedException {
         Item item = leased.item();
-        parts.reconciliation().run(feed.account(), days, false, Progress.NONE);
+        reconciliation.run(feed.account(), days, false, Progress.NONE);
         // One after the other, so that no balance is checked before the day's payouts are there.
         List<String> supplements = feed.source().supplements();
         supplements.stream()
                 .skip(supplements.indexOf(item.report()) + 1L)
                 .findFirst()
-                .ifPresent(next -> parts.wanted().enqueueNow(new Item(item.source(), item.day(), next)));
-        parts.wanted().end(leased, outcome, detail);
+                .ifPresent(next -> queue.enqueueNow(new Item(item.source(), item.day(), next)));
+        queue.end(leased, outcome, detail);
         log.info("account={} day={} report={} statement fetched: {}", item.source(), item.day(), item.report(), detail);
     }
 
@@ -208,29 +196,29 @@ public final class StatementFetcher {
         Item item = leased.item();
         log.warn("account={} day={} statement download failed and will be retried: {}", item.source(), item.day(), why);
         if (isOurs || leased.attempts() >= ATTEMPTS_BEFORE_ALERT) {
-            parts.alerts()
-                    .raise(new Alert(
-                            NOT_FETCHED,
-                            item.source(),
-                            isOurs ? Alert.Severity.CRITICAL : Alert.Severity.WARNING,
-                            "A statement download failed and will be retried.",
-                            Map.of("day", item.day().toString(), "error", why)));
+            Alert.Severity severity = isOurs ? Alert.Severity.CRITICAL : Alert.Severity.WARNING;
+            report(item, NOT_FETCHED, severity, "A statement download failed and will be retried.", why);
         }
         Duration pause = pause(leased);
         reschedule(feed, leased, pause.compareTo(notBefore) < 0 ? notBefore : pause, leased.resumeToken(), why);
     }
 
+    private void report(Item item, String kind, Alert.Severity severity, String text, String why) {
+        Map<String, String> facts = Map.of("day", item.day().toString(), "error", why);
+        alerts.raise(new Alert(kind, item.source(), severity, text, facts));
+    }
+
     private void reschedule(Feed feed, Leased leased, Duration delay, String resumeToken, String why) {
-        Instant now = parts.tools().clock().instant();
+        Instant now = tools.clock().instant();
         LocalDate oldest = LocalDate.ofInstant(now, feed.account().zone()).minusDays(feed.days() + 2L);
         // Not every account has the last supplement.
         List<String> supplements = feed.source().supplements();
         boolean isOptional = !supplements.isEmpty()
                 && supplements.getLast().equals(leased.item().report());
         if ((isOptional || leased.item().day().isBefore(oldest)) && leased.attempts() >= MAX_ATTEMPTS) {
-            parts.wanted().end(leased, Outcome.GIVEN_UP, "too old to retry; import it manually. Last error: " + why);
+            queue.end(leased, Outcome.GIVEN_UP, "too old to retry; import it manually. Last error: " + why);
         } else {
-            parts.wanted().reschedule(leased, delay, resumeToken, why);
+            queue.reschedule(leased, delay, resumeToken, why);
         }
     }
 

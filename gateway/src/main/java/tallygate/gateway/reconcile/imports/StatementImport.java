@@ -27,9 +27,7 @@ import tallygate.gateway.discrepancy.Sentence;
 import tallygate.gateway.reconcile.Account;
 import tallygate.gateway.reconcile.OrderStore;
 import tallygate.gateway.reconcile.Progress;
-import tallygate.gateway.reconcile.ReportStore;
 import tallygate.gateway.reconcile.ShopOrder;
-import tallygate.gateway.reconcile.StatementStore;
 import tallygate.gateway.reconcile.StatementStore.NewFile;
 import tallygate.gateway.reconcile.StatementStore.StoredFile;
 import tallygate.gateway.reconcile.run.Reconciliation;
@@ -49,25 +47,11 @@ import tallygate.signature.HashAlgorithm;
  * Imports a statement file in two passes: the first validates it and the second stores its rows. A refused file leaves nothing
  * behind, a repeated import changes nothing, and an interrupted one resumes after its last committed line.
  */
-public final class StatementImport {
+public record StatementImport(Reconciliation.Stores stores, StatementReader reader, InstantSource clock) {
     private static final int BATCH_ROWS = 1024;
 
     /** Bounds the memory for a file that is not sorted by time. */
     private static final int BUFFERED_MAX = 32 * BATCH_ROWS;
-
-    private final StatementStore store;
-    private final ReportStore reports;
-    private final OrderStore orders;
-    private final StatementReader statements;
-    private final InstantSource clock;
-
-    public StatementImport(Reconciliation.Stores stores, StatementReader statements, InstantSource clock) {
-        this.store = stores.statements();
-        this.reports = stores.reports();
-        this.orders = stores.orders();
-        this.statements = statements;
-        this.clock = clock;
-    }
 
     /**
      * A file to import.
@@ -78,12 +62,9 @@ public final class StatementImport {
      */
     public record Request(
             Path file, Optional<Period> period, String sha1, String importedBy, String name, boolean replace) {
-        public Request(Path file, LocalDate day, String sha1, String importedBy, String name, boolean replace) {
-            this(file, Optional.of(Period.of(day)), sha1, importedBy, name, replace);
-        }
 
         public Request(Path file, LocalDate day, String sha1, String importedBy) {
-            this(file, day, sha1, importedBy, String.valueOf(file.getFileName()), false);
+            this(file, Optional.of(Period.of(day)), sha1, importedBy, String.valueOf(file.getFileName()), false);
         }
     }
 
@@ -158,26 +139,27 @@ public final class StatementImport {
         }
         if (request.replace()) {
             // Newest first: later files rely on earlier ones for the rows they share.
-            store.files(account.source(), coverage.period()).stream()
+            stores.statements().allFiles(account.source(), coverage.period()).stream()
                     .filter(old -> old.isFund() == account.format().isFund()
                             && old.isReplacedBy(coverage.fileDays().contents()))
                     .sorted(Comparator.comparingLong(StoredFile::id).reversed())
-                    .forEach(store::discard);
+                    .forEach(stores.statements()::discard);
         }
         Map<LocalDate, StoredFile> stored = begin(account, request, file);
         boolean wasKnown = stored.values().stream().allMatch(StoredFile::isImported);
         if (file.coverage().fileDays().contents().contains(Contents.ORDERS)) {
-            saveOrders(account, request, file);
+            saveOrders(account, request, file, stored);
         }
         if (!wasKnown) {
             insert(account, request, file, stored, progress);
             stored = begin(account, request, file);
         }
-        reports.savePayouts(account.source(), file.payouts());
-        reports.saveBalances(account.source(), file.balances());
+        stores.reports().savePayouts(account.source(), file.payouts());
+        stores.reports().saveBalances(account.source(), partOf(coverage.period().last(), stored), file.balances());
         Instant now = clock.instant();
-        store.finishImport(
-                stored.values().stream().collect(Collectors.toMap(StoredFile::id, part -> coverage.covers(part, now))));
+        stores.statements()
+                .finishImport(stored.values().stream()
+                        .collect(Collectors.toMap(StoredFile::id, part -> coverage.covers(part, now))));
         return file.imported(request, stored.values(), wasKnown, false);
     }
 
@@ -188,7 +170,8 @@ public final class StatementImport {
         var empty = new NewFile(
                 account.source(), account.format().code(), day, name, digest, importedBy, Set.of(Contents.ACTIVITY));
         boolean hasEnded = !clock.instant().isBefore(account.day(day).to());
-        store.finishImport(Map.of(store.beginImport(empty).id(), hasEnded));
+        stores.statements()
+                .finishImport(Map.of(stores.statements().beginImport(empty).id(), hasEnded));
     }
 
     /** The upload is stored as one file per day. */
@@ -203,7 +186,7 @@ public final class StatementImport {
                     file.sha256(),
                     request.importedBy(),
                     file.coverage().fileDays().contents());
-            stored.put(day, store.beginImport(part));
+            stored.put(day, stores.statements().beginImport(part));
         }
         return stored;
     }
@@ -211,7 +194,7 @@ public final class StatementImport {
     private Account tradeOrFund(Account owner, Path file) throws IOException {
         Optional<Account> fund = owner.fund();
         try (InputStream in = Files.newInputStream(file)) {
-            return fund.isPresent() && statements.isOf(fund.get().format(), in) ? fund.get() : owner;
+            return fund.isPresent() && reader.isOf(fund.get().format(), in) ? fund.get() : owner;
         }
     }
 
@@ -219,7 +202,7 @@ public final class StatementImport {
             throws IOException {
         StatementPreview.Builder preview = new StatementPreview.Builder(account, request.name(), progress);
         try (DigestInputStream in = open(request.file())) {
-            long rows = statements.read(account.format(), in, expected, preview);
+            long rows = reader.read(account.format(), in, expected, preview);
             StatementCoverage coverage =
                     StatementCoverage.of(account, request, preview.days(), preview.rowDays(), expected.today());
             boolean arePayoutsWhole =
@@ -238,12 +221,8 @@ public final class StatementImport {
             throw new BadStatementException(Sentence.of("file.in", request.name(), e.reason()), e);
         } catch (RuntimeException e) {
             // Validation touches nothing but the file, so a retry would fail in the same way.
-            throw new BadStatementException(
-                    Sentence.of(
-                            "file.in",
-                            request.name(),
-                            Sentence.of("file.damaged", e.getClass().getSimpleName())),
-                    e);
+            Sentence damage = Sentence.of("file.damaged", e.getClass().getSimpleName());
+            throw new BadStatementException(Sentence.of("file.in", request.name(), damage), e);
         }
     }
 
@@ -251,11 +230,11 @@ public final class StatementImport {
             Account account, Request request, Validated file, Map<LocalDate, StoredFile> stored, Progress progress)
             throws IOException {
         Map<StoredFile, List<StatementRow>> batches = new HashMap<>();
-        BiConsumer<StoredFile, List<StatementRow>> write = (part, rows) ->
-                store.add(part, account.source(), rows, row -> file.coverage().belongsTo(part.day(), row));
+        BiConsumer<StoredFile, List<StatementRow>> write = (part, rows) -> stores.statements()
+                .add(part, account.source(), rows, row -> file.coverage().belongsTo(part.day(), row));
         AtomicLong done = new AtomicLong();
         try (DigestInputStream in = open(request.file())) {
-            statements.read(account.format(), in, file.expected(), row -> {
+            reader.read(account.format(), in, file.expected(), row -> {
                 StoredFile part = stored.get(file.coverage().dayOf(row));
                 if (part == null) {
                     throw changed(request);
@@ -279,7 +258,7 @@ public final class StatementImport {
             }
             batches.forEach(write);
         } catch (BadStatementException | UncheckedIOException e) {
-            stored.values().stream().filter(part -> !part.isImported()).forEach(store::discard);
+            stored.values().stream().filter(part -> !part.isImported()).forEach(stores.statements()::discard);
             if (e instanceof UncheckedIOException unchecked) {
                 throw unchecked.getCause();
             }
@@ -288,29 +267,34 @@ public final class StatementImport {
     }
 
     /** An order without a date counts for the last day of the period. */
-    private void saveOrders(Account account, Request request, Validated file) throws IOException {
+    private void saveOrders(Account account, Request request, Validated file, Map<LocalDate, StoredFile> stored)
+            throws IOException {
         List<OrderStore.Report> batch = new ArrayList<>();
         Instant undated = account.day(file.coverage().period().last()).to().minusSeconds(1);
         try (InputStream in = Files.newInputStream(request.file())) {
-            statements.read(account.format(), in, file.expected(), new RowSink() {
+            reader.read(account.format(), in, file.expected(), new RowSink() {
                 @Override
                 public void row(StatementRow row) {}
 
                 @Override
                 public void order(OrderRow row) {
+                    Instant time = row.time().orElse(undated);
+                    long part = partOf(account.dayOf(time), stored);
                     batch.add(new OrderStore.Report(
-                            row.order(),
-                            ShopOrder.of(row),
-                            account.source(),
-                            row.time().or(() -> Optional.of(undated))));
+                            row.order(), ShopOrder.of(row), account.source(), Optional.of(time), part));
                     if (batch.size() == BATCH_ROWS) {
-                        orders.save(batch);
+                        stores.orders().save(batch);
                         batch.clear();
                     }
                 }
             });
         }
-        orders.save(batch);
+        stores.orders().save(batch);
+    }
+
+    /** What is dated outside the upload's days belongs to its first. */
+    private static long partOf(LocalDate day, Map<LocalDate, StoredFile> stored) {
+        return stored.getOrDefault(day, stored.values().iterator().next()).id();
     }
 
     private static BadStatementException changed(Request request) {

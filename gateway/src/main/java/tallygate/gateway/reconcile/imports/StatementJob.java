@@ -3,8 +3,10 @@ package tallygate.gateway.reconcile.imports;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import tallygate.gateway.discrepancy.Sentence;
 import tallygate.gateway.reconcile.Progress;
 import tallygate.gateway.reconcile.run.Reconciliation;
@@ -21,7 +23,7 @@ public final class StatementJob implements Progress {
     private final Optional<Period> requested;
     private final CountDownLatch finished = new CountDownLatch(1);
     private volatile Status status = new Status(Phase.QUEUED, 0, 0);
-    private volatile Optional<StatementImport.Imported> imported = Optional.empty();
+    private final List<StatementImport.Imported> imported = new CopyOnWriteArrayList<>();
     private volatile List<RunReport> reports = List.of();
     private volatile Optional<Throwable> failure = Optional.empty();
 
@@ -41,15 +43,16 @@ public final class StatementJob implements Progress {
 
     /** Empty until the file has been read, if no period was requested. */
     public Optional<Period> period() {
-        return requested.or(() -> imported.map(StatementImport.Imported::period));
+        return requested.or(
+                () -> imported.stream().map(StatementImport.Imported::period).reduce(Period::span));
     }
 
     public Status status() {
         return status;
     }
 
-    public Optional<StatementImport.Imported> imported() {
-        return imported;
+    public List<StatementImport.Imported> imported() {
+        return List.copyOf(imported);
     }
 
     /** One per day; empty until the run has ended. */
@@ -80,8 +83,8 @@ public final class StatementJob implements Progress {
         status = new Status(phase, rows, totalRows);
     }
 
-    public void setImported(StatementImport.Imported result) {
-        imported = Optional.of(result);
+    public void addImported(StatementImport.Imported result) {
+        imported.add(result);
     }
 
     public void setReports(List<RunReport> result) {
@@ -90,17 +93,21 @@ public final class StatementJob implements Progress {
 
     /** What a failed job has done and left undone. */
     public Optional<Sentence> error() {
-        return failure.map(cause -> cause instanceof BadStatementException refusal
-                ? refusal.reason()
-                : cause instanceof Reconciliation.OlderNodeException
-                        ? Reconciliation.OlderNodeException.REASON
-                        : imported.filter(done -> !done.dryRun())
-                                .map(done -> Sentence.of(
-                                        "job.run-failed",
-                                        done.file(),
-                                        done.days().sentence()))
-                                .orElseGet(() -> Sentence.of(
-                                        status.phase() == Phase.IMPORTING ? "job.import-failed" : "job.failed")));
+        List<Sentence> stored = imported.stream()
+                .filter(done -> !done.dryRun())
+                .map(done ->
+                        Sentence.of("job.run-failed", done.file(), done.days().sentence()))
+                .toList();
+        return failure.map(cause -> switch (cause) {
+            case BadStatementException refusal ->
+                Sentence.clauses(Stream.concat(Stream.of(refusal.reason()), stored.stream())
+                        .toList());
+            case Reconciliation.OlderNodeException _ -> Reconciliation.OlderNodeException.REASON;
+            default ->
+                stored.isEmpty()
+                        ? Sentence.of(status.phase() == Phase.IMPORTING ? "job.import-failed" : "job.failed")
+                        : Sentence.clauses(stored);
+        });
     }
 
     void finish(Optional<Throwable> cause) {

@@ -1,10 +1,12 @@
 package tallygate.gateway.reconcile.imports;
 
 import java.io.IOException;
-import java.io.InputStream;
+import java.nio.file.Path;
 import java.time.LocalDate;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import tallygate.gateway.audit.Actor;
 import tallygate.gateway.reconcile.Account;
 import tallygate.gateway.reconcile.statement.Period;
 
@@ -27,12 +29,18 @@ public interface StatementService {
     /** See {@link StatementImport.Request}. */
     record Upload(Optional<Period> period, String name, String sha1, String importedBy, boolean replace) {}
 
-    /** Saves the content and starts a job for it. */
-    Optional<StatementJob> upload(String account, Upload upload, Step step, InputStream content) throws IOException;
+    interface Content {
+        /** Returns each file with its name; an empty name stands for the upload's. */
+        Map<Path, String> saveIn(Path folder) throws IOException;
+    }
 
-    /** Imports a previewed file and reconciles it.
+    /** Saves the content and starts a job for it. Several files are always previewed, each for its own period. */
+    Optional<StatementJob> upload(String account, Upload upload, Step step, Content content) throws IOException;
+
+    /**
+     * Imports the previewed files and reconciles them.
      *
-     * @param period as the user has confirmed it; empty for that of the preview
+     * @param period as the user has confirmed it: its days without rows had no movements. Empty for the files' own.
      */
     Optional<StatementJob> confirm(String previewId, Optional<Period> period, String importedBy);
 
@@ -40,10 +48,9 @@ public interface StatementService {
 
     Optional<StatementJob> job(String id);
 
-    /**
-     * Schedules an immediate download, whatever the outcome of earlier attempts.
-     *
-     * @return false if the account cannot download statements
-     */
-    boolean fetch(String account, LocalDate day);
+    /** Downloads now, whatever the outcome of earlier attempts. Empty if the account cannot download statements. */
+    Optional<StatementJob> fetch(String account, LocalDate day);
+
+    /** Removes an upload and reconciles its days. The job has no reports if there is no such upload. */
+    Optional<StatementJob> remove(String account, String sha256, String reason, Actor actor);
 }

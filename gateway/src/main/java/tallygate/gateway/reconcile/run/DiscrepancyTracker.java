@@ -20,6 +20,7 @@ import tallygate.gateway.discrepancy.DiscrepancyRow;
 import tallygate.gateway.discrepancy.DiscrepancyStore;
 import tallygate.gateway.reconcile.Account;
 import tallygate.gateway.reconcile.MatchResult;
+import tallygate.gateway.reconcile.StatementStore.StoredFile;
 import tallygate.gateway.reconcile.statement.Period;
 import tallygate.gateway.reconcile.statement.StatementRow;
 
@@ -104,6 +105,21 @@ final class DiscrepancyTracker {
         unsettled.forEach((reference, kinds) -> kinds.forEach((kind, found) -> {
             if (found.isOfRow() && found.day().equals(Optional.of(day)) && !seen.contains(kind + " " + reference)) {
                 store.explain(account.source(), reference, kind, "the statement of " + day + " no longer has this row");
+            }
+        }));
+    }
+
+    /** Resolves the day's discrepancies that rest on a kind of file which it no longer has. */
+    void settleUnsupported(LocalDate day, List<StoredFile> files) {
+        boolean lacksTrade = files.stream().allMatch(StoredFile::isFund);
+        boolean lacksEither = lacksTrade || files.stream().noneMatch(StoredFile::isFund);
+        boolean lacksDay = files.stream().noneMatch(StoredFile::isStatementOfDay);
+        unsettled.forEach((reference, kinds) -> kinds.forEach((kind, found) -> {
+            boolean isUnsupported = reference.startsWith("fund:")
+                    ? lacksEither
+                    : kind.endsWith("-miss") ? lacksDay : found.isOfRow() && lacksTrade;
+            if (isUnsupported && found.day().equals(Optional.of(day))) {
+                store.explain(account.source(), reference, kind, "the statement of " + day + " was removed");
             }
         }));
     }

@@ -22,13 +22,8 @@ import tallygate.gateway.task.AccountOpenings;
  * Reconciles statement days of an account with the ledger. Runs are idempotent: a repeated run updates discrepancies
  * and resolves those that newer data explains.
  */
-public final class Reconciliation {
-
-    private final Stores stores;
-    private final PaymentStore payments;
-    private final Recovery recovery;
-    private final ProviderClients providerClients;
-    private final Listener listener;
+public record Reconciliation(
+        Stores stores, PaymentStore payments, Recovery recovery, ProviderClients providerClients, Listener listener) {
 
     public record Stores(
             StatementStore statements,
@@ -43,27 +38,11 @@ public final class Reconciliation {
         /** Schedules a provider inquiry. */
         void scheduleInquiry(Inquiry inquiry);
 
-        /** The run exceeded its discrepancy limit, which suggests wrong account settings. */
-        void limitExceeded(Account account, LocalDate day, long notOpened);
-
-        /** The account's run stayed within its limit. */
-        void withinLimit(Account account);
+        /** Reports how many discrepancies exceeded the limit, which may be 0. More suggest wrong account settings. */
+        void beyondLimit(Account account, LocalDate day, long notOpened);
 
         /** Reports the day's number of test rows, which may be 0. */
         void testRowsFound(Account account, LocalDate day, long rows);
-    }
-
-    public Reconciliation(
-            Stores stores,
-            PaymentStore payments,
-            Recovery recovery,
-            ProviderClients providerClients,
-            Listener listener) {
-        this.stores = stores;
-        this.payments = payments;
-        this.recovery = recovery;
-        this.providerClients = providerClients;
-        this.listener = listener;
     }
 
     /** @param dryRun match only, without writing or querying the provider */

@@ -31,7 +31,11 @@ public record ReconciliationNotifier(
     }
 
     @Override
-    public void limitExceeded(Account account, LocalDate day, long notOpened) {
+    public void beyondLimit(Account account, LocalDate day, long notOpened) {
+        if (notOpened == 0) {
+            alerts.resolve(CAPPED, account.source());
+            return;
+        }
         int max = account.rules().openedMax();
         log.error(
                 "account={} day={} max={} notOpened={} discrepancy limit exceeded; check the account's settings and"
@@ -61,10 +65,5 @@ public record ReconciliationNotifier(
                 Alert.Severity.WARNING,
                 rows + " statement rows are test data; check that the account uses production credentials",
                 Map.of("day", day.toString(), "rows", Long.toString(rows))));
-    }
-
-    @Override
-    public void withinLimit(Account account) {
-        alerts.resolve(CAPPED, account.source());
     }
 }

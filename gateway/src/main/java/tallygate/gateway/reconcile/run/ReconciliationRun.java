@@ -128,6 +128,7 @@ final class ReconciliationRun {
         SortedSet<LocalDate> days = unpoolCorrected();
         for (LocalDate day : period.days()) {
             checkInterrupt();
+            tracker.settleUnsupported(day, store.files(source, day));
             var findings = new Findings(source, day);
             new FundCheck(stores, account, day, tracker, findings, code -> count(day, code)).run();
             pool(day);
@@ -420,12 +421,7 @@ final class ReconciliationRun {
     }
 
     private void notifyListener() {
-        long notOpened = tracker.notOpened(_ -> true);
-        if (notOpened > 0) {
-            listener.limitExceeded(account, period.last(), notOpened);
-        } else {
-            listener.withinLimit(account);
-        }
+        listener.beyondLimit(account, period.last(), tracker.notOpened(_ -> true));
         String test = new MatchResult.Environment().code();
         long testRows = counts.values().stream()
                 .mapToLong(ofDay -> ofDay.getOrDefault(test, 0L))

@@ -25,7 +25,7 @@ import tallygate.gateway.discrepancy.Sentence;
 public final class Archives {
     private static final int BUFFER = 1 << 16;
     private static final int MAX_DEPTH = 3;
-    private static final int MAX_ZIP_ENTRIES = 1000;
+
     private static final long RATIO_FREE_BYTES = 1 << 20;
     /** Worksheets are streamed, but shared strings and styles are held in memory. */
     private static final long MAX_WORKBOOK_PART_BYTES = 32L << 20;
@@ -116,7 +116,7 @@ public final class Archives {
                 content.transferTo(out);
             }
             try (ZipFile zip = new ZipFile(file.toFile(), StandardCharsets.ISO_8859_1)) {
-                if (zip.size() > MAX_ZIP_ENTRIES) {
+                if (zip.size() > limits.membersMax()) {
                     throw tooManyFiles();
                 }
                 if (zip.getEntry("META-INF/manifest.xml") != null) {

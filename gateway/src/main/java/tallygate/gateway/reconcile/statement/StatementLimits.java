@@ -7,8 +7,8 @@ package tallygate.gateway.reconcile.statement;
  * @param problemsMax reading stops after this many
  */
 public record StatementLimits(long unpackedBytesMax, int ratioMax, int membersMax, int lineCharsMax, int problemsMax) {
-    /** 8 GiB, 400 to 1 (fixed-width files are mostly blanks), 64 members, 64 Ki characters, 20 problems. */
+    /** 8 GiB, 400 to 1 (fixed-width files are mostly blanks), 1,000 members, 64 Ki characters, 20 problems. */
     public static StatementLimits standard() {
-        return new StatementLimits(8L << 30, 400, 64, 1 << 16, 20);
+        return new StatementLimits(8L << 30, 400, 1000, 1 << 16, 20);
     }
 }

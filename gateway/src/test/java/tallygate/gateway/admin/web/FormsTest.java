@@ -7,10 +7,16 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Random;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
 
 @Timeout(value = 30, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class FormsTest {
@@ -18,6 +24,17 @@ class FormsTest {
     private static final String END = "\r\n--xXxXxXxX--\r\n";
     private static final String FILE =
             "--xXxXxXxX\r\nContent-Disposition: form-data; name=\"file\"; filename=\"账单 1%.csv\"\r\n\r\n";
+
+    @TempDir
+    private Path folder;
+
+    private List<String> contents(Upload upload) throws IOException {
+        List<String> texts = new ArrayList<>();
+        for (Path file : upload.content().saveIn(folder).keySet()) {
+            texts.add(Files.readString(file));
+        }
+        return texts;
+    }
 
     private static String field(String name, String value) {
         return "--xXxXxXxX\r\nContent-Disposition: form-data; name=\"" + name + "\"\r\n\r\n" + value + "\r\n";
@@ -32,8 +49,9 @@ class FormsTest {
         Upload upload = read(field("account", "微信") + field("sha1", "") + FILE + END);
 
         assertThat(upload.fields()).isEqualTo(Map.of("account", "微信", "sha1", ""));
-        assertThat(upload.fileName()).isEqualTo("账单 1%.csv");
-        assertThat(upload.content()).isEmpty();
+        assertThat(upload.content().saveIn(folder))
+                .containsValue("账单 1%.csv")
+                .allSatisfy((file, _) -> assertThat(file).isEmptyFile());
     }
 
     @Test
@@ -41,8 +59,7 @@ class FormsTest {
         for (int overhang = 0; overhang <= END.length(); overhang++) {
             String content = "a".repeat(6 * MultipartForm.CHUNK - FILE.getBytes(UTF_8).length - overhang);
 
-            assertThat(read(FILE + content + END).content().readAllBytes().length)
-                    .isEqualTo(content.length());
+            assertThat(contents(read(FILE + content + END)).getFirst().length()).isEqualTo(content.length());
         }
     }
 
@@ -51,16 +68,44 @@ class FormsTest {
         var body = new ByteArrayInputStream((FILE + "a".repeat(8 << 20) + END).getBytes(UTF_8));
 
         try (Upload upload = MultipartForm.read(TYPE, body)) {
-            assertThat(upload.content().readNBytes(1 << 20)).hasSize(1 << 20);
             assertThat(body.available()).isGreaterThan(5 << 20);
+            assertThat(contents(upload).getFirst().length()).isEqualTo(8 << 20);
         }
+    }
+
+    @Test
+    void separatesFilesWhereverAChunkEnds() throws IOException {
+        String second = "b".repeat(2 * MultipartForm.CHUNK);
+        for (int before = -300; before < 120; before++) {
+            String first = "a".repeat(MultipartForm.CHUNK - FILE.getBytes(UTF_8).length - before);
+            assertThat(contents(read(FILE + first + "\r\n" + FILE + second + END)))
+                    .as("%d", before)
+                    .map(String::length)
+                    .containsExactly(first.length(), second.length());
+        }
+    }
+
+    @Test
+    void readsManyFilesWithinItsLimits() throws IOException {
+        var random = new Random(1);
+        List<String> files = Stream.generate(() -> "a,b\r\n".repeat(random.nextInt(1 << random.nextInt(18))))
+                .limit(400)
+                .toList();
+        String form = FILE + String.join("\r\n" + FILE, files);
+
+        assertThat(contents(read(form + END)).equals(files)).isTrue();
+        assertThatIOException()
+                .isThrownBy(() -> contents(read(form + "\r\n" + FILE + END)))
+                .withMessageContaining("400 files");
+        assertThatIOException()
+                .isThrownBy(() -> contents(read(FILE + "a\r\n" + field("a".repeat(4 << 20), "b") + FILE + END)));
+        assertThatIOException().isThrownBy(() -> contents(read(FILE + "a\r\n" + FILE + "cut off")));
     }
 
     @Test
     void aTruncatedFileIsAnError() {
         for (int size : List.of(0, 100, 1 << 20)) {
-            assertThatIOException()
-                    .isThrownBy(() -> read(FILE + "a".repeat(size)).content().readAllBytes());
+            assertThatIOException().isThrownBy(() -> contents(read(FILE + "a".repeat(size))));
         }
     }
 

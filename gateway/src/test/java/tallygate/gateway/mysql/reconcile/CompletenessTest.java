@@ -26,6 +26,7 @@ import tallygate.gateway.reconcile.SampleAccounts;
 import tallygate.gateway.reconcile.imports.StatementImport;
 import tallygate.gateway.reconcile.run.RunReport;
 import tallygate.gateway.reconcile.statement.Notation;
+import tallygate.gateway.reconcile.statement.Period;
 import tallygate.gateway.reconcile.statement.ReadOptions;
 import tallygate.gateway.reconcile.statement.StatementFixtures;
 import tallygate.gateway.reconcile.statement.StatementFormat;
@@ -70,7 +71,11 @@ class CompletenessTest extends ReconcileRig {
 
     private RunReport reconcile(Account account, LocalDate day, byte[] content, boolean replace) throws Exception {
         Path file = Files.write(folder.resolve("statement"), content);
-        importer().importFile(account, new StatementImport.Request(file, day, "", "test", "may.csv", replace), false);
+        importer()
+                .importFile(
+                        account,
+                        new StatementImport.Request(file, Optional.of(Period.of(day)), "", "test", "may.csv", replace),
+                        false);
         return reconciliation().run(account, day, false);
     }
 

@@ -52,16 +52,12 @@ class MatchResultsTest extends ReconcileRig {
     }
 
     private void shopSays(ShopOrder.State state, String closedAt) {
-        rig().stores()
-                .orders()
-                .save(
-                        "PG-1",
-                        new ShopOrder(
-                                state,
-                                Optional.of(closedAt)
-                                        .filter(text -> !text.isEmpty())
-                                        .map(Instant::parse),
-                                Optional.empty()));
+        saveOrder(
+                "PG-1",
+                new ShopOrder(
+                        state,
+                        Optional.of(closedAt).filter(text -> !text.isEmpty()).map(Instant::parse),
+                        Optional.empty()));
     }
 
     @Test

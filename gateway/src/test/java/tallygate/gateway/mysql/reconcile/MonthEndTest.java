@@ -338,6 +338,7 @@ class MonthEndTest extends ReconcileRig {
                 .reports()
                 .saveBalances(
                         "shop",
+                        0,
                         List.of(
                                 new StatedBalance(MONTH.first(), false, StatedBalance.Origin.ENTERED, "EUR", 10000),
                                 new StatedBalance(MONTH.last(), true, StatedBalance.Origin.ENTERED, "EUR", 6100)));

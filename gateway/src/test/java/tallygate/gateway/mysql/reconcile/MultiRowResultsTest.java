@@ -38,14 +38,12 @@ class MultiRowResultsTest extends ReconcileRig {
     }
 
     private void due(String order, long minor, String until) {
-        rig().stores()
-                .orders()
-                .save(
-                        order,
-                        new ShopOrder(
-                                ShopOrder.State.PAID,
-                                Optional.empty(),
-                                Optional.of(new ShopOrder.Due(minor, "CNY", Optional.of(Instant.parse(until))))));
+        saveOrder(
+                order,
+                new ShopOrder(
+                        ShopOrder.State.PAID,
+                        Optional.empty(),
+                        Optional.of(new ShopOrder.Due(minor, "CNY", Optional.of(Instant.parse(until))))));
     }
 
     @Test

@@ -32,7 +32,9 @@ import tallygate.gateway.mysql.RealRig;
 import tallygate.gateway.mysql.TestDatabases;
 import tallygate.gateway.payment.BookingContext;
 import tallygate.gateway.reconcile.Account;
+import tallygate.gateway.reconcile.OrderStore;
 import tallygate.gateway.reconcile.SampleAccounts;
+import tallygate.gateway.reconcile.ShopOrder;
 import tallygate.gateway.reconcile.imports.StatementImport;
 import tallygate.gateway.reconcile.recovery.Inquiry;
 import tallygate.gateway.reconcile.recovery.ProviderClients;
@@ -132,6 +134,10 @@ abstract class ReconcileRig {
     final List<String> capped = new ArrayList<>();
     long testRows;
 
+    void saveOrder(String order, ShopOrder state) {
+        rig().stores().orders().save(List.of(new OrderStore.Report(order, state, "", Optional.empty(), 0)));
+    }
+
     private final class RecordingListener implements Reconciliation.Listener {
         @Override
         public void scheduleInquiry(Inquiry inquiry) {
@@ -139,13 +145,12 @@ abstract class ReconcileRig {
         }
 
         @Override
-        public void limitExceeded(Account account, LocalDate day, long notOpened) {
+        public void beyondLimit(Account account, LocalDate day, long notOpened) {
+            if (notOpened == 0) {
+                // Not recorded.
+                return;
+            }
             capped.add(account.source() + " " + day + " " + notOpened);
-        }
-
-        @Override
-        public void withinLimit(Account account) {
-            // Not recorded.
         }
 
         @Override

@@ -165,15 +165,12 @@ class SeededResultsTest extends ReconcileRig {
                             "");
                 case 17 -> task("own", "paid", "other_" + number, minor, "EUR", TaskStatus.SUCCESS);
                 default ->
-                    rig().stores()
-                            .orders()
-                            .save(
-                                    order,
-                                    new ShopOrder(
-                                            oneOf(ShopOrder.State.values()),
-                                            Optional.empty(),
-                                            Optional.of(new ShopOrder.Due(
-                                                    minor * oneOf(1, 1, 2), "EUR", Optional.empty()))));
+                    saveOrder(
+                            order,
+                            new ShopOrder(
+                                    oneOf(ShopOrder.State.values()),
+                                    Optional.empty(),
+                                    Optional.of(new ShopOrder.Due(minor * oneOf(1, 1, 2), "EUR", Optional.empty()))));
             }
         }
 

@@ -17,6 +17,7 @@ import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -35,6 +36,7 @@ import tallygate.gateway.bootstrap.factory.ConfiguredAccounts;
 import tallygate.gateway.bootstrap.factory.EndpointBindings;
 import tallygate.gateway.bootstrap.factory.ReconciliationFactory;
 import tallygate.gateway.bootstrap.jobs.StatementFolderJob;
+import tallygate.gateway.cli.TestCommands;
 import tallygate.gateway.mysql.MySqlStores;
 import tallygate.gateway.mysql.TestDatabases;
 import tallygate.gateway.reconcile.recovery.ProviderApi;
@@ -117,22 +119,24 @@ class StatementFetcherTest {
                 });
     }
 
+    private String yaml() {
+        return """
+            mode: development
+            data-dir: "%s"
+            endpoints:
+              - name: shop
+                provider: stripe
+                secrets: ["whsec_c2VjcmV0c2VjcmV0c2VjcmV0"]
+                api-key: rk_1
+                api-url: "%s"
+                route: orders
+            routes: { orders: { handler: { kind: http, url: "http://127.0.0.1:9/x" } } }
+            statements: { shop: { format: %s, fetch: "on", fetch-days: 1 } }
+            """.formatted(folder, stripe.url(), format);
+    }
+
     private GatewayConfig config() {
-        Loading.Loaded loaded =
-                (Loading.Loaded) GatewayConfig.parse("""
-                    mode: development
-                    data-dir: "%s"
-                    endpoints:
-                      - name: shop
-                        provider: stripe
-                        secrets: ["whsec_c2VjcmV0c2VjcmV0c2VjcmV0"]
-                        api-key: rk_1
-                        api-url: "%s"
-                        route: orders
-                    routes: { orders: { handler: { kind: http, url: "http://127.0.0.1:9/x" } } }
-                    statements: { shop: { format: %s, fetch: "on", fetch-days: 1 } }
-                    """.formatted(folder, stripe.url(), format), folder, Map.of());
-        return loaded.config();
+        return ((Loading.Loaded) GatewayConfig.parse(yaml(), folder, Map.of())).config();
     }
 
     private EndpointBindings bindings() {
@@ -162,8 +166,14 @@ class StatementFetcherTest {
         stripe.knows(RUNS, 200, run).knows(RUNS + "/frr_1", 200, run);
     }
 
+    private Optional<FetchStore.View> find(FetchStore.Item item) {
+        return stores.fetches().ofDay(DAY).stream()
+                .filter(view -> view.item().equals(item))
+                .findFirst();
+    }
+
     private FetchStore.View seen() {
-        return stores.fetches().find(ITEM).orElseThrow();
+        return find(ITEM).orElseThrow();
     }
 
     @Test
@@ -172,7 +182,7 @@ class StatementFetcherTest {
         made("pending");
         stripe.knows("/v1/files/1/contents", 200, CSV);
         round();
-        assertThat(stores.fetches().find(ITEM)).as("half a day early").isEmpty();
+        assertThat(find(ITEM)).as("half a day early").isEmpty();
         now = Instant.parse("2026-05-03T12:01:00Z");
         change("DELETE FROM statement_fetch");
         round();
@@ -194,8 +204,7 @@ class StatementFetcherTest {
                 .extracting(count -> count.kind())
                 .containsExactly("callback-missing");
         assertThat(folder.resolve("statements/shop/2026-05-02")).content().isEqualTo(CSV);
-        assertThat(stores.fetches().find(new FetchStore.Item("shop", DAY, "payouts")))
-                .isPresent();
+        assertThat(find(new FetchStore.Item("shop", DAY, "payouts"))).isPresent();
     }
 
     @Test
@@ -281,6 +290,26 @@ class StatementFetcherTest {
     }
 
     @Test
+    void theCommandDownloadsAtOnce() throws Exception {
+        var settings = database.settings();
+        Path file = Files.writeString(
+                folder.resolve("tallygate.yaml"),
+                yaml()
+                        + "database: { url: '%s', username: %s, password: '%s' }"
+                                .formatted(settings.url(), settings.username(), settings.password()));
+        String[] fetch = {"reconcile", "fetch", "--config=" + file, "--account=shop", "--day=" + DAY};
+        made("pending");
+        assertThat(TestCommands.run(fetch).exit()).isEqualTo(1);
+
+        made("succeeded");
+        stripe.knows("/v1/files/1/contents", 200, CSV);
+        var result = TestCommands.run(fetch);
+
+        assertThat(result.out()).contains("shop 2026-05-02: taken, 1 rows");
+        assertThat(result.exit()).isZero();
+    }
+
+    @Test
     void downloadsARefusedFileAgain() throws Exception {
         made("succeeded");
         stripe.knows("/v1/files/1/contents", 200, CSV.replace("19.15", "19.16"));
@@ -335,7 +364,7 @@ class StatementFetcherTest {
                 .isFalse();
         change("DELETE FROM statement_fetch");
         assertThat(round()).isFalse();
-        assertThat(stores.fetches().find(ITEM)).isEmpty();
+        assertThat(find(ITEM)).isEmpty();
         assertThat(Files.exists(folder.resolve("statements/shop/2026-05-02"))).isTrue();
     }
 }

@@ -36,14 +36,14 @@ class HostileFilesTest {
 
     @Test
     void refusesTooManyZipMembers() {
-        Object[] members = new Object[2 * 70];
+        Object[] members = new Object[2 * 1001];
         for (int i = 0; i < members.length; i += 2) {
             members[i] = "m" + i;
             members[i + 1] = new byte[1];
         }
 
         Read.refusal(new StatementFormat.Alipay(), StatementFixtures.zip(StatementFixtures.GBK, members), DAY)
-                .hasMessageContaining("more than 64 files");
+                .hasMessageContaining("more than 1000 files");
     }
 
     @Test
