@@ -237,6 +237,24 @@ class CustomerSearchTest {
     }
 
     @Test
+    void aScriptMayEraseEachEventOfAPaymentInTurn() throws Exception {
+        start(SHOP);
+        checkout("A-1", "cus_Ada", ADA);
+        ApprovalStore approvals = gateway.stores().approvals();
+        var second = new OperatorAction.ErasePayload(task("evt_iA-1"));
+        long pending = approvals.request(second, new Actor("lin", "test"), "asked");
+
+        approved(new OperatorAction.ErasePayload(task("evt_sA-1")));
+
+        assertThat(approvals.decide(pending, true, new Actor("marta", "test"), ""))
+                .isEqualTo(ApprovalStore.Outcome.DONE);
+        approved(second);
+        assertThat(payloads()).isEmpty();
+        assertThatThrownBy(() -> approved(new OperatorAction.ErasePayload(new TaskId(1))))
+                .hasMessageContaining("does not exist");
+    }
+
+    @Test
     void anUnfinishedDeliveryKeepsThePaymentWholeAndFindable() throws Exception {
         start(SHOP);
         gateway.receiver().respond("/books", 500);

@@ -26,6 +26,7 @@ import tallygate.signature.RawRequest;
 /** Erases the requests of a payment, wherever they are stored: all of them, or none while one is still needed. */
 final class ErasePayloadHandler extends ActionHandler<ErasePayload> {
     private static final String NAME = "payload-erase";
+    private static final String EXISTS = "SELECT id FROM async_task WHERE id = ?";
     private static final String ERASE_PAYLOAD = """
         UPDATE async_task
            SET payload = NULL, content = NULL, request_headers = NULL, request_target = NULL, remote_address = NULL,
@@ -93,8 +94,9 @@ final class ErasePayloadHandler extends ActionHandler<ErasePayload> {
     public Proposal propose(JdbcSession session, ErasePayload action) throws SQLException {
         TaskId task = action.task();
         Scope scope = lockScope(session, task);
-        if (scope.payloads().isEmpty()) {
-            throw ActionHandler.refused(task, "does not exist, or its payload is gone");
+        // A repetition succeeds, because a script may erase each event of a payment in turn.
+        if (session.prepare(EXISTS, task).first(row -> row.getLong("id")).isEmpty()) {
+            throw ActionHandler.refused(task, "does not exist");
         }
         Optional<String> unfinished = unfinishedWork(session, scope);
         if (unfinished.isPresent()) {
@@ -114,8 +116,8 @@ final class ErasePayloadHandler extends ActionHandler<ErasePayload> {
     @Override
     public Optional<Change> execute(JdbcSession session, Approved approved) throws SQLException {
         Scope scope = lockScope(session, approved.task());
-        if (!scope.state().equals(approved.detail())
-                || unfinishedWork(session, scope).isPresent()) {
+        boolean hasChanged = !scope.payloads().isEmpty() && !scope.state().equals(approved.detail());
+        if (hasChanged || unfinishedWork(session, scope).isPresent()) {
             return Optional.empty();
         }
         for (TaskId task : scope.tasks()) {
