@@ -7,7 +7,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -28,9 +27,7 @@ public final class AuditCommand {
             @Mixin AdminApiMixin gateway,
             @Option(names = "--limit", defaultValue = "50", paramLabel = "N") int limit,
             @Option(names = "--after", paramLabel = "CURSOR") Optional<String> after) {
-        Map<String, Optional<?>> parameters = new LinkedHashMap<>();
-        parameters.put("limit", Optional.of(limit));
-        parameters.put("after", after);
+        Map<String, Optional<?>> parameters = Map.of("limit", Optional.of(limit), "after", after);
         return gateway.run(
                 api -> api.get(AdminApiMixin.path("/api/v1/audit", parameters)),
                 new Table()

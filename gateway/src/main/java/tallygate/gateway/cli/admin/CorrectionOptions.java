@@ -6,19 +6,13 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
 import tallygate.gateway.cli.support.AdminApiMixin;
 import tallygate.gateway.cli.support.Table;
 import tallygate.gateway.reconcile.statement.Amounts;
 
 /** Requests a correction of a task's payment, or shows the entries that it would add. */
 final class CorrectionOptions {
-    @Spec(Spec.Target.MIXEE)
-    private CommandSpec spec;
-
     @Option(names = "--reason", paramLabel = "TEXT", descriptionKey = "ledger-reason")
     private Optional<String> reason = Optional.empty();
 
@@ -32,13 +26,13 @@ final class CorrectionOptions {
             String preview = AdminApiMixin.path("/correction", Map.of("action", Optional.of(action), "orderId", order));
             return gateway.run(api -> api.get(lookup.path(gateway, api, delivery) + preview), CorrectionOptions::table);
         }
-        Map<String, String> body = new HashMap<>(Map.of("reason", reason()));
+        Map<String, String> body = new HashMap<>(Map.of("reason", reason(gateway)));
         order.ifPresent(named -> body.put("orderId", named));
         return gateway.request(api -> api.post(lookup.path(gateway, api, delivery) + "/" + action, body));
     }
 
-    String reason() {
-        return reason.orElseThrow(() -> new ParameterException(spec.commandLine(), message("ledger.reason-missing")));
+    String reason(AdminApiMixin gateway) {
+        return reason.orElseThrow(() -> gateway.usageError(message("ledger.reason-missing")));
     }
 
     static String table(JsonNode preview) {

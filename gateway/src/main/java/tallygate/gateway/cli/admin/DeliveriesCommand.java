@@ -82,7 +82,11 @@ public final class DeliveriesCommand {
     int attempts(@Mixin Target target) {
         return target.gateway.run(
                 target.get("/attempts"),
-                page -> AdminApiMixin.lines(page, attempt -> AdminApiMixin.fields(attempt) + "\n"));
+                page -> page.path("items")
+                        .valueStream()
+                        .map(AdminApiMixin::fields)
+                        .reduce((a, b) -> a + "\n\n" + b)
+                        .orElse(message("list.empty")));
     }
 
     @Command(mixinStandardHelpOptions = true)

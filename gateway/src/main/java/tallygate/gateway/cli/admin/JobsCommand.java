@@ -46,7 +46,7 @@ public final class JobsCommand extends BaseCommand {
     int plan(
             @Mixin AdminApiMixin gateway,
             @Option(names = "--cause", paramLabel = "CAUSE") Optional<String> cause,
-            @Option(names = "--task", split = ",", paramLabel = "TASK") List<String> tasks,
+            @Option(names = "--task", split = ",", paramLabel = "ID") List<String> tasks,
             @Option(names = "--route", paramLabel = "ROUTE") Optional<String> route,
             @Option(names = "--endpoint", paramLabel = "ENDPOINT") Optional<String> endpoint,
             @Option(names = "--error", paramLabel = "TEXT") Optional<String> error,
@@ -65,19 +65,11 @@ public final class JobsCommand extends BaseCommand {
             throw usageError(message("jobs.no-selection"));
         }
         selection.put("all", isAll);
-        return gateway.run(
-                api -> api.post("/api/v1/jobs", selection),
-                job -> line(job) + "\n"
-                        + message(
-                                "jobs.planned",
-                                gateway.command(
-                                        "jobs",
-                                        "start",
-                                        job.path("id").asText(),
-                                        "--count",
-                                        job.path("total").asText(),
-                                        "--reason",
-                                        "bulk retry")));
+        return gateway.run(api -> api.post("/api/v1/jobs", selection), job -> {
+            String id = job.path("id").asText();
+            String start = gateway.command("jobs", "start", id, "--count", job.path("total"), "--reason", "bulk retry");
+            return line(job) + "\n" + message("jobs.planned", start);
+        });
     }
 
     @Command(mixinStandardHelpOptions = true)

@@ -99,7 +99,7 @@ public final class KeysCommand {
         return new Table()
                         .fields("task", "storedAt", "eventId", "bizId")
                         .amount()
-                        .column("detail", item -> item.path("isProven").asBoolean() ? "" : message("keys.uncertain"))
+                        .flag("detail", "isProven", "", message("keys.uncertain"))
                         .rows(response.path("callbacks"))
                 + "\n"
                 + message(

@@ -75,7 +75,7 @@ final class LedgerAdjustCommand implements Callable<Integer> {
                 "amountMinor", minor(movement),
                 "currency", movement.currency,
                 "booked", movement.isBooked,
-                "reason", correction.reason()));
+                "reason", correction.reason(gateway)));
         movement.time.ifPresent(time -> body.put("occurredAt", time));
         movement.payment.ifPresent(id -> body.put("paymentId", id));
         movement.reference.ifPresent(id -> body.put("reference", id));

@@ -78,7 +78,7 @@ public final class LedgerCommand {
             @Parameters(paramLabel = "PAYMENT", descriptionKey = "ledger-rebuilt-payment") String payment,
             @Option(names = "--order", paramLabel = "ORDER", descriptionKey = "ledger-rebuilt-order")
                     Optional<String> order) {
-        String reason = correction.isDryRun ? "" : correction.reason();
+        String reason = correction.isDryRun ? "" : correction.reason(gateway);
         Map<String, Object> body = Map.of(
                 "payment", payment, "orderId", order.orElse(""), "dryRun", correction.isDryRun, "reason", reason);
         return gateway.run(

@@ -73,15 +73,10 @@ final class LedgerVerifyCommand implements Callable<Integer> {
         List<String> lines = new ArrayList<>();
         for (JsonNode found : result.path("differences")) {
             lines.add(describe(found));
+            String payment = found.path("payment").asText();
+            String order = found.path("orderId").asText();
             lines.add("  "
-                    + gateway.command(
-                            "ledger",
-                            "rebuild",
-                            found.path("payment").asText(),
-                            "--order",
-                            found.path("orderId").asText(),
-                            "--reason",
-                            "ledger verify"));
+                    + gateway.command("ledger", "rebuild", payment, "--order", order, "--reason", "ledger verify"));
         }
         lines.add(message(
                 "ledger.verified",

@@ -10,7 +10,6 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import tallygate.gateway.admin.web.LocalUrls;
 import tallygate.gateway.cli.support.AdminApiMixin;
 import tallygate.gateway.cli.support.BaseCommand;
 import tallygate.gateway.cli.support.Table;
@@ -24,9 +23,8 @@ public final class RejectedCommand extends BaseCommand {
             @Mixin AdminApiMixin gateway,
             @Option(names = "--endpoint", paramLabel = "ENDPOINT") Optional<String> endpoint,
             @Option(names = "--limit", defaultValue = "50", paramLabel = "N") int limit) {
-        String query = "?limit=" + limit
-                + endpoint.map(name -> "&endpoint=" + LocalUrls.encode(name)).orElse("");
-        return gateway.run(call -> call.get("/api/v1/rejected" + query), RejectedCommand::lines);
+        String path = AdminApiMixin.path("/api/v1/rejected", Map.of("limit", Optional.of(limit), "endpoint", endpoint));
+        return gateway.run(call -> call.get(path), RejectedCommand::lines);
     }
 
     @Command(mixinStandardHelpOptions = true)
@@ -104,7 +102,7 @@ public final class RejectedCommand extends BaseCommand {
         StringBuilder out = new StringBuilder(verified.path("id").asText())
                 .append("  ")
                 .append(verified.path("outcome").asText());
-        verified.path("tasks").forEach(task -> out.append("  task ").append(task.asText()));
+        verified.path("tasks").forEach(task -> out.append("  delivery ").append(task.asText()));
         String detail = verified.path("detail").asText();
         return detail.isEmpty()
                 ? out.toString()

@@ -21,20 +21,16 @@ public final class TokenCommand {
 
     @Command(mixinStandardHelpOptions = true)
     int list(@Mixin AdminApiMixin gateway) {
-        return gateway.run(
-                api -> api.get("/api/v1/tokens"),
-                new Table()
-                                .fields("id", "name")
-                                .column(
-                                        "permissions",
-                                        token -> token.path("permissions")
-                                                .valueStream()
-                                                .map(JsonNode::asText)
-                                                .collect(Collectors.joining(",")))
-                                .column(
-                                        "status",
-                                        token -> token.path("isRevoked").asBoolean() ? message("state.revoked") : "")
-                        ::page);
+        Table table = new Table()
+                .fields("id", "name")
+                .column(
+                        "permissions",
+                        token -> token.path("permissions")
+                                .valueStream()
+                                .map(JsonNode::asText)
+                                .collect(Collectors.joining(",")))
+                .flag("status", "isRevoked", message("state.revoked"), "");
+        return gateway.run(api -> api.get("/api/v1/tokens"), table::page);
     }
 
     @Command(mixinStandardHelpOptions = true)

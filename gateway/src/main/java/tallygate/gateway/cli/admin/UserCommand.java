@@ -27,16 +27,10 @@ public final class UserCommand {
 
     @Command(mixinStandardHelpOptions = true)
     int list(@Mixin AdminApiMixin gateway) {
-        return gateway.run(
-                api -> api.get("/api/v1/users"),
-                new Table()
-                                .fields("name", "role")
-                                .column(
-                                        "status",
-                                        user -> message(
-                                                user.path("isDisabled").asBoolean()
-                                                        ? "state.disabled"
-                                                        : "state.active"))::page);
+        Table table = new Table()
+                .fields("name", "role")
+                .flag("status", "isDisabled", message("state.disabled"), message("state.active"));
+        return gateway.run(api -> api.get("/api/v1/users"), table::page);
     }
 
     @Command(mixinStandardHelpOptions = true)

@@ -14,17 +14,16 @@ import tallygate.gateway.worker.policy.WorkConfig;
 import tallygate.gateway.worker.policy.WorkRoute;
 
 /** Measures payments from storage through the ledger to completion on one node with a no-op handler, both handed over directly and claimed by polling. */
-final class LifecycleBenchmark {
+record LifecycleBenchmark(
+        MySqlStores stores,
+        Supplier<TaskId> newIds,
+        long incarnation,
+        Function<WriterBenchmark.Pipeline, WriterBenchmark> writers) {
     private static final String ROUTE = "bench-life";
     /** Low enough that the worker has capacity for every hand-over. */
     private static final int IN_FLIGHT_MAX = 512;
 
     private static final WorkRoute.Limits LIMITS = new WorkRoute.Limits(64, 960, Duration.ofMinutes(1));
-
-    private final MySqlStores stores;
-    private final Supplier<TaskId> newIds;
-    private final long incarnation;
-    private final Function<WriterBenchmark.Pipeline, WriterBenchmark> writers;
 
     /**
      * CPU times are per completed task and cover its whole lifecycle.
@@ -32,17 +31,6 @@ final class LifecycleBenchmark {
      * @param ratio throughput with hand-over ÷ throughput with polling
      */
     record Result(Throughput handedOver, Throughput claimed, double ratio) {}
-
-    LifecycleBenchmark(
-            MySqlStores stores,
-            Supplier<TaskId> newIds,
-            long incarnation,
-            Function<WriterBenchmark.Pipeline, WriterBenchmark> writers) {
-        this.stores = stores;
-        this.newIds = newIds;
-        this.incarnation = incarnation;
-        this.writers = writers;
-    }
 
     Result measure(Duration warmup, Duration window) throws InterruptedException {
         Throughput claimed = measure(false, warmup, window);

@@ -29,20 +29,10 @@ import tallygate.gateway.reconcile.statement.Period;
 import tallygate.signature.Hmac;
 
 /** Fills a running demo through its webhook endpoint and its API, as a provider and an operator would. */
-final class DemoHistory {
+record DemoHistory(ApiAccess api, InstantSource clock, CountDownLatch stopRequested) {
     private static final Duration POLL = Duration.ofMillis(100);
     private static final int POLLS_MAX = 600;
     private static final String STATEMENTS = "/api/v1/statements/" + Demo.ACCOUNT + "/";
-
-    private final ApiAccess api;
-    private final InstantSource clock;
-    private final CountDownLatch stopRequested;
-
-    DemoHistory(ApiAccess api, InstantSource clock, CountDownLatch stopRequested) {
-        this.api = api;
-        this.clock = clock;
-        this.stopRequested = stopRequested;
-    }
 
     /** Sends the webhooks up to now and reconciles the days that have ended. A later start adds what is new. */
     void playPayments(LocalDate opened, URI endpoint, String secret, Path downloads)

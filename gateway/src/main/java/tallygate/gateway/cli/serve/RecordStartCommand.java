@@ -86,7 +86,8 @@ public final class RecordStartCommand extends BaseCommand implements Callable<In
         ServerRunner serving = new ServerRunner(new PrintWriter(PrintWriter.nullWriter()), err(), false);
         var isVisited = new AtomicBoolean();
         Thread visits = Thread.ofVirtual().name("record").start(() -> {
-            try (var visitor = new Visitor("http://127.0.0.1:" + callbacks, "http://127.0.0.1:" + management)) {
+            try (var visitor = new Visitor(
+                    HttpClient.newHttpClient(), "http://127.0.0.1:" + callbacks, "http://127.0.0.1:" + management)) {
                 isVisited.set(visitor.visit());
             } catch (InterruptedException _) {
                 // The gateway has failed to start, and has said why.
@@ -130,16 +131,7 @@ public final class RecordStartCommand extends BaseCommand implements Callable<In
     }
 
     /** Sends the first requests of a provider, a metrics scraper and a console user. */
-    private static final class Visitor implements AutoCloseable {
-        private final HttpClient client = HttpClient.newHttpClient();
-        private final String callbacks;
-        private final String management;
-
-        Visitor(String callbacks, String management) {
-            this.callbacks = callbacks;
-            this.management = management;
-        }
-
+    private record Visitor(HttpClient client, String callbacks, String management) implements AutoCloseable {
         /** @return whether the gateway verified a callback, which it then cannot store */
         boolean visit() throws InterruptedException {
             long until = System.nanoTime() + START_MAX.toNanos();

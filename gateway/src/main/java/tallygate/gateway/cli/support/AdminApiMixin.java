@@ -107,17 +107,6 @@ public final class AdminApiMixin {
         return all.toString();
     }
 
-    /** Lines of a list's items, and how to see more. */
-    public static String lines(JsonNode page, Function<JsonNode, String> line) {
-        StringBuilder out = new StringBuilder();
-        page.path("items").forEach(item -> out.append(line.apply(item)).append('\n'));
-        if (page.has("next")) {
-            out.append(message("list.more", Terminal.quote(page.get("next").asText())))
-                    .append('\n');
-        }
-        return out.isEmpty() ? message("list.empty") : out.substring(0, out.length() - 1);
-    }
-
     /** One line per field; nested fields are prefixed with their parent's name. */
     public static String fields(JsonNode object) {
         List<String> lines = new ArrayList<>();

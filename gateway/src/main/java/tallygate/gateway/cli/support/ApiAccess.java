@@ -106,8 +106,7 @@ public final class ApiAccess {
      * @return on success, the Content-Disposition header as the field {@code disposition}
      */
     public Response download(String path, Writer out) throws Unreachable {
-        HttpRequest request = request(path).GET().build();
-        try (HttpClient client = newClient()) {
+        return exchange(request(path).GET(), (client, request) -> {
             HttpResponse<InputStream> response = client.send(request, HttpResponse.BodyHandlers.ofInputStream());
             try (var body = new InputStreamReader(response.body(), StandardCharsets.UTF_8)) {
                 if (response.statusCode() != 200) {
@@ -118,12 +117,7 @@ public final class ApiAccess {
             String disposition =
                     response.headers().firstValue("Content-Disposition").orElse("");
             return new Response(200, PlainJson.MAPPER.valueToTree(Map.of("disposition", disposition)));
-        } catch (IOException e) {
-            throw new Unreachable(noResponse(request.uri(), e));
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new Unreachable("interrupted");
-        }
+        });
     }
 
     /** Sends a POST with a fresh idempotency key. */
@@ -198,8 +192,7 @@ public final class ApiAccess {
     }
 
     private static Response send(HttpRequest.Builder builder) throws Unreachable {
-        HttpRequest request = builder.build();
-        try (HttpClient client = newClient()) {
+        return exchange(builder, (client, request) -> {
             HttpResponse<byte[]> response = client.send(request, HttpResponse.BodyHandlers.ofByteArray());
             if (response.headers().firstValue("Content-Type").orElse("").startsWith("text/plain")
                     && (response.statusCode() >= 400 || request.uri().getPath().endsWith("/reload"))) {
@@ -210,18 +203,22 @@ public final class ApiAccess {
                     ? PlainJson.MAPPER.createObjectNode()
                     : PlainJson.MAPPER.readTree(response.body());
             return new Response(response.statusCode(), body);
+        });
+    }
+
+    private interface Exchange {
+        Response run(HttpClient client, HttpRequest request) throws IOException, InterruptedException;
+    }
+
+    private static Response exchange(HttpRequest.Builder builder, Exchange exchange) throws Unreachable {
+        HttpRequest request = builder.version(HttpClient.Version.HTTP_1_1).build();
+        try (HttpClient client = HttpClient.newBuilder().connectTimeout(TIMEOUT).build()) {
+            return exchange.run(client, request);
         } catch (IOException e) {
             throw new Unreachable(noResponse(request.uri(), e));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new Unreachable("interrupted");
         }
-    }
-
-    private static HttpClient newClient() {
-        return HttpClient.newBuilder()
-                .version(HttpClient.Version.HTTP_1_1)
-                .connectTimeout(TIMEOUT)
-                .build();
     }
 }

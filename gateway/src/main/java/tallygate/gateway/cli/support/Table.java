@@ -32,6 +32,11 @@ public final class Table {
         return this;
     }
 
+    /** Adds a column that shows one of two texts, depending on a boolean field. */
+    public Table flag(String name, String field, String whenTrue, String whenFalse) {
+        return column(name, item -> item.path(field).asBoolean() ? whenTrue : whenFalse);
+    }
+
     /** Adds {@code amountMinor} and {@code currency} as a decimal amount. */
     public Table amount() {
         return column("amount", item -> {
@@ -49,13 +54,8 @@ public final class Table {
 
     /** One page of an API list, followed by the option for the next page. */
     public String page(JsonNode page) {
-        return rows(page.path("items"))
-                + (page.hasNonNull("next")
-                        ? "\n"
-                                + message(
-                                        "list.more",
-                                        Terminal.quote(page.get("next").asText()))
-                        : "");
+        String next = page.path("next").asText("");
+        return rows(page.path("items")) + (next.isEmpty() ? "" : "\n" + message("list.more", Terminal.quote(next)));
     }
 
     public String rows(Iterable<JsonNode> items) {
