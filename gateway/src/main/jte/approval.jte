@@ -1,10 +1,10 @@
 @import tallygate.gateway.admin.console.ApprovalPages
 @import tallygate.gateway.admin.console.view.PageContext
+@import tallygate.gateway.identity.Caller
 @import tallygate.gateway.operations.Approval
 @param PageContext context
 @param Approval approval
-@param boolean mayApprove
-@param boolean mayDecline
+@param Caller caller
 @param boolean isOwn
 !{var isOpen = approval.state() == Approval.State.OPEN && context.now().isBefore(approval.expiresAt());}
 @template.layout(context = context, title = context.text("approval.approval-named", approval.id()), content = @`
@@ -12,16 +12,16 @@
 <div class="two"><section class="card" aria-labelledby="what"><header><h2 id="what">${context.text("approval.requested-action")}</h2></header><div class="in flow">
 <p><bdi>${context.truncate(context.text(approval.effect()), 1000)}</bdi></p>
 @if(!approval.tasks().isEmpty())<p class="small">@for(String task : approval.tasks())<a href="/tasks/${task}">${task}</a> @endfor</p>@endif
-@if(approval.action().objectType().equals("task"))<p><a href="/tasks/${approval.action().objectId()}">${context.text("common.task")} ${context.truncate(approval.action().objectId(), 20)}</a></p>@endif
+@if(approval.action().objectType().equals("task"))<p><a href="/tasks/${approval.action().objectId()}/order">${context.text("order.open")}</a></p>@endif
 @if(isOpen && approval.action().name().equals("payload-edit") && context.may("payload"))<p><a href="/approvals/${approval.id()}/content">${context.text("approval.compare-payloads")}</a></p>@endif
-<dl class="facts"><dt>${context.text("common.requested-by")}</dt><dd>${context.truncate(approval.request().by(), 64)}, ${context.time(approval.request().at())}</dd><dt>${context.text("common.reason")}</dt><dd><bdi>${context.truncate(approval.request().reason(), 1000)}</bdi></dd><dt>${context.text("approval.decided")}</dt><dd>@if(approval.decided().isPresent())${context.truncate(approval.decided().get().by(), 64)}, ${context.time(approval.decided().get().at())}@else${context.text("approval.not-yet")}@endif</dd><dt>${context.text("common.expires")}</dt><dd>${context.time(approval.expiresAt())}, <span class="faint">${context.ago(approval.expiresAt())}</span></dd></dl>
+<dl class="facts"><dt>${context.text("common.requested-by")}</dt><dd>${context.truncate(approval.request().by(), 64)}, ${context.time(approval.request().at())}</dd><dt>${context.text("common.reason")}</dt><dd><bdi>${context.truncate(approval.request().reason(), 1000)}</bdi></dd><dt>${context.text("approval.decided")}</dt><dd>@if(approval.decided().isPresent())${context.truncate(approval.decided().get().by(), 64)}, ${context.time(approval.decided().get().at())}@else${context.text("approval.not-yet")}@endif</dd>@if(isOpen)<dt>${context.text("common.expires")}</dt><dd>${context.time(approval.expiresAt())}, <span class="faint">${context.ago(approval.expiresAt())}</span></dd>@endif</dl>
 </div></section>
 <aside class="card" aria-label="${context.text("approval.decision")}"><div class="in flow"><h2>${context.text("approval.decision")}</h2>
 @if(!isOpen)<p class="soft">${approval.state() == Approval.State.DONE ? context.text("approval.approved-executed") : approval.state() == Approval.State.REFUSED ? context.text("approval.declined") : approval.state() == Approval.State.OVERTAKEN ? context.text("approval.not-executed-object-changed") : context.text("approval.expired")}</p>
-@elseif(!mayDecline)<p class="soft">${context.text("approval.role-cannot-approve-requests")}</p>
+@elseif(!approval.mayDecline(caller::may))<p class="soft">${context.text("approval.role-cannot-approve-requests")}</p>
 @else
 @if(isOwn)<p class="say wait">${context.text("approval.another-user-must-approve")}</p><p class="soft small">${context.text("approval.working-alone")}</p>
-@elseif(!mayApprove)<p class="soft">${context.text("approval.role-cannot-approve-requests")}</p>
+@elseif(!approval.mayApprove(caller::may))<p class="soft">${context.text("approval.role-cannot-approve-requests")}</p>
 @else<form class="flow" method="post" action="/approvals/${approval.id()}/agree"><input type="hidden" name="form" value="${context.formToken()}"><input type="hidden" name="back" value="/approvals/${approval.id()}"><label><span>${context.text("common.note")}</span><input class="full" name="reason" maxlength="1000"></label><p class="line end"><button class="main">${context.text("approval.approve-execute")}</button></p></form>@endif
 <form class="line end" method="post" action="/approvals/${approval.id()}/refuse"><input type="hidden" name="form" value="${context.formToken()}"><button class="stop">${isOwn ? context.text("approval.withdraw") : context.text("approval.decline")}</button></form>
 @endif

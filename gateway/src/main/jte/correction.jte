@@ -10,7 +10,7 @@
 @param boolean needsApproval
 !{String title = context.text(order.isPresent() ? "ledger.assign" : "ledger.void");}
 @template.layout(context = context, title = title, content = @`
-<div class="lead"><div><p class="crumb"><a href="/tasks/${task}">${context.text("common.task")} ${task}</a></p><h1>${title}</h1><p><bdi>${context.truncate(order.isPresent() ? context.text("effect.assign", task, order.get()) : context.text("effect.void", task), 600)}</bdi></p></div></div>
+<div class="lead"><div><p class="crumb"><a href="/tasks/${task}/order">${context.text("common.order")}</a></p><h1>${title}</h1><p><bdi>${context.truncate(order.isPresent() ? context.text("effect.assign", task, order.get()) : context.text("effect.void", task), 600)}</bdi></p></div></div>
 <div class="two"><div>
 @for(var part : List.of(Map.entry("ledger.booked-now", preview.standing()), Map.entry("ledger.new-entries", preview.entries())))
 <section class="card" aria-label="${context.text(part.getKey())}"><header><h2>${context.text(part.getKey())}</h2></header>
@@ -21,9 +21,9 @@
 @endfor
 </div>
 <aside class="card" aria-label="${context.text("common.actions")}"><form class="in flow" method="post" action="/tasks/${task}/${order.isPresent() ? "assign-order" : "void"}">
-<input type="hidden" name="form" value="${context.formToken()}"><input type="hidden" name="back" value="/tasks/${task}">@if(order.isPresent())<input type="hidden" name="orderId" value="${order.get()}">@endif
+<input type="hidden" name="form" value="${context.formToken()}"><input type="hidden" name="back" value="/tasks/${task}/order">@if(order.isPresent())<input type="hidden" name="orderId" value="${order.get()}">@endif
 <label><span>${context.text(order.isPresent() ? "ledger.assign-reason" : "ledger.void-reason")}</span><input class="full" name="reason" required maxlength="1000"></label>
 <p class="small soft">${context.text(needsApproval ? "ledger.needs-approval" : "ledger.takes-effect")}</p>
-<p class="line end"><a class="button" href="/tasks/${task}">${context.text("ledger.cancel")}</a><button class="main">${needsApproval ? context.text("ledger.request-approval") : title}</button></p>
+<p class="line end"><a class="button" href="/tasks/${task}/order">${context.text("ledger.cancel")}</a><button class="main">${needsApproval ? context.text("ledger.request-approval") : title}</button></p>
 </form></aside></div>
 `)

@@ -1,6 +1,7 @@
 @import tallygate.gateway.admin.console.view.EndpointView
 @import tallygate.gateway.admin.console.view.PageContext
 @import tallygate.gateway.admin.api.TaskView
+@import tallygate.gateway.admin.console.view.PaymentWording
 @param PageContext context
 @param EndpointView view
 !{var answered = view.tried().orElse(null);}
@@ -22,7 +23,7 @@
 <section class="card" aria-labelledby="last"><header><h2 id="last">${context.text("endpoint.recent-webhooks")}</h2><a class="push" href="/tasks?endpoint=${view.name()}">${context.text("common.all")}</a></header>
 @if(view.last().isEmpty())<div class="void"><h3>${context.text("endpoint.none-among-newest-tasks")}</h3><p>${context.text("endpoint.register-address-above-provider")}</p></div>
 @else<div class="wide" tabindex="0" role="group" aria-labelledby="last"><table class="cards"><thead><tr><th scope="col">${context.text("common.order")}</th><th scope="col">${context.text("common.status")}</th><th scope="col" class="right">${context.text("common.amount")}</th><th scope="col">${context.text("common.received")}</th></tr></thead><tbody>
-@for(TaskView task : view.last())<tr data-href="/tasks/${task.id()}" data-id="${task.id()}"><th scope="row"><a href="/tasks/${task.id()}"><bdi>${task.bizId().isEmpty() ? task.id() : context.shortened(task.bizId())}</bdi></a><small><bdi>${context.truncate(task.eventType(), 60)}</bdi></small></th><td data-label="${context.text("common.status")}">@template.state(context, task)</td><td class="right money" data-label="${context.text("common.amount")}">@template.money(context, task)</td><td class="nowrap" data-label="${context.text("common.received")}"><time datetime="${task.createdAt().toString()}" title="${context.time(task.createdAt())}">${context.ago(task.createdAt())}</time></td></tr>
+@for(TaskView task : view.last())<tr data-href="/tasks/${task.id()}" data-id="${task.id()}"><th scope="row"><a href="/tasks/${task.id()}"><bdi>${task.bizId().isEmpty() ? task.id() : context.shortened(task.bizId())}</bdi></a><small><bdi>${context.truncate(task.eventType(), 60)}</bdi></small></th><td data-label="${context.text("common.status")}">@template.state(context, task)</td><td class="right money" data-label="${context.text("common.amount")}">${PaymentWording.amount(context, task)}</td><td class="nowrap" data-label="${context.text("common.received")}"><time datetime="${task.createdAt().toString()}" title="${context.time(task.createdAt())}">${context.ago(task.createdAt())}</time></td></tr>
 @endfor</tbody></table></div>@endif</section>
 </div><div>
 <section class="card" id="test" aria-labelledby="send"><header><h2 id="send">${context.text("endpoint.send-test")}</h2></header>

@@ -4,6 +4,7 @@
 @param PageContext context
 @param String title
 @param Content content
+@param String search = ""
 !{Menu menu = Menu.of(context);}
 <!doctype html>
 <html lang="${context.language()}" data-theme="${context.reader().preferences().theme()}" data-keys="${context.reader().preferences().hasKeys() ? "on" : "off"}">
@@ -24,7 +25,7 @@
 <a class="mark" href="/"><svg viewBox="0 0 20 20" aria-hidden="true"><path d="M4 4v12M8 4v12M12 4v12M16 4v12M2 14 18 6"/></svg>Tallygate</a>
 <form class="seek" action="/payments" method="get" role="search">
 <label class="hidden" for="q">${context.text("layout.search")}</label>
-<input id="q" name="q" type="search" maxlength="300" autocomplete="off" spellcheck="false" placeholder="${context.text("payments.search")}"><kbd aria-hidden="true">/</kbd>
+<input id="q" name="q" type="search" value="${search}" maxlength="300" autocomplete="off" spellcheck="false" placeholder="${context.text("payments.search")}"><kbd aria-hidden="true">/</kbd>
 </form>
 <div class="me">
 <button type="button" class="bare" data-help aria-label="${context.text("layout.keyboard-shortcuts")}"><kbd aria-hidden="true">?</kbd></button>

@@ -2,4 +2,4 @@
 @import tallygate.gateway.admin.api.TaskView
 @param PageContext context
 @param TaskView task
-<span class="st ${task.waits().isPresent() && task.status().equals("pending") ? "waits" : task.status()}">${context.status(task.status())}</span>@if(task.waits().isPresent() && task.status().equals("pending"))<small>${context.waits(task.waits().get())}</small>@endif
+@if(task.followsCarrier())<span class="soft">${context.text("payments.same-movement")}</span>@else<span class="st ${task.waits().isPresent() && task.status().equals("pending") ? "waits" : task.status()}">${context.status(task.status())}</span>@if(task.waits().isPresent() && task.status().equals("pending"))<small>${context.waits(task.waits().get())}</small>@endif@endif

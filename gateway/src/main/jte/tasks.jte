@@ -9,28 +9,27 @@
 @param OperationsStore.Failures failures
 @param boolean isReplay
 @param Optional<ReplayPlanner.Selection> replay
-!{boolean isUnfiltered = list.tags(context).isEmpty() && list.filters().status().isEmpty();}
+!{boolean isUnfiltered = list.filters().named().isEmpty();}
 @template.layout(context = context, title = context.text("menu.deliveries"), content = @`
 <div class="lead"><div><h1>${context.text("menu.deliveries")}</h1><p>${list.headline()}</p></div>
-@if(!isReplay && list.filters().text().isEmpty())<a class="button" href="${list.filters().listAddress(true)}">${context.text("replay.title")}</a>@endif<a class="button" href="/jobs">${context.text("common.jobs")}</a><a class="button" href="${list.links().export()}">${context.text("common.export-csv")}</a></div>
-<nav class="views" aria-label="${context.text("tasks.views")}">@for(var view : list.views(context))<a href="${view.href()}" aria-current="${view.isHere() ? "page" : null}">${view.text()}</a>@endfor</nav>
+@if(!isReplay && list.filters().get("q").isEmpty())<a class="button" href="${list.filters().listAddress(true)}">${context.text("replay.title")}</a>@endif<a class="button" href="/jobs">${context.text("common.jobs")}</a><a class="button" href="${list.filters().address("/tasks.csv")}">${context.text("common.export-csv")}</a></div>
+<nav class="views" aria-label="${context.text("tasks.views")}">@for(String status : TaskList.STATUSES)<a href="${list.filters().with("q", "").with("status", status).listAddress(false)}" aria-current="${status.equals(list.filters().get("status")) ? "page" : null}">${status.isEmpty() ? context.text("common.all") : context.status(status)}</a>@endfor</nav>
 <section class="card" aria-label="${context.text("tasks.search-filter")}">
 <details class="${isReplay ? "fold stays" : "fold"}" open><summary>${context.text("tasks.search-filter")}</summary><form method="get" action="/tasks"><div class="filter">
-<input type="hidden" name="status" value="${list.filters().status()}">@if(isReplay)<input type="hidden" name="replay" value="true">@endif
-<label class="grow"><span>${context.text("common.order-event-task-transaction")}</span><input name="q" type="search" value="${list.filters().text()}" maxlength="300" autocomplete="off" spellcheck="false"></label>
-<label><span>${context.text("common.route")}</span><select name="route"><option value="">${context.text("common.all")}</option>@for(String word : list.choices().routes())<option value="${word}" selected="${word.equals(list.filters().route())}">${context.truncate(word, 64)}</option>@endfor</select></label>
-<label><span>${context.text("common.received")}</span><select name="range"><option value="">${context.text("tasks.any-time")}</option>@for(String word : list.ranges())<option value="${word}" selected="${word.equals(list.filters().range())}">${context.range(word)}</option>@endfor</select></label>
-<button class="main">${context.text("common.apply")}</button></div>
+<input type="hidden" name="status" value="${list.filters().get("status")}">@if(isReplay)<input type="hidden" name="replay" value="true">@endif
+<label class="grow"><span>${context.text("common.order-event-task-transaction")}</span><input name="q" type="search" value="${list.filters().get("q")}" maxlength="300" autocomplete="off" spellcheck="false"></label>
+<label><span>${context.text("common.route")}</span><select name="route"><option value="">${context.text("common.all")}</option>@for(String word : list.choices("route"))<option value="${word}" selected="${word.equals(list.filters().get("route"))}">${context.truncate(word, 64)}</option>@endfor</select></label>
+<label><span>${context.text("common.received")}</span><select name="range"><option value="">${context.text("tasks.any-time")}</option>@for(String word : TaskList.RANGES)<option value="${word}" selected="${word.equals(list.filters().get("range"))}">${context.range(word)}</option>@endfor</select></label>
+<button class="main">${context.text("common.apply")}</button>@if(!isUnfiltered)<a href="/tasks">${context.text("tasks.clear-all")}</a>@endif</div>
 <details class="more" open="${isReplay || list.filters().hasAdvanced()}"><summary>${context.text("tasks.more-filters")}</summary><div class="filter">
-<label><span>${context.text("common.received-from")} <small>${context.zone().getId()}</small></span><input type="datetime-local" step="1" name="from" value="${list.fromField(context)}"></label>
-<label><span>${context.text("common.received-before")} <small>${context.zone().getId()}</small></span><input type="datetime-local" step="1" name="to" value="${list.toField(context)}"></label>
-<label><span>${context.text("common.endpoint")}</span><select name="endpoint"><option value="">${context.text("common.all")}</option>@for(String word : list.choices().endpoints())<option value="${word}" selected="${word.equals(list.filters().endpoint())}">${context.truncate(word, 64)}</option>@endfor</select></label>
-<label><span>${context.text("common.provider")}</span><select name="provider"><option value="">${context.text("common.all")}</option>@for(String word : list.choices().providers())<option value="${word}" selected="${word.equals(list.filters().provider())}">${context.truncate(word, 64)}</option>@endfor</select></label>
-<label><span>${context.text("common.event-type")}</span><input name="eventType" value="${list.filters().eventType()}" maxlength="255" placeholder="charge.*"></label>
-<label><span>${context.text("tasks.order-prefix")}</span><input name="orderPrefix" value="${list.filters().orderPrefix()}" maxlength="255"></label>
-<label class="grow"><span>${context.text("tasks.error-contains")}</span><input name="error" value="${list.filters().error()}" maxlength="100"></label>
+<label><span>${context.text("common.received-from")} <small>${context.zone().getId()}</small></span><input type="datetime-local" step="1" name="from" value="${list.timeField(context, "from")}"></label>
+<label><span>${context.text("common.received-before")} <small>${context.zone().getId()}</small></span><input type="datetime-local" step="1" name="to" value="${list.timeField(context, "to")}"></label>
+<label><span>${context.text("common.endpoint")}</span><select name="endpoint"><option value="">${context.text("common.all")}</option>@for(String word : list.choices("endpoint"))<option value="${word}" selected="${word.equals(list.filters().get("endpoint"))}">${context.truncate(word, 64)}</option>@endfor</select></label>
+<label><span>${context.text("common.provider")}</span><select name="provider"><option value="">${context.text("common.all")}</option>@for(String word : list.choices("provider"))<option value="${word}" selected="${word.equals(list.filters().get("provider"))}">${context.truncate(word, 64)}</option>@endfor</select></label>
+<label><span>${context.text("common.event-type")}</span><input name="eventType" value="${list.filters().get("eventType")}" maxlength="255" placeholder="charge.*"></label>
+<label><span>${context.text("tasks.order-prefix")}</span><input name="orderPrefix" value="${list.filters().get("orderPrefix")}" maxlength="255"></label>
+<label class="grow"><span>${context.text("tasks.error-contains")}</span><input name="error" value="${list.filters().get("error")}" maxlength="100"></label>
 </div></details></form></details>
-@if(!list.tags(context).isEmpty())<p class="tags"><span>${context.text("tasks.filters")}</span>@for(var tag : list.tags(context))<span class="tag"><bdi>${context.truncate(tag.text(), 60)}</bdi><a href="${tag.href()}" aria-label="${context.text("tasks.remove-filter", context.truncate(tag.text(), 60))}">×</a></span>@endfor<a href="/tasks">${context.text("tasks.clear-all")}</a></p>@endif
 </section>
 @if(replay.isPresent())
 !{var found = replay.get();}
@@ -42,14 +41,14 @@
 @if(!failures.tasks().isEmpty())@template.causes(context, list.filters(), failures)@endif
 <section class="card" aria-label="${context.text("tasks.results")}">
 @if(list.tasks().isEmpty())
-<div class="void"><h2>${list.isBounded() ? context.text("tasks.no-matches-so-far") : isUnfiltered ? context.text("tasks.no-webhook-arrived-yet") : context.text("tasks.no-matching-tasks")}</h2>
+<div class="void"><h2>${list.found().isBounded() ? context.text("tasks.no-matches-so-far") : isUnfiltered ? context.text("tasks.no-webhook-arrived-yet") : context.text("tasks.no-matching-tasks")}</h2>
 <p>${isUnfiltered ? context.text("tasks.register-endpoint-address-provider") : context.text("tasks.remove-filter-search-by")}</p>
 <p class="line">@if(isUnfiltered)<a class="button main" href="/endpoints">${context.text("common.endpoints")}</a>@else<a class="button" href="/tasks">${context.text("tasks.clear-all")}</a>@endif</p></div>
 @else
 @template.tasktable(context, list.tasks(), list.canPick(context) || list.canRelease(context))
 @endif
-@if(list.isBounded())<p class="note">${context.text("tasks.scan-limit")}</p>@endif
+@if(list.found().isBounded())<p class="note">${context.text("tasks.scan-limit")}</p>@endif
 <div class="pages"><span class="line">@if(list.canRelease(context))<form id="picked" class="line" method="post" action="/tasks/release"><input type="hidden" name="form" value="${context.formToken()}"><label><span>${context.text("common.reason")}</span> <input name="reason" maxlength="1000" required></label><button>${context.text("tasks.release-selected")}</button></form>@endif@if(list.canPick(context))<form id="picked" method="post" action="/jobs"><input type="hidden" name="form" value="${context.formToken()}"><button>${context.text("tasks.retry-selected")}</button></form>
-<form method="post" action="/jobs">@template.filterFields(context, list.filters())<input type="hidden" name="match" value="all"><button>${context.text("tasks.retry-all-matching")}</button></form>@endif</span><span>${context.text("tasks.on-page", list.tasks().size())}</span>@if(list.hasBefore())<a class="button" href="${list.links().first()}">${context.text("tasks.first-page")}</a>@endif@if(!list.links().next().isEmpty())<a class="button" rel="next" href="${list.links().next()}">${context.text("common.next-page")}</a>@endif</div>
+<form method="post" action="/jobs">@template.filterFields(context, list.filters())<input type="hidden" name="match" value="all"><button>${context.text("tasks.retry-all-matching")}</button></form>@endif</span><span>${context.text("tasks.on-page", list.tasks().size())}</span>@if(list.hasBefore())<a class="button" href="${list.filters().listAddress(false)}">${context.text("tasks.first-page")}</a>@endif@if(list.found().next().isPresent())<a class="button" rel="next" href="${list.filters().with("after", list.found().next().get()).listAddress(false)}">${context.text("common.next-page")}</a>@endif</div>
 </section>
 `)

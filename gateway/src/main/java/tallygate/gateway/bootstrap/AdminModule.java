@@ -286,10 +286,18 @@ public final class AdminModule {
         routes.addAll(new AlertsPage(views, alerts).routes());
         var payments = new PaymentListApi(stores.paymentList(), orderLedger());
         var taskPages = new TaskPages(
-                views, operations, stores.admin(), tasks, stores.probes(), payments, this::configSummary, routeStatus);
+                views,
+                operations,
+                stores.admin(),
+                tasks,
+                stores.probes(),
+                payments,
+                stores.discrepancies(),
+                this::configSummary,
+                routeStatus);
         routes.addAll(taskPages.routes());
         routes.addAll(payments.routes());
-        routes.addAll(new PaymentListPages(views, payments, operations, taskPages::namesATask).routes());
+        routes.addAll(new PaymentListPages(views, stores.paymentList(), taskPages::namesATask).routes());
         routes.addAll(new RequestPages(
                         views,
                         stores.admin(),

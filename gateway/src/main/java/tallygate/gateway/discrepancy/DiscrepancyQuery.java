@@ -51,6 +51,10 @@ public record DiscrepancyQuery(
         return new DiscrepancyQuery(statuses, Optional.of(account), kind, order, from, through, before, limit);
     }
 
+    public DiscrepancyQuery ofOrder(String number) {
+        return new DiscrepancyQuery(statuses, source, kind, Optional.of(number), from, through, before, limit);
+    }
+
     public DiscrepancyQuery ofDays(LocalDate first, LocalDate last) {
         return new DiscrepancyQuery(
                 statuses, source, kind, order, Optional.of(first), Optional.of(last), before, limit);

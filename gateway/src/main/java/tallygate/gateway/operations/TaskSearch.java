@@ -13,9 +13,16 @@ import tallygate.gateway.task.TaskStatus;
  * @param sources accounts whose event ids are looked through for the text
  * @param after cursor of the page before
  * @param limit 1..500
+ * @param isDeliveriesOnly leaves out what is never sent: siblings, and ignored events unless the filter asks for them
  */
 public record TaskSearch(
-        Optional<String> text, Set<String> sources, Filter filter, Span span, Optional<String> after, int limit) {
+        Optional<String> text,
+        Set<String> sources,
+        Filter filter,
+        Span span,
+        Optional<String> after,
+        int limit,
+        boolean isDeliveriesOnly) {
     /**
      * @param error text that the last error contains; … matches anything, as in the message of a cause
      * @param eventType an exact type, or a pattern in which {@code *} matches anything
@@ -60,6 +67,11 @@ public record TaskSearch(
     /** A range of arrival times. */
     public record Span(Optional<Instant> from, Optional<Instant> to) {
         public static final Span EVER = new Span(Optional.empty(), Optional.empty());
+    }
+
+    public TaskSearch(
+            Optional<String> text, Set<String> sources, Filter filter, Span span, Optional<String> after, int limit) {
+        this(text, sources, filter, span, after, limit, false);
     }
 
     public TaskSearch {

@@ -13,7 +13,7 @@ import java.time.Instant;
  * @param text the stored detail; never translated
  */
 public record TimelineEntry(Instant at, Actor actor, String kind, String subject, String text) {
-    /** The columns of the timeline. */
+
     public enum Actor {
         PROVIDER,
         GATE,

@@ -1,5 +1,6 @@
 package tallygate.gateway.order;
 
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import tallygate.gateway.payment.LedgerRow;
@@ -11,12 +12,38 @@ public interface PaymentList {
     record Found(List<PaymentLine> lines, Optional<Cursor> next) {}
 
     /**
+     * @param state the code of a state, which also selects its partial form
+     * @param delivery the code of the state on any route
+     * @param from with {@code until}, the period of the payment's first entry
+     */
+    record Filter(Optional<String> state, Optional<String> delivery, Optional<Instant> from, Optional<Instant> until) {
+        public boolean selects(PaymentLine line) {
+            PaymentSummary summary = line.summary();
+            List<String> deliveries = summary.deliveries().values().stream()
+                    .map(LedgerRow.Delivery::code)
+                    .toList();
+            return state.map(summary.state().code()::endsWith).orElse(true)
+                    && delivery.map(code -> deliveries.isEmpty() ? code.equals("none") : deliveries.contains(code))
+                            .orElse(true)
+                    && !from.map(line.time()::isBefore).orElse(false)
+                    && until.map(line.time()::isBefore).orElse(true);
+        }
+    }
+
+    /**
      * Each call reads a bounded number of entries. A payment id or a whole order number is found on the first page.
      *
      * @param text empty for all payments; otherwise part of an order number in any case, an amount in major units, a payment's id,
      *     or its customer's id or e-mail address
      */
     Found search(String text, boolean isTest, Optional<Cursor> after, int limit);
+
+    /**
+     * Lists the payments that the filter selects. Each call examines a bounded number of them.
+     *
+     * @param limit exceeded only by payments of the same time as the last
+     */
+    Found list(Filter filter, boolean isTest, Optional<Cursor> after, int limit);
 
     /** Summarises some past hours of the ledger, so that searches and totals need not read their entries. Returns whether more may remain. */
     boolean summarise();

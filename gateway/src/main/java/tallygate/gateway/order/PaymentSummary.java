@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BinaryOperator;
+import java.util.function.ToLongFunction;
 import tallygate.callback.EffectKind;
 import tallygate.gateway.ledger.Money;
 import tallygate.gateway.payment.LedgerRow.Delivery;
@@ -15,10 +16,12 @@ import tallygate.gateway.payment.Sums;
 /**
  * The result of some entries, those of a payment or of an order.
  *
+ * @param collected before refunds and disputes; one amount per currency
  * @param net one amount per currency
  * @param deliveries by route, the worst state of its deliveries
  */
-public record PaymentSummary(PaymentState state, List<Money> net, SortedMap<String, Delivery> deliveries) {
+public record PaymentSummary(
+        PaymentState state, List<Money> collected, List<Money> net, SortedMap<String, Delivery> deliveries) {
     /** One entry, with its delivery to each route that takes it. */
     public record Movement(EffectKind kind, Money amount, String order, Map<String, Delivery> deliveries) {}
 
@@ -43,10 +46,12 @@ public record PaymentSummary(PaymentState state, List<Money> net, SortedMap<Stri
                                         && movement.amount().currency().equals(currency.getKey()))))
                 .toList();
         return new PaymentSummary(
-                Collections.min(states),
-                sums.entrySet().stream()
-                        .map(currency -> new Money(currency.getValue().net(), currency.getKey()))
-                        .toList(),
-                deliveries);
+                Collections.min(states), amounts(sums, Sums::collected), amounts(sums, Sums::net), deliveries);
+    }
+
+    private static List<Money> amounts(Map<String, Sums> sums, ToLongFunction<Sums> part) {
+        return sums.entrySet().stream()
+                .map(currency -> new Money(part.applyAsLong(currency.getValue()), currency.getKey()))
+                .toList();
     }
 }

@@ -39,6 +39,11 @@ public record TaskRow(
                 : carrierStatus.orElse(status).name().toLowerCase(Locale.ROOT);
     }
 
+    /** False for an event that is only stored: an ignored one, or a sibling that its route does not get. */
+    public boolean isDelivery() {
+        return !payment().isIgnored() && carrierStatus.isEmpty();
+    }
+
     /** The task's state as written to the audit log. */
     public static String stateLine(TaskStatus status, int retryCount, WaitReason wait) {
         return "status=" + status + " retry_count=" + retryCount + " wait_reason=" + wait;

@@ -165,7 +165,7 @@ class ReceivedRangeTest {
         String page = body(lin.get(address));
         assertThat(page)
                 .contains("half-past", "value=\"2026-11-30T16:00:00\"", "value=\"2026-11-30T17:00:00\"")
-                .contains("received from 2026-11-30 16:00:00 Asia/Shanghai", "Asia/Shanghai</small>")
+                .contains("Asia/Shanghai</small>")
                 .contains("href=\"/tasks.csv?from=2026-11-30T08%3A00%3A00Z&amp;to=2026-11-30T09%3A00%3A00Z\"")
                 .doesNotContain("day-after", "midnight");
         assertThat(body(lin.get(address.replace("/tasks?", "/tasks.csv?")))

@@ -143,6 +143,7 @@ public final class ScaleTables {
                 "/tasks?provider=wise&range=24h",
                 "/tasks?range=7d",
                 "/tasks?q=" + order,
+                "/order?orderId=" + order,
                 "/tasks?q=txn-77",
                 "/tasks?eventType=nothing",
                 "/tasks?orderPrefix=order-7&eventType=nothing",

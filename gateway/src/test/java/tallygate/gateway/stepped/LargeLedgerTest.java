@@ -8,6 +8,8 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -130,6 +132,39 @@ class LargeLedgerTest {
         assertThat(rowsRead() - before).isLessThan(ENTRIES / 10);
         assertThat(found.lines()).hasSize(matches);
         assertThat(found.next().isPresent()).isEqualTo(hasMore);
+    }
+
+    @Test
+    void aFilterThatMatchesNothingStopsAndSaysThatOlderPaymentsRemain() {
+        var filter = new PaymentList.Filter(
+                Optional.of("charged-back"), Optional.empty(), Optional.empty(), Optional.empty());
+        long before = rowsRead();
+        PaymentList.Found found = payments.list(filter, false, Optional.empty(), 50);
+
+        assertThat(rowsRead() - before).isLessThan(ENTRIES / 3);
+        assertThat(found.lines()).isEmpty();
+        assertThat(found.next()).isPresent();
+    }
+
+    @Test
+    void theFilteredPagesOfAPeriodListEachPaymentOnce() {
+        Function<Integer, Optional<Instant>> timeOf = order -> Optional.of(
+                gateway.stores().ledger().ofOrder("Web-" + order).getFirst().time());
+        var filter = new PaymentList.Filter(
+                Optional.of("paid"), Optional.empty(), timeOf.apply(501_000), timeOf.apply(501_700));
+        List<String> orders = new ArrayList<>();
+        Optional<Cursor> after = Optional.empty();
+        do {
+            PaymentList.Found found = payments.list(filter, false, after, 52);
+            found.lines().forEach(line -> orders.add(line.order()));
+            after = found.next();
+        } while (after.isPresent());
+
+        assertThat(orders)
+                .containsExactlyInAnyOrderElementsOf(IntStream.range(501_000, 501_700)
+                        .filter(order -> order % 100 != 0)
+                        .mapToObj(order -> "Web-" + order)
+                        .toList());
     }
 
     @Test

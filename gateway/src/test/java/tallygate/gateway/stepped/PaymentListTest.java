@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -101,6 +102,48 @@ class PaymentListTest {
     void findsPartOfAnOrderInAnyCaseAnAmountOrAPayment(String text, String orders) {
         assertThat(gateway.get("/api/v1/payments?q=" + text).json().findValuesAsText("orderId"))
                 .hasToString(orders);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        state=refunded&range=7d           | [Web-1002]
+        state=charged-back                | [Web-1001]
+        state=paid                        | [APP-7]
+        delivery=failed                   | [Web-1002]
+        delivery=none                     | []
+        state=paid&delivery=failed        | []
+        q=web&state=refunded              | [Web-1002]
+        since=2020-01-01&until=2999-01-01 | [APP-7, Web-1002, Web-1001]
+        until=2020-01-01                  | []
+        since=2999-01-01                  | []
+        """)
+    void theConsoleFiltersByStateDeliveryAndDate(String query, String orders) {
+        String page = gateway.get("/payments?" + query).body();
+        assertThat(page).contains("<h1>Payments").containsOnlyOnce("type=\"search\"");
+        assertThat(Pattern.compile("data-id=\"(.*?)\"")
+                        .matcher(page)
+                        .results()
+                        .map(row -> row.group(1))
+                        .toList())
+                .hasToString(orders);
+    }
+
+    @Test
+    void theConsoleShowsTheAmountBesideTheNet() {
+        assertThat(gateway.get("/payments?state=charged-back").body()).containsSubsequence("USD 24.90", "USD 0.00");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "state=ded",
+        "delivery=x",
+        "range=1y",
+        "since=yesterday",
+        "until=2026-02-30",
+        "since=2026-02-02&until=2026-02-01"
+    })
+    void anInvalidFilterIsRefused(String query) {
+        assertThat(gateway.get("/payments?" + query).status()).isEqualTo(400);
     }
 
     @Test

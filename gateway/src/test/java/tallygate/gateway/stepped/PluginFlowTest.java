@@ -129,6 +129,29 @@ class PluginFlowTest {
     }
 
     @Test
+    void aRefundCountsAsDeliveredOnceThePluginHasATotalThatIncludesIt() throws Exception {
+        gateway.reload(CONFIG.replace("{ handler", "{ events: ['!refund.*'], handler"));
+        shopIsUp();
+        send("refund", "refund.created", """
+            {"id":"re_1","object":"refund","payment_intent":"pi_A","amount":1200,"currency":"usd","status":"succeeded","metadata":{"order_id":"A"}}\
+            """);
+        String charge = """
+            {"id":"ch_A","object":"charge","payment_intent":"pi_A","amount":5000,"amount_refunded":%d,"captured":true,"currency":"usd"}\
+            """;
+        send("earlier", "charge.refunded", charge.formatted(300));
+        assertThat(gateway.get("/order?orderId=A").body()).contains("sent to no route");
+
+        gateway.receiver().respond("/hook", 502);
+        send("total", "charge.refunded", charge.formatted(1500));
+        assertThat(gateway.get("/order?orderId=A").body()).contains("· not yet delivered to shop");
+
+        shopIsUp();
+        gateway.advance(Duration.ofMinutes(1));
+        assertThat(processed).containsExactly("earlier", "total");
+        assertThat(gateway.get("/order?orderId=A").body()).contains("· delivered to shop");
+    }
+
+    @Test
     void aBacklogDrainsAtTheRoutesRate() throws Exception {
         gateway.reload(CONFIG.replace("{ handler", "{ requests-per-second: 2, handler"));
         List<Long> millis = new CopyOnWriteArrayList<>();

@@ -210,7 +210,7 @@ public final class LedgerApi {
                 Optional.of(LedgerStore.Cursor.after(rows.get(limit - 1)).text()));
     }
 
-    static LedgerStore.Cursor cursor(String text) {
+    public static LedgerStore.Cursor cursor(String text) {
         try {
             return LedgerStore.Cursor.parse(text);
         } catch (IllegalArgumentException _) {

@@ -102,15 +102,8 @@ public final class PaymentListApi {
         return call.query("test").orElse("").equals("true");
     }
 
-    public PaymentList.Found search(AdminRequest call, boolean isTest, int limit) {
-        Optional<LedgerStore.Cursor> after = call.query("after").map(LedgerApi::cursor);
-        return payments.search(text(call), isTest, after, limit);
-    }
-
     public Order order(AdminRequest call) {
-        return order(call.query("orderId")
-                .filter(id -> !id.isEmpty())
-                .orElseThrow(() -> ProblemException.badRequest("orderId", "error.required")));
+        return order(call.query("orderId").orElseThrow(() -> ProblemException.badRequest("orderId", "error.required")));
     }
 
     public Order order(String id) {
@@ -119,7 +112,8 @@ public final class PaymentListApi {
     }
 
     private AdminResponse list(AdminRequest call) {
-        PaymentList.Found found = search(call, isTest(call), call.limit());
+        PaymentList.Found found =
+                payments.search(text(call), isTest(call), call.query("after").map(LedgerApi::cursor), call.limit());
         return AdminResponse.ok(new Page<>(
                 found.lines().stream().map(ListedPayment::of).toList(),
                 found.next().map(LedgerStore.Cursor::text)));

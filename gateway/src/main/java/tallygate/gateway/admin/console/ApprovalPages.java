@@ -74,22 +74,9 @@ public final class ApprovalPages {
     private AdminResponse approval(AdminRequest call) {
         Approval approval =
                 approvals.find(call.id("id")).orElseThrow(() -> ProblemException.notFound("error.no-approval"));
-        PageContext context = views.context(call);
-        return views.page(
-                call,
-                "approval",
-                Map.of(
-                        "approval",
-                        approval,
-                        "mayApprove",
-                        approval.mayApprove(call.caller()::may),
-                        "mayDecline",
-                        approval.mayDecline(call.caller()::may),
-                        "isOwn",
-                        approvals.isRequired()
-                                && approval.request()
-                                        .by()
-                                        .equals(context.reader().name())));
+        boolean isOwn = approvals.isRequired()
+                && approval.request().by().equals(call.actor().name());
+        return views.page(call, "approval", Map.of("approval", approval, "caller", call.caller(), "isOwn", isOwn));
     }
 
     private AdminResponse decide(AdminRequest call, boolean isApproved) {

@@ -7,7 +7,6 @@ import java.util.Set;
 import java.util.function.Supplier;
 import tallygate.gateway.admin.api.Mentions;
 import tallygate.gateway.admin.api.SearchApi;
-import tallygate.gateway.admin.api.TaskView;
 import tallygate.gateway.admin.console.view.ConfigSummary;
 import tallygate.gateway.admin.console.view.PageContext;
 import tallygate.gateway.admin.console.view.TaskList;
@@ -67,37 +66,25 @@ public final class DeliveryPages {
     private AdminResponse list(AdminRequest call) {
         PageContext context = views.context(call);
         TaskList.Filters filters = TaskList.Filters.of(call::query, context);
-        boolean isReplay = call.query("replay").isPresent() && filters.text().isEmpty();
-        if (differs(call.query("from"), filters.from()) || differs(call.query("to"), filters.to())) {
+        boolean isReplay = call.query("replay").isPresent() && filters.get("q").isEmpty();
+        if (differs(call.query("from"), filters.get("from")) || differs(call.query("to"), filters.get("to"))) {
             return AdminResponse.seeOther(filters.listAddress(isReplay)); // form fields are in the user's time zone
         }
         FoundTasks found = operations.search(search(filters, call.query("after"), context, ROWS));
-        if (!filters.text().isEmpty() && found.tasks().size() == 1) {
+        if (!filters.get("q").isEmpty() && found.tasks().size() == 1) {
             return AdminResponse.seeOther("/tasks/" + found.tasks().getFirst().id());
         }
-        if (!filters.text().isEmpty() && found.tasks().isEmpty()) {
-            List<Mentions.Mention> elsewhere = mentions.find(filters.text(), StatementPages.language(context));
+        if (!filters.get("q").isEmpty() && found.tasks().isEmpty()) {
+            List<Mentions.Mention> elsewhere = mentions.find(filters.get("q"), StatementPages.language(context));
             if (!elsewhere.isEmpty()) {
-                return views.table(call, BookListings.of(context).mentions(filters.text(), elsewhere));
+                return views.table(call, BookListings.of(context).mentions(filters.get("q"), elsewhere));
             }
-            filters = filters.textAsPrefix();
+            filters = filters.with("orderPrefix", filters.get("q")).with("q", "");
             found = operations.search(search(filters, Optional.empty(), context, ROWS));
         }
-        String address = filters.listAddress(false);
+
         boolean hasBefore = call.query("after").isPresent();
-        TaskList list = new TaskList(
-                headline(context, filters),
-                filters,
-                TaskList.Choices.of(config.get(), filters),
-                found.tasks().stream().map(TaskView::of).toList(),
-                found.isBounded(),
-                hasBefore,
-                new TaskList.Links(
-                        address,
-                        found.next()
-                                .map(next -> address + separator(address) + "after=" + next)
-                                .orElse(""),
-                        filters.address("/tasks.csv", "")));
+        TaskList list = new TaskList(headline(context, filters), filters, config.get(), found, hasBefore);
         OperationsStore.Failures failures = filters.selectsFailed() && !hasBefore && !isReplay
                 ? plans.latestFailures(filters.toSearchFilter(), filters.span(context))
                 : new OperationsStore.Failures(List.of(), false);
@@ -116,44 +103,38 @@ public final class DeliveryPages {
     }
 
     private static String headline(PageContext context, TaskList.Filters filters) {
-        if (!filters.text().isEmpty()) {
+        if (!filters.get("q").isEmpty()) {
             return context.text("tasks.exact-matches-by-order");
         }
-        if (!filters.orderPrefix().isEmpty()) {
+        if (!filters.get("orderPrefix").isEmpty()) {
             return context.text("tasks.sorted-by-order");
         }
-        if (filters.status().isEmpty()) {
+        if (filters.get("status").isEmpty()) {
             return context.text("tasks.newest-first");
         }
-        return !filters.span(context).equals(TaskSearch.Span.EVER)
-                ? context.text("tasks.url-page-includes-filters")
-                : context.text("tasks.most-recently-updated-first");
+        return filters.span(context).equals(TaskSearch.Span.EVER)
+                ? context.text("tasks.most-recently-updated-first")
+                : "";
     }
 
     private TaskSearch search(TaskList.Filters filters, Optional<String> after, PageContext context, int limit) {
         TaskSearch.Filter filter = filters.toSearchFilter();
         return new TaskSearch(
-                TaskList.Filters.some(filters.text()),
-                filters.text().isEmpty() ? Set.of() : config.get().accounts(),
+                filters.find("q"),
+                filters.get("q").isEmpty() ? Set.of() : config.get().accounts(),
                 filter,
                 filters.span(context),
                 after.map(SearchApi::cursor),
-                limit);
-    }
-
-    private static String separator(String address) {
-        return address.indexOf('?') < 0 ? "?" : "&";
+                limit,
+                true);
     }
 
     private AdminResponse export(AdminRequest call) {
         PageContext context = views.context(call);
         TaskList.Filters filters = TaskList.Filters.of(call::query, context);
-        TaskSearch first = search(
-                filters,
-                Optional.empty(),
-                context,
-                500); // Fail now, because the status cannot change once streaming starts.
-        store.audit(call.actor(), "task-export", "tasks", filters.address("/tasks", ""), "");
+        // Fail now, because the status cannot change once streaming starts.
+        TaskSearch first = search(filters, Optional.empty(), context, 500);
+        store.audit(call.actor(), "task-export", "tasks", filters.listAddress(false), "");
         return TaskExport.of(
                 after -> operations.search(after.isEmpty() ? first : search(filters, after, context, 500)));
     }

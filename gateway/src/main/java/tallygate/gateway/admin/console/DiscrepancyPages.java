@@ -14,11 +14,11 @@ import tallygate.gateway.admin.console.view.Listing.Cell;
 import tallygate.gateway.admin.console.view.Listing.Field;
 import tallygate.gateway.admin.console.view.Listing.Row;
 import tallygate.gateway.admin.console.view.PageContext;
+import tallygate.gateway.admin.console.view.PaymentWording;
 import tallygate.gateway.admin.console.view.Views;
 import tallygate.gateway.admin.web.AdminRequest;
 import tallygate.gateway.admin.web.AdminResponse;
 import tallygate.gateway.admin.web.AdminRoute;
-import tallygate.gateway.admin.web.LocalUrls;
 import tallygate.gateway.admin.web.ProblemException;
 import tallygate.gateway.discrepancy.DiscrepancyFinding;
 import tallygate.gateway.discrepancy.DiscrepancyKind;
@@ -177,7 +177,9 @@ public final class DiscrepancyPages {
                 .columns("common.field", "common.value")
                 .parent(context.text("common.discrepancies"), "/discrepancies");
         if (!finding.bizId().isEmpty()) {
-            list.link(context.text("discrepancy.order-tasks"), "/tasks?q=" + LocalUrls.encode(finding.bizId()));
+            list.link(context.text("order.open"), PaymentWording.address(finding.bizId()));
+        } else {
+            finding.task().ifPresent(task -> list.link(context.text("order.open"), "/tasks/" + task + "/order"));
         }
         Listing shown = context.may("reconcile") ? withForms(context, list, discrepancy) : list;
         return views.table(call, shown);

@@ -1,43 +1,51 @@
 package tallygate.gateway.admin.console;
 
+import java.time.Instant;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
+import tallygate.gateway.admin.api.LedgerApi;
 import tallygate.gateway.admin.api.PaymentListApi;
-import tallygate.gateway.admin.api.TaskView;
+import tallygate.gateway.admin.api.ReceivedRange;
+import tallygate.gateway.admin.console.view.PageContext;
 import tallygate.gateway.admin.console.view.PaymentWording;
+import tallygate.gateway.admin.console.view.TaskList;
 import tallygate.gateway.admin.console.view.Views;
 import tallygate.gateway.admin.web.AdminRequest;
 import tallygate.gateway.admin.web.AdminResponse;
 import tallygate.gateway.admin.web.AdminRoute;
 import tallygate.gateway.admin.web.LocalUrls;
+import tallygate.gateway.admin.web.ProblemException;
 import tallygate.gateway.identity.Permission;
-import tallygate.gateway.operations.OperationsStore;
+import tallygate.gateway.operations.TaskSearch;
 import tallygate.gateway.order.PaymentList;
+import tallygate.gateway.payment.LedgerStore;
 
-/** The console's main list, which is also the target of its search, and an order's page. */
+/** The console's main list, which is also the target of its search. */
 public final class PaymentListPages {
+    public static final List<String> STATES = List.of("paid", "refunded", "charged-back", "authorised", "reversed");
+    public static final List<String> DELIVERIES = List.of("failed", "pending", "delivered", "resolved", "none");
+    public static final List<String> RANGES = List.of("24h", "7d", "30d");
+    private static final List<String> FILTERS = List.of("state", "delivery", "range", "since", "until");
     private static final int ROWS = 50;
 
     private final Views views;
-    private final PaymentListApi payments;
-    private final OperationsStore operations;
+    private final PaymentList payments;
+
     private final Predicate<String> namesATask;
 
     /** @param namesATask whether a text is exactly the order, event, transaction or id of some task */
-    public PaymentListPages(
-            Views views, PaymentListApi payments, OperationsStore operations, Predicate<String> namesATask) {
+    public PaymentListPages(Views views, PaymentList payments, Predicate<String> namesATask) {
         this.views = views;
         this.payments = payments;
-        this.operations = operations;
+
         this.namesATask = namesATask;
     }
 
     public List<AdminRoute> routes() {
-        return List.of(
-                AdminRoute.get("/payments", Permission.READ, this::list),
-                AdminRoute.get("/order", Permission.READ, this::order));
+        return List.of(AdminRoute.get("/payments", Permission.READ, this::list));
     }
 
     private AdminResponse list(AdminRequest call) {
@@ -49,39 +57,63 @@ public final class PaymentListPages {
         }
         String text = PaymentListApi.text(call);
         boolean isTest = PaymentListApi.isTest(call);
-        PaymentList.Found found = payments.search(call, isTest, ROWS);
-        if (found.lines().isEmpty()
-                && found.next().isEmpty()
-                && call.query("test").isEmpty()
-                && call.query("after").isEmpty()) {
-            // A shop that is still trying things out has only test payments.
-            found = payments.search(call, true, ROWS);
-            isTest = !found.lines().isEmpty();
-        }
-        String environment = "&test=" + isTest;
-        if (!text.isEmpty() && call.query("after").isEmpty()) {
-            if (!found.lines().isEmpty()
+        Map<String, String> given = new LinkedHashMap<>();
+        FILTERS.forEach(name -> call.query(name).ifPresent(value -> given.put(name, value)));
+        PaymentList.Found found = find(call, isTest);
+        if (given.isEmpty() && call.query("after").isEmpty()) {
+            if (found.lines().isEmpty()
+                    && found.next().isEmpty()
+                    && call.query("test").isEmpty()) {
+                // A shop that is still trying things out has only test payments.
+                found = find(call, true);
+                isTest = !found.lines().isEmpty();
+            }
+            if (!text.isEmpty()
+                    && !found.lines().isEmpty()
                     && found.lines().stream().allMatch(line -> line.order().equals(text))) {
                 return AdminResponse.seeOther(PaymentWording.address(text));
             }
-            if (found.lines().isEmpty() && namesATask.test(text)) {
+            if (!text.isEmpty() && found.lines().isEmpty() && namesATask.test(text)) {
                 return AdminResponse.seeOther("/tasks?q=" + LocalUrls.encode(text));
             }
         }
-        String next = found.next()
-                .map(cursor -> "/payments?q=" + LocalUrls.encode(text) + environment + "&after="
-                        + LocalUrls.encode(cursor.text()))
-                .orElse("");
+        var filters = new TaskList.Filters(given).with("q", text).with("test", Boolean.toString(isTest));
         return views.page(
-                call, "paymentList", Map.of("lines", found.lines(), "text", text, "isTest", isTest, "next", next));
+                call, "paymentList", Map.of("found", found, "filters", filters, "isFiltered", !given.isEmpty()));
     }
 
-    private AdminResponse order(AdminRequest call) {
-        PaymentListApi.Order order = payments.order(call);
-        List<TaskView> tasks =
-                operations.ofOrder(order.id()).stream().map(TaskView::of).toList();
-        Optional<TaskView> corrected =
-                tasks.stream().filter(task -> task.effectKey().isPresent()).findFirst();
-        return views.page(call, "orderSummary", Map.of("order", order, "tasks", tasks, "corrected", corrected));
+    private PaymentList.Found find(AdminRequest call, boolean isTest) {
+        PageContext context = views.context(call);
+        Optional<Instant> since = day(call, "since").map(day -> ReceivedRange.from(day, context.zone()));
+        Optional<Instant> until = day(call, "until").map(day -> ReceivedRange.to(day, context.zone()));
+        TaskSearch.Span span = since.isEmpty() && until.isEmpty()
+                ? ReceivedRange.within(choice(call, "range", RANGES).orElse(""), context.now())
+                : ReceivedRange.between(since, until);
+        var filter = new PaymentList.Filter(
+                choice(call, "state", STATES), choice(call, "delivery", DELIVERIES), span.from(), span.to());
+        Optional<LedgerStore.Cursor> after = call.query("after").map(LedgerApi::cursor);
+        String text = PaymentListApi.text(call);
+        if (text.isEmpty()) {
+            return payments.list(filter, isTest, after, ROWS);
+        }
+        PaymentList.Found found = payments.search(text, isTest, after, ROWS);
+        return new PaymentList.Found(
+                found.lines().stream().filter(filter::selects).toList(), found.next());
+    }
+
+    private static Optional<String> day(AdminRequest call, String name) {
+        if (!call.query(name)
+                .map(day -> day.matches("(19|2\\d)\\d{2}-\\d{2}-\\d{2}"))
+                .orElse(true)) {
+            throw ProblemException.badRequest(name, "ledger.invalid-day");
+        }
+        return call.query(name);
+    }
+
+    private static Optional<String> choice(AdminRequest call, String name, List<String> choices) {
+        if (!call.query(name).map(choices::contains).orElse(true)) {
+            throw ProblemException.badRequest(name, "ledger.invalid-choice", String.join(", ", choices));
+        }
+        return call.query(name);
     }
 }

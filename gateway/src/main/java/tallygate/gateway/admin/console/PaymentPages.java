@@ -6,6 +6,7 @@ import java.util.Optional;
 import tallygate.gateway.admin.api.AdjustmentsApi;
 import tallygate.gateway.admin.api.LedgerApi;
 import tallygate.gateway.admin.api.LedgerQuery;
+import tallygate.gateway.admin.console.view.PaymentWording;
 import tallygate.gateway.admin.console.view.PaymentsView;
 import tallygate.gateway.admin.console.view.Views;
 import tallygate.gateway.admin.web.AdminRequest;
@@ -89,11 +90,15 @@ public final class PaymentPages {
     }
 
     private AdminResponse assign(AdminRequest call) {
-        return AdminResponse.seeOther("/approvals/"
-                + ledger.requestAssignment(call, call.requiredField("orderId"), call.requiredField("reason")));
+        String order = call.requiredField("orderId").strip();
+        long approval = ledger.requestAssignment(call, order, call.requiredField("reason"));
+        return AdminResponse.seeOther(
+                needsApproval ? "/approvals/" + approval : PaymentWording.address(order) + "&corrected=true");
     }
 
     private AdminResponse voidEvent(AdminRequest call) {
-        return AdminResponse.seeOther("/approvals/" + ledger.requestVoid(call, call.requiredField("reason")));
+        long approval = ledger.requestVoid(call, call.requiredField("reason"));
+        return AdminResponse.seeOther(
+                needsApproval ? "/approvals/" + approval : "/tasks/" + call.id("id") + "/order?corrected=true");
     }
 }

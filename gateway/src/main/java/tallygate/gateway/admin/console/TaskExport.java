@@ -4,17 +4,19 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import tallygate.callback.EffectKind;
 import tallygate.gateway.admin.api.Spreadsheets;
 import tallygate.gateway.admin.web.AdminResponse;
 import tallygate.gateway.operations.FoundTasks;
 import tallygate.gateway.privacy.Masking;
+import tallygate.gateway.task.EffectKeys;
 import tallygate.gateway.task.TaskRow;
 
 /** Tasks as CSV, with amounts in minor units. */
 final class TaskExport {
     private static final int ROWS_MAX = 1_000_000;
     private static final String HEADS =
-            "task,status,endpoint,provider,route,biz_id,event_id,event_type,provider_txn_id,amount_minor,currency,attempts,created_at,next_at,last_error";
+            "task,status,endpoint,provider,route,biz_id,event_id,event_type,provider_txn_id,amount_minor,currency,attempts,created_at,next_at,last_error,delta_minor";
 
     private TaskExport() {}
 
@@ -44,6 +46,15 @@ final class TaskExport {
                 task.attempts(),
                 task.createdAt(),
                 task.nextRetryTime(),
-                Masking.text(task.lastError()));
+                Masking.text(task.lastError()),
+                deltaMinor(task));
+    }
+
+    /** What the receiver books, with its sign. */
+    private static long deltaMinor(TaskRow task) {
+        int sign = EffectKeys.kind(task.effectKey()).map(EffectKind::sign).orElse(0);
+        return task.effectOf().isEmpty() && task.payment().isBooked(task.amountMinor())
+                ? sign * task.payment().countedMinor(task.amountMinor())
+                : 0;
     }
 }

@@ -1,26 +1,38 @@
 package tallygate.gateway.admin.console;
 
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import tallygate.gateway.admin.api.PaymentListApi;
 import tallygate.gateway.admin.api.TaskView;
 import tallygate.gateway.admin.api.TasksApi;
 import tallygate.gateway.admin.console.view.ConfigSummary;
+import tallygate.gateway.admin.console.view.DeliveryView;
 import tallygate.gateway.admin.console.view.JsonIndenter;
+import tallygate.gateway.admin.console.view.LaneView;
 import tallygate.gateway.admin.console.view.OrderView;
+import tallygate.gateway.admin.console.view.PaymentWording;
 import tallygate.gateway.admin.console.view.Views;
 import tallygate.gateway.admin.web.AdminRequest;
 import tallygate.gateway.admin.web.AdminResponse;
 import tallygate.gateway.admin.web.AdminRoute;
 import tallygate.gateway.admin.web.ProblemException;
+import tallygate.gateway.discrepancy.DiscrepancyQuery;
+import tallygate.gateway.discrepancy.DiscrepancyRow;
+import tallygate.gateway.discrepancy.DiscrepancyStore;
 import tallygate.gateway.identity.Permission;
 import tallygate.gateway.operations.OperationsStore;
 import tallygate.gateway.operations.OperatorAction;
 import tallygate.gateway.operations.TaskSearch;
+import tallygate.gateway.operations.TimelineEntry;
 import tallygate.gateway.payment.OrderLedger;
 import tallygate.gateway.privacy.Masking;
 import tallygate.gateway.task.AdminStore;
@@ -31,15 +43,17 @@ import tallygate.gateway.task.TaskRow;
 import tallygate.gateway.task.TaskStatus;
 import tallygate.signature.RawRequest;
 
-/** A task's page, its payloads and manual actions. */
+/** An order's page with its actions, and the pages of one delivery and its payload. */
 public final class TaskPages {
     private static final int SHOWN_MAX = 200_000;
+    private static final int EXTRA_ROWS_MAX = 50;
     private final Views views;
     private final OperationsStore operations;
     private final AdminStore store;
     private final TasksApi tasksApi;
     private final ProbeStore probes;
     private final PaymentListApi orders;
+    private final DiscrepancyStore discrepancies;
     private final Supplier<ConfigSummary> config;
     private final RouteStatusReader routeStatus;
 
@@ -50,6 +64,7 @@ public final class TaskPages {
             TasksApi tasksApi,
             ProbeStore probes,
             PaymentListApi orders,
+            DiscrepancyStore discrepancies,
             Supplier<ConfigSummary> config,
             RouteStatusReader routeStatus) {
         this.routeStatus = routeStatus;
@@ -59,12 +74,15 @@ public final class TaskPages {
         this.tasksApi = tasksApi;
         this.probes = probes;
         this.orders = orders;
+        this.discrepancies = discrepancies;
         this.config = config;
     }
 
     public List<AdminRoute> routes() {
         return List.of(
-                AdminRoute.get("/tasks/{id}", Permission.READ, call -> order(call, find(call))),
+                AdminRoute.get("/order", Permission.READ, call -> order(call, orders.order(call), Stream.empty())),
+                AdminRoute.get("/tasks/{id}/order", Permission.READ, this::orderOfDelivery),
+                AdminRoute.get("/tasks/{id}", Permission.READ, this::delivery),
                 AdminRoute.get("/tasks/{id}/payload", Permission.PAYLOAD, this::payload),
                 AdminRoute.get("/api/v1/tasks/{id}/payload", Permission.PAYLOAD, "payloads.get", this::content)
                         .query("view", "content, raw or headers; default content")
@@ -89,20 +107,57 @@ public final class TaskPages {
                 .orElseThrow(() -> ProblemException.notFound("error.no-task", call.path("id")));
     }
 
-    private AdminResponse order(AdminRequest call, TaskRow task) {
-        List<TaskRow> tasks = task.bizId().isEmpty() ? List.of(task) : operations.ofOrder(task.bizId());
-        Optional<PaymentListApi.Order> money =
-                Optional.of(task.bizId()).filter(id -> !id.isEmpty()).map(orders::order);
-        OrderView order = new OrderView(
-                TaskView.of(task),
-                tasks.stream().map(TaskView::of).toList(),
-                operations.timeline(tasks, task.bizId()),
-                task.status() == TaskStatus.FAILED && probes.isProbing(task.id()),
-                money.map(PaymentListApi.Order::ledger).orElse(OrderLedger.Account.NONE),
-                call.caller().may(Permission.PAYLOAD) ? tasksApi.attempts(task.id(), call.actor()) : List.of(),
-                task.status() == TaskStatus.PENDING ? routeStatus.find(task.route()) : Optional.empty(),
-                tasksApi.requiresApproval());
-        return views.page(call, "order", Map.of("order", order, "money", money));
+    /** A delivery without an order has the page to itself. */
+    private AdminResponse orderOfDelivery(AdminRequest call) {
+        TaskRow task = find(call);
+        var none = new PaymentListApi.Order("", OrderLedger.Account.NONE, Optional.empty());
+        return order(call, task.bizId().isEmpty() ? none : orders.order(task.bizId()), Stream.of(task.id()));
+    }
+
+    private AdminResponse order(AdminRequest call, PaymentListApi.Order order, Stream<TaskId> requested) {
+        List<DiscrepancyRow> open = new ArrayList<>();
+        List<TaskRow> tasks = new ArrayList<>();
+        if (!order.id().isEmpty()) {
+            open.addAll(discrepancies.list(
+                    DiscrepancyQuery.unsettled(EXTRA_ROWS_MAX).ofOrder(order.id())));
+            tasks.addAll(operations.ofOrder(order.id()));
+        }
+        // That list is capped, and lacks a held event that does not have its order yet.
+        Set<TaskId> listed = tasks.stream().map(TaskRow::id).collect(Collectors.toCollection(HashSet::new));
+        Stream<TaskId> doubted =
+                open.stream().flatMap(row -> row.finding().task().stream().mapToObj(TaskId::new));
+        Stream<TaskId> owed = order.ledger().entries().stream()
+                .filter(entry -> entry.delivery().isOpen())
+                .flatMap(entry -> entry.task().stream());
+        Stream.concat(requested, Stream.concat(doubted, owed))
+                .filter(listed::add)
+                .limit(EXTRA_ROWS_MAX)
+                .forEach(id -> store.find(id).ifPresent(tasks::add));
+        boolean isCorrected = call.query("corrected").isPresent();
+        return views.page(call, "order", Map.of("view", new OrderView(order, describe(tasks), open, isCorrected)));
+    }
+
+    private AdminResponse delivery(AdminRequest call) {
+        TaskRow task = find(call);
+        DeliveryView view = describe(List.of(task)).getFirst();
+        List<TimelineEntry> history = operations.timeline(List.of(task), task.bizId());
+        List<TasksApi.AttemptView> attempts =
+                call.caller().may(Permission.PAYLOAD) ? tasksApi.attempts(task.id(), call.actor()) : List.of();
+        return views.page(call, "delivery", Map.of("view", view, "history", history, "attempts", attempts));
+    }
+
+    private List<DeliveryView> describe(List<TaskRow> tasks) {
+        Map<String, Optional<LaneView>> routes = new HashMap<>();
+        return tasks.stream()
+                .map(task -> new DeliveryView(
+                        task,
+                        TaskView.of(task),
+                        task.status() == TaskStatus.FAILED && probes.isProbing(task.id()),
+                        task.status() == TaskStatus.PENDING
+                                ? routes.computeIfAbsent(task.route(), routeStatus::find)
+                                : Optional.empty(),
+                        tasksApi.requiresApproval()))
+                .toList();
     }
 
     /** A payload for display: masked, and truncated if very long. */
@@ -175,6 +230,7 @@ public final class TaskPages {
             }
             default -> throw ProblemException.badRequest("to", "error.invalid-action");
         }
-        return AdminResponse.seeOther("/tasks/" + task.id());
+        return AdminResponse.seeOther(
+                call.query("orderId").map(PaymentWording::address).orElse(PaymentWording.address(TaskView.of(task))));
     }
 }

@@ -72,7 +72,9 @@ public final class MySqlOperationsStore implements OperationsStore {
         for (String source : search.sources()) {
             collect(found, session.prepare(AdminSql.tasks(OperationsSql.BY_EVENT), IdColumns.column(source), key));
         }
-        return new ArrayList<>(found.values());
+        // An event that was not sent is still found by its own id.
+        List<TaskRow> sent = found.values().stream().filter(TaskRow::isDelivery).toList();
+        return search.isDeliveriesOnly() && !sent.isEmpty() ? sent : List.copyOf(found.values());
     }
 
     private static void collect(Map<Long, TaskRow> found, Params query) throws SQLException {

@@ -50,6 +50,10 @@ public final class OperationsSql {
     /** Reading a whole row costs as much as scanning this many index entries. */
     static final int ENTRIES_OF_A_ROW = 4;
 
+    /** A sibling that is not sent is stored as a success that no worker has claimed. */
+    static final String NO_SIBLING =
+            " AND NOT (t.status + 0 = {task.success} AND t.lease_epoch = 0 AND t.effect_of IS NOT NULL)";
+
     static final String IN_STATUS = " AND t.status + 0 = ?";
     public static final String IN_SPAN = " AND t.id >= ? AND t.id < ?";
     static final String SKIP_BACKOFF = """

@@ -57,7 +57,10 @@ final class TaskIndexScan {
                                 ? isPosition(search.after().get())
                                 : isShorterByStatus()));
         forEachCondition(filter, this::add);
-        if (filter.status().equals(Optional.of(TaskStatus.COMPENSATED))) {
+        if (search.isDeliveriesOnly()) {
+            conditions.add(OperationsSql.NO_SIBLING);
+        }
+        if (search.isDeliveriesOnly() || filter.status().equals(Optional.of(TaskStatus.COMPENSATED))) {
             add(" AND t.payment_flags & {flag.ignored} = ?", PaymentInfo.Flag.IGNORED.when(filter.isIgnored()));
         }
         if (!isByStatus) {
@@ -152,10 +155,12 @@ final class TaskIndexScan {
         List<Integer> lanes = lanes();
         List<TaskRow> found = new ArrayList<>();
         Optional<Instant> horizon = Optional.empty();
+        boolean discardsRows = search.filter().isSelective()
+                || hasSpan()
+                || (search.isDeliveriesOnly() && status == TaskStatus.SUCCESS);
         int share = Math.max(minPerLane, rows / lanes.size());
         for (int lane : lanes) {
-            Optional<Instant> end =
-                    search.filter().isSelective() || hasSpan() ? end(status, lane, position, share) : Optional.empty();
+            Optional<Instant> end = discardsRows ? end(status, lane, position, share) : Optional.empty();
             if (end.isPresent() && horizon.map(end.get()::isAfter).orElse(true)) {
                 horizon = end;
             }

@@ -19,8 +19,8 @@ final class EntryScan {
     private static final int ENTRIES_MAX = 10_000;
     private static final int FIRST_CHUNK = 128;
     private static final int CHUNK_MAX = 4096;
-    private static final int HOURS_MAX = 100;
-    private static final Instant OLDEST = Instant.parse("1000-01-01T00:00:00Z");
+    private static final int HOURS_MAX = 31 * 24;
+    static final Instant OLDEST = Instant.parse("1000-01-01T00:00:00Z");
 
     private static final String CHUNK = Hit.SELECT.formatted("PRIMARY") + """
          WHERE occurred_at >= ? AND occurred_at <= ? AND (occurred_at < ? OR effect_key < ?)
@@ -39,7 +39,7 @@ final class EntryScan {
     private Cursor position;
     private int entries;
 
-    private EntryScan(JdbcSession session, SearchText text, boolean isTest, Cursor from, int limit) {
+    EntryScan(JdbcSession session, SearchText text, boolean isTest, Cursor from, int limit) {
         this.session = session;
         this.text = text;
         this.isTest = isTest;
@@ -47,23 +47,25 @@ final class EntryScan {
         this.limit = limit;
     }
 
-    static Result run(JdbcSession session, SearchText text, boolean isTest, Cursor from, int limit)
-            throws SQLException {
-        var scan = new EntryScan(session, text, isTest, from, limit);
-        boolean isComplete = scan.readAll();
-        return new Result(scan.hits, isComplete ? Optional.empty() : Optional.of(scan.position));
+    /** The result may hold older entries of the same hour. */
+    Result backTo(Instant oldest) throws SQLException {
+        return new Result(hits, readAll(oldest) ? Optional.empty() : Optional.of(position));
     }
 
-    private boolean readAll() throws SQLException {
+    private boolean readAll(Instant oldest) throws SQLException {
         var summaries = new HourSummaries(session);
         long covered = summaries.coveredUntil();
-        if (!readBackTo(covered == 0 ? OLDEST : LedgerHours.startOf(covered))) {
+        if (!readBackTo(
+                covered == 0 || oldest.isAfter(LedgerHours.startOf(covered)) ? oldest : LedgerHours.startOf(covered))) {
             return false;
         }
         long before = Math.min(covered, LedgerHours.hourOf(position.time()) + 1);
         int wanted = Math.min(HOURS_MAX, limit + 1);
         List<Long> hours = covered == 0 ? List.of() : summaries.candidates(text, isTest, before, wanted);
         for (long hour : hours) {
+            if (!LedgerHours.startOf(hour + 1).isAfter(oldest)) {
+                return true;
+            }
             skipTo(LedgerHours.startOf(hour + 1));
             if (!readBackTo(LedgerHours.startOf(hour))) {
                 return false;

@@ -32,6 +32,9 @@ import tallygate.gateway.payment.StoredEntry;
 
 /** Searches by customer first, then by payment id, order and amount. */
 public final class MySqlPaymentList implements PaymentList {
+    /** State and delivery are not stored, so a filter by them has to read the payment of each entry. */
+    private static final int FILTERED_ENTRIES_MAX = 2_000;
+
     private static final Cursor START = new Cursor(Instant.parse("9999-01-01T00:00:00Z"), "");
 
     private static final String OF_ORDER =
@@ -56,6 +59,29 @@ public final class MySqlPaymentList implements PaymentList {
                 session -> text.isEmpty()
                         ? scan(session, text, isTest, after.orElse(START), limit, List.of())
                         : search(session, text, isTest, after, limit));
+    }
+
+    @Override
+    public Found list(Filter filter, boolean isTest, Optional<Cursor> after, int limit) {
+        Cursor start = after.or(() -> filter.until().map(until -> new Cursor(until, "")))
+                .orElse(START);
+        int entries = filter.state().isEmpty() && filter.delivery().isEmpty() ? limit : FILTERED_ENTRIES_MAX;
+        return database.read("list payments", session -> {
+            var scan = new EntryScan(session, SearchText.of(""), isTest, start, entries)
+                    .backTo(filter.from().orElse(EntryScan.OLDEST));
+            // A payment stands on the page of its first entry.
+            Set<Instant> times = scan.hits().stream().map(Hit::time).collect(Collectors.toSet());
+            List<PaymentLine> lines = lines(session, scan.hits()).stream()
+                    .filter(line -> times.contains(line.time()) && filter.selects(line))
+                    .toList();
+            for (int end = limit; end < lines.size(); end++) {
+                Instant last = lines.get(end - 1).time();
+                if (lines.get(end).time().isBefore(last)) {
+                    return new Found(lines.subList(0, end), Optional.of(new Cursor(last, "")));
+                }
+            }
+            return new Found(lines, scan.next());
+        });
     }
 
     private Found search(JdbcSession session, String text, boolean isTest, Optional<Cursor> after, int limit)
@@ -106,7 +132,8 @@ public final class MySqlPaymentList implements PaymentList {
             JdbcSession session, String text, boolean isTest, Cursor from, int limit, List<Hit> indexed)
             throws SQLException {
         SearchText wanted = SearchText.of(text);
-        EntryScan.Result scan = EntryScan.run(session, wanted, isTest, from, limit - indexed.size());
+        EntryScan.Result scan =
+                new EntryScan(session, wanted, isTest, from, limit - indexed.size()).backTo(EntryScan.OLDEST);
         List<Hit> hits = new ArrayList<>(indexed);
         int room = limit - indexed.size() - scan.hits().size();
         if (!text.isEmpty() && from.equals(START) && scan.next().isPresent() && room > 0) {

@@ -13,10 +13,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import tallygate.callback.Announcement;
 import tallygate.callback.EffectKind;
 import tallygate.gateway.ledger.Entry;
 import tallygate.gateway.ledger.Money;
+import tallygate.gateway.mysql.jdbc.Batches;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
+import tallygate.gateway.mysql.jdbc.MultiRowSql;
 import tallygate.gateway.mysql.jdbc.Row;
 import tallygate.gateway.mysql.payment.MySqlLedgerStore;
 import tallygate.gateway.mysql.task.LongIds;
@@ -24,15 +28,13 @@ import tallygate.gateway.order.PaymentLine;
 import tallygate.gateway.order.PaymentSummary.Movement;
 import tallygate.gateway.payment.LedgerRow.Delivery;
 import tallygate.gateway.payment.Payment;
+import tallygate.gateway.task.PaymentInfo;
 import tallygate.gateway.task.TaskId;
-import tallygate.gateway.task.TaskStatus;
-import tallygate.gateway.task.WaitReason;
 
 /** Completes some entries to the payments that they belong to. */
 final class PaymentLineReader {
-    private static final int TASKS_PER_QUERY = 64;
-    private static final String TASKS = "SELECT id, route, status, wait_reason FROM async_task WHERE id IN ("
-            + String.join(", ", Collections.nCopies(TASKS_PER_QUERY, "?")) + ")";
+    private static final MultiRowSql TASKS = MultiRowSql.of(
+            "SELECT id, route, status, wait_reason, payment_flags FROM async_task WHERE id IN ((…))", "?");
 
     /** A row of {@code ledger_entry}. */
     record Hit(
@@ -65,7 +67,7 @@ final class PaymentLineReader {
 
     private record Id(String account, String paymentId) {}
 
-    private record RouteDelivery(String route, Delivery delivery) {}
+    private record RouteDelivery(String route, Delivery delivery, boolean isForwarded) {}
 
     private final JdbcSession session;
 
@@ -80,8 +82,9 @@ final class PaymentLineReader {
                         hit -> new Id(hit.account(), hit.paymentId()), LinkedHashMap::new, Collectors.toList()));
         Map<Id, Payment> payments = payments(byPayment.keySet());
         Map<TaskId, RouteDelivery> tasks = tasks(payments.values().stream()
-                .flatMap(payment -> payment.carriers().stream())
-                .flatMap(carrier -> carrier.task().stream())
+                .flatMap(payment -> Stream.concat(
+                        payment.carriers().stream().flatMap(carrier -> carrier.task().stream()),
+                        refundNotices(payment, 1)))
                 .distinct()
                 .toList());
         Set<Payment> listed = Collections.newSetFromMap(new IdentityHashMap<>());
@@ -122,28 +125,14 @@ final class PaymentLineReader {
 
     private Map<TaskId, RouteDelivery> tasks(List<TaskId> ids) throws SQLException {
         Map<TaskId, RouteDelivery> tasks = new HashMap<>();
-        for (int from = 0; from < ids.size(); from += TASKS_PER_QUERY) {
-            Object[] values = new Object[TASKS_PER_QUERY];
-            for (int i = 0; i < values.length; i++) {
-                values[i] = ids.get(Math.min(from + i, ids.size() - 1)).value();
-            }
-            session.prepare(TASKS, values)
-                    .forEach(row -> tasks.put(
-                            new TaskId(row.getLong("id")),
-                            new RouteDelivery(
-                                    row.getString("route"),
-                                    delivery(TaskStatus.of(row.getInt("status")), row.getInt("wait_reason")))));
-        }
+        Batches.forEach(session, TASKS, ids, row -> {
+            Delivery delivery = MySqlLedgerStore.delivery(row);
+            boolean isOriginal = (row.getInt("payment_flags") & PaymentInfo.Flag.ORIGINAL_FORMAT.bit()) != 0;
+            tasks.put(
+                    row.taskId("id"),
+                    new RouteDelivery(row.getString("route"), delivery, isOriginal && delivery != Delivery.IGNORED));
+        });
         return tasks;
-    }
-
-    private static Delivery delivery(TaskStatus status, int waitReason) {
-        return switch (status) {
-            case PENDING, PROCESSING -> waitReason == WaitReason.HELD.code() ? Delivery.HELD : Delivery.PENDING;
-            case SUCCESS -> Delivery.DELIVERED;
-            case FAILED -> Delivery.FAILED;
-            case COMPENSATED -> Delivery.RESOLVED;
-        };
     }
 
     private static PaymentLine line(Hit hit, Payment payment, Map<TaskId, RouteDelivery> tasks) {
@@ -173,13 +162,37 @@ final class PaymentLineReader {
                         .ifPresent(found -> routes.put(found.route(), found.delivery()));
             }
         }
+        if (entry.key().is(EffectKind.REFUNDED) && !entry.isCorrection()) {
+            // A shop's plugin may take only the refunded total, such as Stripe's charge.refunded, which carries no
+            // entry.
+            long refunded = -payment.entries().subList(0, payment.entries().indexOf(entry) + 1).stream()
+                    .filter(earlier -> earlier.key().is(EffectKind.REFUNDED)
+                            || earlier.key().is(EffectKind.REFUND_REVERSED))
+                    .mapToLong(earlier -> earlier.amount().minor())
+                    .sum();
+            refundNotices(payment, refunded)
+                    .flatMap(task -> Stream.ofNullable(tasks.get(task)))
+                    .filter(RouteDelivery::isForwarded)
+                    .forEach(found -> routes.putIfAbsent(found.route(), found.delivery()));
+        }
         return routes;
+    }
+
+    /** The tasks of the events that announce a refunded total of at least this much. */
+    private static Stream<TaskId> refundNotices(Payment payment, long totalMinor) {
+        return payment.facts().stream()
+                .filter(fact -> fact.announcement().direction() == Announcement.Direction.OUT
+                        && !fact.announcement().isDispute()
+                        && fact.announcement().totalMinor() >= totalMinor)
+                .flatMap(fact -> payment.members().stream()
+                        .filter(member -> member.eventId().equals(fact.eventId())))
+                .map(Payment.Member::task);
     }
 
     private static Optional<RouteDelivery> expired(Payment payment, TaskId task) {
         return payment.members().stream()
                 .filter(member -> member.task().equals(task))
-                .map(member -> new RouteDelivery(member.route(), Delivery.EXPIRED))
+                .map(member -> new RouteDelivery(member.route(), Delivery.EXPIRED, false))
                 .findFirst();
     }
 

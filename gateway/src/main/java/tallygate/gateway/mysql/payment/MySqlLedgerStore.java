@@ -216,7 +216,8 @@ public final class MySqlLedgerStore implements LedgerStore {
         return EffectKind.of(row.getString("kind")).orElseThrow();
     }
 
-    private static LedgerRow.Delivery delivery(Row row) throws SQLException {
+    /** From the status, wait reason and flags of a task. */
+    public static LedgerRow.Delivery delivery(Row row) throws SQLException {
         if (!row.has("status")) {
             return LedgerRow.Delivery.EXPIRED;
         }

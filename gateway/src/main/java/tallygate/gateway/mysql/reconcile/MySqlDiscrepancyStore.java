@@ -203,7 +203,11 @@ public final class MySqlDiscrepancyStore implements DiscrepancyStore {
             conditions.add("kind IN (" + String.join(", ", Collections.nCopies(kinds.size(), "?")) + ")");
             values.addAll(kinds);
         });
-        filter.accept("biz_id = ?", query.order().map(IdColumns::column));
+        query.order().map(IdColumns::column).ifPresent(order -> {
+            // A statement's row need not name the order that the ledger knows.
+            conditions.add("(biz_id = ? OR task_id IN (SELECT t.id FROM async_task t WHERE t.biz_id = ?))");
+            values.addAll(List.of(order, order));
+        });
         filter.accept("COALESCE(bill_day, DATE(opened_at)) >= ?", query.from());
         filter.accept("COALESCE(bill_day, DATE(opened_at)) <= ?", query.through());
         if (!query.statuses().isEmpty()) {

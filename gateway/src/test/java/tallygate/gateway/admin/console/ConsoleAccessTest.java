@@ -128,7 +128,7 @@ class ConsoleAccessTest {
         Header crossSite = new Header("Sec-Fetch-Site", "cross-site");
         assertThat(browser.postWithoutToken(target, form, crossSite).status()).isEqualTo(403);
         assertThat(rig.column("SELECT status FROM async_task")).containsExactly("3");
-        assertThat(location(browser.post(target, form))).isEqualTo("/tasks/" + task);
+        assertThat(location(browser.post(target, form))).isEqualTo("/order?orderId=order-evt-1");
         assertThat(rig.column("SELECT status FROM async_task")).containsExactly("0");
         assertThat(rig.column("SELECT actor FROM audit_log WHERE action = 'task-reopen'"))
                 .containsExactly("lin");
@@ -142,11 +142,21 @@ class ConsoleAccessTest {
         rig.change(
                 "REPLACE INTO task_probe (task_id, route, cause, due_at) VALUES (?, 'orders', 1, UTC_TIMESTAMP(3))",
                 task.value());
-        assertThat(body(lin.get("/tasks/" + task)))
+        assertThat(body(lin.get("/order?orderId=order-evt-1")))
                 .contains("value=\"retry\"", "the receiver is being queried")
                 .doesNotContain("value=\"settle\"");
         rig.change("UPDATE task_probe SET answer = 1 WHERE task_id = ?", task.value());
-        assertThat(body(lin.get("/tasks/" + task))).contains("value=\"settle\"");
+        assertThat(body(lin.get("/order?orderId=order-evt-1"))).contains("value=\"settle\"");
+    }
+
+    @Test
+    void aDeliveryWithoutAnOrderHasItsActionsToo() {
+        Browser lin = rig.signIn("lin", Role.OPERATOR);
+        String task = "/tasks/" + rig.failed("evt-1", "x");
+        rig.change("UPDATE async_task SET biz_id = ''");
+        assertThat(body(lin.get(task + "/order"))).contains("No order", "value=\"retry\"");
+        assertThat(location(lin.post(task + "/change?orderId=", Map.of("to", "retry", "version", "3.0.7"))))
+                .isEqualTo(task + "/order");
     }
 
     @Test
@@ -244,7 +254,8 @@ class ConsoleAccessTest {
         }
         assertThat(body(lin.get("/payments?q=nobody%40example.org")))
                 .contains("No payment matches", "before version 0.4.0", "/tasks?q=nobody%40example.org");
-        assertThat(body(lin.get("/tasks?q=order-evt"))).contains("order starts with order-evt", "/tasks/" + task);
+        assertThat(body(lin.get("/tasks?q=order-evt")))
+                .contains("name=\"orderPrefix\" value=\"order-evt\"", "/tasks/" + task);
     }
 
     @Test

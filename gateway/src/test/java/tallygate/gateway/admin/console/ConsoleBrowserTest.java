@@ -79,7 +79,7 @@ class ConsoleBrowserTest {
 
     @Test
     void rendersOneScreenOfEachKind() {
-        List<String> names = List.of("overview", "tasks", "task-hostile", "plan");
+        List<String> names = List.of("overview", "payments", "order", "tasks", "task-hostile", "plan");
         Map<String, String> screens = scene().screens();
         screens.keySet().retainAll(names);
         assertThat(screens).containsOnlyKeys(names);
@@ -205,12 +205,14 @@ class ConsoleBrowserTest {
         page.navigate("/tasks?status=failed");
         page.keyboard().press("j");
         page.keyboard().press("Enter");
-        page.waitForURL("**/tasks/*");
-        page.fill("form:has([value=retry]) input[name=reason]", "handler fixed");
+        page.waitForURL("**/order?*");
+        String order = page.url();
+        String delivery = page.getAttribute(".delivery:has([value=retry]) a", "href");
         page.click("text=Retry now");
-        page.waitForSelector("text=Queued for retry");
-        assertThat(column("SELECT reason FROM audit_log WHERE action = 'task-reopen'"))
-                .contains("handler fixed");
+        page.waitForSelector("text=Cancel delivery…");
+        assertThat(page.url()).isEqualTo(order);
+        assertThat(column("SELECT CONCAT('/tasks/', object_id) FROM audit_log WHERE action = 'task-reopen'"))
+                .contains(delivery);
         page.context().close();
     }
 }

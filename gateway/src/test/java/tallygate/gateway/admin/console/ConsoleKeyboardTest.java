@@ -164,10 +164,12 @@ class ConsoleKeyboardTest {
         page.click(".filter button.main");
         page.waitForURL("**/tasks?*status=failed*");
         page.click("main tr[data-href] th a >> nth=2");
-        page.waitForURL("**/tasks/*");
-        String task = page.url().replaceAll(".*/", "");
-        page.fill("form:has([value=retry]) input[name=reason]", "by hand, without script");
-        page.click("form:has([value=retry]) button");
+        page.waitForURL("**/order?*");
+        String task =
+                page.getAttribute(".delivery:has([value=settle]) a", "href").replaceAll(".*/", "");
+        page.click("form:has([value=settle]) summary");
+        page.fill("form:has([value=settle]) input[name=reason]", "by hand, without script");
+        page.click("form:has([value=settle]) button");
         assertThat(scene().rig.column("SELECT reason FROM audit_log WHERE object_id = ?", task))
                 .contains("by hand, without script");
         page.navigate("/failed");

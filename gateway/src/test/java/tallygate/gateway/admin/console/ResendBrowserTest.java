@@ -100,6 +100,7 @@ class ResendBrowserTest {
         page.click("main a[href='/tasks?status=failed']");
         page.click("main table a:has-text('400')");
         page.click("text=order-evt-1");
+        page.click(".delivery a");
         assertThat(page.textContent("#attempts"))
                 .contains("HTTP 400", url, " ms", "unknown SKU <b>", "411111••••••1111", "first 4 KB")
                 .doesNotContain("url-secret", "tail");
@@ -107,6 +108,7 @@ class ResendBrowserTest {
         var check = new ScreenCheck();
         check.inspect(page, new ScreenCheck.Variant("en", "light", 1280, 720), "task-response");
         assertThat(check.faults()).isEmpty();
+        page.click("text=Order order-evt-1");
         page.click("button:has-text('Retry now')");
         awaitAttempt(rig, 2, TaskStatus.SUCCESS);
         page.reload();

@@ -35,7 +35,6 @@ public record PageContext(
         boolean isChinese, Reader reader, OperationsStore.Waiting waiting, String formToken, String path, Instant now) {
     private static final DateTimeFormatter SECONDS = DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm:ss");
     private static final DateTimeFormatter MINUTES = DateTimeFormatter.ofPattern("HH:mm");
-    private static final DateTimeFormatter MILLIS = DateTimeFormatter.ofPattern("HH:mm:ss.SSS");
 
     /**
      * The current user.
@@ -94,16 +93,6 @@ public record PageContext(
     /** Always with its zone. */
     public String time(Instant at) {
         return SECONDS.format(at.atZone(zone())) + " " + reader.preferences().zone();
-    }
-
-    public String clock(Instant at) {
-        return MILLIS.format(at.atZone(zone()));
-    }
-
-    /** The localised date with its weekday. */
-    public String weekday(Instant at) {
-        Locale locale = isChinese ? Locale.SIMPLIFIED_CHINESE : Locale.ENGLISH;
-        return DateTimeFormatter.ofPattern(text("format.day-pattern"), locale).format(at.atZone(zone()));
     }
 
     /** What becomes of a task next, and when. */

@@ -2,13 +2,17 @@ package tallygate.gateway.admin.console.view;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.stream.Collectors;
 import tallygate.gateway.admin.api.PaymentListApi;
+import tallygate.gateway.admin.api.TaskView;
 import tallygate.gateway.admin.web.LocalUrls;
+import tallygate.gateway.ledger.Money;
 import tallygate.gateway.order.PaymentLine;
 import tallygate.gateway.order.PaymentState;
 import tallygate.gateway.order.PaymentSummary;
 import tallygate.gateway.payment.LedgerRow.Delivery;
+import tallygate.gateway.task.EffectKeys;
 
 /** How the console words a payment or an order: "Charged back · net EUR 0.00 · delivered to games". */
 public final class PaymentWording {
@@ -21,8 +25,25 @@ public final class PaymentWording {
     /** Empty for a payment with neither an order nor a task. */
     public static String address(PaymentLine line) {
         return line.order().isEmpty()
-                ? line.task().map(task -> "/tasks/" + task).orElse("")
+                ? line.task().map(task -> "/tasks/" + task + "/order").orElse("")
                 : address(line.order());
+    }
+
+    /** The page with this delivery's actions. */
+    public static String address(TaskView task) {
+        return task.bizId().isEmpty() ? "/tasks/" + task.id() + "/order" : address(task.bizId());
+    }
+
+    /** Negative if the money goes out. */
+    public static String amount(PageContext context, TaskView task) {
+        boolean isOut = task.effectKey()
+                .flatMap(EffectKeys::kind)
+                .map(kind -> kind.sign() < 0)
+                .orElse(task.bizType().equals("refund"));
+        OptionalLong minor = task.amountMinor().stream()
+                .map(amount -> isOut ? -Math.abs(amount) : amount)
+                .findFirst();
+        return context.money(minor, context.truncate(task.currency().orElse(""), 16));
     }
 
     public static String headline(PageContext context, PaymentListApi.Order order) {
@@ -35,7 +56,7 @@ public final class PaymentWording {
             parts.add(context.text("ledger.test"));
         }
         parts.add(context.label("payment-state", summary.state().code()));
-        parts.add(context.text("payments.net", net(context, summary)));
+        parts.add(context.text("payments.net", amounts(context, summary.net())));
         summary.deliveries()
                 .forEach((route, delivery) ->
                         parts.add(context.text("route-delivery." + delivery.code(), context.truncate(route, 64))));
@@ -45,14 +66,14 @@ public final class PaymentWording {
         return String.join(" · ", parts);
     }
 
-    public static String net(PageContext context, PaymentSummary summary) {
-        return summary.net().stream()
+    public static String amounts(PageContext context, List<Money> amounts) {
+        return amounts.stream()
                 .map(money -> context.money(money.minor(), context.truncate(money.currency(), 16)))
                 .collect(Collectors.joining(", "));
     }
 
-    /** Good only if the money has come, has stayed, and every route has it. */
-    public static String tone(PaymentListApi.Order order) {
+    /** Good only if the money has come, has stayed, is not in doubt, and every route has it. */
+    public static String tone(PaymentListApi.Order order, boolean hasDiscrepancies) {
         if (order.summary().isEmpty()) {
             return order.isComplete() ? "" : "wait";
         }
@@ -61,10 +82,16 @@ public final class PaymentWording {
                 || sign(summary.state()).equals("failed")) {
             return "fault";
         }
-        if (!order.isComplete() || summary.deliveries().values().stream().anyMatch(Delivery::isOpen)) {
+        if (!order.isComplete()
+                || hasDiscrepancies
+                || summary.deliveries().values().stream().anyMatch(Delivery::isOpen)) {
             return "wait";
         }
-        return summary.state() == PaymentState.PAID && !summary.deliveries().isEmpty() && !order.isTest() ? "good" : "";
+        return summary.state() == PaymentState.PAID
+                        && summary.deliveries().values().stream().anyMatch(delivery -> delivery != Delivery.IGNORED)
+                        && !order.isTest()
+                ? "good"
+                : "";
     }
 
     public static String sign(PaymentState state) {

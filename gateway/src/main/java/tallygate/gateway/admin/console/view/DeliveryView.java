@@ -1,0 +1,132 @@
+package tallygate.gateway.admin.console.view;
+
+import java.util.List;
+import java.util.Optional;
+import tallygate.gateway.admin.api.TaskView;
+import tallygate.gateway.operations.TimelineEntry;
+import tallygate.gateway.task.PaymentInfo;
+import tallygate.gateway.task.TaskRow;
+
+/**
+ * Where one delivery stands, and what an operator can do with it.
+ *
+ * @param isProbing an outcome probe of the failed delivery is pending
+ * @param route the state of its route, while it is pending
+ */
+public record DeliveryView(
+        TaskRow row, TaskView task, boolean isProbing, Optional<LaneView> route, boolean requiresApproval) {
+
+    /**
+     * An action that the delivery's status allows.
+     *
+     * @param needsReason it cannot be undone, or a second user has to judge it
+     */
+    public record Action(String key, String name, String hint, boolean needsReason) {}
+
+    /** Whether it reports a movement itself, unlike a correction that the ledger has made. */
+    public boolean canVoid() {
+        PaymentInfo payment = row.payment();
+        return !payment.isFollowUp()
+                && !payment.isVoided()
+                && (task.effectKey().isPresent() || !payment.ledger().effect().isEmpty());
+    }
+
+    public String tone() {
+        return task.followsCarrier()
+                ? ""
+                : switch (task.status()) {
+                    case "failed" -> "fault";
+                    case "pending" -> task.waits().isPresent() ? "wait" : "";
+                    case "success" -> "good";
+                    default -> "";
+                };
+    }
+
+    public String next(PageContext context) {
+        if (task.followsCarrier()) {
+            return context.text("payments.same-movement");
+        }
+        return switch (task.status()) {
+            case "ignored" -> context.text("order.ignored-route-does-not");
+            case "pending" ->
+                TaskList.isOnHold(task)
+                        ? context.text("order.held")
+                        : obstacle(context)
+                                .map(OverviewView.Verdict::title)
+                                .orElseGet(() -> task.nextAt().isAfter(context.now())
+                                        ? context.text("order.next-attempt", context.ago(task.nextAt()))
+                                        : context.text("order.due-now", task.attempts() + 1));
+            case "processing" -> context.text("order.processing", context.ago(task.nextAt()));
+            case "failed" -> context.text("order.delivery-failed");
+            case "success" -> context.text("order.delivered");
+            default -> context.text("order.resolved-cancelled-by-operator");
+        };
+    }
+
+    public String nextDetail(PageContext context) {
+        if (task.status().equals("pending") && task.waits().isPresent() && !TaskList.isOnHold(task)) {
+            return context.text(
+                    "order.waiting-does-not-use", context.waits(task.waits().get()));
+        }
+        if (isProbing) {
+            return context.text("order.probe-pending");
+        }
+        if (task.status().equals("failed") && task.lastOutcome().orElse("").equals("unknown")) {
+            return context.text("order.outcome-unknown");
+        }
+        return task.status().equals("failed")
+                ? task.lastError().orElse("")
+                : obstacle(context)
+                        .map(OverviewView.Verdict::text)
+                        .or(() -> task.lastError().filter(_ -> task.status().equals("pending")))
+                        .orElse("");
+    }
+
+    public List<Action> actions(PageContext context) {
+        if (task.followsCarrier()) {
+            return List.of();
+        }
+        var retry = new Action("retry", context.text("order.retry"), context.text("order.same-key"), false);
+        var cancel = new Action("settle", context.text("order.cancel"), context.text("order.final"), true);
+        return switch (task.status()) {
+            case "failed" ->
+                isProbing
+                        ? List.of(retry)
+                        : List.of(
+                                retry,
+                                new Action("settle", context.text("order.resolve"), context.text("order.final"), true));
+            case "pending" ->
+                TaskList.isOnHold(task)
+                        ? List.of(new Action(
+                                "release", context.text("order.release"), context.text("order.release-hint"), true))
+                        : isInBackoff(context) ? List.of(retry, cancel) : List.of(cancel);
+            case "success" ->
+                List.of(new Action(
+                        "force",
+                        context.text("order.resend"),
+                        requiresApproval ? context.text("order.resend-approval") : context.text("order.same-key"),
+                        requiresApproval));
+            default -> List.of();
+        };
+    }
+
+    private boolean isInBackoff(PageContext context) {
+        return task.attempts() > 0
+                && task.nextAt().isAfter(context.now())
+                && task.waits().orElse("early").equals("early");
+    }
+
+    /** Why a pending task's route is not delivering. */
+    private Optional<OverviewView.Verdict> obstacle(PageContext context) {
+        return TaskList.isOnHold(task) ? Optional.empty() : route.flatMap(lane -> lane.obstacle(context));
+    }
+
+    /** An attempt's text starts with its bare number, which gets a label here. */
+    public static String detail(PageContext context, TimelineEntry entry) {
+        boolean isAttempt =
+                entry.actor() == TimelineEntry.Actor.WORKER && !entry.kind().startsWith("probe-");
+        return isAttempt
+                ? entry.text().replaceFirst("^\\d+(?=: |$)", context.text("order.attempt", "$0"))
+                : entry.text();
+    }
+}

@@ -1,0 +1,178 @@
+package tallygate.gateway.payment;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Path;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalLong;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import tallygate.gateway.admin.AdminRig;
+import tallygate.gateway.admin.Browser;
+import tallygate.gateway.discrepancy.DiscrepancyFinding;
+import tallygate.gateway.identity.Role;
+import tallygate.gateway.stepped.SteppedGateway;
+import tallygate.gateway.stepped.StubReceiver;
+
+/** What the console says about Checkout payments, against what the receiver has. */
+@Tag("mysql")
+class OrderConsoleFlowTest {
+    private final List<Long> accepted = new CopyOnWriteArrayList<>();
+    private SteppedGateway gateway;
+    private StripeShop shop;
+    private AdminRig console;
+    private Browser operator;
+
+    @BeforeEach
+    void start(@TempDir Path folder) throws Exception {
+        gateway = new SteppedGateway(folder, """
+            endpoints: [{ name: shop, provider: stripe, secrets: [SECRET], route: orders }]
+            routes: { orders: { handler: { kind: http, url: "RECEIVER/orders" }, events: ["!customer.*"] } }
+            """);
+        shop = new StripeShop(gateway);
+        console = new AdminRig("server: { management: { approvals: off } }\n", gateway.database());
+        operator = console.signIn("lin", Role.OPERATOR);
+        // The console writes by the real clock, so whatever it schedules is then due at once.
+        gateway.advance(Duration.ofHours(1));
+        receiverIsUp();
+    }
+
+    @AfterEach
+    void stop() throws SQLException {
+        try (AdminRig _ = console;
+                SteppedGateway running = gateway) {
+            assertThat(running.stores().ledgerCheck().checkAll()).isEmpty();
+        }
+    }
+
+    private void receiverIsUp() {
+        gateway.receiver().respond("/orders", request -> {
+            accepted.add(request.json().at("/effect/deltaMinor").asLong());
+            return StubReceiver.Reply.of(204);
+        });
+    }
+
+    private List<MatchResult> find(String path, String regex) {
+        return Pattern.compile(regex)
+                .matcher(AdminRig.body(operator.get(path)))
+                .results()
+                .toList();
+    }
+
+    private void assertTab(String status, List<Long> amounts) {
+        assertThat(find("/tasks?status=" + status, "data-label=\"Amount\">EUR (.*?)<"))
+                .map(cell -> Long.valueOf(cell.group(1).replace('−', '-').replace(".", "")))
+                .containsExactlyInAnyOrderElementsOf(amounts);
+        assertThat(gateway.get("/tasks?status=" + status).body()).contains(">" + amounts.size() + " on this page");
+        assertThat(gateway.get("/tasks.csv?status=" + status).body().lines().skip(1))
+                .map(line -> Long.valueOf(line.replaceAll(".*,|\"", "")))
+                .containsExactlyInAnyOrderElementsOf(amounts);
+    }
+
+    /** Submits the first form of the order's page that has this action. */
+    private void act(String order, String action) {
+        MatchResult form = find(
+                        "/order?orderId=" + order,
+                        "action=\"(.*?)\".*name=\"version\" value=\"(.*?)\".*value=\"" + action + "\"")
+                .getFirst();
+        var fields = Map.of("reason", "checked", "to", action, "version", form.group(2));
+        assertThat(Browser.location(operator.post(form.group(1), fields))).isEqualTo("/order?orderId=" + order);
+        gateway.advance(Duration.ofSeconds(5));
+    }
+
+    @Test
+    void tabsCountsAndExportAgreeWithTheReceiverDuringAnOutage() throws Exception {
+        shop.checkout("A", 4500);
+        shop.refund("A", "re_1", 700);
+        gateway.stripe(
+                "shop", "{\"id\":\"evt_1\",\"type\":\"customer.created\",\"data\":{\"object\":{\"id\":\"cus_1\"}}}");
+        gateway.receiver().respond("/orders", 400);
+        shop.checkout("B", 1000);
+        gateway.receiver().respond("/orders", 503);
+        shop.checkout("C", 2000);
+        shop.checkout("D", 3000);
+
+        assertThat(accepted).containsExactly(4500L, -700L);
+        assertTab("success", accepted);
+        assertTab("failed", List.of(1000L));
+        assertTab("pending", List.of(2000L, 3000L));
+        assertTab("", List.of(4500L, -700L, 1000L, 2000L, 3000L));
+        assertThat(find("/tasks?status=ignored", "data-id")).hasSize(1);
+        assertThat(gateway.get("/api/v1/search").json().path("items"))
+                .as("the API still lists every event")
+                .hasSize(14);
+
+        receiverIsUp();
+        act("B", "retry");
+        gateway.advance(Duration.ofMinutes(5));
+        assertThat(accepted).hasSize(5);
+        assertTab("success", accepted);
+        assertTab("", accepted);
+        assertTab("pending", List.of());
+    }
+
+    @Test
+    void aRefundThatMayBeBookedByHandIsReleasedOnItsOrdersPage() throws Exception {
+        shop.checkout("A", 4500);
+        shop.approved("ledger adjust --endpoint shop --order A --currency EUR --kind refunded --amount 7".split(" "));
+        shop.refund("A", "re_1", 700);
+        assertThat(gateway.get("/order?orderId=A").body()).contains("/discrepancies/", "On hold");
+
+        act("A", "release");
+
+        assertThat(accepted).containsExactly(4500L, -700L, -700L);
+        assertThat(shop.net("A")).isEqualTo(3100);
+        assertThat(gateway.get("/order?orderId=A").body()).doesNotContain("/discrepancies/", "On hold");
+    }
+
+    @Test
+    void anOrderShowsADiscrepancyThatNamesOnlyItsDelivery() throws Exception {
+        shop.checkout("A", 4500);
+        shop.checkout("B", 4500);
+        var task = OptionalLong.of(gateway.number("SELECT task_id FROM ledger_entry WHERE order_id = 'A'"));
+        gateway.stores()
+                .discrepancies()
+                .open(new DiscrepancyFinding(
+                        "amount-short",
+                        "shop",
+                        "pi_A",
+                        "statement",
+                        task,
+                        "",
+                        OptionalLong.of(4500),
+                        OptionalLong.of(4000),
+                        "EUR",
+                        "five short"));
+
+        assertThat(gateway.get("/order?orderId=A").body())
+                .contains("five short")
+                .doesNotContain("say good");
+        assertThat(gateway.get("/order?orderId=B").body()).contains("say good").doesNotContain("five short");
+    }
+
+    @Test
+    void aRefundedPaymentCanBeMovedFromEachOrderThatHasIt() throws Exception {
+        shop.checkout("A", 4500);
+        shop.refund("A", "re_1", 700);
+        String order = "A";
+        for (String next : List.of("B", "C")) {
+            List<MatchResult> forms = find("/order?orderId=" + order, "action=\"/tasks/(\\d+)/correction\"");
+            assertThat(forms).hasSize(1);
+            var moved = operator.post(
+                    "/tasks/" + forms.getFirst().group(1) + "/assign-order", Map.of("orderId", next, "reason", "typo"));
+            assertThat(Browser.location(moved)).startsWith("/order?orderId=" + next);
+            gateway.advance(Duration.ofSeconds(5));
+            assertThat(gateway.receiver().orders("/orders")).isEqualTo(Map.of(next, 3800L));
+            order = next;
+        }
+    }
+}
