@@ -13,7 +13,7 @@
 @endif
 <div class="two left"><div>
 <section class="card" aria-labelledby="url"><header><h2 id="url">${context.text("endpoint.webhook-url")}</h2><span>${context.text("endpoint.register-provider-using-gateway")}</span></header>
-<div class="in flow">@for(String path : view.paths())<p class="line"><code class="whole">https://…${path}</code> <button type="button" class="copy" data-copy="${path}" aria-label="${context.text("endpoint.copy-path", path)}"></button></p>@endfor</div></section>
+<div class="in flow">@for(String path : view.paths())<p class="line"><code class="whole">${path}</code> <button type="button" class="copy" data-copy="${path}" aria-label="${context.text("endpoint.copy-path", path)}"></button></p>@endfor</div></section>
 <section class="card" aria-labelledby="keys-of"><header><h2 id="keys-of">${context.text("common.keys")}</h2><span>${context.text("endpoint.all-active-keys-tried")}</span></header>
 @if(view.use().keys().isEmpty())<p class="in soft">${context.text("endpoint.endpoint-no-keys")}</p>@else
 <div class="wide" tabindex="0" role="group" aria-labelledby="keys-of"><table class="cards"><thead><tr><th scope="col">${context.text("common.key")}</th><th scope="col">${context.text("common.status")}</th><th scope="col">${context.text("endpoint.age")}</th><th scope="col">${context.text("common.expires")}</th><th scope="col">${context.text("endpoint.share")}</th><th scope="col">${context.text("endpoint.last-webhook")}</th></tr></thead><tbody>

@@ -18,7 +18,7 @@
 <script src="/assets/htmx.js" defer></script>
 <script src="/assets/console.js" defer></script>
 </head>
-<body data-text-copied="${context.text("layout.copied")}" data-text-live="${context.text("layout.live")}" data-text-stale="${context.text("layout.stale")}">
+<body data-zone="${context.zone().getId()}" data-text-copied="${context.text("layout.copied")}" data-text-live="${context.text("layout.live")}" data-text-stale="${context.text("layout.stale")}">
 <a class="skip" href="#main">${context.text("layout.skip-content")}</a>
 <div class="frame">
 <header class="bar">
@@ -30,7 +30,7 @@
 <div class="me">
 <button type="button" class="bare" data-help aria-label="${context.text("layout.keyboard-shortcuts")}"><kbd aria-hidden="true">?</kbd></button>
 <details class="pop" id="me"><summary>${context.truncate(context.reader().name(), 32)}</summary><div class="flow">
-<p class="small soft">${context.text("common.role")}: ${context.roleName(context.reader().role().word())} · ${context.reader().preferences().zone()}</p>
+<p class="small soft">${context.text("common.role")}: ${context.roleName(context.reader().role().word())} · ${context.zone().getId()}</p>
 <p><a href="/account">${context.text("layout.language-theme-sessions")}</a></p>
 <form action="/logout" method="post"><input type="hidden" name="form" value="${context.formToken()}"><button>${context.text("layout.sign-out")}</button></form>
 </div></details>
@@ -45,7 +45,7 @@
 @if(!menu.tabs().isEmpty())<nav aria-label="${context.text("menu.section")}"><ul class="section">@for(var tab : menu.tabs())@template.menu(context, tab.path(), tab.name(), tab.count(), menu.isCurrent(tab) ? "page" : null)@endfor</ul></nav>@endif
 ${content}
 </main>
-<footer class="foot"><span>${context.text("layout.times-in")} ${context.reader().preferences().zone()}</span><span>${context.text("layout.generated")} <time datetime="${context.now().toString()}">${context.time(context.now())}</time></span></footer>
+<footer class="foot"><span>${context.text("layout.times-in")} ${context.zone().getId()}</span><span>${context.text("layout.generated")} <time datetime="${context.now().toString()}">${context.time(context.now())}</time></span></footer>
 </div>
 <dialog id="keys" aria-labelledby="keys-title"><h2 id="keys-title">${context.text("layout.keyboard-shortcuts")}</h2>
 <ul class="keys">

@@ -1,12 +1,14 @@
+@import java.util.List
+@import tallygate.gateway.reconcile.books.Coverage
 @import tallygate.gateway.admin.console.view.Activity
 @import tallygate.gateway.admin.console.view.OverviewView
 @import tallygate.gateway.admin.console.view.PageContext
 @param PageContext context
 @param OverviewView now
+@param List<Coverage> coverage
 @param Activity activity
 @template.layout(context = context, title = context.text("common.overview"), content = @`
 <div class="lead"><div><h1>${context.text("common.overview")}</h1></div><span class="live" id="live-state" role="status" data-live="/overview/live">${context.text("common.as-of")} ${context.time(context.now())}</span></div>
-@template.attention(context, now)
+@template.overviewStatus(context, now, coverage)
 @template.takings(context, activity)
-@template.overviewStatus(context, now)
 `)

@@ -5,7 +5,7 @@
 @param String title
 @param List<RunbookText.Block> blocks
 @template.layout(context = context, title = title, content = @`
-<div class="lead"><div><p class="crumb"><a href="/alerts">${context.text("alerts.title")}</a></p><h1>${title}</h1></div></div>
+<div class="lead"><div><p class="crumb"><a href="/alerts">${context.text("overview.needs-attention")}</a></p><h1>${title}</h1></div></div>
 <section class="card" aria-label="${context.text("alerts.runbook")}"><div class="in flow prose">
 @for(var block : blocks)
 @if(block.isVerbatim())<pre class="code">${block.text()}</pre>

@@ -34,6 +34,7 @@ public final class AlertManager implements Alerts {
     private final Incidents incidents = new Incidents();
     private final AtomicReference<@Nullable List<ChannelNotifier>> nextNotifiers = new AtomicReference<>();
     private List<ChannelNotifier> notifiers = List.of();
+    private volatile Map<String, String> receivers = Map.of();
     private volatile Optional<ClusterAlertCoordinator> shared = Optional.empty();
 
     /** @param log also receives every alert, immediately */
@@ -61,8 +62,22 @@ public final class AlertManager implements Alerts {
         shared = Optional.of(new ClusterAlertCoordinator(ledger, nanos));
     }
 
+    /** Sets the host of each route's receiver, which alerts about the route then name. */
+    public void receivers(Map<String, String> byRoute) {
+        receivers = Map.copyOf(byRoute);
+    }
+
+    private Alert withReceiver(Alert alert) {
+        return AlertKind.of(alert.kind())
+                .filter(kind -> kind.delaysRoute() || kind.isOfFailures())
+                .map(_ -> receivers.get(alert.subject()))
+                .map(host -> alert.withFact(AlertWording.RECEIVER, host))
+                .orElse(alert);
+    }
+
     @Override
-    public void raise(Alert alert) {
+    public void raise(Alert raised) {
+        Alert alert = withReceiver(raised);
         log.raise(alert);
         synchronized (open) {
             ActiveAlert before = open.get(alert.key());

@@ -3,7 +3,6 @@ package tallygate.gateway.alert;
 import java.net.URI;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
@@ -72,8 +71,8 @@ public record AlertText(String node, Optional<URI> console, Language language) {
     /** The console's copy of the runbook, or else its file in the distribution. */
     String runbook(Alert alert) {
         return console.map(base -> base.toString().replaceAll("/+$", "") + "/alerts/runbooks/" + alert.kind())
-                .orElseGet(
-                        () -> "docs/" + language.locale().getLanguage() + "/runbooks/" + Runbooks.link(alert.kind()));
+                .orElseGet(() -> "config/docs/" + language.locale().getLanguage() + "/runbooks/"
+                        + AlertKind.runbookOf(alert.kind()));
     }
 
     private String severity(Alert.Severity severity) {
@@ -91,13 +90,9 @@ public record AlertText(String node, Optional<URI> console, Language language) {
 
     /** The console page of the alert's subject. */
     Optional<URI> link(Alert alert) {
-        Map<String, String> facts = alert.facts();
-        String page = facts.containsKey("task")
-                ? "tasks/" + facts.get("task")
-                : facts.containsKey("saga") ? "sagas/" + facts.get("saga") : "";
-        return console.filter(_ ->
-                        page.chars().allMatch(c -> c == '/' || c == '-' || c == ':' || Character.isLetterOrDigit(c)))
-                .map(base -> URI.create(base.toString().replaceAll("/+$", "") + "/" + page));
+        String page = AlertKind.pageNamedBy(alert.facts(), "task", "saga")
+                .orElseGet(() -> AlertKind.pageOf(alert.kind(), alert.subject(), alert.facts()));
+        return console.map(base -> URI.create(base.toString().replaceAll("/+$", "") + page));
     }
 
     /** The severity in lower case. */

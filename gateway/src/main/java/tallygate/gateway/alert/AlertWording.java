@@ -11,6 +11,9 @@ public record AlertWording(Language language) {
     /** The fact that holds the amounts which a route has not delivered. */
     public static final String WAITING = "waiting";
 
+    /** The fact that holds the host which a route delivers to. */
+    public static final String RECEIVER = "receiver";
+
     private Messages messages() {
         return Messages.of("alerts", language);
     }
@@ -24,6 +27,8 @@ public record AlertWording(Language language) {
     public String describe(String kind, String subject, String summary, Map<String, String> facts) {
         Messages messages = messages();
         String text = messages.has("incident." + kind) ? messages.get("incident." + kind, subject, summary) : summary;
+        String receiver = facts.getOrDefault(RECEIVER, "");
+        text = receiver.isEmpty() ? text : messages.get("receiver", receiver, text);
         String waiting = facts.getOrDefault(WAITING, "");
         return waiting.isEmpty() ? text : messages.get("waiting", text, waiting);
     }
@@ -32,8 +37,8 @@ public record AlertWording(Language language) {
     public List<String> facts(Map<String, String> facts) {
         return new TreeMap<>(facts)
                 .entrySet().stream()
-                        .filter(fact ->
-                                !fact.getValue().isEmpty() && !fact.getKey().equals(WAITING))
+                        .filter(fact -> !fact.getValue().isEmpty()
+                                && !List.of(WAITING, RECEIVER).contains(fact.getKey()))
                         .map(fact -> {
                             String key = "fact." + fact.getKey().replace(' ', '_');
                             return messages()

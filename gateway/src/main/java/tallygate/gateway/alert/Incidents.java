@@ -3,9 +3,8 @@ package tallygate.gateway.alert;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
-import java.util.Set;
+import java.util.Optional;
 import tallygate.gateway.alert.ChannelNotifier.ActiveAlert;
 
 /**
@@ -16,28 +15,13 @@ public final class Incidents {
     /** The fact that marks a symptom. It names the kind of the alert that explains it. */
     public static final String CAUSE = "cause";
 
-    private static final String RECEIVER_AWAY = "receiver-away";
-
-    /** These outlast their cause: the backlog has to drain, and delays are averaged over ten minutes. */
-    private static final Set<String> LATE_SYMPTOMS = Set.of("backlog-age", "work-delay");
-
+    /** For how long a symptom may {@link AlertKind#outlastsItsCause outlast its cause}. */
     private static final Duration AFTERMATH = Duration.ofMinutes(15);
 
     /** An open breaker usually precedes {@code route-failing}, which takes a minute and says more. It may also close that much later. */
     private static final Duration BREAKER_WAIT = Duration.ofSeconds(75);
 
-    /** @param isGlobal explains the symptoms of every subject, not only its own */
-    private record Rule(String cause, boolean isGlobal, Set<String> symptoms) {}
-
-    /** The first that applies names the cause. */
-    private static final List<Rule> RULES = List.of(
-            new Rule(Alerts.DATABASE_DOWN, true, LATE_SYMPTOMS),
-            new Rule("consumers-gone", false, Set.of("route-failing", "backlog-age", "work-delay")),
-            new Rule("route-failing", false, Set.of(RECEIVER_AWAY, "failed-task-ratio", "backlog-age", "work-delay")),
-            new Rule("lane-paused", false, LATE_SYMPTOMS),
-            new Rule(RECEIVER_AWAY, false, Set.of("work-delay")));
-
-    /** When each cause was last open. */
+    /** When each alert was last open. */
     private final Map<String, Long> lastOpenNanos = new HashMap<>();
 
     Incidents() {}
@@ -49,36 +33,39 @@ public final class Incidents {
     static boolean isWorthSending(ActiveAlert active, long nowNanos) {
         Alert alert = active.alert();
         return !isSymptom(alert.facts())
-                && (!alert.kind().equals(RECEIVER_AWAY) || nowNanos - active.sinceNanos() >= BREAKER_WAIT.toNanos());
+                && (!alert.kind().equals(AlertKind.RECEIVER_AWAY.code())
+                        || nowNanos - active.sinceNanos() >= BREAKER_WAIT.toNanos());
     }
 
     /** Returns the open alerts with their symptoms marked. */
     Map<String, ActiveAlert> mark(Map<String, ActiveAlert> open, long nowNanos) {
         lastOpenNanos.values().removeIf(at -> nowNanos - at > AFTERMATH.toNanos());
         for (ActiveAlert active : open.values()) {
-            RULES.stream()
-                    .filter(rule -> rule.cause().equals(active.alert().kind()))
-                    .forEach(rule -> lastOpenNanos.put(key(rule, active.alert()), nowNanos));
+            lastOpenNanos.put(key(active.alert().kind(), active.alert().subject()), nowNanos);
         }
         Map<String, ActiveAlert> marked = new LinkedHashMap<>();
         open.forEach((key, active) -> marked.put(
                 key,
-                RULES.stream()
-                        .filter(rule -> explains(rule, active.alert(), nowNanos))
-                        .findFirst()
-                        .map(rule -> new ActiveAlert(active.alert().withFact(CAUSE, rule.cause()), active.sinceNanos()))
+                AlertKind.of(active.alert().kind())
+                        .flatMap(kind -> cause(kind, active.alert().subject(), nowNanos))
+                        .map(cause -> new ActiveAlert(active.alert().withFact(CAUSE, cause), active.sinceNanos()))
                         .orElse(active)));
         return marked;
     }
 
-    private boolean explains(Rule rule, Alert alert, long nowNanos) {
-        Long lastOpen = lastOpenNanos.get(key(rule, alert));
-        return rule.symptoms().contains(alert.kind())
-                && lastOpen != null
-                && (LATE_SYMPTOMS.contains(alert.kind()) || nowNanos - lastOpen <= BREAKER_WAIT.toNanos());
+    private Optional<String> cause(AlertKind symptom, String subject, long nowNanos) {
+        return symptom.causes().stream()
+                .map(AlertKind::code)
+                .filter(cause -> {
+                    Long lastOpen = lastOpenNanos.get(key(cause, subject));
+                    return lastOpen != null
+                            && (symptom.outlastsItsCause() || nowNanos - lastOpen <= BREAKER_WAIT.toNanos());
+                })
+                .findFirst();
     }
 
-    private static String key(Rule rule, Alert alert) {
-        return Alert.key(rule.cause(), rule.isGlobal() ? "" : alert.subject());
+    /** A database outage explains the symptoms of every subject. */
+    private static String key(String kind, String subject) {
+        return Alert.key(kind, kind.equals(Alerts.DATABASE_DOWN) ? "" : subject);
     }
 }

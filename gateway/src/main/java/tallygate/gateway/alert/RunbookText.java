@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import tallygate.config.text.Language;
 
-/** Reads an alert's runbook from the manual that the distribution contains. */
+/** Reads the runbook of an alert or discrepancy from the manual that the distribution contains. */
 public final class RunbookText {
     private RunbookText() {}
 
@@ -21,26 +21,44 @@ public final class RunbookText {
         }
     }
 
-    /** The alert's section, then the page's general advice; empty for an unknown kind or outside a distribution. */
-    public static Optional<List<Block>> read(String kind, Language language) {
+    /**
+     * The kind's section or table row, then the page's general advice; empty for an unknown kind or outside a distribution.
+     *
+     * @param link a path relative to the runbooks folder; without an anchor, the whole page is meant
+     */
+    public static Optional<List<Block>> read(String link, String kind, Language language) {
         return Optional.ofNullable(System.getProperty("tallygate.home"))
-                .flatMap(home -> read(Path.of(home, "config", "docs"), kind, language));
+                .flatMap(home -> read(Path.of(home, "config", "docs"), link, kind, language));
     }
 
-    static Optional<List<Block>> read(Path manual, String kind, Language language) {
-        String page = Runbooks.link(kind).split("#", 2)[0];
+    static Optional<List<Block>> read(Path manual, String link, String kind, Language language) {
+        String page = link.split("#", 2)[0];
         Path file = manual.resolve(language.locale().getLanguage())
                 .resolve("runbooks")
                 .resolve(page);
         try {
-            String[] sections = Files.readString(file).split("(?m)^(?=## )", -1);
+            String text = Files.readString(file);
+            if (page.equals(link)) {
+                return Optional.of(blocks(text));
+            }
+            String[] sections = text.split("(?m)^(?=## )", -1);
             return Stream.of(sections)
                     .filter(section -> section.startsWith("## " + kind + "\n"))
                     .findFirst()
+                    .or(() -> tableRow(text, kind))
                     .map(section -> blocks(section + "\n" + sections[0]));
         } catch (IOException _) {
             return Optional.empty();
         }
+    }
+
+    /** The explanation in the second cell of the row that names the kind in another cell. */
+    private static Optional<String> tableRow(String page, String kind) {
+        return page.lines()
+                .map(line -> line.split("\\|", -1))
+                .filter(cells -> cells.length > 3 && (cells[1] + cells[3]).contains("`" + kind + "`"))
+                .map(cells -> cells[2] + "\n")
+                .findFirst();
     }
 
     /** Headings are dropped, and links and emphasis become plain text. */

@@ -66,6 +66,7 @@ import tallygate.gateway.admin.console.LanePages;
 import tallygate.gateway.admin.console.LoginPages;
 import tallygate.gateway.admin.console.OidcPages;
 import tallygate.gateway.admin.console.OverviewPage;
+import tallygate.gateway.admin.console.OverviewReader;
 import tallygate.gateway.admin.console.PaymentListPages;
 import tallygate.gateway.admin.console.PaymentPages;
 import tallygate.gateway.admin.console.PrivacyPages;
@@ -130,6 +131,9 @@ public final class AdminModule {
     private final EndpointService endpoints;
     private final KeyService keyService;
     private final Function<String, Binding> candidateKeys;
+    private final RouteStatusReader routeStatus;
+    private final AlertsApi alerts;
+    private final OverviewReader overview;
     private final Views views;
     private final Passwords passwords;
     private final Secrets secrets;
@@ -156,7 +160,17 @@ public final class AdminModule {
         this.endpoints = endpoints;
         this.keyService = keyService;
         this.candidateKeys = candidateKeys;
-        this.views = new Views(stores.operations(), runtime.clock());
+        this.routeStatus = new RouteStatusReader(
+                stores.admin(),
+                stores.lanes(),
+                stores.nodes(),
+                stores.taskHealth(),
+                stores.backoff(),
+                this::configSummary);
+        this.alerts = new AlertsApi(stores::openAlerts, runtime.clock());
+        this.overview =
+                new OverviewReader(stores.admin(), stores.operations(), runtime, endpoints, routeStatus, alerts);
+        this.views = new Views(stores.operations(), runtime.clock(), overview::attentionCount);
         var random = new SecureRandom();
         this.passwords = new Passwords(random);
         this.secrets = new Secrets(random);
@@ -235,14 +249,6 @@ public final class AdminModule {
     public List<AdminRoute> routes() {
         OperationsStore operations = stores.operations();
         TasksApi tasks = new TasksApi(stores.admin(), approvals(), operations);
-        var routeStatus = new RouteStatusReader(
-                stores.admin(),
-                stores.lanes(),
-                stores.nodes(),
-                stores.taskHealth(),
-                stores.backoff(),
-                this::configSummary);
-        var alerts = new AlertsApi(stores::openAlerts, runtime.clock());
         var replayPlanner = new ReplayPlanner(operations, stores.bulk());
         var replays = new ReplayApi(replayPlanner, jobs());
         List<AdminRoute> routes = new ArrayList<>();
@@ -270,20 +276,9 @@ public final class AdminModule {
         Optional<OidcSettings> oidc = OidcFactory.settings(config().server().management());
         routes.addAll(new LoginPages(views, signIn(), stores.identity(), pendingForms, oidc.isPresent()).routes());
         oidc.ifPresent(settings -> routes.addAll(new OidcPages(oidcLogin(settings)).routes()));
-        routes.addAll(new OverviewPage(
-                        views,
-                        stores.admin(),
-                        operations,
-                        stores.nodes(),
-                        runtime.meters(),
-                        endpoints::endpoints,
-                        routeStatus,
-                        this::coverage,
-                        alerts,
-                        new ActivityReader(stores.ledger(), operations))
-                .routes());
+        routes.addAll(new OverviewPage(views, overview, this::coverage, new ActivityReader(stores.ledger())).routes());
         routes.addAll(alerts.routes());
-        routes.addAll(new AlertsPage(views, alerts).routes());
+        routes.addAll(new AlertsPage(views, overview).routes());
         var payments = new PaymentListApi(stores.paymentList(), orderLedger());
         var taskPages = new TaskPages(
                 views,
@@ -323,7 +318,9 @@ public final class AdminModule {
                 .routes());
         routes.addAll(new SagaPages(views, sagaAdmin(), approvals()).routes());
         routes.addAll(new LanePages(views, stores.lanes(), stores.backoff(), routeStatus).routes());
-        routes.addAll(new SystemPages(views, operations, stores.auditChain(), this::configSummary).routes());
+        routes.addAll(new SystemPages(
+                        views, operations, stores.auditChain(), this::configSummary, stores.nodes(), runtime.meters())
+                .routes());
         routes.addAll(new UserPages(views, accounts()).routes());
         routes.addAll(new ApprovalPages(views, approvals()).routes());
         routes.addAll(new PrivacyPages(views, operations, approvals(), stores.revocations(), stores.vault()).routes());
@@ -388,17 +385,12 @@ public final class AdminModule {
     }
 
     private static ConfigSummary.EndpointFact summarize(EndpointConfig endpoint, Optional<BoundProvider> bound) {
-        List<ConfigSummary.KeyFact> keys = bound.map(provider -> provider.keys().stream()
-                        .map(key -> new ConfigSummary.KeyFact(key.id(), key.slot(), key.notAfter()))
-                        .toList())
-                .orElse(List.of());
+
         return new ConfigSummary.EndpointFact(
                 endpoint.name(),
                 endpoint.provider(),
                 endpoint.account(),
                 endpoint.route(),
-                endpoint.path().orElse(""),
-                keys,
                 bound.map(BoundProvider::secretHeaders).orElse(Set.of()));
     }
 

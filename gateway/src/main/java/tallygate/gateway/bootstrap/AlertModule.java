@@ -2,10 +2,15 @@ package tallygate.gateway.bootstrap;
 
 import java.net.URI;
 import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Optional;
+import tallygate.callback.outbound.HttpTarget;
 import tallygate.callback.outbound.Outbound;
 import tallygate.config.AlertChannelConfig;
 import tallygate.config.AlertsConfig;
+import tallygate.config.GatewayConfig;
+import tallygate.config.HttpHandlerConfig;
 import tallygate.config.text.Language;
 import tallygate.config.value.Secret;
 import tallygate.gateway.alert.Alert;
@@ -37,7 +42,7 @@ final class AlertModule implements AutoCloseable {
     private final JobScheduler jobs;
     private final DatabaseHealth database;
 
-    AlertModule(AlertsConfig config, RuntimeContext runtime) {
+    AlertModule(GatewayConfig config, RuntimeContext runtime) {
         this.runtime = runtime;
         this.alertManager = new AlertManager(runtime.alerts(), runtime.nanos(), runtime.meters());
         this.rules = new AlertRules(alertManager, runtime.meters(), runtime.nanos(), ProcessInfo.nodeName());
@@ -77,7 +82,15 @@ final class AlertModule implements AutoCloseable {
         });
     }
 
-    void configure(AlertsConfig config) {
+    void configure(GatewayConfig gateway) {
+        Map<String, String> receivers = new HashMap<>();
+        gateway.routes().forEach((name, route) -> {
+            if (route.handler() instanceof HttpHandlerConfig http) {
+                receivers.put(name, HttpTarget.of(http.url()).shown().split("/", -1)[2]);
+            }
+        });
+        alertManager.receivers(receivers);
+        AlertsConfig config = gateway.alerts();
         rules.limits(new AlertRules.Limits(config.failedPercent(), config.backlogAge(), config.delay()));
         AlertText text = new AlertText(
                 ProcessInfo.nodeName(),

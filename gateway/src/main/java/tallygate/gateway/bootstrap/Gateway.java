@@ -96,7 +96,7 @@ public final class Gateway {
     private Gateway(Loading.Loaded loaded, EndpointBindings bindings, MySqlStores stores, RuntimeContext base) {
         GatewayConfig config = loaded.config();
         this.activity = new ActivityWatch(base);
-        this.alerts = new AlertModule(config.alerts(), base.withJobRunner(activity.backoff()));
+        this.alerts = new AlertModule(config, base.withJobRunner(activity.backoff()));
         RuntimeContext runtime = alerts.runtimeWithAlerts();
         this.loaded = loaded;
         this.bindings = bindings;
@@ -304,7 +304,7 @@ public final class Gateway {
         loaded = running;
         Optional.ofNullable(maintenance).ifPresent(MaintenanceJobs::configurationChanged);
         certificatesChanged();
-        alerts.configure(running.config().alerts());
+        alerts.configure(running.config());
         node.configDigest(running.effective().digest());
         List<String> changes = new ArrayList<>();
         plan.live().forEach(change -> changes.add("now: " + change));

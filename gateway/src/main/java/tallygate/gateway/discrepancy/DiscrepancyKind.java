@@ -115,7 +115,9 @@ public enum DiscrepancyKind {
 
     /** A path under {@code docs/en/runbooks}. */
     public String runbook() {
-        return "discrepancies.md#" + (group.isOfStatements() ? "statements" : group.code());
+        return this == LEDGER_DIFFERS
+                ? "ledger.md"
+                : "discrepancies.md#" + (group.isOfStatements() ? "statements" : group.code());
     }
 
     /** Whether matching a statement row decides it, and may therefore resolve it. */

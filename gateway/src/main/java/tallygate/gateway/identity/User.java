@@ -83,6 +83,9 @@ public record User(
      * @param hasKeys single-key shortcuts are on
      */
     public record Preferences(String language, String theme, String zone, boolean hasKeys) {
-        public static final Preferences STANDARD = new Preferences("", "auto", "UTC", true);
+        /** The column's default, so it means that no zone was chosen. A choice of UTC is stored as {@code Etc/UTC}. */
+        public static final String BROWSER_ZONE = "UTC";
+
+        public static final Preferences STANDARD = new Preferences("", "auto", BROWSER_ZONE, true);
     }
 }

@@ -86,18 +86,6 @@ public interface OperationsStore {
 
     Waiting waiting();
 
-    /**
-     * Each count stops at {@link #MAX}.
-     *
-     * @param processed successful tasks, also those whose effect another task delivered: the index does not tell them apart
-     */
-    record DeliveryCounts(int processed, int failedAttempts) {
-        public static final int MAX = 100_000;
-    }
-
-    /** The tasks that succeeded, and the attempts that failed, in a period. Reads indexes only. */
-    DeliveryCounts deliveryCounts(Instant from, Instant until);
-
     /** The newest tasks by state. */
     TaskStatusCounts statusCounts();
 }

@@ -160,16 +160,18 @@ class OperationsTest {
     void overviewAndTaskPageNameWhatHoldsARouteBack() {
         Browser viewer = rig.signIn("vera", Role.VIEWER);
         assertThat(body(viewer.get("/")))
-                .contains("accounts are reconciled up to date", "No webhooks yet", "No deliveries yet")
+                .contains("accounts are reconciled up to date", "No webhooks yet", "No deliveries are waiting")
                 .doesNotContain("<li class=\"good\"");
         rig.counted("tallygate.verify.failures", 12, "reason", "signature-mismatch");
         assertThat(body(viewer.get("/"))).contains("Webhooks rejected: 12", "Invalid signature");
+        assertThat(body(viewer.get("/alerts")))
+                .contains("Webhooks rejected: 12", "Needs attention <b class=\"hot\">1</b>");
 
         TaskId task = task("queued", "next_retry_time = UTC_TIMESTAMP(3) - INTERVAL 20 SECOND");
         NodeStore nodes = rig.stores().nodes();
         var node = nodes.join(new NodeStore.Registration("node", "1", "digest"), Duration.ofMinutes(5));
         Map.of(
-                        "Circuit breaker open for route orders",
+                        "The receiver of route orders is failing",
                         new LaneReading("orders", 0, 0, 0, true),
                         "Route orders is at its concurrency limit",
                         new LaneReading("orders", 64, 9, 64, false))

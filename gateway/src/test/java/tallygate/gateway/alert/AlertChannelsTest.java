@@ -112,6 +112,15 @@ class AlertChannelsTest {
     }
 
     @Test
+    void anAlertLinksToThePageWhereItIsDealtWith() {
+        var text = new AlertText("n", Optional.of(URI.create("https://console.shop/")), Language.ENGLISH);
+        assertThat(text.link(new Alert("backlog-age", "a b", Alert.Severity.WARNING, "", Map.of("route", "a b"))))
+                .contains(URI.create("https://console.shop/lanes/a%20b"));
+        assertThat(text.link(new Alert("later-kind", "x", Alert.Severity.WARNING, "", Map.of())))
+                .contains(URI.create("https://console.shop/alerts"));
+    }
+
+    @Test
     void slackGetsOneText() throws Exception {
         response = "ok";
         assertThat(channel(Optional.of(ChatKind.SLACK), "").send(MESSAGE))

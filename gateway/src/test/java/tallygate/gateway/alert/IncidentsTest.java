@@ -13,6 +13,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import tallygate.config.text.Language;
 import tallygate.gateway.alert.ChannelNotifier.ActiveAlert;
+import tallygate.gateway.discrepancy.DiscrepancyKind;
 import tallygate.project.Repository;
 
 class IncidentsTest {
@@ -60,10 +61,12 @@ class IncidentsTest {
                         .map(key -> key.substring("kind.".length()))
                         .toList();
         assertThat(kinds).hasSizeGreaterThan(40).allSatisfy(kind -> {
+            assertThat(AlertKind.of(kind)).isPresent();
             assertThat(new AlertWording(Language.CHINESE)
                             .describe(kind, "subject", "English", Map.of("waiting", "9.90 EUR")))
                     .matches("(Saga )?(subject )?\\p{IsHan}.*未投递金额：9.90 EUR。");
-            assertThat(RunbookText.read(Repository.root().resolve("docs"), kind, Language.CHINESE))
+            assertThat(RunbookText.read(
+                            Repository.root().resolve("docs"), AlertKind.runbookOf(kind), kind, Language.CHINESE))
                     .isPresent();
         });
     }
@@ -72,8 +75,9 @@ class IncidentsTest {
     @EnumSource(Language.class)
     void theConsoleFindsAnAlertsRunbook(Language language) {
         Path manual = Repository.root().resolve("docs");
-        List<RunbookText.Block> blocks =
-                RunbookText.read(manual, "route-failing", language).orElseThrow();
+        List<RunbookText.Block> blocks = RunbookText.read(
+                        manual, "deliveries.md#route-failing", "route-failing", language)
+                .orElseThrow();
         assertThat(blocks.getFirst().spans()).contains("tallygate routes retry-now ROUTE");
         assertThat(blocks)
                 .filteredOn(RunbookText.Block::isVerbatim)
@@ -81,6 +85,10 @@ class IncidentsTest {
                 .asString()
                 .contains("tallygate routes list");
         assertThat(blocks.toString()).doesNotContain("#", "```", "**", "failed-percent");
-        assertThat(RunbookText.read(manual, "../alerts", language)).isEmpty();
+        assertThat(RunbookText.read(manual, AlertKind.runbookOf("../alerts"), "../alerts", language))
+                .isEmpty();
+        assertThat(DiscrepancyKind.values())
+                .allMatch(kind -> RunbookText.read(manual, kind.runbook(), kind.code(), language)
+                        .isPresent());
     }
 }

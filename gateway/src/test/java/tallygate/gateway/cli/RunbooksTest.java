@@ -16,7 +16,7 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import picocli.CommandLine;
 import tallygate.deploy.AlertFile;
-import tallygate.gateway.alert.Runbooks;
+import tallygate.gateway.alert.AlertKind;
 import tallygate.project.Repository;
 
 /** Every alert links to a runbook section in both languages, and the commands and API calls in the runbooks exist. */
@@ -94,8 +94,8 @@ class RunbooksTest {
 
     @Test
     void everyAlertLinksToASectionInBothLanguages() {
-        Set<String> links = new TreeSet<>(Set.of(Runbooks.link("test")));
-        documentedAlerts("en").forEach(kind -> links.add(Runbooks.link(kind)));
+        Set<String> links = new TreeSet<>(Set.of(AlertKind.runbookOf("test")));
+        documentedAlerts("en").forEach(kind -> links.add(AlertKind.runbookOf(kind)));
         AlertFile.rules().values().forEach(rule -> links.add(runbook(rule, "runbook_url", "en")));
         for (String language : LANGUAGES) {
             for (String link : links) {

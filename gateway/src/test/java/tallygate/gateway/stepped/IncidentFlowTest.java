@@ -113,7 +113,10 @@ class IncidentFlowTest {
         assertThat(gateway.get("/").body())
                 .containsOnlyOnce("Deliveries on route orders keep failing")
                 .containsOnlyOnce("/alerts/runbooks/")
-                .contains("with EUR 180.00");
+                .containsPattern("Receiver 127.0.0.1:\\d+ is failing")
+                .contains("with EUR 180.00", "Pending: 4. Failed: 0.");
+        assertThat(gateway.get("/nodes").body()).contains("Clock skew", "ms on average");
+        assertThat(sent("alerts").getFirst().path("text").asText()).startsWith("接收方 127.0.0.1:");
 
         assertThat(gateway.get("/lanes").body())
                 .containsPattern("http://127.0.0.1:\\d+/orders")

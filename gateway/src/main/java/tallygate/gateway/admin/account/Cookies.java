@@ -17,6 +17,11 @@ public final class Cookies {
         return named(request, name(request));
     }
 
+    /** The browser's time zone, as the console's script reports it; unchecked. */
+    public static Optional<String> zone(RawRequest request) {
+        return named(request, "tallygate-zone");
+    }
+
     /** The cookie of a pending OIDC login. */
     public static Optional<String> attempt(RawRequest request) {
         return named(request, name(request) + ATTEMPT);

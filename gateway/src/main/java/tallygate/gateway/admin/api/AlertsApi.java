@@ -11,9 +11,8 @@ import java.util.function.Supplier;
 import tallygate.gateway.admin.web.AdminResponse;
 import tallygate.gateway.admin.web.AdminRoute;
 import tallygate.gateway.alert.Alert;
+import tallygate.gateway.alert.AlertKind;
 import tallygate.gateway.alert.AlertLedger;
-import tallygate.gateway.alert.Incidents;
-import tallygate.gateway.alert.Runbooks;
 import tallygate.gateway.identity.Permission;
 
 /** Lists the alerts that are open on any node. */
@@ -52,13 +51,6 @@ public final class AlertsApi {
                 .toList();
     }
 
-    /** The alerts that are not symptoms of another. */
-    public List<AlertView> incidents() {
-        return list().stream()
-                .filter(alert -> !Incidents.isSymptom(alert.facts()))
-                .toList();
-    }
-
     private static AlertView view(Alert alert, Instant since) {
         return new AlertView(
                 alert.kind(),
@@ -67,6 +59,6 @@ public final class AlertsApi {
                 alert.summary(),
                 alert.orderedFacts(),
                 since,
-                Runbooks.link(alert.kind()));
+                AlertKind.runbookOf(alert.kind()));
     }
 }

@@ -11,8 +11,8 @@ import tallygate.gateway.admin.web.AdminRequest;
 import tallygate.gateway.admin.web.AdminResponse;
 import tallygate.gateway.admin.web.AdminRoute;
 import tallygate.gateway.admin.web.ProblemException;
+import tallygate.gateway.discrepancy.Sentence;
 import tallygate.gateway.identity.Permission;
-import tallygate.gateway.operations.LocalizedText;
 import tallygate.gateway.reconcile.OrderStore;
 import tallygate.gateway.reconcile.ShopOrder;
 
@@ -55,7 +55,7 @@ public final class OrdersApi {
         OrderTold request = call.body(OrderTold.class);
         String order = Optional.ofNullable(request.orderId()).orElse("");
         if (order.isBlank()) {
-            throw ProblemException.badRequest("orderId", LocalizedText.verbatim("is missing"));
+            throw ProblemException.badRequest("orderId", Sentence.verbatim("is missing"));
         }
         if (request.account().filter(name -> !accounts.get().contains(name)).isPresent()) {
             throw ProblemException.badRequest("account", "error.no-statement-settings");
@@ -73,10 +73,9 @@ public final class OrdersApi {
             return AdminResponse.none();
         } catch (DateTimeException e) {
             throw ProblemException.badRequest(
-                    "closedAt, paidAt, payUntil",
-                    LocalizedText.verbatim("must be a time such as 2026-03-01T10:00:00Z"));
+                    "closedAt, paidAt, payUntil", Sentence.verbatim("must be a time such as 2026-03-01T10:00:00Z"));
         } catch (IllegalArgumentException e) {
-            throw ProblemException.badRequest("status", LocalizedText.verbatim("must be open, paid, closed or failed"));
+            throw ProblemException.badRequest("status", Sentence.verbatim("must be open, paid, closed or failed"));
         }
     }
 
@@ -90,7 +89,7 @@ public final class OrdersApi {
         if (amount < 1 || !currency.matches("[A-Z]{3}")) {
             throw ProblemException.badRequest(
                     "amountMinor",
-                    LocalizedText.verbatim("must be at least 1 and be given together with a currency such as CNY"));
+                    Sentence.verbatim("must be at least 1 and be given together with a currency such as CNY"));
         }
         return Optional.of(new ShopOrder.Due(amount, currency, until));
     }

@@ -21,7 +21,6 @@ import tallygate.gateway.admin.web.Problem;
 import tallygate.gateway.admin.web.ProblemException;
 import tallygate.gateway.discrepancy.Sentence;
 import tallygate.gateway.identity.Permission;
-import tallygate.gateway.operations.LocalizedText;
 import tallygate.gateway.operations.OperatorAction;
 import tallygate.gateway.reconcile.CompletenessCertificate;
 import tallygate.gateway.reconcile.RowAccounting;
@@ -403,7 +402,7 @@ public final class StatementsApi {
     }
 
     static ProblemException unknownAccount(String account) {
-        return ProblemException.notFound(LocalizedText.verbatim("Unknown statement account " + account
+        return ProblemException.notFound(Sentence.verbatim("Unknown statement account " + account
                 + ": it must be configured under statements and used by an endpoint."));
     }
 

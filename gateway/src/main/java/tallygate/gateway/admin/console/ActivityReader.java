@@ -10,7 +10,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import tallygate.gateway.admin.console.view.Activity;
-import tallygate.gateway.operations.OperationsStore;
 import tallygate.gateway.payment.LedgerState;
 import tallygate.gateway.payment.LedgerStore;
 
@@ -29,12 +28,10 @@ public final class ActivityReader {
     private record Cached(Activity.Day day, Instant until) {}
 
     private final LedgerStore ledger;
-    private final OperationsStore operations;
     private final Map<ZonedDateTime, Cached> cache = new ConcurrentHashMap<>();
 
-    public ActivityReader(LedgerStore ledger, OperationsStore operations) {
+    public ActivityReader(LedgerStore ledger) {
         this.ledger = ledger;
-        this.operations = operations;
     }
 
     Activity read(Instant now, ZoneId zone) {
@@ -64,6 +61,6 @@ public final class ActivityReader {
     private Activity.Day read(LocalDate date, ZoneId zone) {
         Instant from = date.atStartOfDay(zone).toInstant();
         Instant until = date.plusDays(1).atStartOfDay(zone).toInstant();
-        return new Activity.Day(date, ledger.sums(from, until, false), operations.deliveryCounts(from, until));
+        return new Activity.Day(date, ledger.sums(from, until, false));
     }
 }

@@ -19,6 +19,7 @@ import tallygate.gateway.admin.console.view.Views;
 import tallygate.gateway.admin.web.AdminRequest;
 import tallygate.gateway.admin.web.AdminResponse;
 import tallygate.gateway.admin.web.AdminRoute;
+import tallygate.gateway.admin.web.LocalUrls;
 import tallygate.gateway.admin.web.ProblemException;
 import tallygate.gateway.discrepancy.DiscrepancyFinding;
 import tallygate.gateway.discrepancy.DiscrepancyKind;
@@ -181,6 +182,7 @@ public final class DiscrepancyPages {
         } else {
             finding.task().ifPresent(task -> list.link(context.text("order.open"), "/tasks/" + task + "/order"));
         }
+        list.link(context.text("alerts.runbook"), "/alerts/runbooks/discrepancies/" + LocalUrls.encode(finding.kind()));
         Listing shown = context.may("reconcile") ? withForms(context, list, discrepancy) : list;
         return views.table(call, shown);
     }

@@ -4,6 +4,7 @@ import java.time.ZoneId;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import tallygate.gateway.admin.account.Cookies;
 import tallygate.gateway.admin.account.PasswordLoginService;
 import tallygate.gateway.admin.console.view.Listing;
@@ -156,11 +157,7 @@ public final class LoginPages {
                 .toList();
         Listing list = new Listing(
                         context, context.text("login.settings-sessions"), context.text("login.active-sessions"), rows)
-                .headings(List.of(
-                        context.text("common.source"),
-                        context.text("common.signed-in"),
-                        context.text("login.last-request"),
-                        ""))
+                .columns("common.source", "common.signed-in", "login.last-request", "common.actions")
                 .link(context.text("login.change-password"), "/password");
         return views.table(call, withPreferences(context, list));
     }
@@ -201,7 +198,7 @@ public final class LoginPages {
                                 new Listing.Choice("auto", context.text("login.system-default")),
                                 new Listing.Choice("light", context.text("login.light")),
                                 new Listing.Choice("dark", context.text("login.dark")))),
-                Field.preset(context.text("login.time-zone"), "zone", now.zone()),
+                field(context.text("login.time-zone"), "zone", now.zone(), zones(context, now.zone())),
                 field(
                         context.text("login.single-key-shortcuts"),
                         "keys",
@@ -211,6 +208,16 @@ public final class LoginPages {
                                 new Listing.Choice("off", context.text("login.off")))));
     }
 
+    private static List<Listing.Choice> zones(PageContext context, String chosen) {
+        var browser = new Listing.Choice(User.Preferences.BROWSER_ZONE, context.text("login.browser-default"));
+        Stream<Listing.Choice> named = ZoneId.getAvailableZoneIds().stream()
+                .filter(id -> id.matches("Etc/UTC|(?!Etc|SystemV).+/.+")
+                        || (id.equals(chosen) && !id.equals(browser.value())))
+                .sorted()
+                .map(id -> new Listing.Choice(id, id));
+        return Stream.concat(Stream.of(browser), named).toList();
+    }
+
     private static Field field(String label, String name, String value, List<Listing.Choice> choices) {
         return new Field(label, name, value, true, choices, List.of());
     }
@@ -218,7 +225,7 @@ public final class LoginPages {
     private AdminResponse preferences(AdminRequest call) {
         String language = call.form("language").orElse("");
         String theme = call.form("theme").orElse("auto");
-        String zone = call.form("zone").orElse("UTC");
+        String zone = call.form("zone").orElse(User.Preferences.BROWSER_ZONE);
         if (!List.of("", "en", "zh-Hans").contains(language)
                 || !List.of("auto", "light", "dark").contains(theme)
                 || !ZoneId.getAvailableZoneIds().contains(zone)) {

@@ -1,8 +1,11 @@
 package tallygate.gateway.admin.console;
 
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.Timer;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -18,27 +21,23 @@ import tallygate.gateway.admin.web.AdminRoute;
 import tallygate.gateway.audit.AuditChainStore;
 import tallygate.gateway.audit.AuditRow;
 import tallygate.gateway.identity.Permission;
+import tallygate.gateway.node.NodeStore;
 import tallygate.gateway.operations.OperationsStore;
 
-/** The effective configuration and the audit log. */
-public final class SystemPages {
+/** The nodes, the effective configuration and the audit log. */
+public record SystemPages(
+        Views views,
+        OperationsStore operations,
+        AuditChainStore chain,
+        Supplier<ConfigSummary> config,
+        NodeStore nodes,
+        MeterRegistry meters) {
     private static final int ROWS = 100;
     private static final Pattern UNEXPLAINED = Pattern.compile("task (\\d+) is (\\w+),.*");
 
-    private final Views views;
-    private final OperationsStore operations;
-    private final AuditChainStore chain;
-    private final Supplier<ConfigSummary> config;
-
-    public SystemPages(Views views, OperationsStore operations, AuditChainStore chain, Supplier<ConfigSummary> config) {
-        this.views = views;
-        this.chain = chain;
-        this.operations = operations;
-        this.config = config;
-    }
-
     public List<AdminRoute> routes() {
         return List.of(
+                AdminRoute.get("/nodes", Permission.READ, this::nodes),
                 AdminRoute.get("/settings", Permission.CONFIGURE, this::settings),
                 AdminRoute.get(
                                 "/api/v1/settings",
@@ -54,6 +53,29 @@ public final class SystemPages {
 
     /** One line for each value, as {@code key: value}. */
     public record SettingsView(List<String> lines) {}
+
+    private AdminResponse nodes(AdminRequest call) {
+        PageContext context = views.context(call);
+        List<Row> rows = nodes.nodes().stream()
+                .map(node -> new Row(
+                        node.name(),
+                        "",
+                        Cell.of(node.name(), node.version() + " · " + context.truncate(node.configDigest(), 8)),
+                        node.isAlive()
+                                ? Cell.withIcon("good", context.text("overview.up"))
+                                : Cell.withIcon(
+                                        "failed", context.text("overview.down"), context.ago(node.heartbeatAt())),
+                        Cell.of(context.signed(node.clockSkew().toMillis()) + " ms")))
+                .toList();
+        Timer acks = meters.find("tallygate.ack.time").timer();
+        String lead = acks == null || acks.count() == 0
+                ? ""
+                : context.text("system.ack-time", Math.round(acks.mean(TimeUnit.MILLISECONDS)));
+        Listing list = new Listing(context, context.text("overview.nodes"), lead, rows)
+                .columns("common.node", "common.status", "overview.clock-skew")
+                .emptyText(context.text("overview.no-node-registered-yet"), "");
+        return views.table(call, list);
+    }
 
     private AdminResponse settings(AdminRequest call) {
         PageContext context = views.context(call);

@@ -17,9 +17,9 @@ import tallygate.gateway.admin.web.AdminRequest;
 import tallygate.gateway.admin.web.AdminResponse;
 import tallygate.gateway.admin.web.AdminRoute;
 import tallygate.gateway.admin.web.ProblemException;
+import tallygate.gateway.discrepancy.Sentence;
 import tallygate.gateway.http.codec.HttpReply;
 import tallygate.gateway.identity.Permission;
-import tallygate.gateway.operations.LocalizedText;
 import tallygate.gateway.reconcile.StatementStore;
 import tallygate.gateway.reconcile.StoredCertificate;
 import tallygate.gateway.reconcile.imports.StatementJob;
@@ -94,7 +94,7 @@ public final class UploadPages {
                                 call.path("job"),
                                 period(call.form("day"), call.form("through")),
                                 call.actor().name()))
-                        .orElseThrow(() -> ProblemException.notFound(LocalizedText.verbatim(
+                        .orElseThrow(() -> ProblemException.notFound(Sentence.verbatim(
                                 StatementPages.messages(views.context(call)).get("preview.gone")))));
     }
 

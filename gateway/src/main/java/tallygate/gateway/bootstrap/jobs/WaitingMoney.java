@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
+import tallygate.gateway.alert.AlertKind;
 import tallygate.gateway.alert.AlertManager;
 import tallygate.gateway.alert.Alerts;
 import tallygate.gateway.operations.OperationsStore;
@@ -17,14 +18,16 @@ import tallygate.gateway.task.BackoffStore.Amount;
 
 /** Tells the open alerts about a route how much live money it has not delivered. Reads nothing while there are none. */
 public record WaitingMoney(BackoffStore backoff, OperationsStore operations) {
-    private static final List<String> ABOUT_PENDING_TASKS =
-            List.of("route-failing", "receiver-away", "lane-paused", "consumers-gone", "backlog-age");
+
     private static final int FAILED_MAX = 1_000;
 
     public void addTo(AlertManager alerts) {
         Map<String, String> pending = new HashMap<>();
-        for (String kind : ABOUT_PENDING_TASKS) {
-            alerts.addWaitingMoney(kind, route -> pending.computeIfAbsent(route, _ -> text(backoff.waiting(route))));
+        for (AlertKind kind : AlertKind.values()) {
+            if (kind.delaysRoute()) {
+                alerts.addWaitingMoney(
+                        kind.code(), route -> pending.computeIfAbsent(route, _ -> text(backoff.waiting(route))));
+            }
         }
         alerts.addWaitingMoney(Alerts.TASK_FAILED, route -> text(failed(route)));
     }

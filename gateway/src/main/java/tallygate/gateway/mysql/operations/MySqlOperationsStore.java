@@ -9,8 +9,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import tallygate.callback.FailedCall;
 import tallygate.gateway.audit.Actor;
 import tallygate.gateway.audit.AuditRow;
@@ -26,7 +24,6 @@ import tallygate.gateway.mysql.jdbc.Params;
 import tallygate.gateway.mysql.jdbc.Row;
 import tallygate.gateway.mysql.jdbc.Transactor;
 import tallygate.gateway.mysql.task.AdminSql;
-import tallygate.gateway.mysql.task.LaneIds;
 import tallygate.gateway.mysql.task.TaskRows;
 import tallygate.gateway.operations.ConflictRow;
 import tallygate.gateway.operations.FoundTasks;
@@ -246,20 +243,6 @@ public final class MySqlOperationsStore implements OperationsStore {
                         number(session, OperationsSql.WAIT_DEAD),
                         number(session, OperationsSql.WAIT_APPROVALS),
                         session.prepare("SELECT 1 FROM saga_instance LIMIT 1").exists()));
-    }
-
-    @Override
-    public DeliveryCounts deliveryCounts(Instant from, Instant until) {
-        return transactor.read("count deliveries", session -> {
-            String lanes = Stream.concat(
-                            Stream.of(0, LaneIds.OTHER),
-                            LaneIds.all(session).stream().map(LaneIds.Lane::number))
-                    .map(String::valueOf)
-                    .collect(Collectors.joining(", "));
-            return new DeliveryCounts(
-                    number(session, OperationsSql.PROCESSED.formatted(lanes), from, until, DeliveryCounts.MAX),
-                    number(session, OperationsSql.FAILED_ATTEMPTS, from, until, DeliveryCounts.MAX));
-        });
     }
 
     @Override

@@ -174,19 +174,6 @@ public final class OperationsSql {
          GROUP BY 1, 2
         """.formatted(LaneIds.BOOKING);
 
-    /** For a finished task next_retry_time is when it finished. Naming every lane lets the time narrow the index range. */
-    static final String PROCESSED = """
-        SELECT COUNT(*)
-          FROM (SELECT 1 AS one FROM async_task FORCE INDEX (k_due)
-                 WHERE status = {task.success} AND lane IN (%s) AND next_retry_time >= ? AND next_retry_time < ? LIMIT ?) some
-        """;
-
-    static final String FAILED_ATTEMPTS = """
-        SELECT COUNT(*)
-          FROM (SELECT 1 AS one FROM task_attempt FORCE INDEX (k_outcome)
-                 WHERE outcome IN ('retry', 'failed', 'lost') AND ended_at >= ? AND ended_at < ? LIMIT ?) some
-        """;
-
     static final String WAIT_FAILED = cappedCount("async_task WHERE status = {task.failed}");
     static final String WAIT_CONFLICTS = cappedCount("callback_conflict WHERE resolved_at IS NULL");
     static final String WAIT_DISCREPANCIES =

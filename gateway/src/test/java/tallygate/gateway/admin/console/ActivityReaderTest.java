@@ -13,10 +13,12 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
+import tallygate.callback.EffectKind;
 import tallygate.gateway.admin.AdminRig;
 import tallygate.gateway.admin.console.view.Activity;
-import tallygate.gateway.operations.OperationsStore;
-import tallygate.gateway.operations.OperationsStore.DeliveryCounts;
+import tallygate.gateway.ledger.Money;
+import tallygate.gateway.payment.LedgerState;
+import tallygate.gateway.payment.LedgerStore;
 
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Tag("mysql")
@@ -39,26 +41,13 @@ class ActivityReaderTest {
     }
 
     @Test
-    void sumsLiveMoneyDeliveriesAndFailuresByTheReadersDays() {
+    void sumsLiveMoneyByTheReadersDays() {
         String evening = "2026-11-25 17:00:00"; // the 26th in Shanghai
         entry("paid", evening, 4500, false);
         entry("refund", evening, -500, false);
         entry("test", evening, 700, true);
-        long task = rig.task("delivered").value();
-        rig.task("pending");
-        rig.change("UPDATE async_task SET status = IF(id = ?, 2, 0), next_retry_time = ?", task, evening);
-        List<String> outcomes = List.of("retry", "lost", "park", "failed", "done");
-        for (String outcome : outcomes) {
-            rig.change(
-                    "INSERT INTO task_attempt (task_id, lease_epoch, outcome, ended_at) VALUES (?, ?, ?, ?)",
-                    task,
-                    outcomes.indexOf(outcome),
-                    outcome,
-                    evening);
-        }
 
-        List<Activity.Day> days = new ActivityReader(
-                        rig.stores().ledger(), rig.stores().operations())
+        List<Activity.Day> days = new ActivityReader(rig.stores().ledger())
                 .read(NOW, ZoneId.of("Asia/Shanghai"))
                 .days();
 
@@ -69,17 +58,18 @@ class ActivityReaderTest {
                 .satisfies(day -> {
                     assertThat(day.date()).hasToString("2026-11-26");
                     assertThat(day.net()).isEqualTo(Map.of("EUR", 4000L));
-                    assertThat(day.deliveries()).isEqualTo(new DeliveryCounts(1, 3));
                 });
     }
 
     @Test
     void aBusyInstallationReadsAFewDaysPerVisit() {
-        var busy = (OperationsStore) Proxy.newProxyInstance(
+        var busy = (LedgerStore) Proxy.newProxyInstance(
                 getClass().getClassLoader(),
-                new Class<?>[] {OperationsStore.class},
-                (_, _, _) -> new DeliveryCounts(DeliveryCounts.MAX, 0));
-        var reader = new ActivityReader(rig.stores().ledger(), busy);
+                new Class<?>[] {LedgerStore.class},
+                (_, method, _) -> method.getName().equals("state")
+                        ? LedgerState.COMPLETE
+                        : List.of(new LedgerStore.Sum("shop", EffectKind.PAID, new Money(1, "EUR"), 100_000)));
+        var reader = new ActivityReader(busy);
 
         assertThat(reader.read(NOW, ZoneOffset.UTC).days()).hasSize(4);
         assertThat(reader.read(NOW, ZoneOffset.UTC).days()).hasSize(6);

@@ -115,6 +115,47 @@ class ConsoleBrowserTest {
         assertThat(faults).isEmpty();
     }
 
+    @Test
+    void theOverviewFitsALaptopAndItsBadgeCountsTheList() {
+        for (int i = 0; i < 28; i++) {
+            scene().rig.change("""
+                INSERT INTO ledger_entry (occurred_at, effect_key, account, provider, kind, delta_minor, currency, order_id, payment_id,
+                                          task_id, is_test, is_unverified, entered_at)
+                VALUES (UTC_TIMESTAMP(3) - INTERVAL ? DAY, ?, 'shop', 'stripe', 'paid', ?, ?, 'A', 'pi', 0, FALSE, FALSE, UTC_TIMESTAMP(3))
+                """, i / 2, "shop:paid:" + i, 124_900 * (1 + i % 5), i % 2 == 0 ? "EUR" : "CNY");
+        }
+        var laptop = new ScreenCheck.Variant("en", "light", 1366, 768);
+        Page page = signedIn(laptop);
+        scene().rig.change("DELETE FROM ledger_entry WHERE task_id = 0");
+        assertThat(page.locator(".chart").count()).isEqualTo(2);
+        check.inspect(page, laptop, "overview");
+        Object height = page.evaluate("document.documentElement.scrollHeight");
+        String badge = page.textContent(".menu a[href='/alerts'] b");
+        page.click("#attention header a");
+        page.waitForURL("**/alerts");
+        check.inspect(page, laptop, "alerts");
+        assertThat(page.locator(".todo > li").count()).isGreaterThan(3).hasToString(badge);
+        assertThat(height).isEqualTo(768);
+        assertThat(faults).isEmpty();
+        page.context().close();
+    }
+
+    @Test
+    void timesAreInTheBrowsersZoneUnlessOneIsChosen() {
+        var phone = new ScreenCheck.Variant("zh", "dark", 390, 844);
+        Page page = signedIn(phone);
+        check.inspect(page, phone, "overview");
+        assertThat(page.getAttribute(".sums a", "href")).endsWith("zone=Asia%2FShanghai");
+        page.navigate("/account");
+        for (var choice : List.of(Map.entry("Etc/UTC", "UTC"), Map.entry("UTC", "Asia/Shanghai"))) {
+            page.selectOption("select[name=zone]", choice.getKey());
+            page.click("form[action='/account'] button");
+            page.waitForSelector(".foot time:has-text(' " + choice.getValue() + "')");
+        }
+        assertThat(faults).isEmpty();
+        page.context().close();
+    }
+
     /** Covers the actions that the other tests do not. */
     @Test
     void performsEveryActionByClicking() {

@@ -83,6 +83,7 @@ public final class ConsoleFixture implements AutoCloseable {
                 .newContext(new com.microsoft.playwright.Browser.NewContextOptions()
                         .setBaseURL("http://127.0.0.1:" + web.port())
                         .setJavaScriptEnabled(hasScript)
+                        .setTimezoneId(variant.language().equals("zh") ? "Asia/Shanghai" : "UTC")
                         .setLocale(variant.language().equals("zh") ? "zh-CN" : "en-GB")
                         .setViewportSize(variant.width(), variant.height()));
     }

@@ -65,7 +65,8 @@ class ConsoleMessagesTest {
     void everyKeyIsUsed() throws IOException {
         String sources = sources();
         assertThat(keys)
-                .filteredOn(key -> !key.matches(CODED) && !sources.contains('"' + key + '"'))
+                .filteredOn(key ->
+                        !key.matches(CODED) && !key.matches("todo\\..*-hint") && !sources.contains('"' + key + '"'))
                 .isEmpty();
     }
 

@@ -200,6 +200,7 @@ final class ConsoleSampleData {
     Map<String, String> screens(TaskId hostile, Ids seen) {
         Map<String, String> screens = new LinkedHashMap<>();
         screens.put("overview", "/");
+        screens.put("nodes", "/nodes");
         screens.put("payments", "/payments");
         screens.put("totals", "/payments/totals");
         screens.put("order", "/order?orderId=SO-20261116-0008841");

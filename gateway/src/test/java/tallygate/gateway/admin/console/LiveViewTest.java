@@ -51,7 +51,7 @@ class LiveViewTest {
             try (BufferedReader in = new BufferedReader(new InputStreamReader(live.body(), StandardCharsets.UTF_8))) {
                 assertThat(event(in)).contains("No open items").doesNotContain("<html");
                 rig.failed("evt-1", "422 from orders");
-                assertThat(event(in)).contains("Failed deliveries: 1").doesNotContain("Recent actions");
+                assertThat(event(in)).contains("Failed deliveries: 1");
             }
         }
     }

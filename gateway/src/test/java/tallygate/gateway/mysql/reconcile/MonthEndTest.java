@@ -29,7 +29,6 @@ import tallygate.gateway.discrepancy.DiscrepancyQuery;
 import tallygate.gateway.discrepancy.DiscrepancyStore;
 import tallygate.gateway.discrepancy.Sentence;
 import tallygate.gateway.operations.ApprovalStore;
-import tallygate.gateway.operations.LocalizedText;
 import tallygate.gateway.operations.OperatorAction;
 import tallygate.gateway.operations.OperatorAction.AssignOrder;
 import tallygate.gateway.operations.OperatorAction.DeliverMissing;
@@ -237,7 +236,7 @@ class MonthEndTest extends ReconcileRig {
         long id = rig().number("SELECT id FROM discrepancy WHERE kind = 'callback-missing'");
         ApprovalStore approvals = rig().stores().approvals();
         long request = approvals.request(
-                new DeliverMissing(id, 1100, LocalizedText.verbatim("deliver")), new Actor("fin", "test"), "paid");
+                new DeliverMissing(id, 1100, Sentence.verbatim("deliver")), new Actor("fin", "test"), "paid");
         reconciliation().run(manual, MONTH, false, Progress.NONE);
         assertThat(rig().number("SELECT COUNT(*) FROM ledger_entry")).isZero();
 

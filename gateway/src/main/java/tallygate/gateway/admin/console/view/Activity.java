@@ -6,13 +6,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.function.ToIntFunction;
 import tallygate.gateway.admin.web.LocalUrls;
-import tallygate.gateway.operations.OperationsStore.DeliveryCounts;
 import tallygate.gateway.payment.LedgerStore;
 
 /**
- * The live takings and the deliveries of the whole installation by day, for the overview.
+ * The live takings of the whole installation by day, for the overview.
  *
  * @param days oldest first; the last two are yesterday and today
  * @param isComplete the ledger holds all earlier payments
@@ -20,7 +18,7 @@ import tallygate.gateway.payment.LedgerStore;
 public record Activity(List<Day> days, boolean isComplete) {
     private static final int CURRENCIES_MAX = 4;
 
-    public record Day(LocalDate date, List<LedgerStore.Sum> totals, DeliveryCounts deliveries) {
+    public record Day(LocalDate date, List<LedgerStore.Sum> totals) {
         /** Minor units by currency. */
         public SortedMap<String, Long> net() {
             SortedMap<String, Long> net = new TreeMap<>();
@@ -31,9 +29,7 @@ public record Activity(List<Day> days, boolean isComplete) {
 
         /** How many rows the database read for it. */
         public long rows() {
-            return totals.stream().mapToLong(LedgerStore.Sum::entries).sum()
-                    + deliveries.processed()
-                    + deliveries.failedAttempts();
+            return totals.stream().mapToLong(LedgerStore.Sum::entries).sum();
         }
 
         public String address(PageContext context) {
@@ -49,20 +45,16 @@ public record Activity(List<Day> days, boolean isComplete) {
                 Map.entry("payments.yesterday", days.get(days.size() - 2)));
     }
 
-    /** The takings in the currencies with the most entries, then processed events and failures. */
+    /** The takings in the currencies with the most entries. */
     public List<DayChart> charts(PageContext context) {
         Map<String, Long> entries = new TreeMap<>();
         days.forEach(
                 day -> day.totals().forEach(sum -> entries.merge(sum.amount().currency(), sum.entries(), Long::sum)));
-        List<DayChart> charts = new ArrayList<>();
-        entries.entrySet().stream()
+        return entries.entrySet().stream()
                 .sorted(Map.Entry.<String, Long>comparingByValue().reversed())
                 .limit(CURRENCIES_MAX)
-                .forEach(currency -> charts.add(takings(context, currency.getKey())));
-        charts.add(counts(context, context.text("overview.events-processed"), "count-flow", DeliveryCounts::processed));
-        charts.add(counts(
-                context, context.text("overview.failed-attempts"), "dispute-flow", DeliveryCounts::failedAttempts));
-        return charts;
+                .map(currency -> takings(context, currency.getKey()))
+                .toList();
     }
 
     private DayChart takings(PageContext context, String currency) {
@@ -77,20 +69,5 @@ public record Activity(List<Day> days, boolean isComplete) {
         }
         return new DayChart(
                 context.text("overview.net-takings", shown), columns, minor -> context.compact(minor, currency));
-    }
-
-    private DayChart counts(PageContext context, String title, String style, ToIntFunction<DeliveryCounts> counted) {
-        List<DayChart.Column> columns = new ArrayList<>();
-        for (Day day : days) {
-            int count = counted.applyAsInt(day.deliveries());
-            columns.add(
-                    new DayChart.Column(day.date(), count(context, count), List.of(new DayChart.Part(style, count))));
-        }
-        return new DayChart(
-                title, columns, count -> context.compact((double) count) + (count >= DeliveryCounts.MAX ? "+" : ""));
-    }
-
-    private static String count(PageContext context, int count) {
-        return context.number(count) + (count >= DeliveryCounts.MAX ? "+" : "");
     }
 }

@@ -1,6 +1,5 @@
 package tallygate.gateway.admin.console.view;
 
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -9,30 +8,35 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.BiPredicate;
 import java.util.stream.Collectors;
 import tallygate.gateway.admin.api.AlertsApi.AlertView;
-import tallygate.gateway.admin.web.LocalUrls;
-import tallygate.gateway.ingest.EndpointService;
+import tallygate.gateway.alert.AlertKind;
+import tallygate.gateway.alert.AlertWording;
+import tallygate.gateway.alert.Alerts;
+import tallygate.gateway.alert.Incidents;
 
 /**
  * What an operator must do now, with each problem once. The database shows most problems before their alerts open, so an alert
  * is listed only if no other item says the same.
  */
 public final class Attention {
-    private static final Duration KEY_ENDS_SOON = Duration.ofDays(30);
-    private static final List<String> OF_A_HELD_ROUTE =
-            List.of("route-failing", "receiver-away", "lane-paused", "backlog-age", "work-delay");
+
     private static final Set<String> URGENT = Set.of("failed", "dead");
 
     /**
      * @param runbook the kind of alert whose runbook applies; may be empty
-     * @param retryAction where to post to retry a route's tasks; empty for other items
+     * @param retryAction where to post to retry a route's deliveries; empty for other items
+     * @param alerts the open alerts that it stands for
      */
-    public record Item(String sign, String title, String text, String href, String runbook, String retryAction) {
-        public String runbookAddress() {
-            return Attention.runbookAddress(runbook);
-        }
-    }
+    public record Item(
+            String sign,
+            String title,
+            String text,
+            String href,
+            String runbook,
+            String retryAction,
+            List<AlertView> alerts) {}
 
     private final PageContext context;
     private final OverviewView now;
@@ -43,10 +47,11 @@ public final class Attention {
         this.context = context;
         this.now = now;
         this.unsaid = new ArrayList<>(now.alerts());
+        unsaid.removeIf(alert -> Incidents.isSymptom(alert.facts()));
         addRoutes();
         addQueues();
         addRejections();
-        now.endpoints().forEach(this::addKeys);
+
         addAlerts();
         items.sort(Comparator.comparing(item -> !URGENT.contains(item.sign())));
     }
@@ -56,8 +61,37 @@ public final class Attention {
         return List.copyOf(items);
     }
 
-    public static String runbookAddress(String kind) {
-        return "/alerts/runbooks/" + LocalUrls.encode(kind);
+    boolean concerns(AlertKind.Runbook... topics) {
+        return items.stream()
+                .flatMap(item -> AlertKind.of(item.runbook()).stream())
+                .anyMatch(kind -> List.of(topics).contains(kind.runbook()));
+    }
+
+    /** An alert's severity, age, facts and symptoms. */
+    public String details(AlertView alert) {
+        List<String> parts =
+                new ArrayList<>(List.of(context.label("severity", alert.severity()), context.ago(alert.since())));
+        parts.addAll(context.alertWording().facts(alert.facts()));
+        now.alerts().stream()
+                .filter(other -> alert.kind().equals(other.facts().get(Incidents.CAUSE))
+                        && (other.subject().equals(alert.subject())
+                                || alert.kind().equals(Alerts.DATABASE_DOWN)))
+                .map(other -> context.alertTitle(other.kind()))
+                .distinct()
+                .reduce((one, other) -> one + ", " + other)
+                .ifPresent(symptoms -> parts.add(context.messages("alerts").get("symptoms", symptoms)));
+        return String.join(" · ", parts);
+    }
+
+    /** Takes the alerts that an item stands for, so that they get no item of their own. */
+    private List<AlertView> take(BiPredicate<AlertKind, AlertView> saysTheSame) {
+        List<AlertView> taken = unsaid.stream()
+                .filter(alert -> AlertKind.of(alert.kind())
+                        .filter(kind -> saysTheSame.test(kind, alert))
+                        .isPresent())
+                .toList();
+        unsaid.removeAll(taken);
+        return taken;
     }
 
     private void addRoutes() {
@@ -71,11 +105,13 @@ public final class Attention {
                         obstacle.title(),
                         obstacle.text(),
                         obstacle.link(),
-                        route.alertKind(),
-                        mayRetry ? route.retryAction() : ""));
+                        route.alertKind().code(),
+                        mayRetry ? route.retryAction() : "",
+                        take((kind, alert) ->
+                                kind.delaysRoute() && alert.subject().equals(route.route()))));
             });
         }
-        unsaid.removeIf(alert -> held.contains(alert.subject()) && OF_A_HELD_ROUTE.contains(alert.kind()));
+
         now.late()
                 .filter(age -> !held.contains(age.route())
                         && unsaid.stream()
@@ -86,59 +122,52 @@ public final class Attention {
                         context.text("overview.late", age.route(), context.span(age.due())),
                         context.text("overview.late-hint"),
                         "/lanes",
-                        "backlog-age"));
+                        AlertKind.BACKLOG_AGE.code(),
+                        take((kind, alert) ->
+                                kind.delaysRoute() && alert.subject().equals(age.route()))));
     }
 
     private void addQueues() {
         var waiting = now.waiting();
-        String failed = unsaid.stream()
-                .filter(alert -> alert.kind().equals("task-failed"))
-                .map(this::describe)
-                .reduce((one, other) -> one + " " + other)
-                .orElse(context.text("todo.failed-hint"));
         addQueue(
-                waiting.failed(), "failed", "todo.failed", failed, TaskList.FAILED, "task-failed", "failed-task-ratio");
+                waiting.failed(),
+                "failed",
+                "todo.failed",
+                TaskList.FAILED,
+                AlertKind.TASK_FAILED,
+                AlertKind.FAILED_TASK_RATIO);
         addQueue(
                 waiting.deadLetters(),
                 "dead",
                 "todo.dead-letters",
-                context.text("todo.dead-letters-hint"),
                 "/dead-letters",
-                "saga-dead-letter",
-                "saga-patrol");
-        addQueue(
-                waiting.conflicts(),
-                "conflict",
-                "todo.conflicts",
-                context.text("todo.conflicts-hint"),
-                "/conflicts",
-                "event-conflict");
-        addQueue(waiting.approvals(), "person", "todo.approvals", context.text("todo.approvals-hint"), "/approvals");
-        addQueue(
-                waiting.discrepancies(),
-                "warn",
-                "todo.discrepancies",
-                context.text("todo.discrepancies-hint"),
-                "/discrepancies",
-                "discrepancies-open");
+                AlertKind.SAGA_DEAD_LETTER,
+                AlertKind.SAGA_PATROL);
+        addQueue(waiting.discrepancies(), "warn", "todo.discrepancies", "/discrepancies", AlertKind.DISCREPANCIES_OPEN);
+        addQueue(waiting.conflicts(), "conflict", "todo.conflicts", "/conflicts", AlertKind.EVENT_CONFLICT);
+        addQueue(waiting.approvals(), "person", "todo.approvals", "/approvals");
     }
 
     /** @param kinds the alerts that say the same; the first names the runbook */
-    private void addQueue(int count, String sign, String titleKey, String text, String href, String... kinds) {
+    private void addQueue(int count, String sign, String key, String href, AlertKind... kinds) {
         if (count > 0) {
-            add(
-                    sign,
-                    context.text(titleKey, count >= 1_000 ? "1,000+" : count),
-                    text,
-                    href,
-                    kinds.length == 0 ? "" : kinds[0]);
-            unsaid.removeIf(alert -> List.of(kinds).contains(alert.kind()));
+            List<AlertView> alerts = take((kind, _) -> List.of(kinds).contains(kind));
+            String text = alerts.stream()
+                    .filter(alert -> alert.facts().containsKey(AlertWording.WAITING))
+                    .map(this::describe)
+                    .reduce((one, other) -> one + " " + other)
+                    .orElse(context.text(key + "-hint"));
+            String title = context.text(key, count >= 1_000 ? "1,000+" : count);
+            add(sign, title, text, href, kinds.length == 0 ? "" : kinds[0].code(), alerts);
         }
     }
 
     private void addRejections() {
         Map<String, Long> rejections = now.rejections();
-        if (rejections.isEmpty() || now.hasAlert("endpoint-refuses-everything")) {
+        if (rejections.isEmpty()
+                || unsaid.stream()
+                        .map(AlertView::kind)
+                        .anyMatch(AlertKind.ENDPOINT_REFUSES_EVERYTHING.code()::equals)) {
             return;
         }
         String reason = Collections.max(rejections.entrySet(), Map.Entry.comparingByValue())
@@ -149,27 +178,8 @@ public final class Attention {
                 context.text("overview.rejected", context.number(total)),
                 context.text("overview.rejected-hint", context.label("rejection", reason)),
                 "/rejected",
-                "");
-    }
-
-    private void addKeys(EndpointService.EndpointUse use) {
-        String name = use.endpoint().name();
-        use.keys()
-                .forEach(key -> key.key()
-                        .notAfter()
-                        .filter(until -> until.isBefore(context.now().plus(KEY_ENDS_SOON)))
-                        .ifPresent(until -> {
-                            add(
-                                    "warn",
-                                    context.text(
-                                            until.isBefore(context.now()) ? "todo.key-expired" : "todo.key-expiring",
-                                            name),
-                                    context.shortened(key.key().id()) + ", " + context.ago(until),
-                                    "/endpoints/" + LocalUrls.encode(name),
-                                    "key-ends");
-                            unsaid.removeIf(alert -> alert.kind().equals("key-ends")
-                                    && name.equals(alert.facts().get("endpoint")));
-                        }));
+                "",
+                List.of());
     }
 
     /** One item per kind, worded as its most severe alert. */
@@ -183,16 +193,21 @@ public final class Attention {
                     first.severity().equals("critical") ? "failed" : "warn",
                     alerts.size() == 1 ? title : context.text("todo.alerts", title, alerts.size()),
                     describe(first),
-                    "/alerts",
-                    kind);
+                    alerts.size() == 1 ? page(first) : "/alerts",
+                    kind,
+                    alerts);
         });
     }
 
-    private String describe(AlertView alert) {
+    public String page(AlertView alert) {
+        return AlertKind.pageOf(alert.kind(), alert.subject(), alert.facts());
+    }
+
+    public String describe(AlertView alert) {
         return context.alertWording().describe(alert.kind(), alert.subject(), alert.summary(), alert.facts());
     }
 
-    private void add(String sign, String title, String text, String href, String runbook) {
-        items.add(new Item(sign, title, text, href, runbook, ""));
+    private void add(String sign, String title, String text, String href, String runbook, List<AlertView> alerts) {
+        items.add(new Item(sign, title, text, href, runbook, "", alerts));
     }
 }

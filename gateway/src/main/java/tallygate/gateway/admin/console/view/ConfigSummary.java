@@ -1,8 +1,6 @@
 package tallygate.gateway.admin.console.view;
 
-import java.time.Instant;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
@@ -19,22 +17,12 @@ public record ConfigSummary(List<EndpointFact> endpoints, List<RouteFact> routes
     }
 
     /** An address that a provider calls. */
-    public record EndpointFact(
-            String name,
-            String provider,
-            String account,
-            String route,
-            String path,
-            List<KeyFact> keys,
-            Set<String> secretHeaders) {
+    public record EndpointFact(String name, String provider, String account, String route, Set<String> secretHeaders) {
         public EndpointFact {
-            keys = List.copyOf(keys);
+
             secretHeaders = Set.copyOf(secretHeaders);
         }
     }
-
-    /** A key by its id, never its material. */
-    public record KeyFact(String id, String slot, Optional<Instant> until) {}
 
     /** @param receiver an HTTP handler's URL without credentials or query; empty for other handlers */
     public record RouteFact(String name, String handler, String receiver, int concurrency) {}

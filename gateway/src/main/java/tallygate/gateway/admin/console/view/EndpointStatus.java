@@ -7,7 +7,7 @@ import tallygate.gateway.ingest.EndpointService;
 
 /** The status of an endpoint as the console shows it. */
 public record EndpointStatus(String sign, String text) {
-    private static final Duration KEY_ENDS_SOON = Duration.ofDays(30);
+    static final Duration KEY_ENDS_SOON = Duration.ofDays(30);
     private static final Duration QUIET = Duration.ofHours(1);
 
     public static EndpointStatus of(PageContext context, EndpointService.EndpointUse use) {

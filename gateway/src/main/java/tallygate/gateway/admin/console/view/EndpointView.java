@@ -20,7 +20,6 @@ public record EndpointView(
         EndpointStatus state,
         List<TaskView> last,
         Optional<EndpointService.Tried.Answered> tried) {
-    private static final Duration KEY_ENDS_SOON = Duration.ofDays(30);
 
     /** A row of the key table. The share is negative before the first webhook. */
     public record Key(
@@ -30,10 +29,14 @@ public record EndpointView(
         return use.endpoint().name();
     }
 
-    /** The paths to register with the provider. */
+    /** What to register with the provider: the {@code public-url} if there is one, or else the paths. */
     public List<String> paths() {
-        return Stream.concat(Stream.of("/callbacks/" + name()), use.endpoint().aliases().stream())
-                .toList();
+        return use.endpoint()
+                .bound()
+                .publicUrl()
+                .map(List::of)
+                .orElseGet(() -> Stream.concat(Stream.of("/callbacks/" + name()), use.endpoint().aliases().stream())
+                        .toList());
     }
 
     public List<Key> keys(PageContext context) {
@@ -45,7 +48,7 @@ public record EndpointView(
         boolean isOver = key.key().notAfter().filter(context.now()::isAfter).isPresent();
         boolean isSoon = key.key()
                 .notAfter()
-                .filter(context.now().plus(KEY_ENDS_SOON)::isAfter)
+                .filter(context.now().plus(EndpointStatus.KEY_ENDS_SOON)::isAfter)
                 .isPresent();
         String state = isOver
                 ? context.text("endpoint.expired")

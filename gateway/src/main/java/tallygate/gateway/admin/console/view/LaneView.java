@@ -10,6 +10,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import tallygate.gateway.admin.console.view.Listing.Cell;
 import tallygate.gateway.admin.web.LocalUrls;
+import tallygate.gateway.alert.AlertKind;
 import tallygate.gateway.node.LaneReading;
 import tallygate.gateway.node.NodeStore;
 import tallygate.gateway.task.LaneStore;
@@ -187,7 +188,7 @@ public record LaneView(
         if (!isFailing()) {
             return Optional.empty();
         }
-        String incident = context.alertWording().describe(alertKind(), route, "", Map.of());
+        String incident = context.alertWording().describe(alertKind().code(), route, "", Map.of());
         return Optional.of(new Listing.Note(
                 incident
                         + failure.map(found -> " " + found.describe(context, pending()))
@@ -200,11 +201,13 @@ public record LaneView(
     }
 
     /** The kind of alert that stands for its obstacle. */
-    String alertKind() {
+    AlertKind alertKind() {
         if (pauseReason.isPresent()) {
-            return "lane-paused";
+            return AlertKind.LANE_PAUSED;
         }
-        return failure.isPresent() ? "route-failing" : tripped() > 0 ? "receiver-away" : "backlog-age";
+        return failure.isPresent()
+                ? AlertKind.ROUTE_FAILING
+                : tripped() > 0 ? AlertKind.RECEIVER_AWAY : AlertKind.BACKLOG_AGE;
     }
 
     /** Where the form that retries this route's tasks is sent. */
@@ -225,31 +228,13 @@ public record LaneView(
 
     /** What keeps this route from delivering on time, if anything. */
     Optional<OverviewView.Verdict> obstacle(PageContext context) {
-        if (pauseReason.isPresent()) {
-            return verdict(
-                    context,
-                    "fault",
-                    context.text("route.paused", route),
-                    note(context).orElseThrow().text());
-        }
-        if (tripped() > 0) {
-            return verdict(
-                    context,
-                    "fault",
-                    context.text("route.breaker-open", route),
-                    note(context).orElseThrow().text());
-        }
-        if (failure.isPresent()) {
-            return verdict(
-                    context,
-                    "fault",
-                    context.text("route.is-failing", route),
-                    note(context).orElseThrow().text());
+        Optional<Listing.Note> note = note(context);
+        if (note.isPresent()) {
+            return verdict("fault", faultTitle(context), note.get().text());
         }
         if (isSaturated()) {
             boolean isReduced = nodes.stream().anyMatch(node -> node.reading().limit() < concurrencyMax);
             return verdict(
-                    context,
                     "wait",
                     context.text("route.saturated", route),
                     context.text(
@@ -261,8 +246,18 @@ public record LaneView(
         return Optional.empty();
     }
 
-    private Optional<OverviewView.Verdict> verdict(PageContext context, String tone, String title, String text) {
-        return Optional.of(new OverviewView.Verdict(
-                tone, title, text, "/lanes/" + LocalUrls.encode(route), context.text("common.details")));
+    /** Names the receiver, because a route is often named after its provider, who is not at fault. */
+    private String faultTitle(PageContext context) {
+        if (pauseReason.isPresent()) {
+            return context.text("route.paused", route);
+        }
+
+        return receiver.isEmpty()
+                ? context.text("route.is-failing", route)
+                : context.text("route.receiver-failing", receiver.split("/", -1)[2]);
+    }
+
+    private Optional<OverviewView.Verdict> verdict(String tone, String title, String text) {
+        return Optional.of(new OverviewView.Verdict(tone, title, text, "/lanes/" + LocalUrls.encode(route)));
     }
 }

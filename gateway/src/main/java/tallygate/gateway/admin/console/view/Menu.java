@@ -14,7 +14,7 @@ public record Menu(List<Section> sections, PageContext context) {
     /** @param alsoAt further pages of the section, which have no tab */
     public record Section(String name, List<Tab> tabs, List<String> alsoAt) {
         public int count() {
-            return tabs.stream().mapToInt(Tab::count).sum();
+            return tabs.getFirst().count();
         }
 
         public String path() {
@@ -32,7 +32,7 @@ public record Menu(List<Section> sections, PageContext context) {
                 .section("ledger.payments", "/order");
         menu.tab("/tasks", "menu.deliveries", waiting.failed()).section("menu.deliveries", "/jobs");
         menu.tabFor("reconcile", "/books", "common.reconciliation").section("common.reconciliation", "/statements");
-        menu.tab("/alerts", "alerts.title", 0)
+        menu.tab("/alerts", "common.all", context.attention().applyAsInt(context))
                 .tab("/discrepancies", "common.discrepancies", waiting.discrepancies())
                 .tab("/approvals", "common.approvals", waiting.approvals())
                 .tab("/conflicts", "common.conflicts", waiting.conflicts())
@@ -43,6 +43,7 @@ public record Menu(List<Section> sections, PageContext context) {
         }
         menu.tab("/endpoints", "common.endpoints", 0)
                 .tab("/lanes", "common.routes", 0)
+                .tab("/nodes", "overview.nodes", 0)
                 .tabFor("users", "/users", "common.users")
                 .tabFor("users", "/tokens", "common.tokens")
                 .tabFor("configure", "/privacy", "common.privacy-keys")

@@ -4,7 +4,6 @@ import java.math.BigDecimal;
 import java.text.DecimalFormat;
 import java.text.DecimalFormatSymbols;
 import java.text.NumberFormat;
-import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
@@ -12,6 +11,7 @@ import java.time.format.DateTimeFormatter;
 import java.util.Locale;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
+import java.util.function.ToIntFunction;
 import tallygate.callback.provider.read.Amounts;
 import tallygate.config.text.Language;
 import tallygate.config.text.Messages;
@@ -30,9 +30,16 @@ import tallygate.gateway.privacy.DisplayText;
  * @param isChinese Simplified Chinese instead of English
  * @param formToken what the page's forms must carry; empty when nobody is signed in
  * @param path of this page, for the menu
+ * @param attention counts what needs attention; only a page with the menu asks
  */
 public record PageContext(
-        boolean isChinese, Reader reader, OperationsStore.Waiting waiting, String formToken, String path, Instant now) {
+        boolean isChinese,
+        Reader reader,
+        OperationsStore.Waiting waiting,
+        String formToken,
+        String path,
+        Instant now,
+        ToIntFunction<PageContext> attention) {
     private static final DateTimeFormatter SECONDS = DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm:ss");
     private static final DateTimeFormatter MINUTES = DateTimeFormatter.ofPattern("HH:mm");
 
@@ -41,8 +48,8 @@ public record PageContext(
      *
      * @param name empty if not signed in
      */
-    public record Reader(String name, Role role, User.Preferences preferences) {
-        static final Reader NOBODY = new Reader("", Role.VIEWER, User.Preferences.STANDARD);
+    public record Reader(String name, Role role, User.Preferences preferences, ZoneId zone) {
+        static final Reader NOBODY = new Reader("", Role.VIEWER, User.Preferences.STANDARD, ZoneId.of("UTC"));
     }
 
     /** A message of the console's bundle in the reader's language. */
@@ -83,16 +90,12 @@ public record PageContext(
     }
 
     public ZoneId zone() {
-        try {
-            return ZoneId.of(reader.preferences().zone());
-        } catch (DateTimeException e) {
-            return ZoneId.of("UTC");
-        }
+        return reader.zone();
     }
 
     /** Always with its zone. */
     public String time(Instant at) {
-        return SECONDS.format(at.atZone(zone())) + " " + reader.preferences().zone();
+        return SECONDS.format(at.atZone(zone())) + " " + zone();
     }
 
     /** What becomes of a task next, and when. */

@@ -4,8 +4,10 @@ import gg.jte.ContentType;
 import gg.jte.TemplateEngine;
 import gg.jte.output.StringOutput;
 import java.time.InstantSource;
+import java.time.ZoneId;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.function.ToIntFunction;
 import tallygate.gateway.admin.account.Cookies;
 import tallygate.gateway.admin.web.AdminRequest;
 import tallygate.gateway.admin.web.AdminResponse;
@@ -13,6 +15,7 @@ import tallygate.gateway.admin.web.Problem;
 import tallygate.gateway.discrepancy.Sentence;
 import tallygate.gateway.identity.Caller;
 import tallygate.gateway.identity.Secrets;
+import tallygate.gateway.identity.User;
 import tallygate.gateway.operations.OperationsStore;
 import tallygate.gateway.task.StoreException;
 import tallygate.signature.RawRequest;
@@ -24,8 +27,10 @@ public final class Views {
     private final TemplateEngine engine = TemplateEngine.createPrecompiled(ContentType.Html);
     private final OperationsStore store;
     private final InstantSource clock;
+    private final ToIntFunction<PageContext> attention;
 
-    public Views(OperationsStore store, InstantSource clock) {
+    public Views(OperationsStore store, InstantSource clock, ToIntFunction<PageContext> attention) {
+        this.attention = attention;
         this.store = store;
         this.clock = clock;
     }
@@ -42,10 +47,14 @@ public final class Views {
                     NOTHING_KNOWN,
                     "",
                     request.path(),
-                    clock.instant());
+                    clock.instant(),
+                    _ -> 0);
         }
         PageContext.Reader reader = new PageContext.Reader(
-                person.user().name(), person.user().role(), person.user().preferences());
+                person.user().name(),
+                person.user().role(),
+                person.user().preferences(),
+                zone(request, person.user().preferences().zone()));
         String token = Cookies.session(request).map(Secrets::formToken).orElse("");
         return new PageContext(
                 wantsChinese(request, reader.preferences().language()),
@@ -53,7 +62,8 @@ public final class Views {
                 waiting(),
                 token,
                 request.path(),
-                clock.instant());
+                clock.instant(),
+                this::attentionCount);
     }
 
     /** The page still renders if the menu's counts are unavailable. */
@@ -63,6 +73,21 @@ public final class Views {
         } catch (StoreException e) {
             return NOTHING_KNOWN;
         }
+    }
+
+    private int attentionCount(PageContext context) {
+        try {
+            return attention.applyAsInt(context);
+        } catch (StoreException _) {
+            return 0;
+        }
+    }
+
+    private static ZoneId zone(RawRequest request, String chosen) {
+        String id = chosen.equals(User.Preferences.BROWSER_ZONE)
+                ? Cookies.zone(request).orElse("UTC")
+                : chosen;
+        return ZoneId.of(ZoneId.getAvailableZoneIds().contains(id) && !id.equals("Etc/UTC") ? id : "UTC");
     }
 
     private static boolean wantsChinese(RawRequest request, String chosen) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Instant;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.TreeSet;
@@ -19,7 +20,8 @@ class DiscrepancyKindsTest {
     private static final Pattern WORD = Pattern.compile("`([a-z-]+)`");
 
     private static PageContext look(boolean isChinese) {
-        return new PageContext(isChinese, PageContext.Reader.NOBODY, Views.NOTHING_KNOWN, "", "/", Instant.EPOCH);
+        return new PageContext(
+                isChinese, PageContext.Reader.NOBODY, Views.NOTHING_KNOWN, "", "/", Instant.EPOCH, _ -> 0);
     }
 
     private static List<String> verdicts(String language) throws IOException {
@@ -65,7 +67,7 @@ class DiscrepancyKindsTest {
 
     @Test
     void everyRunbookSectionNamesItsKinds() throws IOException {
-        for (DiscrepancyKind kind : DiscrepancyKind.values()) {
+        for (DiscrepancyKind kind : EnumSet.complementOf(EnumSet.of(DiscrepancyKind.LEDGER_DIFFERS))) {
             String[] link = kind.runbook().split("#", 2);
             String page = Files.readString(Repository.root().resolve("docs/en/runbooks/" + link[0]))
                     .toLowerCase(Locale.ROOT);

@@ -35,7 +35,7 @@ class ListingTest {
                 .map(text -> new Listing.Row("", "", List.of(Listing.Cell.of("1"), Listing.Cell.of(text))))
                 .toList();
         return new Listing(
-                new PageContext(false, PageContext.Reader.NOBODY, Views.NOTHING_KNOWN, "", "/", Instant.EPOCH),
+                new PageContext(false, PageContext.Reader.NOBODY, Views.NOTHING_KNOWN, "", "/", Instant.EPOCH, _ -> 0),
                 "",
                 "",
                 rows);

@@ -1,0 +1,82 @@
+package tallygate.gateway.admin.console;
+
+import io.micrometer.core.instrument.Counter;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import tallygate.gateway.admin.api.AlertsApi;
+import tallygate.gateway.admin.console.view.Attention;
+import tallygate.gateway.admin.console.view.OverviewView;
+import tallygate.gateway.admin.console.view.PageContext;
+import tallygate.gateway.ingest.EndpointService;
+import tallygate.gateway.operations.OperationsStore;
+import tallygate.gateway.runtime.RuntimeContext;
+import tallygate.gateway.task.AdminStore;
+import tallygate.gateway.task.TaskCounts;
+
+/** Reads the state behind the overview, the list of what needs attention, and its badge. Thread-safe. */
+public final class OverviewReader {
+    static final Duration REFRESH = Duration.ofSeconds(5);
+
+    private record Reading(OverviewView view, Instant at) {}
+
+    private final AdminStore store;
+    private final OperationsStore operations;
+    private final RuntimeContext runtime;
+    private final EndpointService endpoints;
+    private final RouteStatusReader routeStatus;
+    private final AlertsApi alerts;
+    private volatile Optional<Reading> last = Optional.empty();
+
+    public OverviewReader(
+            AdminStore store,
+            OperationsStore operations,
+            RuntimeContext runtime,
+            EndpointService endpoints,
+            RouteStatusReader routeStatus,
+            AlertsApi alerts) {
+        this.store = store;
+        this.operations = operations;
+        this.runtime = runtime;
+        this.endpoints = endpoints;
+        this.routeStatus = routeStatus;
+        this.alerts = alerts;
+    }
+
+    OverviewView read() {
+        TaskCounts counts = store.counts();
+        var view = new OverviewView(
+                counts,
+                operations.waiting(),
+                endpoints.endpoints(),
+                routeStatus.all(counts),
+                rejections(),
+                alerts.list());
+        last = Optional.of(new Reading(view, runtime.clock().instant()));
+        return view;
+    }
+
+    /** Every page shows this number, so it reuses a recent reading unless a queue has changed. */
+    public int attentionCount(PageContext context) {
+        OverviewView view = last.filter(reading -> reading.at().plus(REFRESH).isAfter(context.now()))
+                .map(Reading::view)
+                .filter(recent -> recent.waiting().equals(context.waiting()))
+                .orElseGet(this::read);
+        return new Attention(context, view).items().size();
+    }
+
+    /** Rejections on this node by reason, without the providers' deliberate self-tests. */
+    private Map<String, Long> rejections() {
+        Map<String, Long> byReason = new TreeMap<>();
+        for (Counter counter :
+                runtime.meters().find("tallygate.verify.failures").counters()) {
+            String reason = String.valueOf(counter.getId().getTag("reason"));
+            if (counter.count() > 0 && !reason.equals("probe")) {
+                byReason.merge(reason, (long) counter.count(), Long::sum);
+            }
+        }
+        return byReason;
+    }
+}

@@ -1,0 +1,152 @@
+package tallygate.gateway.alert;
+
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** What an alert is about. An alert keeps the code as text, because a newer node may raise one that is not here. */
+public enum AlertKind {
+    DATABASE_DOWN(Runbook.DATABASE),
+    CONSUMERS_GONE(Runbook.BACKLOG),
+    LANE_PAUSED(Runbook.DELIVERIES),
+    ROUTE_FAILING(Runbook.DELIVERIES, CONSUMERS_GONE),
+    RECEIVER_AWAY(Runbook.DELIVERIES, ROUTE_FAILING),
+    FAILED_TASK_RATIO(Runbook.DELIVERIES, ROUTE_FAILING),
+    BACKLOG_AGE(Runbook.BACKLOG, DATABASE_DOWN, CONSUMERS_GONE, ROUTE_FAILING, LANE_PAUSED),
+    WORK_DELAY(Runbook.BACKLOG, DATABASE_DOWN, CONSUMERS_GONE, ROUTE_FAILING, LANE_PAUSED, RECEIVER_AWAY),
+    TASK_FAILED(Runbook.DELIVERIES),
+    ORDER_BLOCKED(Runbook.DELIVERIES),
+    EARLY_OVERDUE(Runbook.DELIVERIES),
+    EFFECT_MISSING(Runbook.DELIVERIES),
+    ENDPOINT_REFUSES_EVERYTHING(Runbook.WEBHOOKS),
+    KEY_ENDS(Runbook.WEBHOOKS),
+    CERTIFICATES_NOT_FETCHED(Runbook.WEBHOOKS),
+    PROVIDER_NOT_ASKED(Runbook.WEBHOOKS),
+    OWN_MERCHANT_REJECTED(Runbook.WEBHOOKS),
+    WEBHOOK_MISCONFIGURED(Runbook.WEBHOOKS),
+    EVENT_CONFLICT(Runbook.WEBHOOKS),
+    EVENT_QUARANTINED(Runbook.WEBHOOKS),
+    PROVIDER_FAULT(Runbook.WEBHOOKS),
+    CALLBACKS_NOT_STORED(Runbook.DATABASE),
+    BOOKING_STALLED(Runbook.DATABASE),
+    PLAN_UNSAFE(Runbook.DATABASE),
+    JOB_STALE(Runbook.NODES),
+    CLOCK_SKEW(Runbook.NODES),
+    CLOCK_STOPS_WORK(Runbook.NODES),
+    LANE_ORDER_UNKNOWN(Runbook.NODES),
+    TEST(Runbook.NODES),
+    STATE_UNEXPLAINED(Runbook.INTEGRITY),
+    ILLEGAL_MOVE(Runbook.INTEGRITY),
+    PAYLOAD_UNREADABLE(Runbook.INTEGRITY),
+    AUDIT_HEADS(Runbook.INTEGRITY),
+    RECONCILE(Runbook.RECONCILIATION),
+    NOT_RECONCILED(Runbook.RECONCILIATION),
+    STATEMENT_LATE(Runbook.RECONCILIATION),
+    STATEMENT_NOT_FETCHED(Runbook.RECONCILIATION),
+    STATEMENT_REFUSED(Runbook.RECONCILIATION),
+    STATEMENT_TEST_ROWS(Runbook.RECONCILIATION),
+    DISCREPANCIES_OPEN(Runbook.RECONCILIATION),
+    DISCREPANCIES_CAPPED(Runbook.RECONCILIATION),
+    SAGA_WAITING(Runbook.SAGAS),
+    SAGA_COMPENSATION_STUCK(Runbook.SAGAS),
+    SAGA_DEAD_LETTER(Runbook.SAGAS),
+    SAGA_PATROL(Runbook.SAGAS),
+    SAGA_HELD(Runbook.SAGAS),
+    SAGA_ROLLED_BACK(Runbook.SAGAS),
+    SAGA_STEP_SLOW(Runbook.SAGAS),
+    SAGA_UNKNOWN_KIND(Runbook.SAGAS);
+
+    /** A page of the runbooks. */
+    public enum Runbook {
+        DELIVERIES,
+        BACKLOG,
+        WEBHOOKS,
+        DATABASE,
+        NODES,
+        INTEGRITY,
+        RECONCILIATION,
+        SAGAS
+    }
+
+    private final String code = name().toLowerCase(Locale.ROOT).replace('_', '-');
+    private final Runbook runbook;
+
+    @SuppressWarnings("ImmutableEnumChecker") // List.of
+    private final List<AlertKind> causes;
+
+    AlertKind(Runbook runbook, AlertKind... causes) {
+        this.runbook = runbook;
+        this.causes = List.of(causes);
+    }
+
+    public static Optional<AlertKind> of(String code) {
+        return Stream.of(values()).filter(kind -> kind.code.equals(code)).findFirst();
+    }
+
+    /** A path relative to the runbooks folder. */
+    public static String runbookOf(String code) {
+        return of(code).map(kind -> kind.runbook.name().toLowerCase(Locale.ROOT))
+                        .orElse("README") + ".md#" + code;
+    }
+
+    /** As stored and sent. */
+    public String code() {
+        return code;
+    }
+
+    public Runbook runbook() {
+        return runbook;
+    }
+
+    /** The kinds of which it can be a symptom, the deepest cause first. */
+    List<AlertKind> causes() {
+        return causes;
+    }
+
+    /** The backlog has to drain, and delays are averaged over ten minutes. */
+    boolean outlastsItsCause() {
+        return this == BACKLOG_AGE || this == WORK_DELAY;
+    }
+
+    /** Its subject is a route whose deliveries are kept waiting. */
+    public boolean delaysRoute() {
+        return runbook == Runbook.BACKLOG || this == ROUTE_FAILING || this == RECEIVER_AWAY || this == LANE_PAUSED;
+    }
+
+    /** Its subject is a route with failed deliveries. */
+    public boolean isOfFailures() {
+        return this == TASK_FAILED || this == FAILED_TASK_RATIO;
+    }
+
+    /** The console page where an alert can be dealt with. */
+    public static String pageOf(String code, String subject, Map<String, String> facts) {
+        return switch (of(code).orElse(null)) {
+            case TASK_FAILED, FAILED_TASK_RATIO -> "/tasks?status=failed&route=" + encode(subject);
+            case DISCREPANCIES_OPEN, DISCREPANCIES_CAPPED -> "/discrepancies";
+            case NOT_RECONCILED -> "/books";
+            case EVENT_CONFLICT -> "/conflicts";
+            case ENDPOINT_REFUSES_EVERYTHING, OWN_MERCHANT_REJECTED -> "/rejected";
+            case SAGA_DEAD_LETTER, SAGA_PATROL -> "/dead-letters";
+            case null, default ->
+                subject.equals(facts.get("route"))
+                        ? "/lanes/" + encode(subject)
+                        : pageNamedBy(facts, "saga", "task", "endpoint").orElse("/alerts");
+        };
+    }
+
+    /** The console page of the first of these facts that is there. */
+    static Optional<String> pageNamedBy(Map<String, String> facts, String... names) {
+        return Stream.of(names)
+                .filter(facts::containsKey)
+                .map(name -> "/" + name + "s/" + encode(facts.getOrDefault(name, "")))
+                .findFirst();
+    }
+
+    private static String encode(String text) {
+        return URLEncoder.encode(text, StandardCharsets.UTF_8).replace("+", "%20");
+    }
+}
