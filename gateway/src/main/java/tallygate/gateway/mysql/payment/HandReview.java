@@ -207,6 +207,7 @@ final class HandReview {
                 .filter(task -> isUnsent(task) && (!task.isHeld() || waiting.contains(task.id())))
                 .toList();
         boolean canWait = !unsent.isEmpty()
+                && (unsent.stream().anyMatch(PaymentTask::isHeld) || mayReachReceivers(rivals))
                 && (unsent.stream().anyMatch(PaymentTask::isHeld)
                         || before.carriersOf(movement.effect()).stream()
                                 .allMatch(carrier -> unsent.stream()
@@ -226,6 +227,15 @@ final class HandReview {
                 ? unsent.getFirst()
                 : own.isEmpty() ? tasks.values().iterator().next() : own.getFirst();
         discrepancies.opener().open(session, LedgerFindings.mayBeBooked(rivals, movement, named.id(), canWait));
+    }
+
+    /** If the event waited for adjustments that wait themselves, "it is the same" would deliver neither. */
+    private boolean mayReachReceivers(List<HandBooking> rivals) throws SQLException {
+        List<TaskId> toDeliver = rivals.stream()
+                .filter(rival -> !rival.isInShop())
+                .map(rival -> new TaskId(rival.task()))
+                .toList();
+        return holds.among(toDeliver).size() < rivals.size();
     }
 
     private boolean isAccepted(Position movement) throws SQLException {
@@ -259,9 +269,7 @@ final class HandReview {
     /** Uses up what was booked by hand, and returns whether the receivers have the movement by it. */
     private boolean replace(List<HandBooking> rivals, Position movement, String provider) throws SQLException {
         boolean isInShop = false;
-
         for (HandBooking rival : rivals) {
-
             table.save(rival.with(State.WITHDRAWN));
             isInShop |= (rival.isAdjustment() && takeOut(rival, provider)) || rival.isInShop();
         }

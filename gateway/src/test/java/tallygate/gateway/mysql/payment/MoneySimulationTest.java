@@ -107,6 +107,7 @@ class MoneySimulationTest {
         the same for a saga | RUNNING_TOTALS | SAGA | false | SEND 1, VOID, REBUILD, UNDO_VOID
         a changed record of an event that waits | PARTIAL_CAPTURE | HTTP | false | ADJUST 142345, SEND 743425, REBUILD 4
         a resolved sibling that is older than its resolved carrier | CHECKOUT | SAGA | false | SEND 348240, SEND 66465, SEND_UNBOOKED 416905, REVOKE_KEY, SEND_UNBOOKED 101548, RESOLVE 635744, DELIVER_ALL, RELEASE 259564, RESOLVE 293642
+        an order comes while an adjustment waits for its entry | FAILED_CAPTURE | HTTP | true | SEND 216685, ADJUST 630105, SEND_UNBOOKED 626740, ANSWER 155733
         an older record | CHECKOUT | HTTP | true | SEND 11, DELIVER_ALL, DUMP, SEND 11, REBUILD 1
         an older record and older rows, from before a void | CHECKOUT | HTTP | false | SEND 11, DUMP, VOID, REBUILD 3
         a webhook that is booked before its adjustment | RUNNING_TOTALS | HTTP | true | ADJUST 6, SEND 1
