@@ -378,6 +378,9 @@ class MonthCloseFlowTest {
         pay("A", 4500, "eur", 0);
         upload("activity", ACTIVITY);
         assertThat(openKinds()).containsExactly("bank-miss");
+        assertThat(json(gateway.get("/api/v1/discrepancies?kind=ledger-only")).findValuesAsText("kind"))
+                .containsExactly("bank-miss");
+        assertThat(sheet("discrepancies")).singleElement().asString().endsWith(",only in the ledger");
 
         acceptAll();
 

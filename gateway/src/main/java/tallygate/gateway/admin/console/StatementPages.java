@@ -50,7 +50,7 @@ public final class StatementPages {
         List<Row> rows = new ArrayList<>();
         store.certificates(day).forEach(certificate -> rows.add(certificate(context, certificate)));
         List<Listing.Choice> imported = new ArrayList<>();
-        List<Listing.Choice> removable = new ArrayList<>();
+        List<Listing.Choice> removable = new ArrayList<>(List.of(new Listing.Choice("", "–")));
         for (String account : accounts.get()) {
             List<StatementStore.StoredFile> files = store.allFiles(account, Period.of(day));
             files.forEach(file ->
