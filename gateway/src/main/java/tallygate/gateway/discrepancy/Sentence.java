@@ -112,8 +112,8 @@ public record Sentence(String key, String text, List<Sentence> arguments) {
     /** Falls back to the stored English text, which is what was audited, unless the keys and arguments reproduce it exactly. */
     public static Sentence decode(@Nullable String encoded, String english) {
         try {
-            return Stream.ofNullable(encoded)
-                    .flatMap(String::lines)
+            return (encoded == null ? "" : encoded)
+                    .lines()
                     .map(Sentence::decodePart)
                     .reduce(Sentence::append)
                     .filter(decoded -> decoded.english().equals(english))
