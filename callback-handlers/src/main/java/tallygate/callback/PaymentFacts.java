@@ -57,8 +57,7 @@ public record PaymentFacts(
      */
     public static final int PROVISIONAL_RANK = 99;
 
-    public static final PaymentFacts NONE = new PaymentFacts(
-            "", List.of(), false, Basis.INCREMENT, "", 0, Mode.UNKNOWN, "", "", FIRST_RANK, Announcement.NOTHING);
+    public static final PaymentFacts NONE = ofPayment("");
 
     public PaymentFacts {
         references = List.copyOf(references);
@@ -91,6 +90,12 @@ public record PaymentFacts(
                 announcement,
                 Customer.NONE,
                 Optional.empty());
+    }
+
+    /** Facts of an event that names only its payment. */
+    public static PaymentFacts ofPayment(String id) {
+        return new PaymentFacts(
+                id, List.of(), false, Basis.INCREMENT, "", 0, Mode.UNKNOWN, "", "", FIRST_RANK, Announcement.NOTHING);
     }
 
     public boolean restatesMovementBefore(Instant time) {

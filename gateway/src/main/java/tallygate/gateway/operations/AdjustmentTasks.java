@@ -7,7 +7,6 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import tallygate.callback.Announcement;
 import tallygate.callback.EffectKind;
 import tallygate.callback.PaymentEvent;
 import tallygate.callback.PaymentFacts;
@@ -79,18 +78,7 @@ public record AdjustmentTasks(Function<String, Optional<Target>> endpoints, Supp
                 new BusinessDigest().add("event", id).bytes(),
                 content,
                 "",
-                new PaymentFacts(
-                        adjustment.paymentId(),
-                        List.of(),
-                        false,
-                        PaymentFacts.Basis.INCREMENT,
-                        "",
-                        0,
-                        PaymentFacts.Mode.UNKNOWN,
-                        "",
-                        "",
-                        PaymentFacts.FIRST_RANK,
-                        Announcement.NOTHING));
+                PaymentFacts.ofPayment(adjustment.paymentId()));
     }
 
     private static String bizType(EffectKind kind) {

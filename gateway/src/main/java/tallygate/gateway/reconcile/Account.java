@@ -84,13 +84,12 @@ public record Account(
     }
 
     public StatementFormat.Day day(LocalDate date) {
-        return format.day(date, zone);
+        return days(Period.of(date));
     }
 
     /** From the start of the first day to the end of the last. */
     public StatementFormat.Day days(Period period) {
-        return new StatementFormat.Day(
-                day(period.first()).from(), day(period.last()).to());
+        return format.days(period, zone);
     }
 
     public String zoneName() {

@@ -2,7 +2,7 @@ package tallygate.gateway.reconcile;
 
 import java.math.BigDecimal;
 import java.util.Optional;
-import tallygate.callback.provider.read.Amounts;
+import tallygate.gateway.reconcile.statement.Amounts;
 
 /** The contractual fee of a payment: a percentage of the gross amount plus a fixed part. */
 public record AgreedFee(BigDecimal percent, long fixedMinor) {
@@ -10,12 +10,9 @@ public record AgreedFee(BigDecimal percent, long fixedMinor) {
 
     /** In major units, unrounded; empty for an unknown currency. */
     public Optional<BigDecimal> of(long grossMinor, String currency) {
-        return digits(currency)
-                .map(digits -> BigDecimal.valueOf(grossMinor)
-                        .multiply(percent)
-                        .movePointLeft(2)
-                        .add(BigDecimal.valueOf(fixedMinor))
-                        .movePointLeft(digits));
+        BigDecimal share = BigDecimal.valueOf(grossMinor).multiply(percent).movePointLeft(2);
+        BigDecimal fee = share.add(BigDecimal.valueOf(fixedMinor)).movePointLeft(Amounts.decimals(currency));
+        return Amounts.isCurrency(currency) ? Optional.of(fee) : Optional.empty();
     }
 
     /** Providers round totals rather than rows, so one minor unit or half a percent of the fee is tolerated. */
@@ -24,12 +21,7 @@ public record AgreedFee(BigDecimal percent, long fixedMinor) {
         if (expected.isEmpty()) {
             return true;
         }
-        BigDecimal unit = BigDecimal.ONE.movePointLeft(digits(currency).orElse(0));
-        BigDecimal tolerance = expected.get().abs().multiply(TOLERANCE).max(unit);
+        BigDecimal tolerance = expected.get().abs().multiply(TOLERANCE).max(Amounts.major(1, currency));
         return charged.subtract(expected.get()).abs().compareTo(tolerance) <= 0;
-    }
-
-    private static Optional<Integer> digits(String currency) {
-        return Amounts.isoDecimals(currency).stream().boxed().findAny();
     }
 }

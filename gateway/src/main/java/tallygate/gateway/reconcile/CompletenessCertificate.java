@@ -90,14 +90,14 @@ public record CompletenessCertificate(
         counts(root.putObject("events"), own);
         sums(root.putArray("sums"), totals, outstanding);
         statement(root.putObject("statement"), totals);
-        List<Sentence> open = open(own, totals, outstanding);
+        List<Sentence> open = open(own, root.path("sums"), totals, outstanding);
         ArrayNode english = root.putArray("incompleteBecause");
         open.forEach(reason -> english.add(reason.english()));
         if (!open.isEmpty()) {
             root.putArray("reasons").addAll(open.stream().map(Sentence::toJson).toList());
         }
         root.put("complete", open.isEmpty());
-        String json = text(root);
+        String json = root.toPrettyString();
         String digest = HexFormat.of().formatHex(HashAlgorithm.SHA256.of(json));
         return new CompletenessCertificate(endpoint, account.source(), day, open.isEmpty(), json, digest);
     }
@@ -158,7 +158,8 @@ public record CompletenessCertificate(
         }
     }
 
-    private static List<Sentence> open(List<DayTotals.TaskTotal> own, DayTotals totals, Outstanding outstanding) {
+    private static List<Sentence> open(
+            List<DayTotals.TaskTotal> own, JsonNode sums, DayTotals totals, Outstanding outstanding) {
         List<Sentence> open = new ArrayList<>();
         if (!outstanding.hasEnded()) {
             open.add(Sentence.of("day.not-ended"));
@@ -182,8 +183,6 @@ public record CompletenessCertificate(
                 open.add(Sentence.of("day.tasks-" + state, count));
             }
         }
-        ArrayNode sums = PlainJson.MAPPER.createArrayNode();
-        sums(sums, totals, outstanding);
         for (JsonNode sum : sums) {
             String currency = sum.path("currency").asText();
             if (sum.path("differenceMinor").asLong() != 0) {
@@ -200,13 +199,5 @@ public record CompletenessCertificate(
             open.add(Sentence.of("day.discrepancies", outstanding.openDiscrepancies()));
         }
         return open;
-    }
-
-    private static String text(ObjectNode root) {
-        try {
-            return PlainJson.MAPPER.writerWithDefaultPrettyPrinter().writeValueAsString(root);
-        } catch (JsonProcessingException e) {
-            throw new IllegalStateException("cannot serialise the certificate", e);
-        }
     }
 }

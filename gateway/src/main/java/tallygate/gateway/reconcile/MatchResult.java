@@ -139,6 +139,15 @@ public sealed interface MatchResult {
         return Sentence.isKnown(key) ? Sentence.of(key) : Sentence.verbatim(code);
     }
 
+    /** The task that the result is about, if any. */
+    default Optional<TaskId> taskId() {
+        return switch (this) {
+            case OfTask result -> Optional.of(result.task());
+            case OfOrder result -> result.task();
+            default -> Optional.empty();
+        };
+    }
+
     /** At most 32 characters. */
     default String code() {
         return switch (this) {

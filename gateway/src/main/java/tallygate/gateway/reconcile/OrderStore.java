@@ -5,7 +5,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
+import tallygate.gateway.task.TaskId;
 
 /** Order data across accounts: states reported by the shop, and payments through other accounts. */
 public interface OrderStore {
@@ -16,8 +16,8 @@ public interface OrderStore {
      */
     record Elsewhere(String source, String transaction, long task) {
         /** True also if this account has no task. */
-        public boolean isBefore(OptionalLong local) {
-            return local.isEmpty() || task < local.getAsLong();
+        public boolean isBefore(Optional<TaskId> local) {
+            return local.isEmpty() || task < local.get().value();
         }
     }
 

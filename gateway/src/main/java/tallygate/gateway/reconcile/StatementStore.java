@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import tallygate.gateway.audit.Actor;
 import tallygate.gateway.ledger.Money;
 import tallygate.gateway.reconcile.statement.BadStatementException;
@@ -78,14 +79,9 @@ public interface StatementStore {
             return format.endsWith("-fund");
         }
 
-        /** A fully imported trade statement. */
-        public boolean isImportedTradeStatement() {
-            return isImported && !isFund();
-        }
-
-        /** A trade statement that shows the whole day. */
+        /** A fully imported trade statement that shows the whole day. */
         public boolean isStatementOfDay() {
-            return isImportedTradeStatement() && coversDay;
+            return isImported && !isFund() && coversDay;
         }
     }
 
@@ -164,6 +160,14 @@ public interface StatementStore {
 
     /** A page of the day's rows, ordered by file and line. */
     List<StoredStatementRow> rows(String source, LocalDate day, long afterFile, long afterLine, int limit);
+
+    /** All of the day's rows. Each page is read when it is needed. */
+    default Stream<List<StoredStatementRow>> pages(String source, LocalDate day, int size) {
+        return Stream.iterate(rows(source, day, 0, 0, size), page -> !page.isEmpty(), page -> {
+            StoredStatementRow last = page.getLast();
+            return rows(source, day, last.file(), last.row().line(), size);
+        });
+    }
 
     /** The account's bookings by effect key without the account, including voided ones. */
     Map<String, LocalPayment> byEffects(String source, Collection<String> effects);

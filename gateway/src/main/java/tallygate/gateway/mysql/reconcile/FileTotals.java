@@ -3,6 +3,7 @@ package tallygate.gateway.mysql.reconcile;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.concurrent.atomic.AtomicInteger;
 import tallygate.gateway.mysql.jdbc.Batches;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
@@ -97,7 +98,11 @@ final class FileTotals {
                 row.getLong("gross_minor"),
                 row.getString("currency"),
                 new Fee(row.optionalDecimal("fee"), row.getString("fee_currency")),
-                new Settlement(row.optionalDecimal("net"), row.getString("net_currency"), row.text("payout")),
+                new Settlement(
+                        row.optionalDecimal("net"),
+                        row.getString("net_currency"),
+                        row.text("payout"),
+                        OptionalLong.empty()),
                 StatementRows.optionalDay(row, "booked_day"));
     }
 }

@@ -183,7 +183,7 @@ public final class MySqlInquiryStore implements InquiryStore {
             IdWindow window = session.prepare(WINDOW, from, settle, rowsMax).one(IdWindow::read);
             List<Candidate> found =
                     window.isEmpty() ? List.of() : candidates(session, eventTypes, from, window.lastId());
-            return Optional.of(new Scan(new ScanResult(window.rows(), found), window.lastId()));
+            return Optional.of(new Scan(window.rows(), found, window.lastId()));
         });
     }
 

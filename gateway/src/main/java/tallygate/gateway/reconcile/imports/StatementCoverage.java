@@ -53,10 +53,8 @@ record StatementCoverage(
                 .orElseThrow(() -> new BadStatementException(Sentence.of("file.no-period")));
         boolean isOfDays = contents.contains(Contents.ACTIVITY)
                 || (contents.contains(Contents.PAYOUT_ROWS) && account.format().isDatedByPayout());
-        Optional<StatementFormat.Day> range = named.flatMap(days -> name.zone()
-                .map(zone -> new StatementFormat.Day(
-                        account.format().day(days.first(), zone).from(),
-                        account.format().day(days.last(), zone).to())));
+        Optional<StatementFormat.Day> range =
+                named.flatMap(days -> name.zone().map(zone -> account.format().days(days, zone)));
         if (contents.contains(Contents.BALANCES) && range.isPresent() && !range.equals(named.map(account::days))) {
             throw new BadStatementException(
                     Sentence.of("file.summary-zone", name.zone().orElseThrow(), account.zoneName()));

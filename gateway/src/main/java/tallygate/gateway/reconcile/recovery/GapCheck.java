@@ -21,13 +21,17 @@ import tallygate.callback.provider.EventList.ListedEvent;
 import tallygate.gateway.discrepancy.DiscrepancyStore;
 import tallygate.gateway.reconcile.Account;
 import tallygate.gateway.task.OpeningFacts;
-import tallygate.signature.RawRequest;
 
 /**
  * Compares a provider's event list with the stored events and recovers the missing ones. The checkpoint advances only
  * after a whole time range is compared, and repeating a range is harmless.
  */
-public final class GapCheck {
+public record GapCheck(
+        GapStore store,
+        Recovery recovery,
+        DiscrepancyStore discrepancies,
+        ProviderClients providerClients,
+        InstantSource clock) {
 
     /** Events can appear in the list late. */
     private static final Duration OVERLAP = Duration.ofHours(2);
@@ -41,23 +45,6 @@ public final class GapCheck {
 
     /** A range with more missing events than this is halved, because they are sorted in memory. */
     private static final int MISSING_MAX = 2_000;
-
-    private final GapStore store;
-    private final ListedEventRecovery recovery;
-    private final ProviderClients providerClients;
-    private final InstantSource clock;
-
-    public GapCheck(
-            GapStore store,
-            Recovery recovery,
-            DiscrepancyStore discrepancies,
-            ProviderClients providerClients,
-            InstantSource clock) {
-        this.store = store;
-        this.recovery = new ListedEventRecovery(store, recovery, discrepancies);
-        this.providerClients = providerClients;
-        this.clock = clock;
-    }
 
     /** The result of a check. */
     public sealed interface Checked {
@@ -100,7 +87,7 @@ public final class GapCheck {
         if (mark.isEmpty()) {
             return new Checked.Skipped("another node is checking account " + source);
         }
-        recovery.resolveArrived(source, target);
+        listedEvents().resolveArrived(source, target);
         Instant now = clock.instant();
         Instant settled = now.minus(SETTLE);
         if (mark.get().awaitsSwitch()) {
@@ -116,7 +103,8 @@ public final class GapCheck {
         Instant oldest = now.minus(list.get().retention()).plus(SETTLE);
         boolean isTooLate = since.isBefore(oldest);
         EventList.Span span = new EventList.Span(isTooLate ? oldest : since, until);
-        Checked checked = compare(source, target, list.get(), span, missing -> recover(source, target, missing));
+        Checked checked = compare(
+                source, target, list.get(), span, missing -> listedEvents().recover(source, target, missing));
         if (checked instanceof Checked.Complete complete) {
             store.confirm(source, settled);
             return new Checked.Complete(complete.since(), complete.listed(), complete.recovered(), isTooLate);
@@ -198,8 +186,7 @@ public final class GapCheck {
                 list.ofTypes(types),
                 span,
                 listed -> {
-                    var request = new RawRequest(
-                            "POST", "https", "", "/callbacks/" + target.endpoint(), List.of(), listed.body(), "");
+                    var request = Recovery.request(listed.body(), target, "");
                     boolean canBeForwarded = target.routing().forwardsOriginals()
                             && subscription.sendsVersionOf(listed)
                             && providerClients.canSign(target.endpoint(), listed.body(), clock.instant());
@@ -289,7 +276,7 @@ public final class GapCheck {
                 .toList();
     }
 
-    boolean recover(String source, Account.Target target, Missing missing) {
-        return recovery.recover(source, target, missing);
+    ListedEventRecovery listedEvents() {
+        return new ListedEventRecovery(store, recovery, discrepancies);
     }
 }

@@ -5,8 +5,8 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalLong;
 import tallygate.callback.PaymentEvent;
+import tallygate.gateway.discrepancy.DiscrepancyKind;
 import tallygate.gateway.reconcile.LocalPayment;
-import tallygate.gateway.reconcile.MatchResult;
 import tallygate.gateway.task.TaskId;
 
 /**
@@ -44,12 +44,7 @@ public record Inquiry(
         }
 
         public static Reason of(String code) {
-            for (Reason reason : values()) {
-                if (reason.code().equals(code)) {
-                    return reason;
-                }
-            }
-            throw new IllegalArgumentException("unknown inquiry reason " + code);
+            return valueOf(code.toUpperCase(Locale.ROOT).replace('-', '_'));
         }
     }
 
@@ -70,11 +65,11 @@ public record Inquiry(
     /** Whether this is about a refund that the response does not mention, which makes the response inconclusive. */
     boolean isRefundMissingFrom(List<PaymentEvent> events) {
         boolean isBooked = reason == Reason.CALLBACK_MISSING || reason == Reason.BANK_MISS;
-        return isBooked
-                && isRefund()
-                && events.stream()
-                        .flatMap(event -> event.effect().stream())
-                        .noneMatch(effect -> effect.key().equals(reference));
+        return isBooked && isRefund() && events.stream().noneMatch(this::isAbout);
+    }
+
+    boolean isAbout(PaymentEvent event) {
+        return event.effect().filter(effect -> effect.key().equals(reference)).isPresent();
     }
 
     private boolean isRefund() {
@@ -83,7 +78,7 @@ public record Inquiry(
 
     /** The kind of the discrepancy that was opened with it. */
     String kind() {
-        return reason == Reason.BANK_MISS && isRefund() ? new MatchResult.RefundMiss(0).code() : reason.code();
+        return reason == Reason.BANK_MISS && isRefund() ? DiscrepancyKind.REFUND_MISS.code() : reason.code();
     }
 
     public Inquiry {

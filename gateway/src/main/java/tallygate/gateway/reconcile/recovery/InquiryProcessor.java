@@ -29,8 +29,15 @@ import tallygate.gateway.task.OpeningFacts;
 /**
  * Queries providers about payments of unknown outcome. The schedule is stored, so any node can continue it. A definite
  * response recovers events or opens and resolves discrepancies; an inconclusive one is retried.
+ *
+ * @param reports receives the events that announce a report
  */
-public final class InquiryProcessor {
+public record InquiryProcessor(
+        Stores stores,
+        Recovery recovery,
+        ProviderClients providerClients,
+        Supplier<Schedule> schedule,
+        Consumer<InquiryStore.Candidate> reports) {
     private static final Logger log = LoggerFactory.getLogger(InquiryProcessor.class);
 
     /** The type of Adyen's report notification. Its transaction id is the report's name. */
@@ -39,13 +46,6 @@ public final class InquiryProcessor {
     private static final int BATCH = 20;
     /** Longer than a query can take, including token refresh and follow-up requests. */
     private static final Duration LEASE = Duration.ofMinutes(10);
-
-    private final Stores stores;
-    private final Recovery recovery;
-    private final ProviderClients providerClients;
-
-    private final Supplier<Schedule> schedule;
-    private final PendingPaymentScanner scanner;
 
     public record Stores(
             InquiryStore inquiries, StatementStore tasks, DiscrepancyStore discrepancies, AccountOpenings openings) {}
@@ -71,24 +71,9 @@ public final class InquiryProcessor {
         }
     }
 
-    /** @param reports receives the events that announce a report */
-    public InquiryProcessor(
-            Stores stores,
-            Recovery recovery,
-            ProviderClients providerClients,
-            Supplier<Schedule> schedule,
-            Consumer<InquiryStore.Candidate> reports) {
-        this.stores = stores;
-        this.recovery = recovery;
-        this.providerClients = providerClients;
-
-        this.schedule = schedule;
-        this.scanner = new PendingPaymentScanner(stores, providerClients, schedule, reports);
-    }
-
     /** Opens new inquiries and runs those that are due. Returns whether more may be due now. */
     public boolean round() throws InterruptedException {
-        scanner.find();
+        new PendingPaymentScanner(stores, providerClients, schedule, reports).find();
         List<Leased> due = stores.inquiries().leaseDue(BATCH, LEASE);
         for (Leased leased : due) {
             process(leased);
@@ -164,9 +149,7 @@ public final class InquiryProcessor {
     /** The provider's amount for this effect, if it differs from the expected one. */
     private static Optional<String> otherAmount(Inquiry inquiry, List<PaymentEvent> events) {
         return events.stream()
-                .filter(event -> event.effect()
-                        .map(effect -> effect.key().equals(inquiry.reference()))
-                        .orElse(false))
+                .filter(inquiry::isAbout)
                 .filter(event -> inquiry.amountMinor().isPresent()
                         && event.amountMinor().isPresent()
                         && (inquiry.amountMinor().getAsLong()
@@ -213,10 +196,7 @@ public final class InquiryProcessor {
         return OpeningFacts.mark(
                 events,
                 stores.openings().openedAt(inquiry.source(), target.routing()),
-                event -> events.size() == 1
-                        || event.effect()
-                                .filter(effect -> effect.key().equals(inquiry.reference()))
-                                .isPresent());
+                event -> events.size() == 1 || inquiry.isAbout(event));
     }
 
     private void answered(Leased leased, String response, String detail) {

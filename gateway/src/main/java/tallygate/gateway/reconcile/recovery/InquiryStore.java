@@ -46,9 +46,6 @@ public interface InquiryStore {
             String currency,
             boolean isHeld) {}
 
-    /** @param seen how many tasks were scanned; 0 if none is old enough */
-    record ScanResult(int seen, List<Candidate> candidates) {}
-
     /**
      * Opens an inquiry unless it exists, or reopens an abandoned one. Returns whether this call opened it.
      *
@@ -75,8 +72,12 @@ public interface InquiryStore {
      */
     Optional<Scan> scan(Collection<String> eventTypes, Duration settle, Duration oldest, int rowsMax);
 
-    /** One scan step and the task id that it reached. */
-    record Scan(ScanResult found, long to) {}
+    /**
+     * One scan step and the task id that it reached.
+     *
+     * @param seen how many tasks were scanned; 0 if none is old enough
+     */
+    record Scan(int seen, List<Candidate> candidates, long to) {}
 
     /** Advances the cursor once the step's candidates are handled. */
     void advanceCursor(Scan scan);

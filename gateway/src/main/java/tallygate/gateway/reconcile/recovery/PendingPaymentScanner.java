@@ -15,27 +15,16 @@ import tallygate.gateway.reconcile.LocalPayment;
 /**
  * Opens an inquiry for each payment that is held or whose last callback was not final. Tasks are scanned only after
  * the schedule's first delay, to give the next callback time.
+ *
+ * @param reports receives the events that announce a report
  */
-final class PendingPaymentScanner {
+record PendingPaymentScanner(
+        InquiryProcessor.Stores stores,
+        ProviderClients providerClients,
+        Supplier<InquiryProcessor.Schedule> schedule,
+        Consumer<InquiryStore.Candidate> reports) {
     private static final int SCAN_ROWS = 2_000;
     private static final int STEPS_MAX = 50;
-
-    private final InquiryProcessor.Stores stores;
-    private final ProviderClients providerClients;
-    private final Supplier<InquiryProcessor.Schedule> schedule;
-    private final Consumer<InquiryStore.Candidate> reports;
-
-    /** @param reports receives the events that announce a report */
-    PendingPaymentScanner(
-            InquiryProcessor.Stores stores,
-            ProviderClients providerClients,
-            Supplier<InquiryProcessor.Schedule> schedule,
-            Consumer<InquiryStore.Candidate> reports) {
-        this.reports = reports;
-        this.stores = stores;
-        this.providerClients = providerClients;
-        this.schedule = schedule;
-    }
 
     void find() {
         InquiryProcessor.Schedule delays = schedule.get();
@@ -44,11 +33,11 @@ final class PendingPaymentScanner {
         for (int step = 0; step < STEPS_MAX; step++) {
             Optional<InquiryStore.Scan> scan =
                     stores.inquiries().scan(types, delays.after(0), delays.until(), SCAN_ROWS);
-            if (scan.isEmpty() || scan.get().found().seen() == 0) {
+            if (scan.isEmpty() || scan.get().seen() == 0) {
                 scan.ifPresent(stores.inquiries()::advanceCursor);
                 return;
             }
-            scan.get().found().candidates().stream()
+            scan.get().candidates().stream()
                     .collect(Collectors.groupingBy(InquiryStore.Candidate::source))
                     .forEach((source, candidates) -> openInquiries(source, candidates, delays));
             stores.inquiries().advanceCursor(scan.get());

@@ -23,33 +23,16 @@ import tallygate.signature.RawRequest;
 /**
  * Stores an event whose callback never arrived, with the same insert and effect key as a callback. If the callback
  * arrives after all, a route gets it unless the copy has brought it the same.
+ *
+ * @param store must not be shared with another caller
  */
-public final class Recovery {
+public record Recovery(
+        IntakeStore store, Supplier<TaskId> ids, Duration dedupMemory, InstantSource clock, ImportedTasks imported) {
 
     /** The origin of statement rows whose delivery an operator has asked for. */
     public static final String OPERATOR = "operator";
 
     private static final Duration LEASE = Duration.ofSeconds(30);
-
-    private final IntakeStore store;
-    private final Supplier<TaskId> ids;
-    private final Duration dedupMemory;
-    private final InstantSource clock;
-    private final ImportedTasks imported;
-
-    /** @param store must not be shared with another caller */
-    public Recovery(
-            IntakeStore store,
-            Supplier<TaskId> ids,
-            Duration dedupMemory,
-            InstantSource clock,
-            ImportedTasks imported) {
-        this.store = store;
-        this.ids = ids;
-        this.dedupMemory = dedupMemory;
-        this.clock = clock;
-        this.imported = imported;
-    }
 
     /** The committed outcome. */
     public sealed interface Result {
@@ -151,7 +134,7 @@ public final class Recovery {
         return hold.isEmpty() ? new NewTask.Start.Due() : new NewTask.Start.Held(hold);
     }
 
-    private static RawRequest request(byte[] body, Account.Target target, String mark) {
+    static RawRequest request(byte[] body, Account.Target target, String mark) {
         return new RawRequest("POST", "https", "", "/callbacks/" + target.endpoint(), List.of(), body, mark);
     }
 }

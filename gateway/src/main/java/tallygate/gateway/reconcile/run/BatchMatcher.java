@@ -36,6 +36,18 @@ final class BatchMatcher {
         Optional<LocalPayment> listed() {
             return BatchMatcher.listed(row(), known);
         }
+
+        /** Sets aside an older row that the ledger does not know: the shop booked it before the gateway took the account over. */
+        Match withOpening(Instant openedAt) {
+            boolean isUnknown = row().kind().sign() != 0
+                    && result.action() != MatchResult.Action.NOTE
+                    && listed().isEmpty()
+                    && result.taskId().isEmpty()
+                    && known.voided(row()).isEmpty();
+            return isUnknown && row().occurredAt().isBefore(openedAt)
+                    ? new Match(stored, new MatchResult.BeforeOpening(), known, isCorrected)
+                    : this;
+        }
     }
 
     private final StatementStore store;

@@ -63,12 +63,17 @@ final class DiscrepancyTracker {
                                 new Unsettled(
                                         finding.day(),
                                         finding.statement().startsWith(Findings.OF_STATEMENT)
-                                                && MatchResults.CODES.contains(finding.kind()),
+                                                && isOfRow(finding.kind()),
                                         finding.delivery() == DiscrepancyFinding.Delivery.APPROVED)));
     }
 
     private Map<String, Unsettled> of(String reference) {
         return unsettled.getOrDefault(reference, Map.of());
+    }
+
+    /** Whether a run opens this kind, and may therefore resolve it. */
+    private static boolean isOfRow(String kind) {
+        return DiscrepancyKind.of(kind).filter(DiscrepancyKind::isOfRow).isPresent();
     }
 
     boolean isDeliveryApproved(StatementRow row) {
@@ -82,9 +87,7 @@ final class DiscrepancyTracker {
                         row.ids().effects().stream().skip(1))
                 .forEach(reference -> settle(
                         reference,
-                        kind -> !kind.equals(now.code())
-                                && MatchResults.CODES.contains(kind)
-                                && !seen.contains(kind + " " + reference),
+                        kind -> !kind.equals(now.code()) && isOfRow(kind) && !seen.contains(kind + " " + reference),
                         now.code(),
                         day));
     }

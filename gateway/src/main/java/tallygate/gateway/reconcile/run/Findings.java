@@ -38,19 +38,23 @@ record Findings(String source, LocalDate day) {
      * @param isDeliverable whether an operator may deliver the row as a missing payment
      */
     DiscrepancyFinding of(StatementRow row, MatchResult result, Optional<Sentence> why, boolean isDeliverable) {
-        OptionalLong ours = MatchResults.localMinor(result);
+        OptionalLong ours = switch (result) {
+            case MatchResult.AmountShort differs -> OptionalLong.of(differs.localMinor());
+            case MatchResult.AmountOver differs -> OptionalLong.of(differs.localMinor());
+            case MatchResult.CurrencyOrUnit(var _, var minor, var currency)
+            when currency.equals(row.currency()) -> minor;
+            default -> OptionalLong.empty();
+        };
         Sentence sentence = about(row.ids().order(), row.ids().transaction(), describe(row, result));
         Sentence whole = why.map(sentence::then).orElse(sentence);
-        boolean isOfOurCurrency = !(result instanceof MatchResult.CurrencyOrUnit other)
-                || other.localCurrency().equals(row.currency());
         return new DiscrepancyFinding(
                 result.code(),
                 source,
                 reference(row),
                 OF_STATEMENT + day + ", " + StatementRow.location(row.line()),
-                MatchResults.task(result).stream().mapToLong(TaskId::value).findAny(),
+                result.taskId().stream().mapToLong(TaskId::value).findAny(),
                 row.ids().order(),
-                isOfOurCurrency ? ours : OptionalLong.empty(),
+                ours,
                 OptionalLong.of(row.grossMinor()),
                 row.currency(),
                 whole.english(),

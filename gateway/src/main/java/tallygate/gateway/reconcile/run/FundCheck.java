@@ -33,7 +33,6 @@ final class FundCheck {
     private final Account account;
     private final LocalDate day;
     private final DiscrepancyTracker tracker;
-    private final Findings findings;
     private final Consumer<String> counter;
     private final boolean refundsByPayment;
     private final Set<String> found = new HashSet<>();
@@ -45,13 +44,11 @@ final class FundCheck {
             Account account,
             LocalDate day,
             DiscrepancyTracker tracker,
-            Findings findings,
             Consumer<String> counter) {
         this.stores = stores;
         this.account = account;
         this.day = day;
         this.tracker = tracker;
-        this.findings = findings;
         this.counter = counter;
         this.refundsByPayment = account.format() instanceof StatementFormat.Alipay;
     }
@@ -123,8 +120,7 @@ final class FundCheck {
     /** Compares the day's trade rows with their balance movements of any day. */
     private void checkTradeRows() {
         boolean hasNextDay = hasStatement(day.plusDays(1), true);
-        List<StoredStatementRow> chunk = stores.statements().rows(account.source(), day, 0, 0, CHUNK);
-        while (!chunk.isEmpty()) {
+        stores.statements().pages(account.source(), day, CHUNK).forEach(chunk -> {
             List<StatementRow> rows = chunk.stream()
                     .map(StoredStatementRow::row)
                     .filter(row -> row.kind().isPaymentOrRefund())
@@ -139,10 +135,7 @@ final class FundCheck {
                                 booked.getOrDefault(transaction(row), Map.of()).get(row.kind()))
                         .ifPresent(stated -> compare(row, money, stated, hasNextDay));
             }
-            StoredStatementRow last = chunk.getLast();
-            chunk = stores.statements()
-                    .rows(account.source(), day, last.file(), last.row().line(), CHUNK);
-        }
+        });
     }
 
     private String transaction(StatementRow row) {
@@ -211,6 +204,6 @@ final class FundCheck {
     private void open(DiscrepancyKind result, Findings.Fund finding) {
         counter.accept(result.code());
         found.add(result.code() + finding.reference());
-        tracker.open(findings.fund(result, finding));
+        tracker.open(new Findings(account.source(), day).fund(result, finding));
     }
 }

@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import tallygate.gateway.discrepancy.DiscrepancyFinding;
 import tallygate.gateway.discrepancy.DiscrepancyKind;
@@ -22,8 +21,8 @@ import tallygate.gateway.reconcile.statement.RowKind;
 record OrderCheck(Reconciliation.Stores stores, Account account, DiscrepancyTracker tracker) {
     private static final int PAGE = 256;
 
-    /** @param isBeforeOpening whether an order of this time was paid before the gateway took over */
-    void run(Period period, Predicate<Instant> isBeforeOpening) {
+    /** @param openedAt earlier orders were paid before the gateway took over */
+    void run(Period period, Instant openedAt) {
         OrderStore orders = stores.orders();
         Set<String> found = new HashSet<>();
         List<OrderStore.Unverified> page = orders.unverified(account.source(), "", PAGE);
@@ -38,7 +37,7 @@ record OrderCheck(Reconciliation.Stores stores, Account account, DiscrepancyTrac
                         Optional.ofNullable(reported.get(order.order())).flatMap(ShopOrder::due);
                 if (isCovered(order, due) || listed.contains(order.order())) {
                     verified.add(order.order());
-                } else if (claim(order) && !isBeforeOpening.test(order.paidAt())) {
+                } else if (claim(order) && !order.paidAt().isBefore(openedAt)) {
                     DiscrepancyFinding finding =
                             new Findings(account.source(), account.dayOf(order.paidAt())).unpaid(order, due);
                     found.add(finding.reference());

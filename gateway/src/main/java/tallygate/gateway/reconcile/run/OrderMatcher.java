@@ -2,7 +2,6 @@ package tallygate.gateway.reconcile.run;
 
 import java.time.Instant;
 import java.util.Optional;
-import java.util.OptionalLong;
 import tallygate.gateway.reconcile.MatchResult;
 import tallygate.gateway.reconcile.OrderStore;
 import tallygate.gateway.reconcile.ShopOrder;
@@ -36,8 +35,7 @@ final class OrderMatcher {
             return Optional.empty();
         }
         OrderStore.Elsewhere other = known.elsewhere().get(row.ids().order());
-        OptionalLong id = local.map(task -> OptionalLong.of(task.value())).orElse(OptionalLong.empty());
-        if (other != null && other.isBefore(id)) {
+        if (other != null && other.isBefore(local)) {
             return Optional.of(new MatchResult.PaidElsewhere(local, other.source(), other.transaction()));
         }
         ShopOrder order = known.orders().get(row.ids().order());

@@ -54,14 +54,7 @@ public record Reconciliation(
     public List<RunReport> run(Account account, Period period, boolean dryRun, Progress progress)
             throws InterruptedException {
         awaitLedger();
-        return new ReconciliationRun(
-                        stores,
-                        account,
-                        period,
-                        new RowRecovery(account, recovery, providerClients),
-                        listener,
-                        providerClients.tools().clock().instant())
-                .execute(dryRun, progress);
+        return new ReconciliationRun(this, account, period).execute(dryRun, progress);
     }
 
     /** A run reads only the ledger, so it first helps to enter the tasks of an earlier version. */
@@ -72,9 +65,7 @@ public record Reconciliation(
             if (state == LedgerState.WAITING_FOR_OLDER_NODES) {
                 throw new OlderNodeException();
             }
-            if (Thread.interrupted()) {
-                throw new InterruptedException();
-            }
+            ReconciliationRun.checkInterrupt();
         }
     }
 

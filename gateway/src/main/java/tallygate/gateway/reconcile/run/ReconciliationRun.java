@@ -69,7 +69,7 @@ final class ReconciliationRun {
     private final Reconciliation.Listener listener;
     private final Instant now;
     private final DiscrepancyTracker tracker;
-    private final OpeningTime opening;
+    private final Instant openedAt;
     private final Map<LocalDate, Map<String, Long>> counts = new HashMap<>();
 
     /** Each by its first row. */
@@ -83,25 +83,19 @@ final class ReconciliationRun {
     /** Whether any row has matched by its effect key, which shows that statements and webhooks use the same ids. */
     private boolean idsAgree;
 
-    ReconciliationRun(
-            Reconciliation.Stores stores,
-            Account account,
-            Period period,
-            RowRecovery recovery,
-            Reconciliation.Listener listener,
-            Instant now) {
-        this.stores = stores;
+    ReconciliationRun(Reconciliation owner, Account account, Period period) {
+        this.stores = owner.stores();
         this.store = stores.statements();
         this.account = account;
         this.source = account.source();
         this.period = period;
-        this.recovery = recovery;
-        this.listener = listener;
-        this.now = now;
+        this.recovery = new RowRecovery(account, owner.recovery(), owner.providerClients());
+        this.listener = owner.listener();
+        this.now = owner.providerClients().tools().clock().instant();
         this.tracker = new DiscrepancyTracker(
                 stores.discrepancies(), account, stores.reports().accepted(source));
-        this.opening = new OpeningTime(stores.openings()
-                .openedAt(source, account.endpoints().getFirst().routing()));
+        this.openedAt = stores.openings()
+                .openedAt(source, account.endpoints().getFirst().routing());
     }
 
     List<RunReport> execute(boolean dryRun, Progress progress) throws InterruptedException {
@@ -129,15 +123,14 @@ final class ReconciliationRun {
         for (LocalDate day : period.days()) {
             checkInterrupt();
             tracker.settleUnsupported(day, store.files(source, day));
-            var findings = new Findings(source, day);
-            new FundCheck(stores, account, day, tracker, findings, code -> count(day, code)).run();
+            new FundCheck(stores, account, day, tracker, code -> count(day, code)).run();
             pool(day);
         }
         days.addAll(store.removeMatchedFromPool(source));
         reportMisses();
         new Payouts(stores, account).check(period, tracker);
         new Balances(stores, account, period).check(source, tracker);
-        new OrderCheck(stores, account, tracker).run(period, opening::precedes);
+        new OrderCheck(stores, account, tracker).run(period, openedAt);
         tracker.reopenChanged();
         days.addAll(tracker.changedDays());
         days.removeIf(day -> store.certificates(day).stream()
@@ -157,7 +150,7 @@ final class ReconciliationRun {
         }
     }
 
-    private static void checkInterrupt() throws InterruptedException {
+    static void checkInterrupt() throws InterruptedException {
         if (Thread.interrupted()) {
             throw new InterruptedException();
         }
@@ -176,8 +169,7 @@ final class ReconciliationRun {
             long before = done;
             BalanceColumn balances = new BalanceColumn();
             // Pages are loaded ahead, but matched in order: a result may depend on earlier ones.
-            List<StoredStatementRow> first = store.rows(source, day, 0, 0, CHUNK);
-            Iterator<BatchMatcher> pages = Stream.iterate(first, rows -> !rows.isEmpty(), this::nextPage)
+            Iterator<BatchMatcher> pages = store.pages(source, day, CHUNK)
                     .gather(Gatherers.mapConcurrent(PAGES_AHEAD, rows -> load(imported(rows, dayFiles))))
                     .iterator();
             while (pages.hasNext()) {
@@ -200,11 +192,6 @@ final class ReconciliationRun {
         }
     }
 
-    private List<StoredStatementRow> nextPage(List<StoredStatementRow> rows) {
-        StoredStatementRow last = rows.getLast();
-        return store.rows(source, last.day(), last.file(), last.row().line(), CHUNK);
-    }
-
     private BatchMatcher load(Stream<StoredStatementRow> rows) {
         return new BatchMatcher(store, stores.orders(), account, rows.toList());
     }
@@ -218,7 +205,7 @@ final class ReconciliationRun {
     private void concludePage(LocalDate day, List<BatchMatcher.Match> page, boolean dryRun) {
         List<RowResult> results = new ArrayList<>();
         for (BatchMatcher.Match found : page) {
-            BatchMatcher.Match match = opening.apply(found);
+            BatchMatcher.Match match = found.withOpening(openedAt);
             idsAgree |= match.row().ids().firstIn(match.known().byEffect()).isPresent();
             if (dryRun) {
                 count(day, match.result().code());
@@ -282,7 +269,7 @@ final class ReconciliationRun {
 
     /** Why only an operator may have the row delivered. */
     private Optional<Sentence> refusal(StatementRow row) {
-        if (opening.precedes(row.occurredAt())) {
+        if (row.occurredAt().isBefore(openedAt)) {
             return RecoveryPolicy.refusal("before-opening");
         }
         return row.ids().effects().stream().anyMatch(effect -> store.isIgnored(source, effect))
@@ -310,7 +297,7 @@ final class ReconciliationRun {
                 match.stored(),
                 match.isCorrected(),
                 isAccepted ? MatchResult.ACCEPTED : result.code(),
-                MatchResults.task(result).or(() -> listed.map(LocalPayment::id)),
+                result.taskId().or(() -> listed.map(LocalPayment::id)),
                 listed.filter(_ -> !isAccepted).flatMap(LocalPayment::delivered),
                 listed.flatMap(LocalPayment::occurredAt).map(account::dayOf).filter(booked -> !booked.equals(day)));
     }

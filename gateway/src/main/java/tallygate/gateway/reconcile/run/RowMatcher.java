@@ -27,8 +27,10 @@ import tallygate.gateway.task.TaskId;
 /**
  * Matches a statement row without side effects. It checks contradictions, then currency and amount, then states, so
  * that a wrong amount never counts as paid.
+ *
+ * @param from the start of the statement day; earlier rows were booked late
  */
-final class RowMatcher {
+record RowMatcher(String orderPrefix, Optional<AgreedFee> fees, Instant from, Instant now) {
     /**
      * The data needed to match one row.
      *
@@ -49,19 +51,6 @@ final class RowMatcher {
         Optional<LocalPayment> voided(StatementRow row) {
             return row.ids().firstIn(voided);
         }
-    }
-
-    private final String orderPrefix;
-    private final Optional<AgreedFee> fees;
-    private final Instant from;
-    private final Instant now;
-
-    /** @param from the start of the statement day; earlier rows were booked late */
-    RowMatcher(String orderPrefix, Optional<AgreedFee> fees, Instant from, Instant now) {
-        this.orderPrefix = orderPrefix;
-        this.fees = fees;
-        this.from = from;
-        this.now = now;
     }
 
     MatchResult match(StatementRow row, Context known) {

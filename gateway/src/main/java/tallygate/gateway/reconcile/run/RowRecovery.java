@@ -8,7 +8,6 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
-import tallygate.callback.Announcement;
 import tallygate.callback.PaymentEvent;
 import tallygate.callback.PaymentFacts;
 import tallygate.callback.provider.StateQuery;
@@ -64,7 +63,7 @@ final class RowRecovery {
             throws InterruptedException {
         long collected =
                 Math.max(0, listed.grossMinor() - known.related().parts().notCapturedMinor());
-        StatementRow row = listed.withGross(collected);
+        StatementRow row = listed.as(listed.kind(), collected, listed.currency());
         if (isApproved && isDeliverable(row, result, known)) {
             // The voided event may be an earlier recovery of this row, whose id is taken.
             String idSuffix =
@@ -83,7 +82,7 @@ final class RowRecovery {
         }
         return account.rules().recoveryMode() == Account.RecoveryMode.ASK
                 ? queryProvider(row, result)
-                : recover(row, result, List.of(event(row)), "statement");
+                : recover(row, result, List.of(event(row, "")), "statement");
     }
 
     /** Whether an operator can have the row delivered. Its callback must find the same effect key if it comes after all. */
@@ -181,7 +180,7 @@ final class RowRecovery {
                     result, RecoveryPolicy.refusal("limit", account.rules().recoveredMax()));
         }
         // The provider's response may name another order than the row, or none.
-        if (Stream.concat(Stream.of(event(row)), events.stream())
+        if (Stream.concat(Stream.of(event(row, "")), events.stream())
                 .distinct()
                 .filter(event -> !event.bizId().isEmpty()
                         || (row.ids().order().isEmpty()
@@ -207,10 +206,6 @@ final class RowRecovery {
     }
 
     /** Reconstructs the callback's event from the row. */
-    private PaymentEvent event(StatementRow row) {
-        return event(row, "");
-    }
-
     private PaymentEvent event(StatementRow row, String idSuffix) {
         String effect = row.ids().effects().getFirst();
         int colon = effect.indexOf(':');
@@ -242,18 +237,7 @@ final class RowRecovery {
                 HashAlgorithm.SHA256.of(bytes),
                 bytes,
                 "",
-                new PaymentFacts(
-                        row.ids().payment(),
-                        List.of(),
-                        false,
-                        PaymentFacts.Basis.INCREMENT,
-                        "",
-                        0,
-                        PaymentFacts.Mode.UNKNOWN,
-                        "",
-                        "",
-                        PaymentFacts.FIRST_RANK,
-                        Announcement.NOTHING));
+                PaymentFacts.ofPayment(row.ids().payment()));
     }
 
     /** Stripe and PayPal look up a refund by its own id. The others are queried by its payment. */

@@ -82,6 +82,10 @@ public record Cells(Columns columns, TableReader.Row row, ReadContext context) {
         });
     }
 
+    public String currencyOr(String column, String fallback) throws BadRowException {
+        return has(column) ? currency(column) : fallback;
+    }
+
     public BigDecimal decimal(String column, String currency) throws BadRowException {
         return parse(column, text -> context.numbers().parse(text, currency));
     }
@@ -171,6 +175,19 @@ public record Cells(Columns columns, TableReader.Row row, ReadContext context) {
     private Sentence describe(String column, Sentence reason) throws BadRowException {
         String text = text(column).replaceAll("\\p{Cntrl}", " ");
         return Sentence.of("file.value", column, text.length() <= 40 ? text : text.substring(0, 40) + "…", reason);
+    }
+
+    /** This row as a movement. The amount may be signed: kind and settlement carry the direction. */
+    public StatementRow toRow(
+            RowKind kind,
+            RowIds ids,
+            long minor,
+            String currency,
+            Fee fee,
+            String status,
+            Instant time,
+            Settlement net) {
+        return new StatementRow(line(), kind, ids, Math.abs(minor), currency, fee, status, time, net);
     }
 
     /** Records the day and bank reference of the row's payout, as far as these columns have them. */

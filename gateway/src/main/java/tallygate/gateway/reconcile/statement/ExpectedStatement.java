@@ -25,23 +25,13 @@ public record ExpectedStatement(
     }
 
     public ExpectedStatement with(Notation notation) {
-        return new ExpectedStatement(period, merchants, sha1, options.with(notation), today);
+        return new ExpectedStatement(period, merchants, sha1, options.with(options.zone(), notation), today);
     }
 
     /** For a file whose name gives the zone of its times. */
     public ExpectedStatement in(ZoneId zone) {
         return new ExpectedStatement(
-                period,
-                merchants,
-                sha1,
-                new ReadOptions(
-                        Optional.of(zone),
-                        options.notation(),
-                        options.orderFields(),
-                        options.capture(),
-                        options.nonPaymentKinds(),
-                        options.currency()),
-                today);
+                period, merchants, sha1, options.with(Optional.of(zone), options.notation()), today);
     }
 
     public LocalDate lastDay() {

@@ -107,8 +107,9 @@ public final class ReadContext {
         sink.skipOrder();
     }
 
-    public void declare(Set<Contents> ofReport) {
-        contents.addAll(ofReport);
+    /** Records what a report holds. */
+    public void declare(Contents... ofReport) {
+        contents.addAll(List.of(ofReport));
     }
 
     /** The zone of a column's times. */

@@ -25,8 +25,8 @@ public record ReadOptions(
     public static final ReadOptions DEFAULT =
             new ReadOptions(Optional.empty(), Notation.AUTO, List.of(), "", List.of(), "");
 
-    public ReadOptions with(Notation other) {
-        return new ReadOptions(zone, other, orderFields, capture, nonPaymentKinds, currency);
+    ReadOptions with(Optional<ZoneId> otherZone, Notation otherNotation) {
+        return new ReadOptions(otherZone, otherNotation, orderFields, capture, nonPaymentKinds, currency);
     }
 
     /** The last segment of each order field, which is what reports name their columns after. */

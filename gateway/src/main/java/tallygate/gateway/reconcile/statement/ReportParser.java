@@ -1,10 +1,9 @@
 package tallygate.gateway.reconcile.statement;
 
 import java.io.IOException;
-import java.util.Set;
 import tallygate.gateway.discrepancy.Sentence;
 
-/** Turns the rows of one table into statement rows and checks its control totals. */
+/** Turns the rows of one table into statement rows and checks its control totals. It declares its {@link Contents} to the context. */
 public interface ReportParser {
     /** A row above the header. */
     default void preamble(Cells cells) throws BadRowException, IOException {
@@ -18,11 +17,6 @@ public interface ReportParser {
     }
 
     void row(Cells cells) throws BadRowException, IOException;
-
-    /** Called after the last row. */
-    default Set<Contents> contents() {
-        return Set.of(Contents.ACTIVITY);
-    }
 
     /** The header by which this parser reads its rows. */
     default Columns columns(Columns header) {

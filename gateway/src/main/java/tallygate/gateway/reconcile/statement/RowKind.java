@@ -1,38 +1,33 @@
 package tallygate.gateway.reconcile.statement;
 
+import java.util.List;
 import java.util.Locale;
 
-/** The kind of a statement row. The codes are stored and never change. */
+/** The kind of a statement row. The ordinals are stored. */
 public enum RowKind {
-    PAY(0),
-    REFUND(1),
+    PAY,
+    REFUND,
     /** A payment was voided or failed later. */
-    REVERSED(2),
-    CHARGEBACK(3),
-    CHARGEBACK_REVERSED(4),
+    REVERSED,
+    CHARGEBACK,
+    CHARGEBACK_REVERSED,
     /** A fee in a row of its own. */
-    FEE(5),
-    PAYOUT(6),
+    FEE,
+    PAYOUT,
     /** Known not to be a customer's payment: reserves, conversions, failed attempts. */
-    OTHER(7),
+    OTHER,
     /** The uncaptured part of an authorisation, which is deducted from its payment. */
-    NOT_CAPTURED(8),
-    TEST(9),
+    NOT_CAPTURED,
+    TEST,
     /** A refund failed. The row's original is the refund. */
-    REFUND_REVERSED(10),
+    REFUND_REVERSED,
     /** The type is unknown or contradicts the amount's sign. It might be a payment. */
-    UNKNOWN(11),
+    UNKNOWN,
     /** Stands for an archive member or sheet that was not recognised. */
-    UNREAD_FILE(12);
-
-    private final int code;
-
-    RowKind(int code) {
-        this.code = code;
-    }
+    UNREAD_FILE;
 
     public int code() {
-        return code;
+        return ordinal();
     }
 
     /** The name in certificates and previews. */
@@ -41,12 +36,22 @@ public enum RowKind {
     }
 
     public static RowKind of(int code) {
-        for (RowKind kind : values()) {
-            if (kind.code == code) {
-                return kind;
-            }
+        if (code < 0 || code >= values().length) {
+            throw new IllegalArgumentException("unknown statement row kind " + code);
         }
-        throw new IllegalArgumentException("unknown statement row kind " + code);
+        return values()[code];
+    }
+
+    /** The effect key that a callback usually gives a movement of this kind; none if callbacks do not name it by an id. */
+    public List<String> effects(String id) {
+        return switch (this) {
+            case PAY -> List.of("paid:" + id);
+            case REFUND -> List.of("refunded:" + id);
+            case REFUND_REVERSED -> List.of("refund-reversed:" + id);
+            case CHARGEBACK -> List.of("charged-back:" + id);
+            case CHARGEBACK_REVERSED -> List.of("chargeback-reversed:" + id);
+            case REVERSED, NOT_CAPTURED, FEE, PAYOUT, OTHER, TEST, UNKNOWN, UNREAD_FILE -> List.of();
+        };
     }
 
     public boolean isPaymentOrRefund() {

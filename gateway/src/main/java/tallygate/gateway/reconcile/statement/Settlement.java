@@ -13,16 +13,12 @@ import java.util.OptionalLong;
  */
 public record Settlement(Optional<BigDecimal> net, String currency, String payout, OptionalLong balanceMinor) {
 
-    public static final Settlement NOT_STATED = new Settlement(Optional.empty(), "", "");
+    public static final Settlement NOT_STATED = new Settlement(Optional.empty(), "", "", OptionalLong.empty());
 
     /** Starts the id of a payout that its file does not name. The id of its first row follows. */
     public static final String UNNAMED_PAYOUT = "with-";
 
-    public Settlement(Optional<BigDecimal> net, String currency, String payout) {
-        this(net, currency, payout, OptionalLong.empty());
-    }
-
-    public static Settlement of(BigDecimal net, String currency) {
-        return new Settlement(Optional.of(net), currency, "");
+    public static Settlement of(BigDecimal net, String currency, String payout) {
+        return new Settlement(Optional.of(net), currency, payout, OptionalLong.empty());
     }
 }

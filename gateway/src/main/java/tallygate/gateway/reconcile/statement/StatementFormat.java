@@ -88,23 +88,16 @@ public sealed interface StatementFormat {
     }
 
     /** UnionPay's day ends at 23:00, all others at midnight. */
-    default Day day(LocalDate day, ZoneId zone) {
-        if (this instanceof UnionPay) {
-            Instant end = day.atTime(23, 0).atZone(zone).toInstant();
-            return new Day(day.minusDays(1).atTime(23, 0).atZone(zone).toInstant(), end);
-        }
-        return new Day(
-                day.atStartOfDay(zone).toInstant(),
-                day.plusDays(1).atStartOfDay(zone).toInstant());
+    default Day days(Period period, ZoneId zone) {
+        int early = this instanceof UnionPay ? 1 : 0;
+        LocalDateTime from = period.first().atStartOfDay().minusHours(early);
+        LocalDateTime to = period.last().plusDays(1).atStartOfDay().minusHours(early);
+        return new Day(from.atZone(zone).toInstant(), to.atZone(zone).toInstant());
     }
 
     /** How many statements may lack a payment by default. Settlement reports come days later. */
     default int poolBills() {
-        return switch (this) {
-            case Wechat _, Alipay _, UnionPay _, Stripe _, PayPal _, Square _, Mapped _, WechatFund _, AlipayFund _ ->
-                3;
-            case Adyen _, Mollie _, Razorpay _ -> 10;
-        };
+        return isDatedByPayout() ? 10 : 3;
     }
 
     /** Whether the statement of a day may be that of the day's payouts. */

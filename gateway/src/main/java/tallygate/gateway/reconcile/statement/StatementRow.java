@@ -96,7 +96,7 @@ public record StatementRow(
                 line, otherKind, ids, minor, otherCurrency, fee, status, occurredAt, settlement, details);
     }
 
-    public StatementRow withGross(long minor) {
-        return new StatementRow(line, kind, ids, minor, currency, fee, status, occurredAt, settlement, details);
+    public StatementRow with(Details other) {
+        return new StatementRow(line, kind, ids, grossMinor, currency, fee, status, occurredAt, settlement, other);
     }
 }

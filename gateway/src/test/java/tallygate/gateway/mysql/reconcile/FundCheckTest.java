@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import tallygate.gateway.discrepancy.DiscrepancyQuery;
 import tallygate.gateway.reconcile.Account;
 import tallygate.gateway.reconcile.FundStore;
 import tallygate.gateway.reconcile.SampleAccounts;
@@ -205,6 +206,40 @@ class FundCheckTest extends ReconcileRig {
                         .getBytes(StatementFixtures.GBK));
         assertThat(reconciliation().run(alipay, DAY, false).rows()).containsEntry("fund-matched", 2L);
         assertThat(discrepancies()).noneMatch(found -> found.startsWith("fund"));
+    }
+
+    @Test
+    void acceptsABalanceThatContinuesTheDayBeforeInAnyOrder() throws Exception {
+        fund(DAY, List.of(PAID, FEE), "2", "1", "88.00", "1", "0.06");
+        List<String> rows = List.of(
+                withdrawal("03 10:00:00", "F4", "2.00 1084.94"),
+                withdrawal("03 10:00:00", "F5", "3.00 1081.94"),
+                withdrawal("03 10:00:00", "F3", "1.00 1086.94"));
+        fund(DAY.plusDays(1), rows, "3", "0", "0.00", "3", "6.00");
+        run();
+        run(DAY.plusDays(1), Account.RecoveryMode.NEVER);
+        assertThat(discrepancies()).isEmpty();
+    }
+
+    @Test
+    void reportsAMovementMissingInMidDayOnceWithTheExpectedBalance() throws Exception {
+        List<String> rows = List.of(
+                withdrawal("02 10:00:00", "F1", "1.00 99.00"),
+                withdrawal("02 12:00:00", "F3", "2.00 92.00"),
+                withdrawal("02 13:00:00", "F4", "3.00 89.00"));
+        fund(DAY, rows, "3", "0", "0.00", "3", "6.00");
+        run();
+        assertThat(rig().stores().discrepancies().list(DiscrepancyQuery.unsettled(10)))
+                .singleElement()
+                .satisfies(row -> {
+                    assertThat(row.finding().kind()).isEqualTo("fund-balance");
+                    assertThat(row.finding().oursMinor()).hasValue(9_400);
+                    assertThat(row.finding().theirsMinor()).hasValue(8_900);
+                });
+    }
+
+    private static String withdrawal(String dayAndTime, String flow, String amountAndBalance) {
+        return StatementFixtures.wechatMoved("2026-05-" + dayAndTime, "", flow, "提现", "支出", amountAndBalance);
     }
 
     @Test

@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import tallygate.config.text.Language;
 import tallygate.gateway.discrepancy.DiscrepancyKind;
@@ -219,10 +220,14 @@ class RowMatcherTest {
                 new MatchResult.RefundMiss(3),
                 new MatchResult.NotUnderstood("mystery"),
                 new MatchResult.BankMiss(3));
-        assertThat(MatchResults.CODES).contains(DiscrepancyKind.OUTCOME_UNKNOWN.code());
+        List<String> ofRows = Stream.of(DiscrepancyKind.values())
+                .filter(DiscrepancyKind::isOfRow)
+                .map(DiscrepancyKind::code)
+                .toList();
+        assertThat(ofRows).contains(DiscrepancyKind.OUTCOME_UNKNOWN.code());
         assertThat(held)
                 .extracting(MatchResult::code)
-                .containsExactlyInAnyOrderElementsOf(MatchResults.CODES.stream()
+                .containsExactlyInAnyOrderElementsOf(ofRows.stream()
                         .filter(code -> !code.equals(DiscrepancyKind.OUTCOME_UNKNOWN.code()))
                         .toList());
         assertThat(held)

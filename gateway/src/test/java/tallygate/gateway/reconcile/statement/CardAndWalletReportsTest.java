@@ -183,8 +183,10 @@ class CardAndWalletReportsTest {
     @Test
     void dayLengthFollowsDaylightSaving() {
         StatementFormat stripe = new StatementFormat.Stripe();
-        StatementFormat.Day day = stripe.day(LocalDate.of(2026, 3, 29), java.time.ZoneId.of("Europe/Berlin"));
-        StatementFormat.Day union = new StatementFormat.UnionPay().day(LocalDate.of(2026, 5, 2), ZoneOffset.ofHours(8));
+        StatementFormat.Day day =
+                stripe.days(Period.of(LocalDate.of(2026, 3, 29)), java.time.ZoneId.of("Europe/Berlin"));
+        StatementFormat.Day union =
+                new StatementFormat.UnionPay().days(Period.of(LocalDate.of(2026, 5, 2)), ZoneOffset.ofHours(8));
 
         assertThat(java.time.Duration.between(day.from(), day.to()).toHours()).isEqualTo(23);
         assertThat(union.from()).isEqualTo(Instant.parse("2026-05-01T15:00:00Z"));

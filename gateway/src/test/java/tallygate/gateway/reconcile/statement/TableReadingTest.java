@@ -11,6 +11,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -206,5 +207,25 @@ class TableReadingTest {
                 utf8("<Relationships><Relationship Id='r1' Target='worksheets/sheet1.xml'/></Relationships>"),
                 "xl/worksheets/sheet1.xml",
                 utf8(sheet + "</sheetData></worksheet>"));
+    }
+
+    @Test
+    void storedRowKindsKeepTheirCodes() {
+        assertThat(IntStream.rangeClosed(0, 12)
+                        .mapToObj(code -> RowKind.of(code).label()))
+                .containsExactly(
+                        "pay",
+                        "refund",
+                        "reversed",
+                        "chargeback",
+                        "chargeback-reversed",
+                        "fee",
+                        "payout",
+                        "other",
+                        "not-captured",
+                        "test",
+                        "refund-reversed",
+                        "unknown",
+                        "unread-file");
     }
 }

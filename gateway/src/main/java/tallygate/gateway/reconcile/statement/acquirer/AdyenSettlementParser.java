@@ -1,10 +1,9 @@
 package tallygate.gateway.reconcile.statement.acquirer;
 
 import java.math.BigDecimal;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
-import java.util.Set;
 import tallygate.gateway.discrepancy.Sentence;
 import tallygate.gateway.reconcile.statement.BadRowException;
 import tallygate.gateway.reconcile.statement.BadStatementException;
@@ -13,6 +12,7 @@ import tallygate.gateway.reconcile.statement.Columns;
 import tallygate.gateway.reconcile.statement.Contents;
 import tallygate.gateway.reconcile.statement.Fee;
 import tallygate.gateway.reconcile.statement.FlatReportParser;
+import tallygate.gateway.reconcile.statement.ReadContext;
 import tallygate.gateway.reconcile.statement.RowIds;
 import tallygate.gateway.reconcile.statement.RowKind;
 import tallygate.gateway.reconcile.statement.Settlement;
@@ -24,7 +24,7 @@ public final class AdyenSettlementParser extends FlatReportParser {
             List.of("Commission (NC)", "Markup (NC)", "Scheme Fees (NC)", "Interchange (NC)", "Payment Fees (NC)");
     private static final String MODIFICATION = "Modification Reference";
 
-    public AdyenSettlementParser(Columns header) throws BadStatementException {
+    public AdyenSettlementParser(Columns header, ReadContext context) throws BadStatementException {
         super(header.oneOf("Creation Date", "Booking Date"), "Gross Credit (GC)");
         header.require(
                 "Merchant Account",
@@ -36,11 +36,7 @@ public final class AdyenSettlementParser extends FlatReportParser {
                 "Gross Currency",
                 "Gross Debit (GC)",
                 amountColumn);
-    }
-
-    @Override
-    public Set<Contents> contents() {
-        return Set.of(Contents.PAYOUT_ROWS, Contents.PAYOUTS);
+        context.declare(Contents.PAYOUT_ROWS, Contents.PAYOUTS);
     }
 
     private static String zoneColumn(Columns header) {
@@ -61,7 +57,7 @@ public final class AdyenSettlementParser extends FlatReportParser {
                 || (kind.isPaymentOrRefund() && !cells.has(debitColumn) && !cells.has(creditColumn))) {
             throw new BadRowException(Sentence.of("file.debit-or-credit", debitColumn, creditColumn));
         }
-        String netCurrency = cells.has("Net Currency") ? cells.currency("Net Currency") : "";
+        String netCurrency = cells.currencyOr("Net Currency", "");
         Settlement settlement = settlement(cells, netCurrency);
         if (kind == RowKind.PAYOUT) {
             cells.notePayout(settlement.payout(), netCurrency, "", MODIFICATION);
@@ -72,16 +68,10 @@ public final class AdyenSettlementParser extends FlatReportParser {
         if (credit < 0 || netSign == 0 || kind.withSign(netSign) != kind) {
             kind = kind.withSign(Long.signum(credit - debit));
         }
-        return new StatementRow(
-                cells.line(),
-                kind,
-                ids(cells, kind),
-                Math.abs(credit - debit),
-                currency,
-                fee(cells, netCurrency),
-                cells.text("Type"),
-                cells.time(timeColumn, cells.zone(zoneColumn(cells.columns()))),
-                settlement);
+        RowIds ids = ids(cells, kind);
+        Fee fee = fee(cells, netCurrency);
+        Instant time = cells.time(timeColumn, cells.zone(zoneColumn(cells.columns())));
+        return cells.toRow(kind, ids, credit - debit, currency, fee, cells.text("Type"), time, settlement);
     }
 
     private static RowKind kind(String type) {
@@ -116,14 +106,8 @@ public final class AdyenSettlementParser extends FlatReportParser {
             return new RowIds(type + ":" + batch(cells) + ":" + reference, payment, order, refund, List.of());
         }
         String id = cells.requiredKey(MODIFICATION) + (type.equalsIgnoreCase("SecondChargeback") ? ":second" : "");
-        return switch (kind) {
-            case REFUND -> new RowIds(id, payment, order, refund, List.of("refunded:" + id));
-            case CHARGEBACK -> new RowIds(id, payment, order, refund, List.of("charged-back:" + id));
-            case REFUND_REVERSED -> new RowIds(id + ":" + type, id, order, refund, List.of("refund-reversed:" + id));
-            case CHARGEBACK_REVERSED ->
-                new RowIds(id + ":" + type, payment, order, refund, List.of("chargeback-reversed:" + id));
-            default -> new RowIds(id + ":" + type, payment, order, refund, List.of());
-        };
+        String movement = kind == RowKind.REFUND || kind == RowKind.CHARGEBACK ? id : id + ":" + type;
+        return new RowIds(movement, kind == RowKind.REFUND_REVERSED ? id : payment, order, refund, kind.effects(id));
     }
 
     /** Which callback books a payment depends on the capture mode. Each partial capture is a movement of its own. */
@@ -151,7 +135,7 @@ public final class AdyenSettlementParser extends FlatReportParser {
         }
         BigDecimal net = cells.decimalOrZero("Net Credit (NC)", currency)
                 .subtract(cells.decimalOrZero("Net Debit (NC)", currency));
-        return new Settlement(Optional.of(net), currency, batch(cells));
+        return Settlement.of(net, currency, batch(cells));
     }
 
     private static Fee fee(Cells cells, String currency) throws BadRowException {

@@ -4,7 +4,6 @@ import java.math.BigDecimal;
 import java.time.Instant;
 import java.util.HashSet;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -46,11 +45,13 @@ public final class MollieParser extends FlatReportParser {
             "Uitbetalingsreferentie");
 
     private final Columns header;
+    private final ReadContext context;
     private final Set<String> settlements = new HashSet<>();
 
     public MollieParser(Columns header, ReadContext context) throws BadStatementException {
         super(header.oneOf("Date", "Datum"), header.oneOf("Amount", "Bedrag"));
         this.header = header;
+        this.context = context;
         header.require(timeColumn, amountColumn, name("Currency"), "ID", "Status");
         context.requireDayCovered(0);
     }
@@ -61,37 +62,30 @@ public final class MollieParser extends FlatReportParser {
 
     /** The export of a range of dates has the same columns, but several settlements or none. */
     @Override
-    public Set<Contents> contents() {
-        return Set.of(settlements.size() == 1 && !settlements.contains("") ? Contents.PAYOUT_ROWS : Contents.ACTIVITY);
+    public void finish() {
+        context.declare(
+                settlements.size() == 1 && !settlements.contains("") ? Contents.PAYOUT_ROWS : Contents.ACTIVITY);
     }
 
     @Override
     protected StatementRow parse(Cells cells) throws BadRowException {
         String currency = cells.currency(name("Currency"));
-        String settled =
-                cells.has(name("Settlement currency")) ? cells.currency(name("Settlement currency")) : currency;
+        String settled = cells.currencyOr(name("Settlement currency"), currency);
         long amount = cells.minor(amountColumn, currency);
         String id = cells.key("ID");
         String payout = cells.text(name("Settlement reference"));
         settlements.add(payout);
         cells.notePayout(payout, settled, "", name("Settlement reference"));
         RowKind kind = kind(cells, id, amount);
-        Instant time = id.isEmpty() && !cells.has(timeColumn)
-                ? cells.context().undated()
-                : cells.time(timeColumn, cells.context().zone());
+        Instant time =
+                id.isEmpty() && !cells.has(timeColumn) ? context.undated() : cells.time(timeColumn, context.zone());
         Matcher payment = PAYMENT.matcher(id + " " + cells.text(name("Description")));
         String original = payment.find() ? payment.group() : "";
         RowIds ids;
         if (kind == RowKind.PAY) {
             ids = RowIds.of(id, "", "", "paid:" + id);
         } else if (id.startsWith("re_") || id.startsWith("chb_")) {
-            String effect = switch (kind) {
-                case REFUND -> "refunded:";
-                case CHARGEBACK -> "charged-back:";
-                case REFUND_REVERSED -> "refund-reversed:";
-                default -> "chargeback-reversed:";
-            };
-            ids = RowIds.of(id, original, "", effect + id);
+            ids = new RowIds(id, original, "", "", kind.effects(id));
         } else {
             ids = RowIds.of(derivedId(cells, payout + ":" + id + ":" + amount), original, "");
         }
@@ -101,16 +95,8 @@ public final class MollieParser extends FlatReportParser {
         Fee fee = kind.sign() != 0 && currency.equals(settled) && net.signum() != 0
                 ? Fee.charged(deducted, settled)
                 : Fee.NOT_STATED;
-        return new StatementRow(
-                cells.line(),
-                kind,
-                ids,
-                Math.abs(amount),
-                currency,
-                fee,
-                cells.text(id.isEmpty() ? name("Description") : "Status"),
-                time,
-                new Settlement(Optional.of(net), settled, payout));
+        String status = cells.text(id.isEmpty() ? name("Description") : "Status");
+        return cells.toRow(kind, ids, amount, currency, fee, status, time, Settlement.of(net, settled, payout));
     }
 
     private RowKind kind(Cells cells, String id, long amount) throws BadRowException {

@@ -1,9 +1,8 @@
 package tallygate.gateway.reconcile.statement.acquirer;
 
 import java.math.BigDecimal;
+import java.time.Instant;
 import java.util.List;
-import java.util.Optional;
-import java.util.Set;
 import tallygate.gateway.discrepancy.Sentence;
 import tallygate.gateway.reconcile.statement.BadRowException;
 import tallygate.gateway.reconcile.statement.BadStatementException;
@@ -31,12 +30,12 @@ public final class RazorpayParser extends FlatReportParser {
                 .map(key -> key.equals("receipt") ? "order_receipt" : key)
                 .toList();
         context.requireDayCovered(0);
-    }
-
-    /** The combined report is of a range of time, the reconciliation report of settlements. */
-    @Override
-    public Set<Contents> contents() {
-        return typeColumn.equals("type") ? Set.of(Contents.ACTIVITY, Contents.PAYOUTS) : Set.of(Contents.PAYOUT_ROWS);
+        // The combined report is of a range of time, the reconciliation report of settlements.
+        if (typeColumn.equals("type")) {
+            context.declare(Contents.ACTIVITY, Contents.PAYOUTS);
+        } else {
+            context.declare(Contents.PAYOUT_ROWS);
+        }
     }
 
     @Override
@@ -46,39 +45,26 @@ public final class RazorpayParser extends FlatReportParser {
             throw cells.invalid(timeColumn, Sentence.of("file.razorpay-api"));
         }
         String currency = cells.currency("currency");
-        long amount = Math.abs(cells.minor(amountColumn, currency));
+        long amount = cells.minor(amountColumn, currency);
         BigDecimal net = cells.decimalOrZero("credit", currency).subtract(cells.decimalOrZero("debit", currency));
         String id = cells.requiredKey("entity_id");
         String dispute = cells.key("dispute_id");
         RowKind kind = kind(cells.keyword(typeColumn), !dispute.isEmpty(), net.signum());
         String payment = cells.key("payment_id");
         String order = cells.firstId(orderColumns);
-        RowIds ids = switch (kind) {
-            case PAY -> RowIds.of(id, "", order, "paid:" + id);
-            case REFUND -> RowIds.of(id, payment, order, "refunded:" + id);
-            case CHARGEBACK -> RowIds.of(id, payment, order, "charged-back:" + (dispute.isEmpty() ? id : dispute));
-            case CHARGEBACK_REVERSED ->
-                RowIds.of(id, payment, order, "chargeback-reversed:" + (dispute.isEmpty() ? id : dispute));
-            default -> RowIds.of(id, payment, order);
-        };
+        String booked = kind.isPaymentOrRefund() || dispute.isEmpty() ? id : dispute;
+        RowIds ids = new RowIds(id, kind == RowKind.PAY ? "" : payment, order, "", kind.effects(booked));
         // One report's fee includes the tax on it, the other's does not.
         BigDecimal fee = cells.has("fee (exclusive tax)")
                 ? cells.decimal("fee (exclusive tax)", currency).add(cells.decimalOrZero("tax", currency))
                 : cells.decimalOrZero("fee", currency);
         String payout = kind == RowKind.PAYOUT ? id : cells.id("settlement_id");
         cells.notePayout(payout, currency, "settled_at", "settlement_utr");
-        return new StatementRow(
-                cells.line(),
-                kind,
-                ids,
-                amount,
-                currency,
-                Fee.charged(fee, currency),
-                cells.text(typeColumn),
-                cells.time(
-                        cells.has("payment_captured_at") && kind == RowKind.PAY ? "payment_captured_at" : timeColumn,
-                        cells.context().zone()),
-                new Settlement(Optional.of(net), currency, payout));
+        String dated = cells.has("payment_captured_at") && kind == RowKind.PAY ? "payment_captured_at" : timeColumn;
+        Instant time = cells.time(dated, cells.context().zone());
+        Settlement settled = Settlement.of(net, currency, payout);
+        return cells.toRow(
+                kind, ids, amount, currency, Fee.charged(fee, currency), cells.text(typeColumn), time, settled);
     }
 
     private static RowKind kind(String type, boolean isDisputed, int sign) {

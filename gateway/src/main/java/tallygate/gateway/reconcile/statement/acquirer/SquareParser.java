@@ -12,6 +12,7 @@ import tallygate.gateway.reconcile.statement.BadRowException;
 import tallygate.gateway.reconcile.statement.BadStatementException;
 import tallygate.gateway.reconcile.statement.Cells;
 import tallygate.gateway.reconcile.statement.Columns;
+import tallygate.gateway.reconcile.statement.Contents;
 import tallygate.gateway.reconcile.statement.Fee;
 import tallygate.gateway.reconcile.statement.FlatReportParser;
 import tallygate.gateway.reconcile.statement.ReadContext;
@@ -55,6 +56,7 @@ public final class SquareParser extends FlatReportParser {
         super("Date", "Total Collected");
         header.require(timeColumn, "Time", "Event Type", "Fees");
         context.requireDayCovered(0);
+        context.declare(Contents.ACTIVITY);
     }
 
     @Override
@@ -71,22 +73,16 @@ public final class SquareParser extends FlatReportParser {
                         derivedId(cells, cells.key("Transaction ID") + ":" + time + ":" + amount),
                         kind.isNonPayment() ? "" : payment,
                         order);
-        cells.notePayout(cells.id("Deposit ID"), currency, "Deposit Date", "");
+        String payout = cells.id("Deposit ID");
+        cells.notePayout(payout, currency, "Deposit Date", "");
         // Cash and other tenders never reach the balance.
         BigDecimal net = cells.decimal("Net Total", currency);
         for (String tender : List.of("Cash", "Square Gift Card", "Other Tender")) {
             net = net.subtract(cells.decimalOrZero(tender, currency));
         }
-        return new StatementRow(
-                cells.line(),
-                kind,
-                ids,
-                Math.abs(amount),
-                currency,
-                Fee.charged(cells.decimalOrZero("Fees", currency).negate(), currency),
-                cells.text(kind == RowKind.UNKNOWN ? "Event Type" : "Transaction Status"),
-                time,
-                new Settlement(Optional.of(net), currency, cells.id("Deposit ID")));
+        Fee fee = Fee.charged(cells.decimalOrZero("Fees", currency).negate(), currency);
+        String status = cells.text(kind == RowKind.UNKNOWN ? "Event Type" : "Transaction Status");
+        return cells.toRow(kind, ids, amount, currency, fee, status, time, Settlement.of(net, currency, payout));
     }
 
     private static RowKind kind(Cells cells, long amount, String payment) throws BadRowException {
@@ -119,23 +115,17 @@ public final class SquareParser extends FlatReportParser {
     }
 
     private ZoneId zone(Cells cells) throws BadRowException {
-        String name = cells.keyword("Time Zone");
-        ZoneId zone = zones.get(name);
-        if (zone == null) {
-            Optional<String> id = Optional.ofNullable(ZONES.get(name))
-                    .or(() -> ZoneId.getAvailableZoneIds().stream()
-                            .sorted()
-                            .filter(known -> Columns.normalize(known).endsWith("/" + name))
-                            .findFirst());
-            zone = id.isPresent()
-                    ? ZoneId.of(id.get())
-                    : cells.context().expected().options().zone().isPresent()
-                            ? cells.context().zone()
-                            : cells.zone("Time Zone");
-            if (id.isPresent()) {
-                zones.put(name, zone);
-            }
-        }
-        return zone;
+        ZoneId named = zones.computeIfAbsent(
+                cells.keyword("Time Zone"),
+                name -> Optional.ofNullable(ZONES.get(name))
+                        .or(() -> ZoneId.getAvailableZoneIds().stream()
+                                .sorted()
+                                .filter(known -> Columns.normalize(known).endsWith("/" + name))
+                                .findFirst())
+                        .map(ZoneId::of)
+                        .orElse(null));
+        Optional<ZoneId> zone =
+                Optional.ofNullable(named).or(cells.context().expected().options()::zone);
+        return zone.isPresent() ? zone.get() : cells.zone("Time Zone");
     }
 }

@@ -5,13 +5,16 @@ import tallygate.gateway.reconcile.statement.BadRowException;
 import tallygate.gateway.reconcile.statement.BadStatementException;
 import tallygate.gateway.reconcile.statement.Cells;
 import tallygate.gateway.reconcile.statement.Columns;
+import tallygate.gateway.reconcile.statement.Contents;
+import tallygate.gateway.reconcile.statement.ReadContext;
 import tallygate.gateway.reconcile.statement.RowIds;
 import tallygate.gateway.reconcile.statement.StatementRow;
 
 /** Alipay's account bill (账务明细). Fees are separate rows under the trade number. Debits may be signed or unsigned. */
 public final class AlipayFundParser extends AlipayParser {
-    public AlipayFundParser(Columns header) throws BadStatementException {
+    public AlipayFundParser(Columns header, ReadContext context) throws BadStatementException {
         header.require("发生时间", "收入金额(+元)", "支出金额(-元)", "账户余额(元)", "业务类型");
+        context.declare(Contents.ACTIVITY);
     }
 
     @Override
@@ -22,12 +25,7 @@ public final class AlipayFundParser extends AlipayParser {
             throw cells.invalid("收入金额(+元)", Sentence.of("file.credit-or-debit"));
         }
         add(debit > 0 ? "支出" : "收入", credit - debit);
-        return FundRows.row(
-                cells.line(),
-                RowIds.of(cells.requiredKey("账务流水号"), cells.id("业务流水号"), cells.id("商户订单号")),
-                cells.text("业务类型"),
-                credit - debit,
-                cells.minor("账户余额(元)", CNY),
-                cells.timeOnDay("发生时间"));
+        RowIds ids = RowIds.of(cells.requiredKey("账务流水号"), cells.id("业务流水号"), cells.id("商户订单号"));
+        return FundRows.row(cells, ids, cells.text("业务类型"), credit - debit, "账户余额(元)", "发生时间");
     }
 }

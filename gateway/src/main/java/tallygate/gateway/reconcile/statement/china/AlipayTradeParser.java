@@ -7,7 +7,9 @@ import tallygate.gateway.reconcile.statement.BadRowException;
 import tallygate.gateway.reconcile.statement.BadStatementException;
 import tallygate.gateway.reconcile.statement.Cells;
 import tallygate.gateway.reconcile.statement.Columns;
+import tallygate.gateway.reconcile.statement.Contents;
 import tallygate.gateway.reconcile.statement.Fee;
+import tallygate.gateway.reconcile.statement.ReadContext;
 import tallygate.gateway.reconcile.statement.RowIds;
 import tallygate.gateway.reconcile.statement.RowKind;
 import tallygate.gateway.reconcile.statement.Settlement;
@@ -15,8 +17,9 @@ import tallygate.gateway.reconcile.statement.StatementRow;
 
 /** Alipay's trade bill (业务明细). Amounts are yuan; refunds and charged fees are negative. */
 public final class AlipayTradeParser extends AlipayParser {
-    public AlipayTradeParser(Columns header) throws BadStatementException {
+    public AlipayTradeParser(Columns header, ReadContext context) throws BadStatementException {
         header.require("商户订单号", "完成时间", "订单金额(元)", "商家实收(元)");
+        context.declare(Contents.ACTIVITY);
     }
 
     @Override
@@ -33,17 +36,10 @@ public final class AlipayTradeParser extends AlipayParser {
         if (kind == RowKind.PAY && amount < 0) {
             throw cells.invalid("订单金额(元)", Sentence.of("file.negative-payment"));
         }
-        BigDecimal fee = cells.decimalOrZero("服务费(元)", CNY).negate();
-        return new StatementRow(
-                cells.line(),
-                kind,
-                ids(cells, kind),
-                Math.abs(amount),
-                CNY,
-                cells.has("服务费(元)") ? Fee.charged(fee, CNY) : Fee.NOT_STATED,
-                type,
-                cells.timeOnDay("完成时间"),
-                Settlement.of(BigDecimal.valueOf(received, 2).subtract(fee), CNY));
+        BigDecimal charged = cells.decimalOrZero("服务费(元)", CNY).negate();
+        Fee fee = cells.has("服务费(元)") ? Fee.charged(charged, CNY) : Fee.NOT_STATED;
+        Settlement net = Settlement.of(BigDecimal.valueOf(received, 2).subtract(charged), CNY, "");
+        return cells.toRow(kind, ids(cells, kind), amount, CNY, fee, type, cells.timeOnDay("完成时间"), net);
     }
 
     private static RowIds ids(Cells cells, RowKind kind) throws BadRowException {

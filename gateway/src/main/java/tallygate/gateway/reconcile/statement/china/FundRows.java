@@ -1,10 +1,11 @@
 package tallygate.gateway.reconcile.statement.china;
 
 import java.math.BigDecimal;
-import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import tallygate.gateway.reconcile.statement.BadRowException;
+import tallygate.gateway.reconcile.statement.Cells;
 import tallygate.gateway.reconcile.statement.Fee;
 import tallygate.gateway.reconcile.statement.RowIds;
 import tallygate.gateway.reconcile.statement.RowKind;
@@ -18,11 +19,12 @@ final class FundRows {
     private FundRows() {}
 
     /** @param signedFen negative if money goes out */
-    static StatementRow row(long line, RowIds ids, String type, long signedFen, long balanceFen, Instant time) {
-        Settlement settlement =
-                new Settlement(Optional.of(BigDecimal.valueOf(signedFen, 2)), "CNY", "", OptionalLong.of(balanceFen));
-        return new StatementRow(
-                line, kind(type), ids, Math.abs(signedFen), "CNY", Fee.NOT_STATED, type, time, settlement);
+    static StatementRow row(
+            Cells cells, RowIds ids, String type, long signedFen, String balanceColumn, String timeColumn)
+            throws BadRowException {
+        OptionalLong balance = OptionalLong.of(cells.minor(balanceColumn, "CNY"));
+        Settlement net = new Settlement(Optional.of(BigDecimal.valueOf(signedFen, 2)), "CNY", "", balance);
+        return cells.toRow(kind(type), ids, signedFen, "CNY", Fee.NOT_STATED, type, cells.timeOnDay(timeColumn), net);
     }
 
     private static RowKind kind(String type) {

@@ -12,12 +12,12 @@ import java.time.MonthDay;
 import java.time.ZonedDateTime;
 import java.time.format.DateTimeFormatter;
 import java.time.temporal.TemporalAccessor;
-import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import tallygate.gateway.discrepancy.Sentence;
 import tallygate.gateway.reconcile.statement.BadRowException;
+import tallygate.gateway.reconcile.statement.Contents;
 import tallygate.gateway.reconcile.statement.Fee;
 import tallygate.gateway.reconcile.statement.Period;
 import tallygate.gateway.reconcile.statement.ReadContext;
@@ -76,6 +76,7 @@ public final class UnionPayParser {
     }
 
     public static void read(TextLines lines, ReadContext context) throws IOException {
+        context.declare(Contents.ACTIVITY);
         // The clearing cut-off is not exact to the second, so single rows may be of a neighbouring day.
         context.requireDayCovered(0);
         for (String line = lines.next(); line != null; line = lines.next()) {
@@ -119,8 +120,7 @@ public final class UnionPayParser {
         String original = Field.ORIGINAL_QUERY_ID.of(line);
         RowIds ids = switch (kind) {
             case PAY -> RowIds.of(id, "", order, "paid:" + id);
-            case REFUND -> new RowIds(id, original, Field.ORIGINAL_ORDER.of(line), order, List.of("refunded:" + id));
-            case REVERSED -> new RowIds(id, original, Field.ORIGINAL_ORDER.of(line), order, List.of());
+            case REFUND, REVERSED -> new RowIds(id, original, Field.ORIGINAL_ORDER.of(line), order, kind.effects(id));
             default -> RowIds.of(id, original, order);
         };
         return new StatementRow(

@@ -9,7 +9,9 @@ import tallygate.gateway.reconcile.statement.BadRowException;
 import tallygate.gateway.reconcile.statement.BadStatementException;
 import tallygate.gateway.reconcile.statement.Cells;
 import tallygate.gateway.reconcile.statement.Columns;
+import tallygate.gateway.reconcile.statement.Contents;
 import tallygate.gateway.reconcile.statement.Fee;
+import tallygate.gateway.reconcile.statement.ReadContext;
 import tallygate.gateway.reconcile.statement.RowIds;
 import tallygate.gateway.reconcile.statement.RowKind;
 import tallygate.gateway.reconcile.statement.Settlement;
@@ -21,13 +23,14 @@ public final class WechatTradeParser extends WechatParser {
     private final String paidColumn;
     private final String refundedColumn;
 
-    public WechatTradeParser(Columns header) throws BadStatementException {
+    public WechatTradeParser(Columns header, ReadContext context) throws BadStatementException {
         super("总交易单数", "应结订单总金额", "总交易额", "退款总金额", "总退款金额", "订单总金额", "申请退款总金额", "手续费总金额");
         settledColumn = header.oneOf("应结订单金额", "总金额");
         // Callbacks state the amounts before WeChat Pay's own coupons, which are not settled.
         paidColumn = header.oneOf("订单金额", "总金额", "应结订单金额");
         refundedColumn = header.oneOf("申请退款金额", "退款金额");
         header.require("交易时间", "商户号", "商户订单号", paidColumn);
+        context.declare(Contents.ACTIVITY);
     }
 
     @Override
@@ -41,39 +44,25 @@ public final class WechatTradeParser extends WechatParser {
         cells.context().expected().requireMerchant(cells.requiredKey("商户号"));
         String payment = cells.requiredKey("微信订单号");
         String order = cells.id("商户订单号");
-        String currency = cells.has("货币种类") ? cells.currency("货币种类") : CNY;
+        String currency = cells.currencyOr("货币种类", CNY);
         Fee fee = cells.has("手续费") ? Fee.charged(charged, CNY) : Fee.NOT_STATED;
-        Settlement net = Settlement.of(BigDecimal.valueOf(settled, 2).subtract(charged), CNY);
+        Settlement net = Settlement.of(BigDecimal.valueOf(settled, 2).subtract(charged), CNY, "");
         String state = cells.text("交易状态").toUpperCase(Locale.ROOT);
         return switch (state) {
-            case "SUCCESS" ->
-                new StatementRow(
-                        cells.line(),
-                        RowKind.PAY,
-                        RowIds.of(payment, "", order, "paid:" + payment),
-                        paid,
-                        currency,
-                        fee,
-                        state,
-                        time,
-                        net);
+            case "SUCCESS" -> {
+                RowIds ids = RowIds.of(payment, "", order, "paid:" + payment);
+                yield cells.toRow(RowKind.PAY, ids, paid, currency, fee, state, time, net);
+            }
             case "REFUND" -> {
                 String refund = cells.requiredKey("微信退款单号");
                 RowIds ids = new RowIds(refund, payment, order, cells.id("商户退款单号"), List.of("refunded:" + refund));
-                yield new StatementRow(
-                        cells.line(), RowKind.REFUND, ids, refunded, currency, fee, cells.text("退款状态"), time, net);
+                yield cells.toRow(RowKind.REFUND, ids, refunded, currency, fee, cells.text("退款状态"), time, net);
             }
-            case "REVOKED" ->
-                new StatementRow(
-                        cells.line(),
-                        RowKind.REVERSED,
-                        RowIds.of(payment + ":revoked", payment, order),
-                        Math.max(paid, refunded),
-                        currency,
-                        fee,
-                        state,
-                        time,
-                        Settlement.NOT_STATED);
+            case "REVOKED" -> {
+                RowIds ids = RowIds.of(payment + ":revoked", payment, order);
+                long amount = Math.max(paid, refunded);
+                yield cells.toRow(RowKind.REVERSED, ids, amount, currency, fee, state, time, Settlement.NOT_STATED);
+            }
             default -> throw cells.invalid("交易状态", Sentence.of("file.wechat-status"));
         };
     }

@@ -33,13 +33,12 @@ import tallygate.gateway.reconcile.statement.RefundState;
 import tallygate.gateway.reconcile.statement.RowIds;
 import tallygate.gateway.reconcile.statement.RowKind;
 import tallygate.gateway.reconcile.statement.Settlement;
+import tallygate.gateway.reconcile.statement.StatementFormat;
 import tallygate.gateway.reconcile.statement.StatementRow;
 
 /** A table whose columns the operator has mapped. */
 public final class CustomTableParser extends FlatReportParser {
     private static final Set<String> TEST_VALUES = Set.of("true", "yes", "1", "test", "sandbox");
-    /** Settlement files are often dated a few days after their transactions. */
-    private static final int MAX_DAYS_LATE = 7;
 
     private final CsvMapping mapping;
     private final Map<String, RowKind> kinds = new HashMap<>();
@@ -57,14 +56,12 @@ public final class CustomTableParser extends FlatReportParser {
         } catch (IllegalArgumentException e) {
             throw new BadStatementException(Sentence.of("file.time-format", String.valueOf(e.getMessage())), e);
         }
-        context.requireDayCovered(MAX_DAYS_LATE);
-    }
-
-    @Override
-    public Set<Contents> contents() {
-        return kinds.containsValue(RowKind.PAYOUT)
-                ? Set.of(Contents.ACTIVITY, Contents.PAYOUTS)
-                : Set.of(Contents.ACTIVITY);
+        // Settlement files are often dated a few days after their transactions.
+        context.requireDayCovered(new StatementFormat.Mapped(mapping).daysLate());
+        context.declare(Contents.ACTIVITY);
+        if (kinds.containsValue(RowKind.PAYOUT)) {
+            context.declare(Contents.PAYOUTS);
+        }
     }
 
     @Override
@@ -95,33 +92,26 @@ public final class CustomTableParser extends FlatReportParser {
                 mapping.columns().containsKey("kind")
                         ? List.of("refunded:" + id)
                         : List.of("refunded:" + id, "charged-back:" + id);
-            case CHARGEBACK -> List.of("charged-back:" + id);
-            case CHARGEBACK_REVERSED -> List.of("chargeback-reversed:" + id);
+            case CHARGEBACK, CHARGEBACK_REVERSED -> kind.effects(id);
             default -> List.of();
         };
-        String settled =
-                cells.has(mapping.column("net-currency")) ? cells.currency(mapping.column("net-currency")) : currency;
+        String settled = cells.currencyOr(mapping.column("net-currency"), currency);
         Fee fee =
                 cells.has(mapping.column("fee")) ? Fee.charged(major(cells, "fee", settled), settled) : Fee.NOT_STATED;
         // A payout's own row may leave the payout column empty.
         boolean namesItself =
                 kind == RowKind.PAYOUT && payout.isEmpty() && mapping.columns().containsKey("payout");
-        return new StatementRow(
-                cells.line(),
-                kind,
-                new RowIds(
-                        id,
-                        cells.key(mapping.column("original")),
-                        cells.id(mapping.column("order")),
-                        cells.id(mapping.column("refund")),
-                        effects),
-                Math.abs(amount),
-                currency,
-                fee,
-                cells.text(mapping.column(kind == RowKind.UNKNOWN ? "kind" : "status")),
-                time,
-                settlement(cells, kind, Amounts.major(amount, currency), fee, settled, namesItself ? id : payout),
-                StatementRow.Details.of("", cells.has(mapping.column("subscription"))));
+        RowIds ids = new RowIds(
+                id,
+                cells.key(mapping.column("original")),
+                cells.id(mapping.column("order")),
+                cells.id(mapping.column("refund")),
+                effects);
+        String status = cells.text(mapping.column(kind == RowKind.UNKNOWN ? "kind" : "status"));
+        Settlement net =
+                settlement(cells, kind, Amounts.major(amount, currency), fee, settled, namesItself ? id : payout);
+        return cells.toRow(kind, ids, amount, currency, fee, status, time, net)
+                .with(StatementRow.Details.of("", cells.has(mapping.column("subscription"))));
     }
 
     private Settlement settlement(Cells cells, RowKind kind, BigDecimal amount, Fee fee, String settled, String payout)

@@ -1,15 +1,16 @@
 package tallygate.gateway.reconcile.statement.custom;
 
 import java.io.IOException;
+import java.math.BigDecimal;
 import java.time.Instant;
 import java.util.Optional;
-import java.util.Set;
 import tallygate.gateway.reconcile.statement.Amounts;
 import tallygate.gateway.reconcile.statement.BadRowException;
 import tallygate.gateway.reconcile.statement.Cells;
 import tallygate.gateway.reconcile.statement.Columns;
 import tallygate.gateway.reconcile.statement.Contents;
 import tallygate.gateway.reconcile.statement.OrderRow;
+import tallygate.gateway.reconcile.statement.ReadContext;
 import tallygate.gateway.reconcile.statement.ReportParser;
 
 /** The shop's order list, with the fields of the orders API or the columns of a WooCommerce or Shopify export. */
@@ -23,21 +24,17 @@ public final class OrderListParser implements ReportParser {
     private final String currencyColumn;
     private final String timeColumn;
 
-    public OrderListParser(Columns header) {
+    public OrderListParser(Columns header, ReadContext context) {
         orderColumn = header.has("Financial Status", "Name") ? "Name" : header.oneOf(ORDER);
         statusColumn = header.oneOf(STATUS);
         totalColumn = header.oneOf("amountMinor", "Total", "Order Total", "amount", "订单金额");
         currencyColumn = header.oneOf("currency", "Order Currency", "币种");
         timeColumn = header.oneOf("paidAt", "Paid Date", "Date Paid", "Order Date", "date", "支付时间");
+        context.declare(Contents.ORDERS);
     }
 
     public static boolean recognizes(Columns header) {
         return header.has("Financial Status", "Name") || header.has(header.oneOf(ORDER), header.oneOf(STATUS));
-    }
-
-    @Override
-    public Set<Contents> contents() {
-        return Set.of(Contents.ORDERS);
     }
 
     @Override
@@ -62,16 +59,11 @@ public final class OrderListParser implements ReportParser {
             return;
         }
         String currency = cells.has(totalColumn) && cells.has(currencyColumn) ? cells.currency(currencyColumn) : "";
-        long total = currency.isEmpty()
-                ? 0
-                : cells.toMinor(
-                        totalColumn,
-                        cells.decimal(totalColumn, currency)
-                                .movePointLeft(totalColumn.equals("amountMinor") ? Amounts.decimals(currency) : 0),
-                        currency);
+        BigDecimal stated = cells.decimalOrZero(totalColumn, currency);
+        BigDecimal major = stated.movePointLeft(totalColumn.equals("amountMinor") ? Amounts.decimals(currency) : 0);
+        long total = currency.isEmpty() ? 0 : cells.toMinor(totalColumn, major, currency);
         // A free order needs no payment.
-        boolean isFree =
-                cells.has(totalColumn) && cells.decimal(totalColumn, currency).signum() <= 0;
+        boolean isFree = cells.has(totalColumn) && stated.signum() <= 0;
         Optional<Instant> time = cells.has(timeColumn)
                 ? Optional.of(cells.time(timeColumn, cells.context().zone()))
                 : Optional.empty();

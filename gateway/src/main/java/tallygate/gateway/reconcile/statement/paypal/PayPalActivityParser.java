@@ -19,6 +19,7 @@ import tallygate.gateway.reconcile.statement.Contents;
 import tallygate.gateway.reconcile.statement.Fee;
 import tallygate.gateway.reconcile.statement.FlatReportParser;
 import tallygate.gateway.reconcile.statement.ReadContext;
+import tallygate.gateway.reconcile.statement.RowIds;
 import tallygate.gateway.reconcile.statement.RowKind;
 import tallygate.gateway.reconcile.statement.Settlement;
 import tallygate.gateway.reconcile.statement.StatementRow;
@@ -58,6 +59,7 @@ public final class PayPalActivityParser extends FlatReportParser {
         typeColumn = header.oneOf(name(Column.TYPE), name(Column.DESCRIPTION));
         orderColumns = PayPalRows.orderColumns(context, name(Column.CUSTOM), name(Column.INVOICE));
         context.requireDayCovered(0);
+        context.declare(Contents.ACTIVITY, Contents.PAYOUTS);
     }
 
     /**
@@ -92,11 +94,6 @@ public final class PayPalActivityParser extends FlatReportParser {
         return header;
     }
 
-    @Override
-    public Set<Contents> contents() {
-        return Set.of(Contents.ACTIVITY, Contents.PAYOUTS);
-    }
-
     private String name(Column column) {
         return names.getOrDefault(column, "");
     }
@@ -112,7 +109,7 @@ public final class PayPalActivityParser extends FlatReportParser {
         OptionalLong balance = cells.has(name(Column.BALANCE))
                 ? OptionalLong.of(cells.minor(name(Column.BALANCE), currency))
                 : OptionalLong.empty();
-        Instant time = time(cells);
+        Instant time = cells.time(timeColumn, name(Column.TIME), cells.zone(name(Column.ZONE)));
         BigDecimal net = gross.subtract(fee.amount().orElse(BigDecimal.ZERO));
         OptionalLong change = change(currency, balance, time);
         boolean statesImpact = isLanguageKnown && cells.has(name(Column.IMPACT));
@@ -145,20 +142,15 @@ public final class PayPalActivityParser extends FlatReportParser {
         if (kind == RowKind.PAYOUT && !isCredit) {
             cells.notePayout(id, currency, "", "Bank Reference ID");
         }
-        return new StatementRow(
-                cells.line(),
-                kind,
-                isUndecided
-                        ? PayPalRows.candidateIds(isCredit, id, reference, order)
-                        : PayPalRows.ids(kind, id, hasAgreement ? "" : reference, order),
-                Math.abs(cells.toMinor(amountColumn, gross, currency)),
-                currency,
-                fee,
-                cells.text(
-                        hasStatus && (kind != byType || kind.isPaymentOrRefund()) ? name(Column.STATUS) : typeColumn),
-                time,
-                movesBalance ? PayPalRows.settlement(kind, id, net, currency, balance) : Settlement.NOT_STATED,
-                StatementRow.Details.of("", hasAgreement || PayPalRows.isRecurring(code)));
+        RowIds ids = isUndecided
+                ? PayPalRows.candidateIds(isCredit, id, reference, order)
+                : PayPalRows.ids(kind, id, hasAgreement ? "" : reference, order);
+        long amount = cells.toMinor(amountColumn, gross, currency);
+        String status = hasStatus && (kind != byType || kind.isPaymentOrRefund()) ? name(Column.STATUS) : typeColumn;
+        Settlement settlement =
+                movesBalance ? PayPalRows.settlement(kind, id, net, currency, balance) : Settlement.NOT_STATED;
+        return cells.toRow(kind, ids, amount, currency, fee, cells.text(status), time, settlement)
+                .with(StatementRow.Details.of("", hasAgreement || PayPalRows.isRecurring(code)));
     }
 
     /** PayPal charges a fee for a sale. A credit without one that names only an order may be a sale too. */
@@ -194,9 +186,5 @@ public final class PayPalActivityParser extends FlatReportParser {
             throw cells.invalid(net, Sentence.of("file.gross-and-fee", gross.add(fee)));
         }
         return Fee.charged(fee.negate(), currency);
-    }
-
-    private Instant time(Cells cells) throws BadRowException {
-        return cells.time(timeColumn, name(Column.TIME), cells.zone(name(Column.ZONE)));
     }
 }

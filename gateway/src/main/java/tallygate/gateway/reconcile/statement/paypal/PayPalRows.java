@@ -31,12 +31,7 @@ final class PayPalRows {
     }
 
     static RowIds ids(RowKind kind, String id, String original, String order) {
-        return switch (kind) {
-            case PAY -> RowIds.of(id, original, order, "paid:" + id);
-            case REFUND -> RowIds.of(id, original, order, "refunded:" + id);
-            case CHARGEBACK -> RowIds.of(id, original, order, "charged-back:" + id);
-            default -> RowIds.of(id, original, order);
-        };
+        return new RowIds(id, original, order, "", kind == RowKind.CHARGEBACK_REVERSED ? List.of() : kind.effects(id));
     }
 
     /** For a row of unknown kind: the effects that its webhook may have. */

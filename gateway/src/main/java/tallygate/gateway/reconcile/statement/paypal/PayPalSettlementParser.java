@@ -9,7 +9,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.Set;
 import tallygate.gateway.discrepancy.Sentence;
 import tallygate.gateway.reconcile.statement.BadRowException;
 import tallygate.gateway.reconcile.statement.BadStatementException;
@@ -22,6 +21,7 @@ import tallygate.gateway.reconcile.statement.NumberParser;
 import tallygate.gateway.reconcile.statement.Period;
 import tallygate.gateway.reconcile.statement.ReadContext;
 import tallygate.gateway.reconcile.statement.ReportParser;
+import tallygate.gateway.reconcile.statement.RowIds;
 import tallygate.gateway.reconcile.statement.RowKind;
 import tallygate.gateway.reconcile.statement.Settlement;
 import tallygate.gateway.reconcile.statement.StatementRow;
@@ -50,11 +50,7 @@ public final class PayPalSettlementParser implements ReportParser {
         this.context = context;
         this.columns = checked(header);
         this.orderColumns = PayPalRows.orderColumns(context, "Custom Field", "Invoice ID");
-    }
-
-    @Override
-    public Set<Contents> contents() {
-        return Set.of(Contents.ACTIVITY, Contents.PAYOUTS);
+        context.declare(Contents.ACTIVITY, Contents.PAYOUTS);
     }
 
     private static Columns checked(Columns header) throws BadStatementException {
@@ -130,8 +126,8 @@ public final class PayPalSettlementParser implements ReportParser {
             case "p", "d" -> RowKind.OTHER; // pending or denied
             default -> RowKind.UNKNOWN;
         };
-        String original =
-                cells.keyword("PayPal Reference ID Type").equals("txn") ? cells.key("PayPal Reference ID") : "";
+        String referenceType = cells.keyword("PayPal Reference ID Type");
+        String original = referenceType.equals("txn") ? cells.key("PayPal Reference ID") : "";
         String id = cells.requiredKey("Transaction ID");
         Fee fee = fee(cells);
         BigDecimal gross = hundredths.movePointLeft(2);
@@ -140,24 +136,16 @@ public final class PayPalSettlementParser implements ReportParser {
                         .filter(_ -> fee.currency().equals(currency))
                         .orElse(BigDecimal.ZERO));
         boolean movesBalance = !List.of("p", "d").contains(cells.keyword(STATUS)) && !code.startsWith("T13");
-        return new StatementRow(
-                cells.line(),
-                kind,
-                PayPalRows.ids(kind, id, original, cells.firstId(orderColumns)),
-                cells.toMinor(AMOUNT, gross, currency),
-                currency,
-                fee,
-                kind == RowKind.PAY && cells.keyword(STATUS).equals("v") ? "Reversed" : code,
-                cells.time(
-                        cells.has(COMPLETED) || kind.isPaymentOrRefund() ? COMPLETED : "Transaction Initiation Date",
-                        context.zone()),
-                movesBalance
-                        ? PayPalRows.settlement(kind, id, net, currency, OptionalLong.empty())
-                        : Settlement.NOT_STATED,
-                StatementRow.Details.of(
-                        "",
-                        PayPalRows.isRecurring(code)
-                                || List.of("sub", "pap").contains(cells.keyword("PayPal Reference ID Type"))));
+        RowIds ids = PayPalRows.ids(kind, id, original, cells.firstId(orderColumns));
+        long amount = cells.toMinor(AMOUNT, gross, currency);
+        String status = kind == RowKind.PAY && cells.keyword(STATUS).equals("v") ? "Reversed" : code;
+        String dated = cells.has(COMPLETED) || kind.isPaymentOrRefund() ? COMPLETED : "Transaction Initiation Date";
+        Settlement settlement = movesBalance
+                ? PayPalRows.settlement(kind, id, net, currency, OptionalLong.empty())
+                : Settlement.NOT_STATED;
+        boolean isRecurring = PayPalRows.isRecurring(code) || referenceType.matches("sub|pap");
+        return cells.toRow(kind, ids, amount, currency, fee, status, cells.time(dated, context.zone()), settlement)
+                .with(StatementRow.Details.of("", isRecurring));
     }
 
     private static boolean isCredit(Cells cells, String column) throws BadRowException {

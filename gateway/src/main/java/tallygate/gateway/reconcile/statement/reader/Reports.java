@@ -40,36 +40,16 @@ final class Reports {
 
     /** The first match wins, among those of the account's format and then among the others. */
     private static final List<Report> KNOWN = List.of(
-            report("wechat", "WeChat Pay trade bill", (header, _) -> new WechatTradeParser(header), "微信订单号", "交易状态"),
-            report(
-                    "wechat-fund",
-                    "WeChat Pay fund bill",
-                    (header, _) -> new WechatFundParser(header),
-                    "记账时间",
-                    "资金流水单号"),
+            report("wechat", "WeChat Pay trade bill", WechatTradeParser::new, "微信订单号", "交易状态"),
+            report("wechat-fund", "WeChat Pay fund bill", WechatFundParser::new, "记账时间", "资金流水单号"),
             unsupported("wechat", "WeChat personal wallet bill", "交易对方", "交易单号"),
-            report("alipay-fund", "Alipay account bill", (header, _) -> new AlipayFundParser(header), "账务流水号", "业务流水号"),
-            report("alipay", "Alipay trade bill", (header, _) -> new AlipayTradeParser(header), "支付宝交易号", "业务类型"),
+            report("alipay-fund", "Alipay account bill", AlipayFundParser::new, "账务流水号", "业务流水号"),
+            report("alipay", "Alipay trade bill", AlipayTradeParser::new, "支付宝交易号", "业务类型"),
             unsupported("alipay", "Alipay personal transaction history", "交易对方", "收/支"),
             unsupported("stripe", "Stripe summary report", "reporting_category", "count"),
-            report(
-                    "stripe",
-                    "Stripe balance summary",
-                    (header, _) -> new StripeSummaryParser(header),
-                    "category",
-                    "net_amount"),
-            report(
-                    "stripe",
-                    "Stripe payouts report",
-                    (header, _) -> new StripePayoutListParser(header),
-                    "payout_id",
-                    "payout_status"),
-            report(
-                    "stripe",
-                    "Stripe payouts export",
-                    (header, _) -> new StripePayoutListParser(header),
-                    "id",
-                    "Arrival Date (UTC)"),
+            report("stripe", "Stripe balance summary", StripeSummaryParser::new, "category", "net_amount"),
+            report("stripe", "Stripe payouts report", StripePayoutListParser::new, "payout_id", "payout_status"),
+            report("stripe", "Stripe payouts export", StripePayoutListParser::new, "id", "Arrival Date (UTC)"),
             report("stripe", "Stripe itemized report", StripeBalanceParser::new, "reporting_category"),
             report("stripe", "Stripe balance export", StripeBalanceParser::new, "id", "Type", "Source", "Amount"),
             report("stripe", "Stripe payout export", StripePayoutParser::new, "Type", "ID", "Fees", "Net", "Amount"),
@@ -114,11 +94,7 @@ final class Reports {
             unsupported("adyen", "Adyen payment accounting report", "Psp Reference", "Record Type", "Main Amount"),
             unsupported("adyen", "Adyen dispute report", "Psp Reference", "Dispute Reason"),
             unsupported("adyen", "Adyen received payment details report", "Psp Reference", "Risk Scoring", "Amount"),
-            report(
-                    "adyen",
-                    "Adyen settlement details report",
-                    (header, _) -> new AdyenSettlementParser(header),
-                    "Psp Reference"));
+            report("adyen", "Adyen settlement details report", AdyenSettlementParser::new, "Psp Reference"));
 
     private Reports() {}
 
@@ -148,7 +124,7 @@ final class Reports {
                 .or(() -> matches.stream().findFirst())
                 .or(() -> PayPalActivityParser.reportName(header, format instanceof StatementFormat.PayPal)
                         .map(name -> report("paypal", name, PayPalActivityParser::of)))
-                .or(() -> Optional.of(report(format.code(), "order list", (columns, _) -> new OrderListParser(columns)))
+                .or(() -> Optional.of(report(format.code(), "order list", OrderListParser::new))
                         .filter(_ -> !format.isFund() && OrderListParser.recognizes(header)));
     }
 

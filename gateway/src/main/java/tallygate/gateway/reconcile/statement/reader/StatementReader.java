@@ -21,7 +21,6 @@ import tallygate.gateway.reconcile.statement.Archives;
 import tallygate.gateway.reconcile.statement.BadStatementException;
 import tallygate.gateway.reconcile.statement.Cells;
 import tallygate.gateway.reconcile.statement.Columns;
-import tallygate.gateway.reconcile.statement.Contents;
 import tallygate.gateway.reconcile.statement.DelimitedTableReader;
 import tallygate.gateway.reconcile.statement.ExpectedStatement;
 import tallygate.gateway.reconcile.statement.Fee;
@@ -41,20 +40,15 @@ import tallygate.gateway.reconcile.statement.WorksheetReader;
 import tallygate.gateway.reconcile.statement.china.UnionPayParser;
 import tallygate.signature.HashAlgorithm;
 
-/** Reads and validates a statement upload in any supported format and container. */
-public final class StatementReader {
+/**
+ * Reads and validates a statement upload in any supported format and container.
+ *
+ * @param scratch where zip and xlsx files are spooled
+ */
+public record StatementReader(StatementLimits limits, Path scratch) {
     private static final int MAX_PREAMBLE_ROWS = 50;
     /** Alipay packs a summary next to the details, which carry the same totals. */
     private static final Pattern ALIPAY_SUMMARY = Pattern.compile("#支付宝(业务|账务)汇总查询.*");
-
-    private final StatementLimits limits;
-    private final Path scratch;
-
-    /** @param scratch where zip and xlsx files are spooled */
-    public StatementReader(StatementLimits limits, Path scratch) {
-        this.scratch = scratch;
-        this.limits = limits;
-    }
 
     /**
      * Streams the rows to the sink. If this throws, the rows passed so far must be discarded.
@@ -123,7 +117,6 @@ public final class StatementReader {
                 found = true;
                 context.startFile(name, "UnionPay ZM file");
                 UnionPayParser.read(new TextLines(content, StandardCharsets.ISO_8859_1, maxChars), context);
-                context.declare(Set.of(Contents.ACTIVITY));
                 return true;
             }
             Charset charset =
@@ -210,7 +203,6 @@ public final class StatementReader {
                 context.attempt(row.line(), () -> parser.row(cells));
             }
             parser.finish();
-            context.declare(parser.contents());
         }
 
         private static Sentence subject(String name) {

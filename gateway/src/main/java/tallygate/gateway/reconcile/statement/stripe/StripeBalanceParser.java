@@ -1,8 +1,6 @@
 package tallygate.gateway.reconcile.statement.stripe;
 
 import java.math.BigDecimal;
-import java.util.Optional;
-import java.util.Set;
 import java.util.regex.Pattern;
 import tallygate.gateway.discrepancy.Sentence;
 import tallygate.gateway.reconcile.statement.BadRowException;
@@ -28,7 +26,6 @@ public final class StripeBalanceParser extends StripeParser {
     private final String idColumn;
     private final String typeColumn;
     private final String sourceColumn;
-    private final Set<Contents> contents;
 
     public StripeBalanceParser(Columns header, ReadContext context) throws BadStatementException {
         super(header, context);
@@ -39,14 +36,13 @@ public final class StripeBalanceParser extends StripeParser {
             header.require(sourceColumn, "payment_intent_id");
         }
         // The payout reconciliation report differs from the activity report only in starting with the payout.
-        contents = header.startsWith("automatic_payout_id")
-                ? Set.of(Contents.PAYOUT_ROWS)
-                : typeColumn.equals("Type") ? Set.of(Contents.ACTIVITY, Contents.PAYOUTS) : Set.of(Contents.ACTIVITY);
-    }
-
-    @Override
-    public Set<Contents> contents() {
-        return contents;
+        if (header.startsWith("automatic_payout_id")) {
+            context.declare(Contents.PAYOUT_ROWS);
+        } else if (typeColumn.equals("Type")) {
+            context.declare(Contents.ACTIVITY, Contents.PAYOUTS);
+        } else {
+            context.declare(Contents.ACTIVITY);
+        }
     }
 
     @Override
@@ -66,23 +62,18 @@ public final class StripeBalanceParser extends StripeParser {
         boolean converted = cells.has(FACING_AMOUNT) && cells.has(FACING_CURRENCY);
         String currency = converted ? cells.currency(FACING_CURRENCY) : settled;
         long amount = Math.abs(cells.minor(converted ? FACING_AMOUNT : amountColumn, currency));
-        RowKind kind = kind(cells.keyword(typeColumn), cells.text(sourceColumn), gross.signum());
+        String type = cells.text(typeColumn);
+        RowKind kind = kind(Columns.keyword(type), cells.text(sourceColumn), gross.signum());
         if (kind == RowKind.PAY && currency.equals(settled) && amount != cells.minor(amountColumn, settled)) {
             throw cells.invalid(FACING_AMOUNT, Sentence.of("file.facing-amount", amountColumn, gross));
         }
-        Settlement settlement = new Settlement(Optional.of(net), settled, payout(cells, settled));
-        return new StatementRow(
-                cells.line(),
-                kind,
-                ids(cells, kind),
-                amount,
-                currency,
-                cells.has("fee") ? Fee.charged(fee, settled) : Fee.NOT_STATED,
-                cells.text(typeColumn),
-                time(cells),
-                cells.has("net") ? settlement : Settlement.NOT_STATED,
-                // Every report names a payment's charge, and the balance transaction of anything else.
-                StatementRow.Details.of(cells.key(kind == RowKind.PAY ? sourceColumn : idColumn), isRecurring(cells)));
+        String payout = payout(cells, settled);
+        Settlement settlement = cells.has("net") ? Settlement.of(net, settled, payout) : Settlement.NOT_STATED;
+        Fee charged = cells.has("fee") ? Fee.charged(fee, settled) : Fee.NOT_STATED;
+        // Every report names a payment's charge, and the balance transaction of anything else.
+        String movementColumn = kind == RowKind.PAY ? sourceColumn : idColumn;
+        return cells.toRow(kind, ids(cells, kind), amount, currency, charged, type, time(cells), settlement)
+                .with(StatementRow.Details.of(cells.key(movementColumn), isRecurring(cells)));
     }
 
     /** A payout that has failed returns to the balance and is part of a later one. */

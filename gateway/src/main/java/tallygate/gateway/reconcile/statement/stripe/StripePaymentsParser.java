@@ -1,6 +1,6 @@
 package tallygate.gateway.reconcile.statement.stripe;
 
-import java.util.Set;
+import java.math.BigDecimal;
 import tallygate.gateway.discrepancy.Sentence;
 import tallygate.gateway.reconcile.statement.BadRowException;
 import tallygate.gateway.reconcile.statement.BadStatementException;
@@ -19,11 +19,7 @@ public final class StripePaymentsParser extends StripeParser {
     public StripePaymentsParser(Columns header, ReadContext context) throws BadStatementException {
         super(header, context);
         header.require("Status");
-    }
-
-    @Override
-    public Set<Contents> contents() {
-        return Set.of(Contents.ACTIVITY, Contents.PAYMENTS_ONLY);
+        context.declare(Contents.ACTIVITY, Contents.PAYMENTS_ONLY);
     }
 
     @Override
@@ -39,30 +35,17 @@ public final class StripePaymentsParser extends StripeParser {
         RowIds ids = kind == RowKind.PAY
                 ? RowIds.of(payment, "", order(cells), "paid:" + payment, "paid:" + charge)
                 : RowIds.of(payment + ":" + charge + ":" + time(cells), "", order(cells));
-        String feeCurrency = cells.has("Converted Currency") ? cells.currency("Converted Currency") : currency;
+        String feeCurrency = cells.currencyOr("Converted Currency", currency);
         Fee fee = cells.has("Fee") ? Fee.charged(cells.decimal("Fee", feeCurrency), feeCurrency) : Fee.NOT_STATED;
-        return new StatementRow(
-                cells.line(),
-                kind,
-                ids,
-                Math.abs(amount),
-                currency,
-                fee,
-                cells.text("Status"),
-                time(cells),
-                kind == RowKind.PAY
-                                && cells.has("Converted Amount")
-                                && fee.amount().isPresent()
-                        ? Settlement.of(
-                                cells.decimal("Converted Amount", feeCurrency)
-                                        .subtract(fee.amount().get()),
-                                feeCurrency)
-                        : Settlement.NOT_STATED,
-                new StatementRow.Details(
-                        kind == RowKind.PAY ? charge : "",
-                        Math.abs(cells.minorOrZero("Amount Refunded", currency)),
-                        disputed(cells, currency),
-                        isRecurring(cells)));
+        Settlement settlement = Settlement.NOT_STATED;
+        if (kind == RowKind.PAY && cells.has("Converted Amount") && fee.amount().isPresent()) {
+            BigDecimal converted = cells.decimal("Converted Amount", feeCurrency);
+            settlement = Settlement.of(converted.subtract(fee.amount().get()), feeCurrency, "");
+        }
+        long refunded = Math.abs(cells.minorOrZero("Amount Refunded", currency));
+        return cells.toRow(kind, ids, amount, currency, fee, cells.text("Status"), time(cells), settlement)
+                .with(new StatementRow.Details(
+                        kind == RowKind.PAY ? charge : "", refunded, disputed(cells, currency), isRecurring(cells)));
     }
 
     /** An inquiry withdraws nothing, and a dispute that was won has been paid back. */

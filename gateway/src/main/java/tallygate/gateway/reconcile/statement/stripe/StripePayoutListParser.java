@@ -2,8 +2,6 @@ package tallygate.gateway.reconcile.statement.stripe;
 
 import java.math.BigDecimal;
 import java.time.Instant;
-import java.util.Optional;
-import java.util.Set;
 import tallygate.gateway.reconcile.statement.Amounts;
 import tallygate.gateway.reconcile.statement.BadRowException;
 import tallygate.gateway.reconcile.statement.BadStatementException;
@@ -12,6 +10,7 @@ import tallygate.gateway.reconcile.statement.Columns;
 import tallygate.gateway.reconcile.statement.Contents;
 import tallygate.gateway.reconcile.statement.Fee;
 import tallygate.gateway.reconcile.statement.FlatReportParser;
+import tallygate.gateway.reconcile.statement.ReadContext;
 import tallygate.gateway.reconcile.statement.RowIds;
 import tallygate.gateway.reconcile.statement.RowKind;
 import tallygate.gateway.reconcile.statement.Settlement;
@@ -22,16 +21,12 @@ public final class StripePayoutListParser extends FlatReportParser {
     private final String idColumn;
     private final String movementColumn;
 
-    public StripePayoutListParser(Columns header) throws BadStatementException {
+    public StripePayoutListParser(Columns header, ReadContext context) throws BadStatementException {
         super(header.oneOf("effective_at_utc", "effective_at", "Arrival Date (UTC)"), header.oneOf("gross", "Amount"));
         idColumn = header.oneOf("payout_id", "id");
         movementColumn = header.oneOf("balance_transaction_id", "Balance Transaction");
         header.require(timeColumn, amountColumn, "currency", movementColumn);
-    }
-
-    @Override
-    public Set<Contents> contents() {
-        return Set.of(Contents.PAYOUTS);
+        context.declare(Contents.PAYOUTS);
     }
 
     @Override
@@ -59,9 +54,7 @@ public final class StripePayoutListParser extends FlatReportParser {
                 Fee.charged(fee, currency),
                 "payout",
                 time,
-                isVoid
-                        ? Settlement.NOT_STATED
-                        : new Settlement(Optional.of(gross.subtract(fee)), currency, isReturned ? "" : payout),
+                isVoid ? Settlement.NOT_STATED : Settlement.of(gross.subtract(fee), currency, isReturned ? "" : payout),
                 StatementRow.Details.of(movement, false));
     }
 }

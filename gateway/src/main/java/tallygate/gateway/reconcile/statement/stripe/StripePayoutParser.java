@@ -3,8 +3,6 @@ package tallygate.gateway.reconcile.statement.stripe;
 import java.math.BigDecimal;
 import java.time.Instant;
 import java.util.Locale;
-import java.util.Optional;
-import java.util.Set;
 import tallygate.gateway.discrepancy.Sentence;
 import tallygate.gateway.reconcile.statement.BadRowException;
 import tallygate.gateway.reconcile.statement.BadStatementException;
@@ -24,17 +22,13 @@ public final class StripePayoutParser extends StripeParser {
 
     public StripePayoutParser(Columns header, ReadContext context) throws BadStatementException {
         super(header, context);
-    }
-
-    @Override
-    public Set<Contents> contents() {
-        return Set.of(Contents.PAYOUT_ROWS);
+        context.declare(Contents.PAYOUT_ROWS);
     }
 
     @Override
     protected StatementRow parse(Cells cells) throws BadRowException {
         String currency = cells.currency("Currency");
-        String settled = cells.has("Converted Currency") ? cells.currency("Converted Currency") : currency;
+        String settled = cells.currencyOr("Converted Currency", currency);
         long amount = cells.minor(amountColumn, currency);
         BigDecimal gross = cells.decimal(cells.has("Converted Amount") ? "Converted Amount" : amountColumn, settled);
         BigDecimal fee = cells.decimalOrZero("Fees", settled);
@@ -65,16 +59,8 @@ public final class StripePayoutParser extends StripeParser {
         if (payout.isEmpty()) {
             payout = Settlement.UNNAMED_PAYOUT + ids.transaction();
         }
-        return new StatementRow(
-                cells.line(),
-                kind,
-                ids,
-                Math.abs(amount),
-                currency,
-                Fee.charged(fee, settled),
-                cells.text("Type"),
-                time,
-                new Settlement(Optional.of(net), settled, payout),
-                StatementRow.Details.of(kind == RowKind.PAY ? id : "", isRecurring(cells)));
+        Settlement settlement = Settlement.of(net, settled, payout);
+        return cells.toRow(kind, ids, amount, currency, Fee.charged(fee, settled), cells.text("Type"), time, settlement)
+                .with(StatementRow.Details.of(kind == RowKind.PAY ? id : "", isRecurring(cells)));
     }
 }

@@ -3,7 +3,6 @@ package tallygate.gateway.reconcile.statement.stripe;
 import java.io.IOException;
 import java.time.LocalDate;
 import java.util.Optional;
-import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import tallygate.gateway.discrepancy.Sentence;
@@ -23,13 +22,9 @@ public final class StripeSummaryParser implements ReportParser {
 
     private int balances;
 
-    public StripeSummaryParser(Columns header) throws BadStatementException {
+    public StripeSummaryParser(Columns header, ReadContext context) throws BadStatementException {
         header.require("description", "currency");
-    }
-
-    @Override
-    public Set<Contents> contents() {
-        return Set.of(Contents.BALANCES);
+        context.declare(Contents.BALANCES);
     }
 
     @Override
