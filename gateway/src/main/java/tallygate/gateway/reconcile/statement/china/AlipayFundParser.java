@@ -24,6 +24,10 @@ public final class AlipayFundParser extends AlipayParser {
         if (credit < 0 || (credit != 0 && debit != 0)) {
             throw cells.invalid("收入金额(+元)", Sentence.of("file.credit-or-debit"));
         }
+        // The unused side may be empty, but then the other has the amount.
+        if (credit == debit && !(cells.has("收入金额(+元)") && cells.has("支出金额(-元)"))) {
+            throw new BadRowException(Sentence.of("file.empty", cells.has("收入金额(+元)") ? "支出金额(-元)" : "收入金额(+元)"));
+        }
         add(debit > 0 ? "支出" : "收入", credit - debit);
         RowIds ids = RowIds.of(cells.requiredKey("账务流水号"), cells.id("业务流水号"), cells.id("商户订单号"));
         return FundRows.row(cells, ids, cells.text("业务类型"), credit - debit, "账户余额(元)", "发生时间");

@@ -73,4 +73,18 @@ class FundBillsTest {
         Read.refusal(ALIPAY, date, Read.expected("2026-05-02", "2088999999999999"))
                 .hasMessageContaining("not in the account's merchants");
     }
+
+    @Test
+    void refusesAnAlipayMovementWithoutAnAmount() {
+        String bill =
+                StatementFixtures.alipayFund(List.of("7001,T1,PG-1,cup,2026-05-02 10:00:21,x,%s,159.90,支付宝,在线支付,"));
+        var format = new StatementFormat.AlipayFund();
+        var day = Read.expected("2026-05-02");
+        for (String amounts : List.of(",0.00", "0.00,", ",")) {
+            Read.refusal(format, bill.formatted(amounts), day).hasMessageContainingAll("line 5", "元) is empty");
+        }
+        assertThat(Read.rows(format, bill.formatted("59.90,"), day))
+                .map(StatementRow::grossMinor)
+                .containsExactly(5_990L);
+    }
 }
