@@ -33,14 +33,14 @@
     @if(preview.skippedOrders() > 0)<p class="say wait">${text.get("preview.skipped-orders", preview.skippedOrders())}</p>@endif
     @if(!preview.firstDay().isEmpty())<p>${text.get("preview.days", preview.firstDay(), preview.lastDay())}</p>@endif
   </div>
-  <table>
+  @if(!preview.totals().isEmpty())<table>
     <thead><tr><th scope="col">${text.get("kind")}</th><th scope="col" class="right">${text.get("rows")}</th><th scope="col" class="right">${text.get("amount")}</th></tr></thead>
     <tbody>
     @for(var total : preview.totals())
       <tr><td>${text.get("kind." + total.kind())}</td><td class="right">${context.number(total.rows())}</td><td class="right">${context.money(total.sumMinor(), total.currency())}</td></tr>
     @endfor
     </tbody>
-  </table>
+  </table>@endif
 </section>
 @template.statementRows(context, text, text.get("preview.not-understood"), preview.notUnderstood())
 @endfor

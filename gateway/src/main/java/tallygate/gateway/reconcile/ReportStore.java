@@ -37,7 +37,7 @@ public interface ReportStore {
     /** The rows of the period's fully imported trade statements, in groups. */
     List<RowGroup> groups(String source, Period period);
 
-    /** The groups of all summed files that belong to these payouts. */
+    /** The groups of all summed files, and the withdrawals in fund bills, that belong to these payouts. */
     List<RowGroup> groupsOfPayouts(String source, Collection<String> payouts);
 
     List<PayoutFacts> payoutFacts(String source, Collection<String> payouts);

@@ -107,7 +107,9 @@ public record ReportSheets(PeriodReports reports, Language language) {
                                 + " transaction:32 payout:28 result:32 settled-amount:16 provider-type:28",
                         () -> Stream.concat(
                                         reports.rows(account, period, _ -> true).map(row -> statementRow(row, account)),
-                                        reports.transfers(account, period).map(row -> fundRow(row, account)))
+                                        reports.payouts(account)
+                                                .transfers(period)
+                                                .map(row -> fundRow(row, account)))
                                 .iterator(),
                         row -> row),
                 sheet(

@@ -30,6 +30,7 @@ import tallygate.gateway.reconcile.books.Coverage;
 import tallygate.gateway.reconcile.books.PeriodReport;
 import tallygate.gateway.reconcile.books.PeriodReports;
 import tallygate.gateway.reconcile.books.Settled;
+import tallygate.gateway.reconcile.run.Balances;
 import tallygate.gateway.reconcile.run.Payout;
 import tallygate.gateway.reconcile.statement.Amounts;
 import tallygate.gateway.reconcile.statement.Period;
@@ -99,11 +100,7 @@ public record BookListings(PageContext context, Messages text) {
                             return new Row(
                                     Long.toString(one.id()),
                                     "/discrepancies/" + one.id(),
-                                    Cell.of(
-                                            finding.bizId().isEmpty()
-                                                    ? context.shortened(finding.reference())
-                                                    : finding.bizId(),
-                                            DiscrepancyKinds.of(context, finding.kind())),
+                                    Cell.of(subject(finding), DiscrepancyKinds.of(context, finding.kind())),
                                     Cell.of(finding.day().orElseThrow().toString()),
                                     Cell.of(
                                             ours.isEmpty() && theirs.isEmpty()
@@ -116,6 +113,14 @@ public record BookListings(PageContext context, Messages text) {
                         })
                         .toList(),
                 "no-rows");
+    }
+
+    /** The order, or else what the difference is about. */
+    private String subject(DiscrepancyFinding finding) {
+        if (Balances.isGap(finding.kind())) {
+            return DiscrepancyKinds.of(context, finding.kind());
+        }
+        return finding.bizId().isEmpty() ? context.shortened(finding.reference()) : finding.bizId();
     }
 
     /** Why days are not complete. Consecutive days with the same reasons share a line. */
@@ -236,11 +241,7 @@ public record BookListings(PageContext context, Messages text) {
                         .map(one -> new Row(
                                 Long.toString(one.id()),
                                 "/discrepancies/" + one.id(),
-                                Cell.of(
-                                        one.finding().bizId().isEmpty()
-                                                ? context.shortened(
-                                                        one.finding().reference())
-                                                : one.finding().bizId()),
+                                Cell.of(subject(one.finding())),
                                 Cell.of(one.finding()
                                         .day()
                                         .map(LocalDate::toString)

@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import tallygate.gateway.audit.Actor;
 import tallygate.gateway.discrepancy.DiscrepancyRow;
 import tallygate.gateway.discrepancy.DiscrepancyStore;
@@ -46,6 +47,13 @@ public final class MySqlReportStore implements ReportStore {
     private static final String GROUPS = FileTotals.COLUMNS + " WHERE source = ? AND bill_day BETWEEN ? AND ?";
     private static final MultiRowSql OF_PAYOUTS =
             MultiRowSql.of(FileTotals.COLUMNS + " FORCE INDEX (k_payout) WHERE source = ? AND payout IN ((…))", "?");
+    /** Fund bills are in fen. */
+    private static final MultiRowSql WITHDRAWALS = MultiRowSql.of("""
+        SELECT bill_day, kind, '' AS verdict, currency, '' AS fee_currency, currency AS net_currency, flow AS payout, 1 AS row_count,
+          ABS(amount_minor) AS gross_minor, NULL AS fee, amount_minor * 0.01 AS net, NULL AS booked_day
+        FROM fund_row FORCE INDEX (uk_flow) WHERE source = ? AND kind = {row.payout} AND flow IN ((…))
+        """, "?");
+
     private static final String FACT_COLUMNS =
             "SELECT payout, currency, paid_on, bank_reference, is_whole, bank_minor FROM statement_payout";
     private static final MultiRowSql FACTS =
@@ -167,7 +175,9 @@ public final class MySqlReportStore implements ReportStore {
 
     @Override
     public List<RowGroup> groupsOfPayouts(String source, Collection<String> payouts) {
-        return byPayouts(OF_PAYOUTS, source, payouts, FileTotals::group);
+        return Stream.of(OF_PAYOUTS, WITHDRAWALS)
+                .flatMap(sql -> byPayouts(sql, source, payouts, FileTotals::group).stream())
+                .toList();
     }
 
     @Override

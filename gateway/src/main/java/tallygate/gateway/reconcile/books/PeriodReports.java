@@ -32,7 +32,6 @@ import tallygate.gateway.payment.LedgerStore;
 import tallygate.gateway.reconcile.Account;
 import tallygate.gateway.reconcile.Category;
 import tallygate.gateway.reconcile.CompletenessCertificate;
-import tallygate.gateway.reconcile.FundStore;
 import tallygate.gateway.reconcile.LocalPayment;
 import tallygate.gateway.reconcile.MatchResult;
 import tallygate.gateway.reconcile.ReportStore;
@@ -397,11 +396,6 @@ public final class PeriodReports {
 
     /** A place in the rows of a period. */
     public record Position(LocalDate day, long file, long line) {}
-
-    /** Withdrawals, transfers and top-ups that only a fund statement lists. */
-    public Stream<FundStore.Movement> transfers(Account account, Period period) {
-        return period.days().stream().flatMap(day -> stores.funds().transfers(account.source(), day).stream());
-    }
 
     public Stream<StoredStatementRow> rows(Account account, Period period, Predicate<RowGroup> selection) {
         return StreamSupport.stream(

@@ -10,12 +10,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import tallygate.gateway.discrepancy.DiscrepancyFinding;
 import tallygate.gateway.discrepancy.DiscrepancyKind;
 import tallygate.gateway.reconcile.Account;
 import tallygate.gateway.reconcile.Category;
+import tallygate.gateway.reconcile.FundStore;
 import tallygate.gateway.reconcile.ReportStore;
 import tallygate.gateway.reconcile.RowGroup;
 import tallygate.gateway.reconcile.statement.Amounts;
@@ -38,17 +40,26 @@ public record Payouts(Reconciliation.Stores stores, Account account) {
 
     /** The payouts that are dated in the period or have a row in it, by day. */
     public List<Payout> of(Period period) {
-        Set<String> ids = Stream.concat(
+        Set<String> ids = Stream.of(
+                        transfers(period).map(FundStore.Movement::flow),
                         stores.reports().groups(account.source(), period).stream()
                                 .map(group -> group.settlement().payout()),
                         stores.reports().payoutFacts(account.source(), period).stream()
                                 .map(facts -> facts.record().id()))
+                .flatMap(Function.identity())
                 .filter(id -> !id.isEmpty())
                 .collect(Collectors.toSet());
         if (!ids.isEmpty()) {
             stores.reports().refreshGroups(account.source(), period.widened(REACH_DAYS, REACH_DAYS));
         }
         return find(ids);
+    }
+
+    /** Withdrawals, transfers and top-ups that only a fund bill lists. */
+    public Stream<FundStore.Movement> transfers(Period period) {
+        return period.days().stream()
+                .filter(_ -> account.fund().isPresent())
+                .flatMap(day -> stores.funds().transfers(account.source(), day).stream());
     }
 
     /** A payout is listed once for each currency of its rows. */
@@ -80,9 +91,10 @@ public record Payouts(Reconciliation.Stores stores, Account account) {
                 .toList();
     }
 
-    /** PayPal has no payout batches: the merchant withdraws from a balance. */
+    /** PayPal, WeChat Pay and Alipay have no payout batches: the merchant withdraws from a balance. */
     private boolean hasWithdrawals() {
-        return account.format() instanceof StatementFormat.PayPal;
+        return account.format() instanceof StatementFormat.PayPal
+                || account.fund().isPresent();
     }
 
     private static Period days(List<RowGroup> groups) {

@@ -271,7 +271,11 @@ class FundCheckTest extends ReconcileRig {
                         "other 7.00",
                         "bank 1000.00 F4",
                         "balance -1000.00 F4");
-        assertThat(reports.transfers(account, Period.of(DAY)))
+        assertThat(reports.refresh(account, Period.of(DAY)).payouts())
+                .map(payout ->
+                        payout.id() + " " + payout.day() + " " + payout.amount().orElseThrow() + " " + payout.status())
+                .containsExactly("F4 2026-05-02 1000.00 EXPLAINED");
+        assertThat(reports.payouts(account).transfers(Period.of(DAY)))
                 .map(FundStore.Movement::flow)
                 .containsExactly("F3", "F4");
     }
