@@ -30,7 +30,9 @@ record StripeReportRuns(ProviderApi api, Map<String, String> reports) {
         String type = values(form, "report_type").getFirst();
         int id = api.inquiries().size();
         String contents = "/v1/files/file_" + id + "/contents";
-        String file = "{\"object\":\"file\",\"url\":\"" + api.url() + contents + "\"}";
+        String file = """
+            {"id":"file_%d","object":"file","created":1777813200,"purpose":"finance_report_run","size":1,"type":"csv","url":"%s"}
+            """.formatted(id, api.url() + contents);
         api.knows(
                 contents,
                 200,
