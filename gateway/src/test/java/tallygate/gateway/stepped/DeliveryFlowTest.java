@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -76,6 +77,26 @@ class DeliveryFlowTest {
         assertThat(attempts()).hasSize(checkout.events().size() - 2);
         assertThat(gateway.get("/api/v1/tasks").status()).isEqualTo(200);
         assertThat(gateway.command("tasks", "list").out()).contains(checkout.order());
+    }
+
+    @Test
+    void theCommandListsWhatWasSentAndItsReleasedNameEveryEvent() throws Exception {
+        StripeCheckout checkout = Stream.iterate(0, seed -> seed + 1)
+                .map(seed -> StripeCheckout.of("a", new Random(seed)))
+                .filter(refunded -> refunded.events().size() > 3)
+                .findFirst()
+                .orElseThrow();
+        for (StripeCheckout.Event event : checkout.events()) {
+            gateway.stripe("shop", event.json());
+        }
+        gateway.runUntilIdle();
+
+        assertThat(gateway.command("deliveries", "list").out().lines().skip(1))
+                .hasSameSizeAs(attempts())
+                .allMatch(line -> line.contains(" delivered ") && line.contains("refund") == line.matches(".* -\\d.*"));
+        assertThat(gateway.command("tasks", "list").out().lines().skip(1))
+                .hasSameSizeAs(checkout.events())
+                .allMatch(line -> line.contains(" success ") && !line.matches(".* -\\d.*"));
     }
 
     @Test

@@ -108,6 +108,7 @@ public final class SearchApi {
                         .query("endpoint", "name of an endpoint")
                         .query("provider", "name of a provider")
                         .query("error", "what the last error contains")
+                        .query("deliveriesOnly", "true leaves out the events that are not sent themselves")
                         .query("range", "received within 15m, 1h, 24h, 7d or 30d")
                         .query("from", ReceivedRange.FROM)
                         .query("to", ReceivedRange.TO)
@@ -132,7 +133,8 @@ public final class SearchApi {
                 filter,
                 ReceivedRange.of(call.query("range"), call.query("from"), call.query("to"), clock.instant()),
                 call.query("after").map(SearchApi::cursor),
-                call.limit()));
+                call.limit(),
+                call.query("deliveriesOnly").filter("true"::equals).isPresent()));
         return AdminResponse.ok(new Found(
                 found.tasks().stream().map(TaskView::of).toList(),
                 found.next(),

@@ -5,6 +5,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalLong;
 import tallygate.gateway.task.DuplicateCount;
+import tallygate.gateway.task.EffectKeys;
 import tallygate.gateway.task.LastOutcome;
 import tallygate.gateway.task.TaskId;
 import tallygate.gateway.task.TaskRow;
@@ -101,6 +102,11 @@ public record TaskView(
                 approval,
                 task.carrierStatus().isPresent(),
                 task.payment().isTest());
+    }
+
+    /** Whether a task's amount, which has no sign, is money that goes out. */
+    public static boolean isOutgoing(String effectKey, String bizType) {
+        return EffectKeys.kind(effectKey).map(kind -> kind.sign() < 0).orElse(bizType.equals("refund"));
     }
 
     private static Optional<String> nonEmpty(String text) {

@@ -3,15 +3,18 @@ package tallygate.gateway.cli.admin;
 import static tallygate.gateway.cli.support.Terminal.message;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import tallygate.gateway.admin.api.TaskView;
 import tallygate.gateway.admin.web.LocalUrls;
 import tallygate.gateway.cli.support.AdminApiMixin;
 import tallygate.gateway.cli.support.AdminApiMixin.ApiCall;
@@ -21,14 +24,32 @@ import tallygate.gateway.cli.support.Table;
 @Command(name = "deliveries", mixinStandardHelpOptions = true)
 public final class DeliveriesCommand {
 
-    static Table table() {
+    private static final Map<String, String> STATUS_NAMES = Map.of("success", "delivered", "compensated", "resolved");
+
+    /** Scripts may read the output of {@code tasks}, so under that name it has the API's siblings, statuses and unsigned amounts. */
+    static String rows(AdminApiMixin gateway, Stream<JsonNode> tasks) {
+        return table().rows((gateway.isCalledAs("tasks") ? tasks : tasks.map(DeliveriesCommand::worded)).toList());
+    }
+
+    private static JsonNode worded(JsonNode task) {
+        ObjectNode copy = task.deepCopy();
+        if (task.hasNonNull("amountMinor")
+                && TaskView.isOutgoing(
+                        task.path("effectKey").asText(""), task.path("bizType").asText())) {
+            copy.put("amountMinor", -Math.abs(task.get("amountMinor").asLong()));
+        }
+        String status = task.path("status").asText();
+        return copy.put("status", STATUS_NAMES.getOrDefault(status, status));
+    }
+
+    private static Table table() {
         return new Table()
                 .fields("id", "status", "endpoint", "route", "bizId", "eventType")
                 .amount()
                 .fields("createdAt")
                 .column(
                         "lastError",
-                        task -> task.path("status").asText().equals("success")
+                        task -> task.path("status").asText().matches("success|delivered")
                                 ? ""
                                 : task.path("lastError").asText(""));
     }
@@ -59,7 +80,10 @@ public final class DeliveriesCommand {
         parameters.put("from", from);
         parameters.put("to", to);
         parameters.put("after", after);
-        return gateway.run(api -> api.get(AdminApiMixin.path("/api/v1/search", parameters)), table()::page);
+        parameters.put("deliveriesOnly", Optional.of(!gateway.isCalledAs("tasks")));
+        return gateway.run(
+                api -> api.get(AdminApiMixin.path("/api/v1/search", parameters)),
+                page -> rows(gateway, page.path("items").valueStream()) + Table.more(page));
     }
 
     static String apiStatus(String status) {
@@ -91,12 +115,12 @@ public final class DeliveriesCommand {
 
     @Command(mixinStandardHelpOptions = true)
     int retry(@Mixin Target target, @Mixin ReasonOption why) {
-        return target.gateway.run(target.post("/retry", why), DeliveriesCommand::changed);
+        return target.gateway.run(target.post("/retry", why), task -> changed(target.gateway, task));
     }
 
     @Command(mixinStandardHelpOptions = true)
     int resolve(@Mixin Target target, @Mixin ReasonOption why) {
-        return target.gateway.run(target.post("/settle", why), DeliveriesCommand::changed);
+        return target.gateway.run(target.post("/settle", why), task -> changed(target.gateway, task));
     }
 
     @Command(mixinStandardHelpOptions = true)
@@ -113,7 +137,7 @@ public final class DeliveriesCommand {
                     ? api.post("/api/v1/tasks/" + ids.getFirst() + "/release", Map.of("reason", why.reason))
                     : api.post("/api/v1/tasks/release", Map.of("tasks", ids, "reason", why.reason));
         };
-        return gateway.run(release, given.size() == 1 ? DeliveriesCommand::changed : DeliveriesCommand::released);
+        return gateway.run(release, given.size() == 1 ? task -> changed(gateway, task) : DeliveriesCommand::released);
     }
 
     private static String released(JsonNode response) {
@@ -130,8 +154,8 @@ public final class DeliveriesCommand {
         return target.gateway.request(target.post("/force", why));
     }
 
-    private static String changed(JsonNode delivery) {
-        return table().rows(List.of(delivery)) + AdminApiMixin.approvalNote(delivery);
+    private static String changed(AdminApiMixin gateway, JsonNode delivery) {
+        return rows(gateway, Stream.of(delivery)) + AdminApiMixin.approvalNote(delivery);
     }
 
     /** One delivery of one gateway. */

@@ -54,8 +54,13 @@ public final class Table {
 
     /** One page of an API list, followed by the option for the next page. */
     public String page(JsonNode page) {
+        return rows(page.path("items")) + more(page);
+    }
+
+    /** A line with the option for the next page, if there is one. */
+    public static String more(JsonNode page) {
         String next = page.path("next").asText("");
-        return rows(page.path("items")) + (next.isEmpty() ? "" : "\n" + message("list.more", Terminal.quote(next)));
+        return next.isEmpty() ? "" : "\n" + message("list.more", Terminal.quote(next));
     }
 
     public String rows(Iterable<JsonNode> items) {

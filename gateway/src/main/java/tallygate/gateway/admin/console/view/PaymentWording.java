@@ -12,7 +12,6 @@ import tallygate.gateway.order.PaymentLine;
 import tallygate.gateway.order.PaymentState;
 import tallygate.gateway.order.PaymentSummary;
 import tallygate.gateway.payment.LedgerRow.Delivery;
-import tallygate.gateway.task.EffectKeys;
 
 /** How the console words a payment or an order: "Charged back · net EUR 0.00 · delivered to games". */
 public final class PaymentWording {
@@ -36,10 +35,7 @@ public final class PaymentWording {
 
     /** Negative if the money goes out. */
     public static String amount(PageContext context, TaskView task) {
-        boolean isOut = task.effectKey()
-                .flatMap(EffectKeys::kind)
-                .map(kind -> kind.sign() < 0)
-                .orElse(task.bizType().equals("refund"));
+        boolean isOut = TaskView.isOutgoing(task.effectKey().orElse(""), task.bizType());
         OptionalLong minor = task.amountMinor().stream()
                 .map(amount -> isOut ? -Math.abs(amount) : amount)
                 .findFirst();
