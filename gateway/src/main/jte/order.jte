@@ -8,7 +8,7 @@
 @template.layout(context = context, title = title, content = @`
 <div class="lead"><div><h1><bdi>${context.truncate(title, 120)}</bdi></h1></div></div>
 @if(view.isCorrected())<p class="say" role="status">${context.text("order.corrected")}</p>@endif
-@if(!order.id().isEmpty())<div class="say ${PaymentWording.tone(order, !view.discrepancies().isEmpty())}" role="status"><h2>${PaymentWording.headline(context, order)}</h2>@if(!order.isComplete())<p>${context.text("payments.incomplete")}</p>@endif</div>@endif
+@if(!order.id().isEmpty() && !(view.isCorrected() && order.summary().isEmpty()))<div class="say ${PaymentWording.tone(order, !view.discrepancies().isEmpty())}" role="status"><h2>${PaymentWording.headline(context, order)}</h2>@if(!order.isComplete())<p>${context.text("payments.incomplete")}</p>@endif</div>@endif
 @for(var open : view.discrepancies())
 <div class="say wait"><h2><a href="/discrepancies/${open.id()}">${context.text("discrepancy.discrepancy-named", open.id())} · ${context.truncate(DiscrepancyKinds.of(context, open.finding().kind()), 100)}</a></h2><p><bdi>${context.truncate(OrderView.detail(context, open), 1000)}</bdi></p></div>
 @endfor

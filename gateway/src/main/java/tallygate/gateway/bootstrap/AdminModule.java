@@ -329,7 +329,9 @@ public final class AdminModule {
         var submissions = new TaskSubmissionService(
                 stores.shopIntake(ids), ids, () -> config().routes().keySet());
         routes.addAll(new ShopApi(submissions, results, stores.arrivals()).routes());
-        routes.addAll(new LanesApi(stores.lanes(), stores.nodes(), stores.probes(), stores.backoff()).routes());
+        routes.addAll(
+                new LanesApi(stores.lanes(), stores.nodes(), stores.probes(), stores.backoff(), stores.taskHealth())
+                        .routes());
         routes.addAll(new PaymentsApi(orderLedger(), reconciliation.backfill()).routes());
         var ledger = new LedgerApi(
                 stores.ledger(),

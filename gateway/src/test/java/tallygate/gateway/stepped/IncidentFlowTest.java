@@ -81,6 +81,43 @@ class IncidentFlowTest {
     }
 
     @ParameterizedTest
+    @CsvSource({"400", "500"})
+    void aRetryIsNoSignOfAFailingReceiver(int status) throws Exception {
+        gateway.receiver()
+                .respond(
+                        "/orders",
+                        request ->
+                                StubReceiver.Reply.of(request.json().toString().contains("pi_A") ? status : 204));
+        pay("A");
+        assertThat(gateway.command("routes", "show", "orders").out().contains("receiver failing"))
+                .isEqualTo(status == 500);
+        pay("B");
+        pay("C");
+        gateway.pass(Duration.ofMillis(1));
+
+        assertThat(gateway.command("deliveries", "retry", "A", "--reason", "fixed")
+                        .out())
+                .contains("pending");
+
+        assertThat(gateway.get("/").body()).doesNotContain("is failing");
+        String id =
+                gateway.column("SELECT id FROM async_task WHERE biz_id = 'A'").getFirst();
+        assertThat(gateway.get("/audit?object=delivery:" + id).body()).contains("/tasks/" + id);
+    }
+
+    @Test
+    void rejectionsNeedAttentionUntilTheyHaveStoppedForAnHour() throws Exception {
+        for (int count = 1; count <= 2; count++) {
+            gateway.stripe(gateway.node(), "shop", gateway.payment("A", 100), "whsec_other");
+            assertThat(gateway.get("/").body()).contains("Webhooks rejected: " + count);
+            gateway.advance(Duration.ofMinutes(59));
+            assertThat(gateway.get("/").body()).contains("Webhooks rejected");
+            gateway.advance(Duration.ofMinutes(2));
+            assertThat(gateway.get("/").body()).doesNotContain("Webhooks rejected");
+        }
+    }
+
+    @ParameterizedTest
     @CsvSource({"401, 1, login", "404, 6, does not know the path"})
     void errorsThatComeWithStatus200AreOneIncidentThatNamesThem(int code, int payments, String cause) throws Exception {
         gateway.receiver()
@@ -115,6 +152,7 @@ class IncidentFlowTest {
                 .containsOnlyOnce("/alerts/runbooks/")
                 .containsPattern("Receiver 127.0.0.1:\\d+ is failing")
                 .contains("with EUR 180.00", "Pending: 4. Failed: 0.");
+        assertThat(gateway.command("routes", "list").out()).contains("circuit breaker open", "HTTP 500");
         assertThat(gateway.get("/nodes").body()).contains("Clock skew", "ms on average");
         assertThat(sent("alerts").getFirst().path("text").asText()).startsWith("接收方 127.0.0.1:");
 

@@ -1,5 +1,6 @@
 package tallygate.gateway.admin.api;
 
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
@@ -16,26 +17,19 @@ import tallygate.gateway.node.NodeStore;
 import tallygate.gateway.task.BackoffStore;
 import tallygate.gateway.task.LaneStore;
 import tallygate.gateway.task.ProbeStore;
+import tallygate.gateway.task.TaskHealthStore;
 import tallygate.gateway.task.TaskId;
+import tallygate.gateway.task.TaskRow;
 
 /** Pauses and resumes routes, which the API calls lanes, and reports outcome probes. */
-public final class LanesApi {
-    private final LaneStore lanes;
-    private final NodeStore nodes;
-    private final ProbeStore probes;
-    private final BackoffStore backoff;
-
-    public LanesApi(LaneStore lanes, NodeStore nodes, ProbeStore probes, BackoffStore backoff) {
-        this.backoff = backoff;
-        this.lanes = lanes;
-        this.nodes = nodes;
-        this.probes = probes;
-    }
+public record LanesApi(
+        LaneStore lanes, NodeStore nodes, ProbeStore probes, BackoffStore backoff, TaskHealthStore health) {
 
     /**
      * A route across all nodes.
      *
      * @param nodes the live nodes that serve it, as of their last heartbeats
+     * @param lastError of the latest attempt, if no success has followed it
      */
     public record LaneView(
             String route,
@@ -45,8 +39,9 @@ public final class LanesApi {
             Optional<String> by,
             Optional<String> why,
             List<PausedVersion> pausedVersions,
-            List<OnNode> nodes) {
-        static LaneView of(LaneStore.LaneRow lane, List<NodeStore.NodeRow> nodes) {
+            List<OnNode> nodes,
+            Optional<String> lastError) {
+        static LaneView of(LaneStore.LaneRow lane, List<NodeStore.NodeRow> nodes, List<TaskRow> failing) {
             return new LaneView(
                     lane.route(),
                     lane.pause().isPresent(),
@@ -67,7 +62,11 @@ public final class LanesApi {
                             .flatMap(node -> node.lanes().stream()
                                     .filter(reading -> reading.route().equals(lane.route()))
                                     .map(reading -> OnNode.of(node, reading)))
-                            .toList());
+                            .toList(),
+                    failing.stream()
+                            .filter(task -> task.route().equals(lane.route()))
+                            .map(TaskRow::lastError)
+                            .findFirst());
         }
     }
 
@@ -136,8 +135,10 @@ public final class LanesApi {
 
     private AdminResponse list() {
         List<NodeStore.NodeRow> now = nodes.nodes();
-        List<LaneView> all =
-                lanes.lanes().stream().map(lane -> LaneView.of(lane, now)).toList();
+        List<TaskRow> failing = health.failingFor(Duration.ZERO);
+        List<LaneView> all = lanes.lanes().stream()
+                .map(lane -> LaneView.of(lane, now, failing))
+                .toList();
         return AdminResponse.ok(Page.of(all, Math.max(1, all.size()), LaneView::route));
     }
 
@@ -145,11 +146,11 @@ public final class LanesApi {
         return lanes.lanes().stream()
                 .filter(lane -> lane.route().equals(route))
                 .findFirst()
-                .orElseThrow(() -> ProblemException.notFound("error.no-route"));
+                .orElseThrow(() -> ProblemException.notFound("error.no-route", route));
     }
 
     private AdminResponse view(String route) {
-        return AdminResponse.ok(LaneView.of(find(route), nodes.nodes()));
+        return AdminResponse.ok(LaneView.of(find(route), nodes.nodes(), health.failingFor(Duration.ZERO)));
     }
 
     private AdminResponse pause(AdminRequest call) {

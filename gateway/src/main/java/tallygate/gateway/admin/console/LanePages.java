@@ -72,7 +72,9 @@ public final class LanePages {
     }
 
     private LaneView find(AdminRequest call) {
-        return routeStatus.find(call.path("route")).orElseThrow(() -> ProblemException.notFound("error.no-route"));
+        return routeStatus
+                .find(call.path("route"))
+                .orElseThrow(() -> ProblemException.notFound("error.no-route", call.path("route")));
     }
 
     private AdminResponse show(AdminRequest call) {

@@ -20,6 +20,11 @@ import tallygate.gateway.task.TaskCounts;
 public final class OverviewReader {
     static final Duration REFRESH = Duration.ofSeconds(5);
 
+    /** How long rejections need attention after the latest one was first shown. */
+    private static final Duration REJECTIONS_SHOWN = Duration.ofHours(1);
+
+    private record Rejections(Map<String, Long> byReason, Instant shownAt) {}
+
     private record Reading(OverviewView view, Instant at) {}
 
     private final AdminStore store;
@@ -29,6 +34,7 @@ public final class OverviewReader {
     private final RouteStatusReader routeStatus;
     private final AlertsApi alerts;
     private volatile Optional<Reading> last = Optional.empty();
+    private volatile Rejections rejected = new Rejections(Map.of(), Instant.EPOCH);
 
     public OverviewReader(
             AdminStore store,
@@ -77,6 +83,10 @@ public final class OverviewReader {
                 byReason.merge(reason, (long) counter.count(), Long::sum);
             }
         }
-        return byReason;
+        Instant now = runtime.clock().instant();
+        if (!byReason.equals(rejected.byReason())) {
+            rejected = new Rejections(byReason, now);
+        }
+        return now.isBefore(rejected.shownAt().plus(REJECTIONS_SHOWN)) ? byReason : Map.of();
     }
 }

@@ -106,7 +106,11 @@ public record SystemPages(
     private AdminResponse audit(AdminRequest call) {
         PageContext context = views.context(call);
         List<AuditRow> found = operations.audit(new OperationsStore.AuditQuery(
-                call.query("actor"), call.query("action"), call.query("object"), call.beforeId(), ROWS + 1));
+                call.query("actor"),
+                call.query("action"),
+                call.query("object").map(name -> name.replaceFirst("^delivery:", "task:")),
+                call.beforeId(),
+                ROWS + 1));
         List<Row> rows = new ArrayList<>();
         for (AuditRow row : found.subList(0, Math.min(ROWS, found.size()))) {
             rows.add(new Row(

@@ -25,7 +25,7 @@ public final class RoutesCommand {
                 .column("running", lane -> sum(lane, "running"))
                 .column("limit", lane -> sum(lane, "limit"))
                 .column("waiting", lane -> sum(lane, "waiting"))
-                .column("detail", RoutesCommand::pauses);
+                .column("detail", RoutesCommand::detail);
     }
 
     static String line(JsonNode lane) {
@@ -54,10 +54,10 @@ public final class RoutesCommand {
                 .filter(state -> !state.equals("closed"))
                 .findFirst()
                 .map(state -> message("route.breaker", state))
-                .orElseGet(() -> message("state.active"));
+                .orElseGet(() -> message(lane.hasNonNull("lastError") ? "route.failing" : "state.active"));
     }
 
-    private static String pauses(JsonNode lane) {
+    private static String detail(JsonNode lane) {
         List<String> pauses = new ArrayList<>();
         if (lane.path("isPaused").asBoolean()) {
             pauses.add(message(
@@ -73,7 +73,7 @@ public final class RoutesCommand {
                     version.path("since").asText(),
                     version.path("why").asText()));
         }
-        return String.join("; ", pauses);
+        return pauses.isEmpty() ? lane.path("lastError").asText("") : String.join("; ", pauses);
     }
 
     private static String sum(JsonNode lane, String field) {

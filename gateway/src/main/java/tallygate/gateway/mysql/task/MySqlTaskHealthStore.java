@@ -20,16 +20,21 @@ public final class MySqlTaskHealthStore implements TaskHealthStore {
         SELECT id FROM async_task WHERE status = {task.failed} AND lane = ? ORDER BY next_retry_time DESC, id DESC LIMIT 1
         """;
 
-    /** Tasks waiting for their order, their turn or an operator say nothing about the receiver. */
+    /**
+     * Tasks waiting for their order, their turn or an operator say nothing about the receiver, and neither does a failed one that
+     * has just been reopened. A retry updates its task, so the time is that of the attempt.
+     */
     private static final String LATEST_RETRIED = """
-        SELECT id, LEAST(updated_at, UTC_TIMESTAMP(3) - INTERVAL ? SECOND) AS failing_since
+        SELECT id, LEAST(COALESCE(a.ended_at, updated_at), UTC_TIMESTAMP(3) - INTERVAL ? SECOND) AS failing_since
           FROM ((SELECT id, last_outcome, wait_reason, created_at, updated_at
                    FROM async_task WHERE status = {task.pending} AND lane = ? ORDER BY next_retry_time LIMIT 200)
                 UNION ALL
                 (SELECT id, last_outcome, wait_reason, created_at, updated_at
                    FROM async_task WHERE status = {task.processing} AND lane = ? ORDER BY next_retry_time LIMIT 200)) t
-         WHERE last_outcome <> {outcome.none} AND wait_reason IN ({wait.none}, {wait.breaker}) AND created_at < UTC_TIMESTAMP(3) - INTERVAL ? SECOND
-         ORDER BY updated_at DESC
+          LEFT JOIN task_attempt a ON a.task_id = t.id AND a.lease_epoch = (SELECT MAX(lease_epoch) FROM task_attempt WHERE task_id = t.id)
+         WHERE t.last_outcome <> {outcome.none} AND t.wait_reason IN ({wait.none}, {wait.breaker}) AND NOT a.outcome <=> 'failed'
+           AND created_at < UTC_TIMESTAMP(3) - INTERVAL ? SECOND
+         ORDER BY COALESCE(a.ended_at, updated_at) DESC
          LIMIT 1
         """;
 

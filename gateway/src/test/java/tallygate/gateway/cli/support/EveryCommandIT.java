@@ -220,7 +220,6 @@ class EveryCommandIT {
         assertThat(runForText("routes", "resume", "orders", "--reason", "it is back"))
                 .doesNotContain("paused");
         assertThat(runForText("routes", "retry-now", "orders")).contains("orders");
-        assertThat(runForText("routes", "retry-now", "orders")).contains("orders");
         refused(Exit.DATA, "routes", "show", "nowhere");
         refused(Exit.USAGE, "routes", "pause", "orders");
     }

@@ -74,12 +74,13 @@ public record DeliveryView(
         if (task.status().equals("failed") && task.lastOutcome().orElse("").equals("unknown")) {
             return context.text("order.outcome-unknown");
         }
-        return task.status().equals("failed")
-                ? task.lastError().orElse("")
-                : obstacle(context)
-                        .map(OverviewView.Verdict::text)
-                        .or(() -> task.lastError().filter(_ -> task.status().equals("pending")))
-                        .orElse("");
+        Optional<String> error = task.lastError().filter(_ -> task.status().matches("failed|pending"));
+        // A failing route's own text is about all its deliveries.
+        return obstacle(context)
+                .filter(_ -> error.isEmpty() || !route.orElseThrow().isFailing())
+                .map(OverviewView.Verdict::text)
+                .or(() -> error)
+                .orElse("");
     }
 
     public List<Action> actions(PageContext context) {

@@ -113,7 +113,7 @@ public record LaneView(
         }
         boolean isSlowed = nodes.stream().anyMatch(node -> node.reading().limit() < concurrencyMax);
         return isSlowed
-                ? Cell.withIcon("warn", context.text("route.throttled"))
+                ? Cell.withIcon("warn", context.text("route.throttled"), context.text("route.throttled-hint"))
                 : Cell.withIcon("good", context.text("route.active"));
     }
 
