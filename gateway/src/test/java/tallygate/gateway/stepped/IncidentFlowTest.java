@@ -91,9 +91,11 @@ class IncidentFlowTest {
         pay("A");
         assertThat(gateway.command("routes", "show", "orders").out().contains("receiver failing"))
                 .isEqualTo(status == 500);
+        // The first success makes A due once more.
         pay("B");
+        gateway.advance(Duration.ofSeconds(2));
         pay("C");
-        gateway.pass(Duration.ofMillis(1));
+        assertThat(gateway.get("/").body()).doesNotContain("is failing");
 
         assertThat(gateway.command("deliveries", "retry", "A", "--reason", "fixed")
                         .out())
