@@ -16,14 +16,7 @@ import tallygate.gateway.alert.AlertLedger;
 import tallygate.gateway.identity.Permission;
 
 /** Lists the alerts that are open on any node. */
-public final class AlertsApi {
-    private final Supplier<List<AlertLedger.Aged>> open;
-    private final InstantSource clock;
-
-    public AlertsApi(Supplier<List<AlertLedger.Aged>> open, InstantSource clock) {
-        this.open = open;
-        this.clock = clock;
-    }
+public record AlertsApi(Supplier<List<AlertLedger.Aged>> open, InstantSource clock) {
 
     /** @param runbook a path under {@code docs/en/runbooks} */
     public record AlertView(

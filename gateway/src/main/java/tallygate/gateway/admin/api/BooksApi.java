@@ -46,28 +46,13 @@ import tallygate.gateway.reconcile.statement.StatedBalance;
 import tallygate.gateway.task.AdminStore;
 
 /** A period's figures, payouts and workbook, the export of discrepancies, and the delivery of a missing payment. */
-public final class BooksApi {
-    private final StatementService statements;
-    private final PeriodReports reports;
-    private final DiscrepancyStore discrepancies;
-    private final ApprovalStore approvals;
-    private final AdminStore auditLog;
-    private final InstantSource clock;
-
-    public BooksApi(
-            StatementService statements,
-            PeriodReports reports,
-            DiscrepancyStore discrepancies,
-            ApprovalStore approvals,
-            AdminStore auditLog,
-            InstantSource clock) {
-        this.clock = clock;
-        this.statements = statements;
-        this.reports = reports;
-        this.discrepancies = discrepancies;
-        this.approvals = approvals;
-        this.auditLog = auditLog;
-    }
+public record BooksApi(
+        StatementService statements,
+        PeriodReports reports,
+        DiscrepancyStore discrepancies,
+        ApprovalStore approvals,
+        AdminStore auditLog,
+        InstantSource clock) {
 
     /**
      * @param ledgerComplete false while the history of an earlier version is being entered

@@ -19,12 +19,7 @@ import tallygate.gateway.ingest.EndpointService;
 import tallygate.gateway.ingest.endpoint.KeyUse;
 
 /** Endpoint activity and test webhooks. */
-public final class EndpointsApi {
-    private final EndpointService endpointService;
-
-    public EndpointsApi(EndpointService endpointService) {
-        this.endpointService = endpointService;
-    }
+public record EndpointsApi(EndpointService endpointService) {
 
     /**
      * An endpoint and its traffic on this node since startup.

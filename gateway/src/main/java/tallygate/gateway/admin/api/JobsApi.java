@@ -27,19 +27,9 @@ import tallygate.gateway.operations.TaskSearch;
 import tallygate.gateway.task.TaskId;
 
 /** Groups failed tasks by cause, and plans and controls bulk jobs. */
-public final class JobsApi {
+public record JobsApi(BulkPlans plans, BulkStore bulk, ApprovalStore approvals) {
     private static final int DEFAULT_RATE = 5;
     private static final int RATE_MAX = 100;
-
-    private final BulkPlans plans;
-    private final BulkStore bulk;
-    private final ApprovalStore approvals;
-
-    public JobsApi(BulkPlans plans, BulkStore bulk, ApprovalStore approvals) {
-        this.plans = plans;
-        this.bulk = bulk;
-        this.approvals = approvals;
-    }
 
     /**
      * Failed tasks that have a route and a message in common.

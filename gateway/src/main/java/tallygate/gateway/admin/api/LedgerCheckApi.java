@@ -27,7 +27,7 @@ import tallygate.gateway.payment.RebuildPreview;
 import tallygate.gateway.payment.VerifyCursor;
 
 /** Verifies the ledger on request, and rebuilds a payment that does not add up. */
-public final class LedgerCheckApi {
+public record LedgerCheckApi(LedgerCheckStore check, LedgerStore ledger, ApprovalStore approvals, InstantSource clock) {
     /** One call ends after the page that passes one of these, and names where the next goes on. */
     private static final Duration CALL_TIME = Duration.ofSeconds(3);
 
@@ -80,18 +80,6 @@ public final class LedgerCheckApi {
             Optional<String> refusal,
             Optional<Long> approval,
             boolean executed) {}
-
-    private final LedgerCheckStore check;
-    private final LedgerStore ledger;
-    private final ApprovalStore approvals;
-    private final InstantSource clock;
-
-    public LedgerCheckApi(LedgerCheckStore check, LedgerStore ledger, ApprovalStore approvals, InstantSource clock) {
-        this.approvals = approvals;
-        this.check = check;
-        this.ledger = ledger;
-        this.clock = clock;
-    }
 
     public List<AdminRoute> routes() {
         return List.of(

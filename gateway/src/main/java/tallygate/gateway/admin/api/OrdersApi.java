@@ -17,14 +17,7 @@ import tallygate.gateway.reconcile.OrderStore;
 import tallygate.gateway.reconcile.ShopOrder;
 
 /** Receives order states from the shop, against which payments are reconciled. */
-public final class OrdersApi {
-    private final OrderStore orders;
-    private final Supplier<Set<String>> accounts;
-
-    public OrdersApi(OrderStore orders, Supplier<Set<String>> accounts) {
-        this.accounts = accounts;
-        this.orders = orders;
-    }
+public record OrdersApi(OrderStore orders, Supplier<Set<String>> accounts) {
 
     /**
      * An order as reported by the shop.

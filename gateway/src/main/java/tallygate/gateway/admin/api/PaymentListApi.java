@@ -16,7 +16,7 @@ import tallygate.gateway.payment.LedgerStore;
 import tallygate.gateway.payment.OrderLedger;
 
 /** The list of payments, and what became of one order. */
-public final class PaymentListApi {
+public record PaymentListApi(PaymentList payments, OrderLedger orders) {
     private static final int TEXT_MAX = 300;
 
     public record NetAmount(String currency, long netMinor) {}
@@ -65,14 +65,6 @@ public final class PaymentListApi {
         public boolean isTest() {
             return !ledger.entries().isEmpty() && ledger.entries().getFirst().isTest();
         }
-    }
-
-    private final PaymentList payments;
-    private final OrderLedger orders;
-
-    public PaymentListApi(PaymentList payments, OrderLedger orders) {
-        this.payments = payments;
-        this.orders = orders;
     }
 
     public List<AdminRoute> routes() {

@@ -21,17 +21,7 @@ import tallygate.gateway.privacy.PayloadVault;
 import tallygate.gateway.task.TaskId;
 
 /** Payload edits and erasure, key revocation and encryption key rotation, all subject to approval. */
-public final class PrivacyApi {
-
-    private final ApprovalStore approvals;
-    private final RevocationStore revocations;
-    private final PayloadVault vault;
-
-    public PrivacyApi(ApprovalStore approvals, RevocationStore revocations, PayloadVault vault) {
-        this.approvals = approvals;
-        this.revocations = revocations;
-        this.vault = vault;
-    }
+public record PrivacyApi(ApprovalStore approvals, RevocationStore revocations, PayloadVault vault) {
 
     /**
      * A task's replacement payload.

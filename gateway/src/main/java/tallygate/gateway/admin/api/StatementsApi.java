@@ -37,7 +37,8 @@ import tallygate.gateway.reconcile.statement.Period;
 import tallygate.signature.Header;
 
 /** API for importing and downloading statements, reconciling days and listing provider inquiries. */
-public final class StatementsApi {
+public record StatementsApi(
+        StatementService statementService, StatementStore statements, FetchStore fetches, InquiryStore inquiries) {
     /** Below the management listener's request timeout. */
     private static final Duration RUN_WAIT = Duration.ofSeconds(50);
     /** Uploads have no request timeout. */
@@ -47,19 +48,6 @@ public final class StatementsApi {
 
     static final String LANG = "zh: sentences in Chinese";
     private static final String THROUGH = "the last day of a period that starts with day";
-
-    private final StatementService statementService;
-    private final StatementStore statements;
-    private final FetchStore fetches;
-    private final InquiryStore inquiries;
-
-    public StatementsApi(
-            StatementService statementService, StatementStore statements, FetchStore fetches, InquiryStore inquiries) {
-        this.statementService = statementService;
-        this.statements = statements;
-        this.fetches = fetches;
-        this.inquiries = inquiries;
-    }
 
     /** @param rowsKnown rows that the account had already */
     public record Imported(

@@ -33,16 +33,7 @@ import tallygate.gateway.task.TaskRow;
 import tallygate.gateway.task.TaskStatus;
 
 /** Lists tasks and changes their status. Each change commits together with its audit entry. */
-public final class TasksApi {
-    private final AdminStore store;
-    private final ApprovalStore approvals;
-    private final OperationsStore operations;
-
-    public TasksApi(AdminStore store, ApprovalStore approvals, OperationsStore operations) {
-        this.operations = operations;
-        this.store = store;
-        this.approvals = approvals;
-    }
+public record TasksApi(AdminStore store, ApprovalStore approvals, OperationsStore operations) {
 
     /** @param executed true if approvals are switched off, so that the request took effect at once */
     public record Asked(long approval, boolean executed) {}

@@ -16,14 +16,7 @@ import tallygate.gateway.operations.Approval;
 import tallygate.gateway.operations.ApprovalStore;
 
 /** Lists, approves and declines approval requests. */
-public final class ApprovalPages {
-    private final Views views;
-    private final ApprovalStore approvals;
-
-    public ApprovalPages(Views views, ApprovalStore approvals) {
-        this.views = views;
-        this.approvals = approvals;
-    }
+public record ApprovalPages(Views views, ApprovalStore approvals) {
 
     public List<AdminRoute> routes() {
         return List.of(

@@ -24,16 +24,8 @@ import tallygate.gateway.task.StoreException;
 import tallygate.gateway.task.TaskContent;
 
 /** Compares and resolves duplicates whose payload differs from the stored event. */
-public final class ConflictPages {
+public record ConflictPages(Views views, OperationsStore operations) {
     private static final int ROWS = 50;
-
-    private final Views views;
-    private final OperationsStore operations;
-
-    public ConflictPages(Views views, OperationsStore operations) {
-        this.views = views;
-        this.operations = operations;
-    }
 
     public List<AdminRoute> routes() {
         return List.of(

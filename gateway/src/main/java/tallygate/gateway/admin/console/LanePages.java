@@ -21,18 +21,7 @@ import tallygate.gateway.task.BackoffStore;
 import tallygate.gateway.task.LaneStore;
 
 /** Each route's backlog, concurrency and circuit breakers, with pause, resume and retry. */
-public final class LanePages {
-    private final Views views;
-    private final LaneStore lanes;
-    private final BackoffStore backoff;
-    private final RouteStatusReader routeStatus;
-
-    public LanePages(Views views, LaneStore lanes, BackoffStore backoff, RouteStatusReader routeStatus) {
-        this.backoff = backoff;
-        this.views = views;
-        this.lanes = lanes;
-        this.routeStatus = routeStatus;
-    }
+public record LanePages(Views views, LaneStore lanes, BackoffStore backoff, RouteStatusReader routeStatus) {
 
     public List<AdminRoute> routes() {
         return List.of(

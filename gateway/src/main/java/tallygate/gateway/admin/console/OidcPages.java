@@ -19,12 +19,7 @@ import tallygate.gateway.identity.oidc.OidcSignIn;
 import tallygate.signature.Header;
 
 /** The OIDC redirect and callback. Failures are shown on the error page. */
-public final class OidcPages {
-    private final OidcLoginService loginService;
-
-    public OidcPages(OidcLoginService loginService) {
-        this.loginService = loginService;
-    }
+public record OidcPages(OidcLoginService loginService) {
 
     public List<AdminRoute> routes() {
         return List.of(

@@ -18,20 +18,8 @@ import tallygate.gateway.identity.Permission;
 import tallygate.gateway.payment.Correction;
 
 /** The ledger in the console: totals, entries, the export and an operator's corrections. */
-public final class PaymentPages {
+public record PaymentPages(Views views, LedgerApi ledger, AdjustmentsApi adjustments, boolean needsApproval) {
     private static final int ROWS = 100;
-
-    private final Views views;
-    private final LedgerApi ledger;
-    private final AdjustmentsApi adjustments;
-    private final boolean needsApproval;
-
-    public PaymentPages(Views views, LedgerApi ledger, AdjustmentsApi adjustments, boolean needsApproval) {
-        this.adjustments = adjustments;
-        this.needsApproval = needsApproval;
-        this.views = views;
-        this.ledger = ledger;
-    }
 
     public List<AdminRoute> routes() {
         return List.of(

@@ -8,12 +8,7 @@ import tallygate.gateway.admin.web.AdminRoute;
 import tallygate.gateway.identity.Permission;
 
 /** Releases the held tasks selected in the task list. */
-public final class ReleasePages {
-    private final ReleasesApi releases;
-
-    public ReleasePages(ReleasesApi releases) {
-        this.releases = releases;
-    }
+public record ReleasePages(ReleasesApi releases) {
 
     public List<AdminRoute> routes() {
         return List.of(AdminRoute.post("/tasks/release", Permission.OPERATE, this::release));

@@ -26,18 +26,8 @@ import tallygate.gateway.saga.SagaId;
 import tallygate.gateway.saga.SagaStatus;
 
 /** Sagas, their steps and their dead letters. */
-public final class SagaPages {
+public record SagaPages(Views views, SagaAdminStore store, ApprovalStore approvals) {
     private static final int ROWS = 50;
-
-    private final Views views;
-    private final SagaAdminStore store;
-    private final ApprovalStore approvals;
-
-    public SagaPages(Views views, SagaAdminStore store, ApprovalStore approvals) {
-        this.approvals = approvals;
-        this.views = views;
-        this.store = store;
-    }
 
     public List<AdminRoute> routes() {
         return List.of(

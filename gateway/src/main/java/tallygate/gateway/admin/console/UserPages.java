@@ -21,14 +21,7 @@ import tallygate.gateway.identity.Role;
 import tallygate.gateway.identity.User;
 
 /** Users with their sessions, and tokens. */
-public final class UserPages {
-    private final Views views;
-    private final AccountService accounts;
-
-    public UserPages(Views views, AccountService accounts) {
-        this.views = views;
-        this.accounts = accounts;
-    }
+public record UserPages(Views views, AccountService accounts) {
 
     public List<AdminRoute> routes() {
         return List.of(
