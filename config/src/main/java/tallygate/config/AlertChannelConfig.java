@@ -7,7 +7,6 @@ import tallygate.config.key.Key;
 import tallygate.config.key.Kinds;
 import tallygate.config.key.Rules;
 import tallygate.config.key.Section;
-import tallygate.config.key.Words;
 import tallygate.config.value.Secret;
 import tallygate.config.value.UnfitException;
 
@@ -44,23 +43,18 @@ public record AlertChannelConfig(
         CRITICAL
     }
 
-    private static final Key<String> NAME = Key.of("name", Kinds.name(), Words.of("alert-channel.name"));
-    private static final Key<Kind> KIND = Key.of("kind", Kinds.choice(Kind.class), Words.of("alert-channel.kind"));
+    private static final Key<String> NAME = Key.of("alert-channel.name", Kinds.name());
+    private static final Key<Kind> KIND = Key.of("alert-channel.kind", Kinds.choice(Kind.class));
     private static final Key<Secret> URL =
-            Key.of("url", BrokerUrl.kind(List.of("https", "http", "smtp", "smtps")), Words.of("alert-channel.url"));
-    private static final Key<Secret> SECRET = Key.of("secret", Kinds.secret(), Words.of("alert-channel.secret"))
-            .orAbsent(Words.of("alert-channel.secret.default"));
-    private static final Key<Severity> SEVERITY = Key.of(
-                    "severity", Kinds.choice(Severity.class), Words.of("alert-channel.severity"))
-            .or("warning");
-    private static final Key<String> FROM = Key.of("from", Kinds.line(200), Words.of("alert-channel.from"))
-            .orAbsent(Words.of("alert-channel.from.default"));
-    private static final Key<List<String>> TO = Key.of(
-                    "to", Kinds.list(Kinds.line(200), 1, 50), Words.of("alert-channel.to"))
-            .orAbsent(Words.of("alert-channel.to.default"));
+            Key.of("alert-channel.url", BrokerUrl.kind(List.of("https", "http", "smtp", "smtps")));
+    private static final Key<Secret> SECRET = Key.optional("alert-channel.secret", Kinds.secret());
+    private static final Key<Severity> SEVERITY =
+            Key.of("alert-channel.severity", Kinds.choice(Severity.class)).or("warning");
+    private static final Key<String> FROM = Key.optional("alert-channel.from", Kinds.line(200));
+    private static final Key<List<String>> TO = Key.optional("alert-channel.to", Kinds.list(Kinds.line(200), 1, 50));
 
-    static final Group GROUP = Group.of(
-            "alerts.channels[]", Words.of("alert-channel.section"), NAME, KIND, URL, SECRET, SEVERITY, FROM, TO);
+    static final Group GROUP =
+            Group.of("alerts.channels[]", "alert-channel.section", NAME, KIND, URL, SECRET, SEVERITY, FROM, TO);
 
     public AlertChannelConfig {
         to = List.copyOf(to);

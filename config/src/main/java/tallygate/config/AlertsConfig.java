@@ -8,7 +8,6 @@ import tallygate.config.key.Group;
 import tallygate.config.key.Key;
 import tallygate.config.key.Kinds;
 import tallygate.config.key.Section;
-import tallygate.config.key.Words;
 
 /**
  * Alert thresholds and channels.
@@ -31,32 +30,20 @@ public record AlertsConfig(
         ZH
     }
 
-    private static final Key<URI> CONSOLE_URL = Key.of(
-                    "console-url", Kinds.serviceUrl(), Words.of("alerts.console-url"))
-            .orAbsent(Words.of("alerts.console-url.default"));
-    private static final Key<Language> LANGUAGE = Key.of(
-                    "language", Kinds.choice(Language.class), Words.of("alerts.language"))
-            .or("en");
-    private static final Key<Duration> REMIND = Key.of("remind", Kinds.duration("5m", "7d"), Words.of("alerts.remind"))
-            .or("4h");
-    private static final Key<Integer> FAILED_PERCENT = Key.of(
-                    "failed-percent", Kinds.integer(1, 100), Words.of("alerts.failed-percent"))
-            .or("1");
-    private static final Key<Duration> BACKLOG_AGE = Key.of(
-                    "backlog-age", Kinds.duration("10s", "1d"), Words.of("alerts.backlog-age"))
-            .or("5m");
-    private static final Key<Duration> DELAY = Key.of("delay", Kinds.duration("1s", "7d"), Words.of("alerts.delay"))
-            .or("1m");
+    private static final Key<URI> CONSOLE_URL = Key.optional("alerts.console-url", Kinds.serviceUrl());
+    private static final Key<Language> LANGUAGE =
+            Key.of("alerts.language", Kinds.choice(Language.class)).or("en");
+    private static final Key<Duration> REMIND =
+            Key.of("alerts.remind", Kinds.duration("5m", "7d")).or("4h");
+    private static final Key<Integer> FAILED_PERCENT =
+            Key.of("alerts.failed-percent", Kinds.integer(1, 100)).or("1");
+    private static final Key<Duration> BACKLOG_AGE =
+            Key.of("alerts.backlog-age", Kinds.duration("10s", "1d")).or("5m");
+    private static final Key<Duration> DELAY =
+            Key.of("alerts.delay", Kinds.duration("1s", "7d")).or("1m");
 
     static final Group GROUP = Group.of(
-                    "alerts",
-                    Words.of("alerts.section"),
-                    CONSOLE_URL,
-                    LANGUAGE,
-                    REMIND,
-                    FAILED_PERCENT,
-                    BACKLOG_AGE,
-                    DELAY)
+                    "alerts", "alerts.section", CONSOLE_URL, LANGUAGE, REMIND, FAILED_PERCENT, BACKLOG_AGE, DELAY)
             .with(Group.Branch.list("channels", AlertChannelConfig.GROUP));
 
     public AlertsConfig {

@@ -7,7 +7,6 @@ import tallygate.config.key.Group;
 import tallygate.config.key.Key;
 import tallygate.config.key.Kinds;
 import tallygate.config.key.Section;
-import tallygate.config.key.Words;
 import tallygate.config.value.Secret;
 
 /**
@@ -35,33 +34,26 @@ public record AmqpHandlerConfig(
         NOBODY
     }
 
-    private static final Key<String> KIND =
-            Key.of("kind", Kinds.choice(List.of("amqp")), Words.of("amqp-handler.kind"));
-    private static final Key<Secret> URL =
-            Key.of("url", BrokerUrl.kind(List.of("amqp", "amqps")), Words.of("amqp-handler.url"));
-    private static final Key<Secret> MANAGEMENT_URL = Key.of(
-                    "management-url", BrokerUrl.kind(List.of("http", "https")), Words.of("amqp-handler.management-url"))
-            .orAbsent(Words.of("amqp-handler.management-url.default"));
-    private static final Key<String> EXCHANGE = Key.of(
-                    "exchange", Kinds.line(NAME_MAX), Words.of("amqp-handler.exchange"))
-            .or("tallygate");
-    private static final Key<String> QUEUE = Key.of("queue", Kinds.line(NAME_MAX), Words.of("amqp-handler.queue"));
-    private static final Key<Duration> RETRY_DELAY = Key.of(
-                    "retry-delay", Kinds.duration("100ms", "10m"), Words.of("amqp-handler.retry-delay"))
-            .or("10s");
-    static final Key<Declare> DECLARE = Key.of("declare", Kinds.choice(Declare.class), Words.of("amqp-handler.declare"))
-            .or("gateway");
-    static final Key<String> QUEUE_TYPE = Key.of(
-                    "queue-type", Kinds.choice(List.of("classic", "quorum")), Words.of("amqp-handler.queue-type"))
-            .orAbsent(Words.of("amqp-handler.queue-type.default"))
+    private static final Key<String> KIND = Key.of("amqp-handler.kind", Kinds.choice(List.of("amqp")));
+    private static final Key<Secret> URL = Key.of("amqp-handler.url", BrokerUrl.kind(List.of("amqp", "amqps")));
+    private static final Key<Secret> MANAGEMENT_URL =
+            Key.optional("amqp-handler.management-url", BrokerUrl.kind(List.of("http", "https")));
+    private static final Key<String> EXCHANGE =
+            Key.of("amqp-handler.exchange", Kinds.line(NAME_MAX)).or("tallygate");
+    private static final Key<String> QUEUE = Key.of("amqp-handler.queue", Kinds.line(NAME_MAX));
+    private static final Key<Duration> RETRY_DELAY =
+            Key.of("amqp-handler.retry-delay", Kinds.duration("100ms", "10m")).or("10s");
+    static final Key<Declare> DECLARE =
+            Key.of("amqp-handler.declare", Kinds.choice(Declare.class)).or("gateway");
+    static final Key<String> QUEUE_TYPE = Key.optional(
+                    "amqp-handler.queue-type", Kinds.choice(List.of("classic", "quorum")))
             .since("0.2.0");
-    private static final Key<Duration> CONFIRM_WAIT = Key.of(
-                    "confirm-wait", Kinds.duration("100ms", "1m"), Words.of("amqp-handler.confirm-wait"))
-            .or("5s");
+    private static final Key<Duration> CONFIRM_WAIT =
+            Key.of("amqp-handler.confirm-wait", Kinds.duration("100ms", "1m")).or("5s");
 
     static final Group GROUP = Group.of(
                     "amqp",
-                    Words.of("amqp-handler.section"),
+                    "amqp-handler.section",
                     KIND,
                     URL,
                     MANAGEMENT_URL,

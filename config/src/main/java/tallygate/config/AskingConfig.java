@@ -6,7 +6,6 @@ import tallygate.config.key.Group;
 import tallygate.config.key.Key;
 import tallygate.config.key.Kinds;
 import tallygate.config.key.Section;
-import tallygate.config.key.Words;
 
 /**
  * The schedule of status queries for payments with an unknown outcome.
@@ -17,14 +16,14 @@ import tallygate.config.key.Words;
  */
 public record AskingConfig(List<Duration> first, Duration then, Duration until) {
     private static final Key<List<Duration>> FIRST = Key.of(
-                    "first", Kinds.list(Kinds.duration("1s", "30d"), 1, 20), Words.of("asking.first"))
+                    "asking.first", Kinds.list(Kinds.duration("1s", "30d"), 1, 20))
             .or("[5m, 1h]");
     private static final Key<Duration> THEN =
-            Key.of("then", Kinds.duration("1m", "30d"), Words.of("asking.then")).or("1d");
-    private static final Key<Duration> UNTIL = Key.of("until", Kinds.duration("1m", "400d"), Words.of("asking.until"))
-            .or("30d");
+            Key.of("asking.then", Kinds.duration("1m", "30d")).or("1d");
+    private static final Key<Duration> UNTIL =
+            Key.of("asking.until", Kinds.duration("1m", "400d")).or("30d");
 
-    static final Group GROUP = Group.of("asking", Words.of("asking.section"), FIRST, THEN, UNTIL);
+    static final Group GROUP = Group.of("asking", "asking.section", FIRST, THEN, UNTIL);
 
     public AskingConfig {
         first = List.copyOf(first);

@@ -8,7 +8,6 @@ import tallygate.config.key.Key;
 import tallygate.config.key.Kind;
 import tallygate.config.key.Kinds;
 import tallygate.config.key.Section;
-import tallygate.config.key.Words;
 
 /** Reads whichever of {@code schedule}, {@code fixed} and {@code exponential} is set. */
 final class BackoffReader {
@@ -17,28 +16,27 @@ final class BackoffReader {
     private static final Kind<Duration> DELAY_KIND = Kinds.duration("10ms", "30d");
 
     private static final Key<Integer> RETRIES =
-            Key.of("retries", Kinds.integer(0, Backoff.RETRIES_BOUND), Words.of("backoff-reader.retries"));
+            Key.of("backoff-reader.retries", Kinds.integer(0, Backoff.RETRIES_BOUND));
 
     /** The key for sections that have no default schedule. */
-    static final Key<List<Duration>> SCHEDULE = Key.of(
-                    "schedule", Kinds.list(DELAY_KIND, 0, Backoff.RETRIES_BOUND), Words.of("backoff-reader.schedule"))
-            .orAbsent(Words.of("backoff-reader.schedule.default"));
+    static final Key<List<Duration>> SCHEDULE =
+            Key.optional("backoff-reader.schedule", Kinds.list(DELAY_KIND, 0, Backoff.RETRIES_BOUND));
 
-    private static final Key<Duration> FIXED_DELAY = Key.of("delay", DELAY_KIND, Words.of("backoff-reader.delay"));
+    private static final Key<Duration> FIXED_DELAY = Key.of("backoff-reader.delay", DELAY_KIND);
 
-    private static final Key<Duration> FIRST = Key.of("first", DELAY_KIND, Words.of("backoff-reader.first"));
+    private static final Key<Duration> FIRST = Key.of("backoff-reader.first", DELAY_KIND);
 
-    private static final Key<Integer> FACTOR = Key.of("factor", Kinds.integer(1, 10), Words.of("backoff-reader.factor"))
-            .or("2");
+    private static final Key<Integer> FACTOR =
+            Key.of("backoff-reader.factor", Kinds.integer(1, 10)).or("2");
 
-    private static final Key<Duration> CAP = Key.of("cap", DELAY_KIND, Words.of("backoff-reader.cap"));
+    private static final Key<Duration> CAP = Key.of("backoff-reader.cap", DELAY_KIND);
 
-    private static final Group FIXED = Group.of("fixed", Words.of("backoff-reader.fixed.section"), FIXED_DELAY, RETRIES)
+    private static final Group FIXED = Group.of("fixed", "backoff-reader.fixed.section", FIXED_DELAY, RETRIES)
             .hint("attempts", "use retries, the number of attempts after the first")
             .hint("jitter", "move jitter up one level, next to fixed");
 
     private static final Group EXPONENTIAL = Group.of(
-                    "exponential", Words.of("backoff-reader.exponential.section"), FIRST, FACTOR, CAP, RETRIES)
+                    "exponential", "backoff-reader.exponential.section", FIRST, FACTOR, CAP, RETRIES)
             .hint("attempts", "use retries, the number of attempts after the first")
             .hint("jitter", "move jitter up one level, next to exponential");
 
@@ -46,8 +44,7 @@ final class BackoffReader {
             List.of(Group.Branch.one("fixed", FIXED), Group.Branch.one("exponential", EXPONENTIAL));
 
     /** The backoff for one outcome, without jitter or deadline. */
-    static final Group OUTCOME_GROUP = Group.of(
-                    "retry.on-*", Words.of("backoff-reader.outcome-group.section"), SCHEDULE)
+    static final Group OUTCOME_GROUP = Group.of("retry.on-*", "backoff-reader.outcome-group.section", SCHEDULE)
             .with(BRANCHES)
             .hint("jitter", "move jitter up one level, next to on-refused and on-unknown");
 

@@ -5,7 +5,6 @@ import java.util.Optional;
 import tallygate.config.key.Key;
 import tallygate.config.key.Kinds;
 import tallygate.config.key.Section;
-import tallygate.config.key.Words;
 
 /**
  * Overrides for one business type. Omitted values come from the route.
@@ -15,8 +14,7 @@ import tallygate.config.key.Words;
 public record BizTypeConfig(Optional<Duration> scan, RetryConfig retry, EarlyConfig early) {
     private static final int TYPE_MAX = 32;
 
-    static final Key<Duration> SCAN = Key.of("scan", Kinds.duration("10ms", "1h"), Words.of("biz-type.scan"))
-            .orAbsent(Words.of("biz-type.scan.default"));
+    static final Key<Duration> SCAN = Key.optional("biz-type.scan", Kinds.duration("10ms", "1h"));
 
     static Optional<BizTypeConfig> from(String type, Section section, RetryConfig ofRoute, EarlyConfig earlyOfRoute) {
         if (type.length() > TYPE_MAX) {

@@ -6,7 +6,6 @@ import tallygate.config.key.Key;
 import tallygate.config.key.Kinds;
 import tallygate.config.key.Rules;
 import tallygate.config.key.Section;
-import tallygate.config.key.Words;
 
 /**
  * A route's circuit breaker.
@@ -26,27 +25,24 @@ public record BreakerConfig(
         Duration ramp,
         Duration deadline) {
     private static final Key<Integer> CALLS =
-            Key.of("calls", Kinds.integer(0, 10_000), Words.of("breaker.calls")).or("40");
-    private static final Key<Integer> PERCENT = Key.of("percent", Kinds.integer(1, 100), Words.of("breaker.percent"))
-            .or("80");
-    private static final Key<Duration> WINDOW = Key.of(
-                    "window", Kinds.duration("1s", "10m"), Words.of("breaker.window"))
-            .or("30s");
-    private static final Key<Duration> OPEN = Key.of("open", Kinds.duration("100ms", "1h"), Words.of("breaker.open"))
-            .or("5s");
-    private static final Key<Duration> OPEN_MOST = Key.of(
-                    "open-most", Kinds.duration("100ms", "1h"), Words.of("breaker.open-most"))
-            .or("1m");
+            Key.of("breaker.calls", Kinds.integer(0, 10_000)).or("40");
+    private static final Key<Integer> PERCENT =
+            Key.of("breaker.percent", Kinds.integer(1, 100)).or("80");
+    private static final Key<Duration> WINDOW =
+            Key.of("breaker.window", Kinds.duration("1s", "10m")).or("30s");
+    private static final Key<Duration> OPEN =
+            Key.of("breaker.open", Kinds.duration("100ms", "1h")).or("5s");
+    private static final Key<Duration> OPEN_MOST =
+            Key.of("breaker.open-most", Kinds.duration("100ms", "1h")).or("1m");
     private static final Key<Integer> PROBES =
-            Key.of("probes", Kinds.integer(1, 100), Words.of("breaker.probes")).or("3");
+            Key.of("breaker.probes", Kinds.integer(1, 100)).or("3");
     private static final Key<Duration> RAMP =
-            Key.of("ramp", Kinds.duration("0s", "1h"), Words.of("breaker.ramp")).or("30s");
-    private static final Key<Duration> DEADLINE = Key.of(
-                    "deadline", Kinds.duration("1s", "30d"), Words.of("breaker.deadline"))
-            .or("1d");
+            Key.of("breaker.ramp", Kinds.duration("0s", "1h")).or("30s");
+    private static final Key<Duration> DEADLINE =
+            Key.of("breaker.deadline", Kinds.duration("1s", "30d")).or("1d");
 
-    static final Group GROUP = Group.of(
-            "breaker", Words.of("breaker.section"), CALLS, PERCENT, WINDOW, OPEN, OPEN_MOST, PROBES, RAMP, DEADLINE);
+    static final Group GROUP =
+            Group.of("breaker", "breaker.section", CALLS, PERCENT, WINDOW, OPEN, OPEN_MOST, PROBES, RAMP, DEADLINE);
 
     public BreakerConfig {
         new Rules().atMost("open", open, "open-most", openMost).hold();

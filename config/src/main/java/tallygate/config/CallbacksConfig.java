@@ -7,7 +7,6 @@ import tallygate.config.key.Key;
 import tallygate.config.key.Kinds;
 import tallygate.config.key.Rules;
 import tallygate.config.key.Section;
-import tallygate.config.key.Words;
 import tallygate.config.value.BindAddress;
 import tallygate.config.value.Cidr;
 
@@ -18,19 +17,17 @@ public record CallbacksConfig(
         ProxyProtocol proxyProtocol,
         List<Cidr> trustedProxies,
         LimitsConfig limits) {
-    private static final Key<BindAddress> BIND = Key.of("bind", Kinds.bind(), Words.of("callbacks.bind"))
+    private static final Key<BindAddress> BIND = Key.of("callbacks.bind", Kinds.bind())
             .or("0.0.0.0:8080")
             .atRestart()
             .ofNode();
     private static final Key<ProxyProtocol> PROXY_PROTOCOL = Key.of(
-                    "proxy-protocol", Kinds.choice(ProxyProtocol.class), Words.of("callbacks.proxy-protocol"))
+                    "callbacks.proxy-protocol", Kinds.choice(ProxyProtocol.class))
             .or("off");
-    private static final Key<List<Cidr>> TRUSTED_PROXIES = Key.of(
-                    "trusted-proxies", Kinds.cidrs(), Words.of("callbacks.trusted-proxies"))
-            .or("[]");
+    private static final Key<List<Cidr>> TRUSTED_PROXIES =
+            Key.of("callbacks.trusted-proxies", Kinds.cidrs()).or("[]");
 
-    static final Group GROUP = Group.of(
-                    "server.callbacks", Words.of("callbacks.section"), BIND, PROXY_PROTOCOL, TRUSTED_PROXIES)
+    static final Group GROUP = Group.of("server.callbacks", "callbacks.section", BIND, PROXY_PROTOCOL, TRUSTED_PROXIES)
             .with(Group.Branch.one("tls", TlsConfig.LIVE.group()), Group.Branch.one("limits", LimitsConfig.GROUP));
 
     public CallbacksConfig {

@@ -7,7 +7,6 @@ import tallygate.config.key.Group;
 import tallygate.config.key.Key;
 import tallygate.config.key.Kinds;
 import tallygate.config.key.Section;
-import tallygate.config.key.Words;
 
 /**
  * A route's scheduling and receiver protection settings.
@@ -30,17 +29,15 @@ public record CareConfig(
         Optional<OrderConfig> order,
         Optional<ProbeConfig> probe) {
     private static final Key<Integer> PRIORITY =
-            Key.of("priority", Kinds.integer(0, 9), Words.of("care.priority")).or("5");
-    private static final Key<Integer> LEAST = Key.of(
-                    "concurrency-least", Kinds.integer(1, 10_000), Words.of("care.concurrency-least"))
-            .or("2");
+            Key.of("care.priority", Kinds.integer(0, 9)).or("5");
+    private static final Key<Integer> LEAST =
+            Key.of("care.concurrency-least", Kinds.integer(1, 10_000)).or("2");
     private static final Key<Duration> SCAN =
-            Key.of("scan", Kinds.duration("10ms", "1h"), Words.of("care.scan")).or("200ms");
+            Key.of("care.scan", Kinds.duration("10ms", "1h")).or("200ms");
     private static final Key<Integer> POISON =
-            Key.of("poison", Kinds.integer(0, 100_000), Words.of("care.poison")).or("100");
+            Key.of("care.poison", Kinds.integer(0, 100_000)).or("100");
 
-    private static final Key<String> VERSION =
-            Key.of("version", Kinds.name(), Words.of("care.version")).orAbsent(Words.of("care.version.default"));
+    private static final Key<String> VERSION = Key.optional("care.version", Kinds.name());
 
     /** Keys that appear directly under the route. */
     static final List<Key<?>> KEYS = List.of(PRIORITY, LEAST, SCAN, POISON, VERSION);

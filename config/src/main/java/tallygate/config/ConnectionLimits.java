@@ -5,7 +5,6 @@ import java.util.List;
 import tallygate.config.key.Key;
 import tallygate.config.key.Kinds;
 import tallygate.config.key.Section;
-import tallygate.config.key.Words;
 
 /**
  * Limits on the number and lifetime of connections.
@@ -20,23 +19,19 @@ public record ConnectionLimits(
         int requestsPerConnectionMax,
         Duration connectionAgeMax) {
     private static final Key<Integer> CONNECTIONS = Key.of(
-                    "connections-max", Kinds.integer(1, 1_000_000), Words.of("connection-limits.connections-max"))
+                    "connection-limits.connections-max", Kinds.integer(1, 1_000_000))
             .or("10000");
     private static final Key<Integer> CONNECTIONS_PER_ADDRESS = Key.of(
-                    "connections-per-address-max",
-                    Kinds.integer(1, 1_000_000),
-                    Words.of("connection-limits.connections-per-address-max"))
+                    "connection-limits.connections-per-address-max", Kinds.integer(1, 1_000_000))
             .or("2000");
     private static final Key<Integer> HANDSHAKES = Key.of(
-                    "handshakes-max", Kinds.integer(1, 1_000_000), Words.of("connection-limits.handshakes-max"))
+                    "connection-limits.handshakes-max", Kinds.integer(1, 1_000_000))
             .or("512");
     private static final Key<Integer> REQUESTS_PER_CONNECTION = Key.of(
-                    "requests-per-connection-max",
-                    Kinds.integer(1, 1_000_000_000),
-                    Words.of("connection-limits.requests-per-connection-max"))
+                    "connection-limits.requests-per-connection-max", Kinds.integer(1, 1_000_000_000))
             .or("1000");
     private static final Key<Duration> CONNECTION_AGE = Key.of(
-                    "connection-age-max", Kinds.duration("1s", "1d"), Words.of("connection-limits.connection-age-max"))
+                    "connection-limits.connection-age-max", Kinds.duration("1s", "1d"))
             .or("5m");
 
     static final List<Key<?>> KEYS =

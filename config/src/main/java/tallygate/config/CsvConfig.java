@@ -77,21 +77,18 @@ public record CsvConfig(
     private static final Key<List<String>> REFUND = words("refund-words");
     private static final Key<List<String>> PAYOUT = words("payout-words");
     private static final Key<Unit> UNIT =
-            Key.of("unit", Kinds.choice(Unit.class), Words.of("csv.unit")).or("major");
-    private static final Key<String> CURRENCY =
-            Key.of("currency", Kinds.line(3), Words.of("csv.currency")).orAbsent(Words.of("csv.currency.default"));
+            Key.of("csv.unit", Kinds.choice(Unit.class)).or("major");
+    private static final Key<String> CURRENCY = Key.optional("csv.currency", Kinds.line(3));
     private static final Key<Charset> CHARSET = Key.of(
-                    "charset",
-                    Kinds.text(CsvConfig::charset, Charset::name, Words.of("csv.charset.format"), "^.+$"),
-                    Words.of("csv.charset"))
+                    "csv.charset",
+                    Kinds.text(CsvConfig::charset, Charset::name, Words.of("csv.charset.format"), "^.+$"))
             .or("UTF-8");
     private static final Key<String> SEPARATOR = Key.of(
-                    "separator", Kinds.choice(List.of("comma", "semicolon", "tab", "pipe")), Words.of("csv.separator"))
+                    "csv.separator", Kinds.choice(List.of("comma", "semicolon", "tab", "pipe")))
             .or("comma");
-    private static final Key<String> TIME = Key.of("time-format", Kinds.line(60), Words.of("csv.time-format"))
-            .orAbsent(Words.of("csv.time-format.default"));
+    private static final Key<String> TIME = Key.optional("csv.time-format", Kinds.line(60));
 
-    static final Group GROUP = Group.of("statements.ACCOUNT.csv", Words.of("csv.section"))
+    static final Group GROUP = Group.of("statements.ACCOUNT.csv", "csv.section")
             .plus(COLUMNS)
             .plus(List.of(
                     PAY,
@@ -107,8 +104,7 @@ public record CsvConfig(
                     TIME));
 
     private static Key<String> column(String name) {
-        Key<String> key =
-                Key.of(name, Kinds.line(200), Words.of("csv.column." + name)).orAbsent(Words.of("csv.column.default"));
+        Key<String> key = Key.of("csv.column." + name, Kinds.line(200)).orAbsent(Words.of("csv.column.default"));
         return switch (name) {
             case "net-currency", "subscription" -> key.since("0.3.0");
             case "balance" -> key.since("0.4.0");
@@ -117,8 +113,7 @@ public record CsvConfig(
     }
 
     private static Key<List<String>> words(String name) {
-        return Key.of(name, Kinds.list(Kinds.line(100), 0, 50), Words.of("csv." + name))
-                .or("[]");
+        return Key.of("csv." + name, Kinds.list(Kinds.line(100), 0, 50)).or("[]");
     }
 
     public CsvConfig {

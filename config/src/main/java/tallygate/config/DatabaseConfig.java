@@ -7,7 +7,6 @@ import tallygate.config.key.Group;
 import tallygate.config.key.Key;
 import tallygate.config.key.Kinds;
 import tallygate.config.key.Section;
-import tallygate.config.key.Words;
 import tallygate.config.value.Secret;
 
 /**
@@ -38,47 +37,40 @@ public record DatabaseConfig(
         record External(String url, String username, Secret password) implements Location {}
     }
 
-    private static final Key<JdbcUrl> URL = Key.of("url", JdbcUrl.KIND, Words.of("database.url"))
-            .orAbsent(Words.of("database.url.default"))
-            .atRestart();
-    private static final Key<String> USERNAME = Key.of("username", Kinds.line(128), Words.of("database.username"))
-            .orAbsent(Words.of("database.username.default"))
-            .atRestart();
-    private static final Key<Secret> PASSWORD = Key.of("password", Kinds.secretOrEmpty(), Words.of("database.password"))
-            .orAbsent(Words.of("database.password.default"))
-            .atRestart();
-    private static final Key<Integer> POOL_SIZE = Key.of(
-                    "pool-size", Kinds.integer(2, 500), Words.of("database.pool-size"))
-            .or("10")
-            .atRestart();
-    private static final Key<Integer> WRITERS = Key.of("writers", Kinds.integer(1, 8), Words.of("database.writers"))
-            .or("1")
-            .atRestart();
+    private static final Key<JdbcUrl> URL =
+            Key.optional("database.url", JdbcUrl.KIND).atRestart();
+    private static final Key<String> USERNAME =
+            Key.optional("database.username", Kinds.line(128)).atRestart();
+    private static final Key<Secret> PASSWORD =
+            Key.optional("database.password", Kinds.secretOrEmpty()).atRestart();
+    private static final Key<Integer> POOL_SIZE =
+            Key.of("database.pool-size", Kinds.integer(2, 500)).or("10").atRestart();
+    private static final Key<Integer> WRITERS =
+            Key.of("database.writers", Kinds.integer(1, 8)).or("1").atRestart();
 
     private static final Key<Duration> CONNECT_TIMEOUT = Key.of(
-                    "connect-timeout", Kinds.duration("100ms", "30s"), Words.of("database.connect-timeout"))
+                    "database.connect-timeout", Kinds.duration("100ms", "30s"))
             .or("2s")
             .atRestart();
     private static final Key<Duration> STATEMENT_TIMEOUT = Key.of(
-                    "statement-timeout", Kinds.duration("1s", "10m"), Words.of("database.statement-timeout"))
+                    "database.statement-timeout", Kinds.duration("1s", "10m"))
             .or("30s")
             .atRestart();
 
     private static final Key<List<String>> ACCEPT_FINDINGS = Key.of(
-                    "accept-findings",
+                    "database.accept-findings",
                     Kinds.list(
                             Kinds.choice(
                                     List.of("innodb_doublewrite", "sync_binlog", "innodb_flush_log_at_trx_commit")),
                             0,
-                            3),
-                    Words.of("database.accept-findings"))
+                            3))
             .or("[]")
             .since("0.2.0")
             .atRestart();
 
     static final Group GROUP = Group.of(
                     "database",
-                    Words.of("database.section"),
+                    "database.section",
                     URL,
                     USERNAME,
                     PASSWORD,

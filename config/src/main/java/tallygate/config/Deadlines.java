@@ -6,7 +6,6 @@ import tallygate.config.key.Key;
 import tallygate.config.key.Kinds;
 import tallygate.config.key.Rules;
 import tallygate.config.key.Section;
-import tallygate.config.key.Words;
 import tallygate.config.value.Size;
 
 /**
@@ -21,25 +20,19 @@ import tallygate.config.value.Size;
  */
 public record Deadlines(
         Duration header, Duration body, Size bodyRateMin, Duration answer, Duration idle, Duration write) {
-    private static final Key<Duration> HEADER = Key.of(
-                    "header-timeout", Kinds.duration("100ms", "5m"), Words.of("deadlines.header-timeout"))
-            .or("5s");
-    private static final Key<Duration> BODY = Key.of(
-                    "body-timeout", Kinds.duration("100ms", "5m"), Words.of("deadlines.body-timeout"))
-            .or("10s");
-    private static final Key<Size> BODY_RATE = Key.of(
-                    "body-rate-min", Kinds.size("0B", "1MiB"), Words.of("deadlines.body-rate-min"))
-            .or("512B");
-    private static final Key<Duration> ANSWER = Key.of(
-                    "answer-deadline", Kinds.duration("500ms", "30s"), Words.of("deadlines.answer-deadline"))
+    private static final Key<Duration> HEADER =
+            Key.of("deadlines.header-timeout", Kinds.duration("100ms", "5m")).or("5s");
+    private static final Key<Duration> BODY =
+            Key.of("deadlines.body-timeout", Kinds.duration("100ms", "5m")).or("10s");
+    private static final Key<Size> BODY_RATE =
+            Key.of("deadlines.body-rate-min", Kinds.size("0B", "1MiB")).or("512B");
+    private static final Key<Duration> ANSWER = Key.of("deadlines.answer-deadline", Kinds.duration("500ms", "30s"))
             .or("3s")
             .atRestart();
-    private static final Key<Duration> IDLE = Key.of(
-                    "idle-timeout", Kinds.duration("1s", "1h"), Words.of("deadlines.idle-timeout"))
-            .or("75s");
-    private static final Key<Duration> WRITE = Key.of(
-                    "write-timeout", Kinds.duration("100ms", "5m"), Words.of("deadlines.write-timeout"))
-            .or("10s");
+    private static final Key<Duration> IDLE =
+            Key.of("deadlines.idle-timeout", Kinds.duration("1s", "1h")).or("75s");
+    private static final Key<Duration> WRITE =
+            Key.of("deadlines.write-timeout", Kinds.duration("100ms", "5m")).or("10s");
 
     static final List<Key<?>> KEYS = List.of(HEADER, BODY, BODY_RATE, ANSWER, IDLE, WRITE);
 

@@ -5,7 +5,6 @@ import tallygate.config.key.Group;
 import tallygate.config.key.Key;
 import tallygate.config.key.Kinds;
 import tallygate.config.key.Section;
-import tallygate.config.key.Words;
 import tallygate.config.value.Size;
 
 /**
@@ -15,16 +14,12 @@ import tallygate.config.value.Size;
  * @param memory how long event ids are kept; older events are held instead of delivered
  */
 public record DedupConfig(Size cacheBytes, Duration memory) {
-    private static final Key<Size> CACHE_BYTES = Key.of(
-                    "cache-bytes", Kinds.size("0B", "16GiB"), Words.of("dedup.cache-bytes"))
-            .or("64MiB")
-            .atRestart();
-    private static final Key<Duration> MEMORY = Key.of(
-                    "memory", Kinds.duration("2d", "3650d"), Words.of("dedup.memory"))
-            .or("400d")
-            .atRestart();
+    private static final Key<Size> CACHE_BYTES =
+            Key.of("dedup.cache-bytes", Kinds.size("0B", "16GiB")).or("64MiB").atRestart();
+    private static final Key<Duration> MEMORY =
+            Key.of("dedup.memory", Kinds.duration("2d", "3650d")).or("400d").atRestart();
 
-    static final Group GROUP = Group.of("dedup", Words.of("dedup.section"), CACHE_BYTES, MEMORY);
+    static final Group GROUP = Group.of("dedup", "dedup.section", CACHE_BYTES, MEMORY);
 
     public DedupConfig {
         if (!memory.isPositive()) {

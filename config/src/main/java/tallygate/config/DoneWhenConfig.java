@@ -6,7 +6,6 @@ import tallygate.config.key.Key;
 import tallygate.config.key.Kinds;
 import tallygate.config.key.Rules;
 import tallygate.config.key.Section;
-import tallygate.config.key.Words;
 
 /**
  * When a task that was published to a broker succeeds.
@@ -23,15 +22,12 @@ public record DoneWhenConfig(Event event, Duration resultWait, Duration resultWi
         PUBLISHED
     }
 
-    private static final Key<Event> DONE_WHEN = Key.of(
-                    "done-when", Kinds.choice(Event.class), Words.of("done-when.done-when"))
-            .or("result");
-    private static final Key<Duration> RESULT_WAIT = Key.of(
-                    "result-wait", Kinds.duration("0s", "10m"), Words.of("done-when.result-wait"))
-            .or("10s");
-    private static final Key<Duration> RESULT_WITHIN = Key.of(
-                    "result-within", Kinds.duration("1s", "1h"), Words.of("done-when.result-within"))
-            .or("10m");
+    private static final Key<Event> DONE_WHEN =
+            Key.of("done-when.done-when", Kinds.choice(Event.class)).or("result");
+    private static final Key<Duration> RESULT_WAIT =
+            Key.of("done-when.result-wait", Kinds.duration("0s", "10m")).or("10s");
+    private static final Key<Duration> RESULT_WITHIN =
+            Key.of("done-when.result-within", Kinds.duration("1s", "1h")).or("10m");
 
     static final List<Key<?>> KEYS = List.of(DONE_WHEN, RESULT_WAIT, RESULT_WITHIN);
 

@@ -5,7 +5,6 @@ import tallygate.config.key.Group;
 import tallygate.config.key.Key;
 import tallygate.config.key.Kinds;
 import tallygate.config.key.Section;
-import tallygate.config.key.Words;
 
 /**
  * Graceful shutdown settings.
@@ -15,11 +14,11 @@ import tallygate.config.key.Words;
  */
 public record DrainConfig(Duration delay, Duration shutdownWait) {
     private static final Key<Duration> DELAY =
-            Key.of("delay", Kinds.duration("0s", "5m"), Words.of("drain.delay")).or("5s");
+            Key.of("drain.delay", Kinds.duration("0s", "5m")).or("5s");
     private static final Key<Duration> WAIT =
-            Key.of("wait", Kinds.duration("1s", "10m"), Words.of("drain.wait")).or("10s");
+            Key.of("drain.wait", Kinds.duration("1s", "10m")).or("10s");
 
-    static final Group GROUP = Group.of("server.drain", Words.of("drain.section"), DELAY, WAIT);
+    static final Group GROUP = Group.of("server.drain", "drain.section", DELAY, WAIT);
 
     public DrainConfig {
         if (delay.isNegative() || !shutdownWait.isPositive()) {

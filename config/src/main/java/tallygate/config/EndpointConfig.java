@@ -44,46 +44,38 @@ public record EndpointConfig(
         List<String> clientNames,
         Optional<Duration> replayWindow,
         Optional<Size> bodyBytesMax) {
-    private static final Key<String> NAME = Key.of("name", Kinds.name(), Words.of("endpoint.name"));
-    private static final Key<String> PROVIDER = Key.of("provider", Kinds.name(), Words.of("endpoint.provider"));
-    private static final Key<String> ACCOUNT = Key.of("account", Kinds.name(), Words.of("endpoint.account"))
-            .orAbsent(Words.of("endpoint.account.default"));
-    private static final Key<List<String>> FORMERLY = Key.of(
-                    "formerly", Kinds.list(Kinds.name(), 0, 20), Words.of("endpoint.formerly"))
-            .or("[]");
-    private static final Key<Temporal> OPENED = Key.of(
-                    "opened",
+    private static final Key<String> NAME = Key.of("endpoint.name", Kinds.name());
+    private static final Key<String> PROVIDER = Key.of("endpoint.provider", Kinds.name());
+    private static final Key<String> ACCOUNT = Key.optional("endpoint.account", Kinds.name());
+    private static final Key<List<String>> FORMERLY =
+            Key.of("endpoint.formerly", Kinds.list(Kinds.name(), 0, 20)).or("[]");
+    private static final Key<Temporal> OPENED = Key.optional(
+                    "endpoint.opened",
                     Kinds.text(
                             EndpointConfig::parseOpening,
                             Temporal::toString,
                             Words.of("endpoint.opened.format"),
-                            "^[0-9]{4}-[0-9]{2}-[0-9]{2}(T.+)?$"),
-                    Words.of("endpoint.opened"))
-            .orAbsent(Words.of("endpoint.opened.default"))
+                            "^[0-9]{4}-[0-9]{2}-[0-9]{2}(T.+)?$"))
             .since("0.5.0");
-    private static final Key<String> PATH =
-            Key.of("path", AliasPath.KIND, Words.of("endpoint.path")).orAbsent(Words.of("endpoint.path.default"));
-    private static final Key<String> ROUTE = Key.of("route", Kinds.name(), Words.of("endpoint.route"));
+    private static final Key<String> PATH = Key.optional("endpoint.path", AliasPath.KIND);
+    private static final Key<String> ROUTE = Key.of("endpoint.route", Kinds.name());
     private static final Key<List<String>> ADDITIONAL_ROUTES = Key.of(
-                    "additional-routes", Kinds.list(Kinds.name(), 0, 16), Words.of("endpoint.additional-routes"))
+                    "endpoint.additional-routes", Kinds.list(Kinds.name(), 0, 16))
             .or("[]")
             .since("0.2.0");
     private static final Key<List<Cidr>> ALLOW_FROM =
-            Key.of("allow-from", Kinds.cidrs(), Words.of("endpoint.allow-from")).or("[]");
-    private static final Key<List<String>> CLIENT_NAMES = Key.of(
-                    "client-names", Kinds.list(Kinds.line(255), 0, 100), Words.of("endpoint.client-names"))
-            .or("[]");
-    private static final Key<Duration> REPLAY_WINDOW = Key.of(
-                    "replay-window", Kinds.duration("1s", "30d"), Words.of("endpoint.replay-window"))
-            .orAbsent(Words.of("endpoint.replay-window.default"));
+            Key.of("endpoint.allow-from", Kinds.cidrs()).or("[]");
+    private static final Key<List<String>> CLIENT_NAMES =
+            Key.of("endpoint.client-names", Kinds.list(Kinds.line(255), 0, 100)).or("[]");
+    private static final Key<Duration> REPLAY_WINDOW =
+            Key.optional("endpoint.replay-window", Kinds.duration("1s", "30d"));
 
-    private static final Key<Size> BODY_BYTES_MAX = Key.of(
-                    "body-bytes-max", Kinds.size("1KiB", "1GiB"), Words.of("endpoint.body-bytes-max"))
+    private static final Key<Size> BODY_BYTES_MAX = Key.of("endpoint.body-bytes-max", Kinds.size("1KiB", "1GiB"))
             .orAbsent(Words.same("server.callbacks.limits.body-bytes-max"));
 
     static final Group GROUP = Group.of(
                     "endpoints[]",
-                    Words.of("endpoint.section"),
+                    "endpoint.section",
                     NAME,
                     PROVIDER,
                     ACCOUNT,

@@ -41,15 +41,14 @@ public record GatewayConfig(
         Optional<TracingConfig> tracing,
         OutboundConfig outbound) {
     private static final Key<Path> DATA_DIR = Key.of(
-                    "data-dir", Kinds.path(Words.of("gateway.data-dir.format")), Words.of("gateway.data-dir"))
+                    "gateway.data-dir", Kinds.path(Words.of("gateway.data-dir.format")))
             .or("./data")
             .atRestart()
             .ofNode();
-    private static final Key<Mode> MODE = Key.of("mode", Kinds.choice(Mode.class), Words.of("gateway.mode"))
-            .orAbsent(Words.of("gateway.mode.default"))
-            .atRestart();
+    private static final Key<Mode> MODE =
+            Key.optional("gateway.mode", Kinds.choice(Mode.class)).atRestart();
 
-    static final Group GROUP = Group.of("", Words.of("gateway.section"), DATA_DIR, MODE)
+    static final Group GROUP = Group.of("", "gateway.section", DATA_DIR, MODE)
             .with(
                     Group.Branch.one("server", ServerConfig.GROUP),
                     Group.Branch.one("database", DatabaseConfig.GROUP),

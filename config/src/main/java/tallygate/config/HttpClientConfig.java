@@ -32,38 +32,28 @@ public record HttpClientConfig(Map<String, Secret> headers, Optional<Secret> pro
     public static final HttpClientConfig DEFAULT = new HttpClientConfig(
             Map.of(), Optional.empty(), new Tls(Optional.empty(), Optional.empty(), Optional.empty()));
 
-    static final Key<Map<String, Secret>> HEADERS = Key.of(
-                    "headers", new HeadersKind(), Words.of("http-client.headers"))
-            .orAbsent(Words.of("http-client.headers.default"))
-            .since("0.2.0");
-    static final Key<Secret> PROXY = Key.of("proxy", BrokerUrl.kind(List.of("http")), Words.of("http-client.proxy"))
+    static final Key<Map<String, Secret>> HEADERS =
+            Key.optional("http-client.headers", new HeadersKind()).since("0.2.0");
+    static final Key<Secret> PROXY = Key.of("http-client.proxy", BrokerUrl.kind(List.of("http")))
             .orAbsent(Words.same("outbound.proxy"))
             .since("0.2.0");
-    private static final Key<String> USERNAME = Key.of("username", Kinds.line(255), Words.of("http-client.username"))
-            .orAbsent(Words.of("http-client.username.default"))
+    private static final Key<String> USERNAME =
+            Key.optional("http-client.username", Kinds.line(255)).since("0.2.0");
+    private static final Key<Secret> PASSWORD =
+            Key.optional("http-client.password", Kinds.secretOrEmpty()).since("0.2.0");
+    private static final Key<Secret> BEARER =
+            Key.optional("http-client.bearer", HeadersKind.VALUE).since("0.2.0");
+    private static final Key<Path> CA =
+            Key.optional("http-client.ca", Kinds.pemFile("CERTIFICATE")).since("0.2.0");
+    private static final Key<Path> CERTIFICATE = Key.optional("http-client.certificate", Kinds.pemFile("CERTIFICATE"))
             .since("0.2.0");
-    private static final Key<Secret> PASSWORD = Key.of(
-                    "password", Kinds.secretOrEmpty(), Words.of("http-client.password"))
-            .orAbsent(Words.of("http-client.password.default"))
-            .since("0.2.0");
-    private static final Key<Secret> BEARER = Key.of("bearer", HeadersKind.VALUE, Words.of("http-client.bearer"))
-            .orAbsent(Words.of("http-client.bearer.default"))
-            .since("0.2.0");
-    private static final Key<Path> CA = Key.of("ca", Kinds.pemFile("CERTIFICATE"), Words.of("http-client.ca"))
-            .orAbsent(Words.of("http-client.ca.default"))
-            .since("0.2.0");
-    private static final Key<Path> CERTIFICATE = Key.of(
-                    "certificate", Kinds.pemFile("CERTIFICATE"), Words.of("http-client.certificate"))
-            .orAbsent(Words.of("http-client.certificate.default"))
-            .since("0.2.0");
-    private static final Key<Path> KEY = Key.of("key", Kinds.pemFile("PRIVATE KEY"), Words.of("http-client.key"))
-            .orAbsent(Words.of("http-client.key.default"))
-            .since("0.2.0");
+    private static final Key<Path> KEY =
+            Key.optional("http-client.key", Kinds.pemFile("PRIVATE KEY")).since("0.2.0");
 
-    static final Group.Branch AUTH = Group.Branch.one(
-            "auth", Group.of("auth", Words.of("http-client.auth.section"), USERNAME, PASSWORD, BEARER));
+    static final Group.Branch AUTH =
+            Group.Branch.one("auth", Group.of("auth", "http-client.auth.section", USERNAME, PASSWORD, BEARER));
     static final Group.Branch TLS =
-            Group.Branch.one("tls", Group.of("client-tls", Words.of("http-client.tls.section"), CA, CERTIFICATE, KEY));
+            Group.Branch.one("tls", Group.of("client-tls", "http-client.tls.section", CA, CERTIFICATE, KEY));
 
     public HttpClientConfig {
         headers = Collections.unmodifiableMap(new TreeMap<>(headers));

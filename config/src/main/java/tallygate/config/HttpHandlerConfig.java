@@ -9,7 +9,6 @@ import tallygate.config.key.Key;
 import tallygate.config.key.Kinds;
 import tallygate.config.key.Rules;
 import tallygate.config.key.Section;
-import tallygate.config.key.Words;
 import tallygate.config.value.Secret;
 import tallygate.config.value.StatusSet;
 
@@ -48,37 +47,29 @@ public record HttpHandlerConfig(
 
     private static final Duration DEFAULT_CONNECT_TIMEOUT = Duration.ofSeconds(2);
 
-    private static final Key<String> KIND =
-            Key.of("kind", Kinds.choice(List.of("http")), Words.of("http-handler.kind"));
-    private static final Key<URI> URL = Key.of("url", Kinds.serviceUrl(), Words.of("http-handler.url"));
-    private static final Key<Duration> TIMEOUT = Key.of(
-                    "timeout", Kinds.duration("100ms", "10m"), Words.of("http-handler.timeout"))
-            .or("5s");
-    private static final Key<Duration> CONNECT_TIMEOUT = Key.of(
-                    "connect-timeout", Kinds.duration("50ms", "1m"), Words.of("http-handler.connect-timeout"))
-            .orAbsent(Words.of("http-handler.connect-timeout.default"));
-    private static final Key<List<Secret>> SECRET = Key.of(
-                    "secret", Kinds.oneOrMore(WebhookSecret.KIND, 5), Words.of("http-handler.secret"))
-            .orAbsent(Words.of("http-handler.secret.default"));
-    private static final Key<Format> FORMAT = Key.of(
-                    "format", Kinds.choice(Format.class), Words.of("http-handler.format"))
-            .or("envelope");
-    private static final Key<StatusSet> ALREADY_DONE = Key.of(
-                    "already-done", Kinds.statuses(), Words.of("http-handler.already-done"))
-            .or("[]");
-    private static final Key<StatusSet> PERMANENT = Key.of(
-                    "permanent", Kinds.statuses(), Words.of("http-handler.permanent"))
-            .or("[]");
+    private static final Key<String> KIND = Key.of("http-handler.kind", Kinds.choice(List.of("http")));
+    private static final Key<URI> URL = Key.of("http-handler.url", Kinds.serviceUrl());
+    private static final Key<Duration> TIMEOUT =
+            Key.of("http-handler.timeout", Kinds.duration("100ms", "10m")).or("5s");
+    private static final Key<Duration> CONNECT_TIMEOUT =
+            Key.optional("http-handler.connect-timeout", Kinds.duration("50ms", "1m"));
+    private static final Key<List<Secret>> SECRET =
+            Key.optional("http-handler.secret", Kinds.oneOrMore(WebhookSecret.KIND, 5));
+    private static final Key<Format> FORMAT =
+            Key.of("http-handler.format", Kinds.choice(Format.class)).or("envelope");
+    private static final Key<StatusSet> ALREADY_DONE =
+            Key.of("http-handler.already-done", Kinds.statuses()).or("[]");
+    private static final Key<StatusSet> PERMANENT =
+            Key.of("http-handler.permanent", Kinds.statuses()).or("[]");
     private static final Key<StatusSet> RETRY =
-            Key.of("retry", Kinds.statuses(), Words.of("http-handler.retry")).or("[]");
+            Key.of("http-handler.retry", Kinds.statuses()).or("[]");
 
-    private static final Key<String> BODY = Key.of("body", Kinds.line(4000), Words.of("http-handler.body"))
-            .orAbsent(Words.of("http-handler.body.default"))
-            .since("0.3.0");
+    private static final Key<String> BODY =
+            Key.optional("http-handler.body", Kinds.line(4000)).since("0.3.0");
 
     static final Group GROUP = Group.of(
                     "http",
-                    Words.of("http-handler.section"),
+                    "http-handler.section",
                     KIND,
                     URL,
                     TIMEOUT,

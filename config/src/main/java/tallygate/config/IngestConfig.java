@@ -6,7 +6,6 @@ import tallygate.config.key.Key;
 import tallygate.config.key.Kinds;
 import tallygate.config.key.Rules;
 import tallygate.config.key.Section;
-import tallygate.config.key.Words;
 import tallygate.config.value.Size;
 
 /**
@@ -32,56 +31,42 @@ public record IngestConfig(
         Duration refusedAlertTime,
         int refusedPerSecondOfSource,
         int refusedPerSecondOfEndpoint) {
-    private static final Key<Integer> QUEUE_ROWS = Key.of(
-                    "queue-rows", Kinds.integer(1, 1_000_000), Words.of("ingest.queue-rows"))
-            .or("8192")
-            .atRestart();
-    private static final Key<Size> QUEUE_BYTES = Key.of(
-                    "queue-bytes", Kinds.size("1MiB", "16GiB"), Words.of("ingest.queue-bytes"))
+    private static final Key<Integer> QUEUE_ROWS =
+            Key.of("ingest.queue-rows", Kinds.integer(1, 1_000_000)).or("8192").atRestart();
+    private static final Key<Size> QUEUE_BYTES = Key.of("ingest.queue-bytes", Kinds.size("1MiB", "16GiB"))
             .or("64MiB")
             .atRestart();
-    private static final Key<Integer> BATCH_ROWS = Key.of(
-                    "batch-rows-max", Kinds.integer(1, 256), Words.of("ingest.batch-rows-max"))
-            .or("256")
-            .atRestart();
-    private static final Key<Size> BATCH_BYTES = Key.of(
-                    "batch-bytes-max", Kinds.size("64KiB", "64MiB"), Words.of("ingest.batch-bytes-max"))
+    private static final Key<Integer> BATCH_ROWS =
+            Key.of("ingest.batch-rows-max", Kinds.integer(1, 256)).or("256").atRestart();
+    private static final Key<Size> BATCH_BYTES = Key.of("ingest.batch-bytes-max", Kinds.size("64KiB", "64MiB"))
             .or("4MiB")
             .atRestart();
-    private static final Key<Integer> VERIFY_THREADS = Key.of(
-                    "verify-threads", Kinds.integer(1, 256), Words.of("ingest.verify-threads"))
-            .or("2")
-            .atRestart();
-    private static final Key<Integer> VERIFY_QUEUE = Key.of(
-                    "verify-queue", Kinds.integer(1, 100_000), Words.of("ingest.verify-queue"))
-            .or("1024")
-            .atRestart();
+    private static final Key<Integer> VERIFY_THREADS =
+            Key.of("ingest.verify-threads", Kinds.integer(1, 256)).or("2").atRestart();
+    private static final Key<Integer> VERIFY_QUEUE =
+            Key.of("ingest.verify-queue", Kinds.integer(1, 100_000)).or("1024").atRestart();
 
     private static final Key<Integer> REFUSED_ALERT_COUNT = Key.of(
-                    "refused-alert-count", Kinds.integer(1, 1_000_000), Words.of("ingest.refused-alert-count"))
+                    "ingest.refused-alert-count", Kinds.integer(1, 1_000_000))
             .or("10")
             .atRestart();
     private static final Key<Duration> REFUSED_ALERT_TIME = Key.of(
-                    "refused-alert-time", Kinds.duration("0s", "1d"), Words.of("ingest.refused-alert-time"))
+                    "ingest.refused-alert-time", Kinds.duration("0s", "1d"))
             .or("5m")
             .atRestart();
 
     private static final Key<Integer> REFUSED_PER_SOURCE = Key.of(
-                    "refused-per-second-of-source",
-                    Kinds.integer(1, 1_000_000),
-                    Words.of("ingest.refused-per-second-of-source"))
+                    "ingest.refused-per-second-of-source", Kinds.integer(1, 1_000_000))
             .or("20")
             .atRestart();
     private static final Key<Integer> REFUSED_PER_ENDPOINT = Key.of(
-                    "refused-per-second-of-endpoint",
-                    Kinds.integer(1, 1_000_000),
-                    Words.of("ingest.refused-per-second-of-endpoint"))
+                    "ingest.refused-per-second-of-endpoint", Kinds.integer(1, 1_000_000))
             .or("500")
             .atRestart();
 
     static final Group GROUP = Group.of(
             "ingest",
-            Words.of("ingest.section"),
+            "ingest.section",
             QUEUE_ROWS,
             QUEUE_BYTES,
             BATCH_ROWS,

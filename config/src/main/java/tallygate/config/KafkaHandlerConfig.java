@@ -18,21 +18,16 @@ import tallygate.config.key.Words;
 public record KafkaHandlerConfig(
         String servers, String topic, Optional<Path> client, Duration timeout, DoneWhenConfig doneWhen)
         implements HandlerConfig {
-    private static final Key<String> KIND =
-            Key.of("kind", Kinds.choice(List.of("kafka")), Words.of("kafka-handler.kind"));
-    private static final Key<String> SERVERS = Key.of("servers", Kinds.line(1000), Words.of("kafka-handler.servers"));
-    private static final Key<String> TOPIC = Key.of("topic", Kinds.line(200), Words.of("kafka-handler.topic"));
-    static final Key<Path> CLIENT = Key.of(
-                    "client-properties",
-                    Kinds.text(Path::of, Path::toString, Words.of("kafka-handler.client-properties.format"), "^.+$"),
-                    Words.of("kafka-handler.client-properties"))
-            .orAbsent(Words.of("kafka-handler.client-properties.default"));
-    private static final Key<Duration> TIMEOUT = Key.of(
-                    "timeout", Kinds.duration("1s", "2m"), Words.of("kafka-handler.timeout"))
-            .or("10s");
+    private static final Key<String> KIND = Key.of("kafka-handler.kind", Kinds.choice(List.of("kafka")));
+    private static final Key<String> SERVERS = Key.of("kafka-handler.servers", Kinds.line(1000));
+    private static final Key<String> TOPIC = Key.of("kafka-handler.topic", Kinds.line(200));
+    static final Key<Path> CLIENT = Key.optional(
+            "kafka-handler.client-properties",
+            Kinds.text(Path::of, Path::toString, Words.of("kafka-handler.client-properties.format"), "^.+$"));
+    private static final Key<Duration> TIMEOUT =
+            Key.of("kafka-handler.timeout", Kinds.duration("1s", "2m")).or("10s");
 
-    static final Group GROUP = Group.of(
-                    "kafka", Words.of("kafka-handler.section"), KIND, SERVERS, TOPIC, CLIENT, TIMEOUT)
+    static final Group GROUP = Group.of("kafka", "kafka-handler.section", KIND, SERVERS, TOPIC, CLIENT, TIMEOUT)
             .plus(DoneWhenConfig.KEYS);
 
     @Override

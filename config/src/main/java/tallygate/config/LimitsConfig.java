@@ -2,11 +2,10 @@ package tallygate.config;
 
 import tallygate.config.key.Group;
 import tallygate.config.key.Section;
-import tallygate.config.key.Words;
 
 /** Limits of the webhook listener. A request over a limit gets an error instead of queueing. */
 public record LimitsConfig(SizeLimits sizes, ConnectionLimits connections, Deadlines deadlines) {
-    static final Group GROUP = Group.of("limits", Words.of("limits.section"))
+    static final Group GROUP = Group.of("limits", "limits.section")
             .plus(SizeLimits.KEYS)
             .plus(ConnectionLimits.KEYS)
             .plus(Deadlines.KEYS);

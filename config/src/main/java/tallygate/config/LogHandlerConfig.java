@@ -7,13 +7,12 @@ import tallygate.config.key.Group;
 import tallygate.config.key.Key;
 import tallygate.config.key.Kinds;
 import tallygate.config.key.Section;
-import tallygate.config.key.Words;
 
 /** Logs each task and marks it successful, for trials and events that need no action. */
 public record LogHandlerConfig() implements HandlerConfig {
-    private static final Key<String> KIND = Key.of("kind", Kinds.choice(List.of("log")), Words.of("log-handler.kind"));
+    private static final Key<String> KIND = Key.of("log-handler.kind", Kinds.choice(List.of("log")));
 
-    static final Group GROUP = Group.of("log", Words.of("log-handler.section"), KIND);
+    static final Group GROUP = Group.of("log", "log-handler.section", KIND);
 
     @Override
     public Duration longestCall() {

@@ -6,7 +6,6 @@ import tallygate.config.key.Group;
 import tallygate.config.key.Key;
 import tallygate.config.key.Kinds;
 import tallygate.config.key.Section;
-import tallygate.config.key.Words;
 import tallygate.config.value.BindAddress;
 
 /**
@@ -17,18 +16,18 @@ import tallygate.config.value.BindAddress;
  */
 public record ManagementConfig(
         BindAddress bind, Optional<TlsConfig> tls, Optional<OidcConfig> oidc, boolean requiresApproval) {
-    private static final Key<BindAddress> BIND = Key.of("bind", Kinds.bind(), Words.of("management.bind"))
+    private static final Key<BindAddress> BIND = Key.of("management.bind", Kinds.bind())
             .or("127.0.0.1:8081")
             .atRestart()
             .ofNode();
 
     private static final Key<String> APPROVALS = Key.of(
-                    "approvals", Kinds.choice(List.of("required", "off")), Words.of("management.approvals"))
+                    "management.approvals", Kinds.choice(List.of("required", "off")))
             .or("required")
             .atRestart()
             .since("0.2.0");
 
-    static final Group GROUP = Group.of("server.management", Words.of("management.section"), BIND, APPROVALS)
+    static final Group GROUP = Group.of("server.management", "management.section", BIND, APPROVALS)
             .with(Group.Branch.one("tls", TlsConfig.AT_RESTART.group()), Group.Branch.one("oidc", OidcConfig.GROUP));
 
     static ManagementConfig from(Section section) {

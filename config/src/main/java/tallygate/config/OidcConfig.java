@@ -45,27 +45,20 @@ public record OidcConfig(
     }
 
     private static final Key<URI> ISSUER =
-            Key.of("issuer", Kinds.serviceUrl(), Words.of("oidc.issuer")).atRestart();
+            Key.of("oidc.issuer", Kinds.serviceUrl()).atRestart();
     private static final Key<String> CLIENT_ID =
-            Key.of("client-id", Kinds.line(255), Words.of("oidc.client-id")).atRestart();
-    private static final Key<Secret> CLIENT_SECRET = Key.of(
-                    "client-secret", Kinds.secret(), Words.of("oidc.client-secret"))
-            .orAbsent(Words.of("oidc.client-secret.default"))
-            .atRestart();
-    private static final Key<URI> REDIRECT_URI = Key.of(
-                    "redirect-uri", Kinds.serviceUrl(), Words.of("oidc.redirect-uri"))
-            .atRestart();
-    private static final Key<List<String>> SCOPES = Key.of(
-                    "scopes", Kinds.list(Kinds.line(100), 1, 20), Words.of("oidc.scopes"))
+            Key.of("oidc.client-id", Kinds.line(255)).atRestart();
+    private static final Key<Secret> CLIENT_SECRET =
+            Key.optional("oidc.client-secret", Kinds.secret()).atRestart();
+    private static final Key<URI> REDIRECT_URI =
+            Key.of("oidc.redirect-uri", Kinds.serviceUrl()).atRestart();
+    private static final Key<List<String>> SCOPES = Key.of("oidc.scopes", Kinds.list(Kinds.line(100), 1, 20))
             .or("[openid, profile, email]")
             .atRestart();
-    private static final Key<String> GROUPS_CLAIM = Key.of(
-                    "groups-claim", Kinds.line(100), Words.of("oidc.groups-claim"))
-            .or("groups")
-            .atRestart();
-    private static final Key<String> NAME_CLAIM = Key.of("name-claim", Kinds.line(100), Words.of("oidc.name-claim"))
-            .or("preferred_username")
-            .atRestart();
+    private static final Key<String> GROUPS_CLAIM =
+            Key.of("oidc.groups-claim", Kinds.line(100)).or("groups").atRestart();
+    private static final Key<String> NAME_CLAIM =
+            Key.of("oidc.name-claim", Kinds.line(100)).or("preferred_username").atRestart();
     private static final Key<List<String>> ADMINS = groups("admin");
     private static final Key<List<String>> OPERATORS = groups("operator");
     private static final Key<List<String>> FINANCE = groups("finance");
@@ -73,7 +66,7 @@ public record OidcConfig(
 
     static final Group GROUP = Group.of(
             "server.management.oidc",
-            Words.of("oidc.section"),
+            "oidc.section",
             ISSUER,
             CLIENT_ID,
             CLIENT_SECRET,

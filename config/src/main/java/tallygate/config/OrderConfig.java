@@ -6,7 +6,6 @@ import tallygate.config.key.Group;
 import tallygate.config.key.Key;
 import tallygate.config.key.Kinds;
 import tallygate.config.key.Section;
-import tallygate.config.key.Words;
 
 /**
  * Runs related tasks one at a time.
@@ -33,17 +32,15 @@ public record OrderConfig(Duration settle, WhenFailed whenFailed, By by, boolean
         GO_ON
     }
 
-    private static final Key<Duration> SETTLE = Key.of("settle", Kinds.duration("1s", "10m"), Words.of("order.settle"))
-            .or("4s");
-    private static final Key<WhenFailed> WHEN_FAILED = Key.of(
-                    "when-failed", Kinds.choice(WhenFailed.class), Words.of("order.when-failed"))
-            .or("wait");
+    private static final Key<Duration> SETTLE =
+            Key.of("order.settle", Kinds.duration("1s", "10m")).or("4s");
+    private static final Key<WhenFailed> WHEN_FAILED =
+            Key.of("order.when-failed", Kinds.choice(WhenFailed.class)).or("wait");
 
-    private static final Key<By> BY = Key.of("by", Kinds.choice(By.class), Words.of("order.by"))
-            .or("order")
-            .since("0.4.0");
+    private static final Key<By> BY =
+            Key.of("order.by", Kinds.choice(By.class)).or("order").since("0.4.0");
 
-    static final Group GROUP = Group.of("order", Words.of("order.section"), BY, SETTLE, WHEN_FAILED);
+    static final Group GROUP = Group.of("order", "order.section", BY, SETTLE, WHEN_FAILED);
 
     /** Empty if the route's tasks may run in any order. */
     static Optional<OrderConfig> of(Section route, boolean sendsOriginal) {

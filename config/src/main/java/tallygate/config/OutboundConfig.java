@@ -15,27 +15,22 @@ import tallygate.config.value.UnfitException;
 public record OutboundConfig(Optional<Secret> proxy, List<String> noProxy, Optional<Path> ca) {
     private static final String HOST = "^(\\*\\.)?[A-Za-z0-9_.-]+$|^[0-9A-Fa-f]*:[0-9A-Fa-f]*:[0-9A-Fa-f:]*$";
 
-    private static final Key<Secret> PROXY = Key.of(
-                    "proxy", BrokerUrl.kind(List.of("http")), Words.of("outbound.proxy"))
-            .orAbsent(Words.of("outbound.proxy.default"))
+    private static final Key<Secret> PROXY = Key.optional("outbound.proxy", BrokerUrl.kind(List.of("http")))
             .atRestart()
             .since("0.2.0");
-    private static final Key<List<String>> NO_PROXY = Key.of(
-                    "no-proxy",
+    private static final Key<List<String>> NO_PROXY = Key.optional(
+                    "outbound.no-proxy",
                     Kinds.list(
                             Kinds.text(OutboundConfig::host, host -> host, Words.of("outbound.no-proxy.format"), HOST),
                             0,
-                            200),
-                    Words.of("outbound.no-proxy"))
-            .orAbsent(Words.of("outbound.no-proxy.default"))
+                            200))
             .atRestart()
             .since("0.2.0");
-    private static final Key<Path> CA = Key.of("ca", Kinds.pemFile("CERTIFICATE"), Words.of("outbound.ca"))
-            .orAbsent(Words.of("outbound.ca.default"))
+    private static final Key<Path> CA = Key.optional("outbound.ca", Kinds.pemFile("CERTIFICATE"))
             .atRestart()
             .since("0.2.0");
 
-    static final Group GROUP = Group.of("outbound", Words.of("outbound.section"), PROXY, NO_PROXY, CA);
+    static final Group GROUP = Group.of("outbound", "outbound.section", PROXY, NO_PROXY, CA);
 
     public OutboundConfig {
         noProxy = List.copyOf(noProxy);

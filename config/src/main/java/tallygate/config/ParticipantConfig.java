@@ -10,7 +10,6 @@ import tallygate.config.key.Group;
 import tallygate.config.key.Key;
 import tallygate.config.key.Kinds;
 import tallygate.config.key.Section;
-import tallygate.config.key.Words;
 import tallygate.config.value.Secret;
 
 /**
@@ -40,28 +39,23 @@ public record ParticipantConfig(
         KAFKA
     }
 
-    private static final Key<Kind> KIND = Key.of("kind", Kinds.choice(Kind.class), Words.of("participant.kind"))
-            .or("http");
-    private static final Key<URI> URL = Key.of("url", Kinds.serviceUrl(), Words.of("participant.url"))
-            .orAbsent(Words.of("participant.url.default"));
-    private static final Key<Duration> CONNECT_TIMEOUT = Key.of(
-                    "connect-timeout", Kinds.duration("50ms", "1m"), Words.of("participant.connect-timeout"))
-            .or("2s");
-    private static final Key<List<Secret>> SECRET = Key.of(
-                    "secret", Kinds.oneOrMore(WebhookSecret.KIND, 5), Words.of("participant.secret"))
-            .orAbsent(Words.of("participant.secret.default"));
+    private static final Key<Kind> KIND =
+            Key.of("participant.kind", Kinds.choice(Kind.class)).or("http");
+    private static final Key<URI> URL = Key.optional("participant.url", Kinds.serviceUrl());
+    private static final Key<Duration> CONNECT_TIMEOUT =
+            Key.of("participant.connect-timeout", Kinds.duration("50ms", "1m")).or("2s");
+    private static final Key<List<Secret>> SECRET =
+            Key.optional("participant.secret", Kinds.oneOrMore(WebhookSecret.KIND, 5));
 
-    private static final Key<String> SERVERS = Key.of("servers", Kinds.line(1000), Words.of("participant.servers"))
-            .orAbsent(Words.of("participant.servers.default"))
-            .since("0.2.0");
-    private static final Key<String> TOPIC = Key.of("topic", Kinds.line(200), Words.of("participant.topic"))
-            .orAbsent(Words.of("participant.topic.default"))
-            .since("0.2.0");
+    private static final Key<String> SERVERS =
+            Key.optional("participant.servers", Kinds.line(1000)).since("0.2.0");
+    private static final Key<String> TOPIC =
+            Key.optional("participant.topic", Kinds.line(200)).since("0.2.0");
     private static final Key<Path> CLIENT_PROPERTIES = KafkaHandlerConfig.CLIENT.since("0.2.0");
 
     static final Group GROUP = Group.of(
                     "sagas.participants.NAME",
-                    Words.of("participant.section"),
+                    "participant.section",
                     KIND,
                     URL,
                     CONNECT_TIMEOUT,

@@ -6,7 +6,6 @@ import java.util.Optional;
 import tallygate.config.key.Key;
 import tallygate.config.key.Kinds;
 import tallygate.config.key.Section;
-import tallygate.config.key.Words;
 import tallygate.config.value.Secret;
 
 /**
@@ -26,22 +25,17 @@ public record ParticipantQueueConfig(
         Optional<String> queueType) {
     private static final int NAME_MAX = 200;
 
-    private static final Key<Secret> BROKER = Key.of(
-                    "broker", BrokerUrl.kind(List.of("amqp", "amqps")), Words.of("participant-queue.broker"))
-            .orAbsent(Words.of("participant-queue.broker.default"));
-    private static final Key<String> EXCHANGE = Key.of(
-                    "exchange", Kinds.line(NAME_MAX), Words.of("participant-queue.exchange"))
-            .or("tallygate");
-    private static final Key<String> QUEUE = Key.of("queue", Kinds.line(NAME_MAX), Words.of("participant-queue.queue"))
-            .orAbsent(Words.of("participant-queue.queue.default"));
+    private static final Key<Secret> BROKER =
+            Key.optional("participant-queue.broker", BrokerUrl.kind(List.of("amqp", "amqps")));
+    private static final Key<String> EXCHANGE =
+            Key.of("participant-queue.exchange", Kinds.line(NAME_MAX)).or("tallygate");
+    private static final Key<String> QUEUE = Key.optional("participant-queue.queue", Kinds.line(NAME_MAX));
     private static final Key<Duration> RETRY_DELAY = Key.of(
-                    "retry-delay", Kinds.duration("100ms", "10m"), Words.of("participant-queue.retry-delay"))
+                    "participant-queue.retry-delay", Kinds.duration("100ms", "10m"))
             .or("10s");
-    static final Key<Duration> CONFIRM_WAIT = Key.of(
-                    "confirm-wait", Kinds.duration("100ms", "1m"), Words.of("participant-queue.confirm-wait"))
+    static final Key<Duration> CONFIRM_WAIT = Key.of("participant-queue.confirm-wait", Kinds.duration("100ms", "1m"))
             .or("5s");
-    static final Key<Duration> RESULT_WITHIN = Key.of(
-                    "result-within", Kinds.duration("1s", "1d"), Words.of("participant-queue.result-within"))
+    static final Key<Duration> RESULT_WITHIN = Key.of("participant-queue.result-within", Kinds.duration("1s", "1d"))
             .or("1m");
 
     static final List<Key<?>> KEYS = List.of(

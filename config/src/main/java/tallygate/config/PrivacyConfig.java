@@ -28,16 +28,14 @@ public record PrivacyConfig(List<PayloadKey> keys, Optional<Path> auditHeads) {
      */
     public record PayloadKey(String id, Secret key) {
         private static final int BYTES = 32;
-        private static final Key<String> ID =
-                Key.of("id", Kinds.name(), Words.of("privacy.id")).atRestart();
+        private static final Key<String> ID = Key.of("privacy.id", Kinds.name()).atRestart();
         private static final Key<Secret> KEY = Key.of(
-                        "key",
+                        "privacy.key",
                         Kinds.secret(Kinds.text(
-                                PayloadKey::parse, Secret::toString, Words.of("privacy.key.format"), "^.+$")),
-                        Words.of("privacy.key"))
+                                PayloadKey::parse, Secret::toString, Words.of("privacy.key.format"), "^.+$")))
                 .atRestart();
 
-        static final Group GROUP = Group.of("privacy.keys[]", Words.of("privacy.payload-key.section"), ID, KEY);
+        static final Group GROUP = Group.of("privacy.keys[]", "privacy.payload-key.section", ID, KEY);
 
         static Optional<PayloadKey> from(Section section) {
             Optional<String> id = section.required(ID);
@@ -64,13 +62,13 @@ public record PrivacyConfig(List<PayloadKey> keys, Optional<Path> auditHeads) {
     }
 
     private static final Key<Path> AUDIT_HEADS = Key.of(
-                    "audit-heads", Kinds.path(Words.of("privacy.audit-heads.format")), Words.of("privacy.audit-heads"))
+                    "privacy.audit-heads", Kinds.path(Words.of("privacy.audit-heads.format")))
             .orAbsent(Words.same("DATA-DIR/audit-heads.jsonl"))
             .atRestart()
             .ofNode();
 
-    static final Group GROUP = Group.of("privacy", Words.of("privacy.section"), AUDIT_HEADS)
-            .with(Group.Branch.list("keys", PayloadKey.GROUP));
+    static final Group GROUP =
+            Group.of("privacy", "privacy.section", AUDIT_HEADS).with(Group.Branch.list("keys", PayloadKey.GROUP));
 
     public PrivacyConfig {
         keys = List.copyOf(keys);

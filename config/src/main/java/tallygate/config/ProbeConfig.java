@@ -8,7 +8,6 @@ import tallygate.config.key.Group;
 import tallygate.config.key.Key;
 import tallygate.config.key.Kinds;
 import tallygate.config.key.Section;
-import tallygate.config.key.Words;
 import tallygate.config.value.Secret;
 
 /**
@@ -34,27 +33,23 @@ public record ProbeConfig(
         DISCREPANCY
     }
 
-    private static final Key<URI> URL = Key.of("url", Kinds.serviceUrl(), Words.of("probe.url"));
-    private static final Key<Duration> AFTER = Key.of("after", Kinds.duration("1s", "30d"), Words.of("probe.after"))
-            .or("10m");
-    private static final Key<Duration> TIMEOUT = Key.of(
-                    "timeout", Kinds.duration("100ms", "20s"), Words.of("probe.timeout"))
-            .or("5s");
-    private static final Key<List<Secret>> SECRET = Key.of(
-                    "secret", Kinds.oneOrMore(WebhookSecret.KIND, 5), Words.of("probe.secret"))
-            .orAbsent(Words.of("probe.secret.default"));
+    private static final Key<URI> URL = Key.of("probe.url", Kinds.serviceUrl());
+    private static final Key<Duration> AFTER =
+            Key.of("probe.after", Kinds.duration("1s", "30d")).or("10m");
+    private static final Key<Duration> TIMEOUT =
+            Key.of("probe.timeout", Kinds.duration("100ms", "20s")).or("5s");
+    private static final Key<List<Secret>> SECRET =
+            Key.optional("probe.secret", Kinds.oneOrMore(WebhookSecret.KIND, 5));
     private static final Key<Integer> BATCH =
-            Key.of("batch", Kinds.integer(1, 256), Words.of("probe.batch")).or("100");
-    private static final Key<Integer> ASKS_MOST = Key.of(
-                    "asks-most", Kinds.integer(1, 100), Words.of("probe.asks-most"))
-            .or("10");
-    private static final Key<WhenMissing> WHEN_MISSING = Key.of(
-                    "when-missing", Kinds.choice(WhenMissing.class), Words.of("probe.when-missing"))
-            .or("reopen");
+            Key.of("probe.batch", Kinds.integer(1, 256)).or("100");
+    private static final Key<Integer> ASKS_MOST =
+            Key.of("probe.asks-most", Kinds.integer(1, 100)).or("10");
+    private static final Key<WhenMissing> WHEN_MISSING =
+            Key.of("probe.when-missing", Kinds.choice(WhenMissing.class)).or("reopen");
 
     static final Group GROUP = Group.of(
                     "probe",
-                    Words.of("probe.section"),
+                    "probe.section",
                     URL,
                     AFTER,
                     TIMEOUT,

@@ -6,7 +6,6 @@ import java.util.Optional;
 import tallygate.config.key.Key;
 import tallygate.config.key.Kinds;
 import tallygate.config.key.Section;
-import tallygate.config.key.Words;
 
 /**
  * How {@code format: original} replaces the provider's signature.
@@ -20,15 +19,12 @@ public record ResignConfig(boolean isEnabled, Optional<Path> key, String keyId) 
 
     public static final ResignConfig DEFAULT = new ResignConfig(true, Optional.empty(), DEFAULT_KEY_ID);
 
-    static final Key<String> RESIGN = Key.of(
-                    "resign", Kinds.choice(List.of("auto", "off")), Words.of("http-handler.resign"))
+    static final Key<String> RESIGN = Key.of("http-handler.resign", Kinds.choice(List.of("auto", "off")))
             .or("auto")
             .since("0.3.0");
-    static final Key<Path> KEY = Key.of(
-                    "signing-key", Kinds.pemFile("PRIVATE KEY"), Words.of("http-handler.signing-key"))
-            .orAbsent(Words.of("http-handler.signing-key.default"))
+    static final Key<Path> KEY = Key.optional("http-handler.signing-key", Kinds.pemFile("PRIVATE KEY"))
             .since("0.3.0");
-    static final Key<String> KEY_ID = Key.of("signing-key-id", Kinds.line(128), Words.of("http-handler.signing-key-id"))
+    static final Key<String> KEY_ID = Key.of("http-handler.signing-key-id", Kinds.line(128))
             .or(DEFAULT_KEY_ID)
             .since("0.3.0");
 

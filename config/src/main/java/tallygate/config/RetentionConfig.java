@@ -5,7 +5,6 @@ import tallygate.config.key.Group;
 import tallygate.config.key.Key;
 import tallygate.config.key.Kinds;
 import tallygate.config.key.Section;
-import tallygate.config.key.Words;
 
 /**
  * Retention periods. Task rows themselves stay for {@code dedup.memory}.
@@ -16,25 +15,18 @@ import tallygate.config.key.Words;
  * @param pause the delay between batches, so that cleanup does not block ingestion
  */
 public record RetentionConfig(Duration payloads, Duration statements, int chunkRows, Duration pause) {
-    private static final Key<Duration> PAYLOADS = Key.of(
-                    "payloads", Kinds.duration("1d", "3650d"), Words.of("retention.payloads"))
+    private static final Key<Duration> PAYLOADS = Key.of("retention.payloads", Kinds.duration("1d", "3650d"))
             .or("90d")
             .atRestart();
-    private static final Key<Duration> STATEMENTS = Key.of(
-                    "statements", Kinds.duration("40d", "3650d"), Words.of("retention.statements"))
+    private static final Key<Duration> STATEMENTS = Key.of("retention.statements", Kinds.duration("40d", "3650d"))
             .or("800d")
             .atRestart();
-    private static final Key<Integer> CHUNK_ROWS = Key.of(
-                    "chunk-rows", Kinds.integer(1, 10_000), Words.of("retention.chunk-rows"))
-            .or("200")
-            .atRestart();
-    private static final Key<Duration> PAUSE = Key.of(
-                    "pause", Kinds.duration("10ms", "1m"), Words.of("retention.pause"))
-            .or("100ms")
-            .atRestart();
+    private static final Key<Integer> CHUNK_ROWS =
+            Key.of("retention.chunk-rows", Kinds.integer(1, 10_000)).or("200").atRestart();
+    private static final Key<Duration> PAUSE =
+            Key.of("retention.pause", Kinds.duration("10ms", "1m")).or("100ms").atRestart();
 
-    static final Group GROUP =
-            Group.of("retention", Words.of("retention.section"), PAYLOADS, STATEMENTS, CHUNK_ROWS, PAUSE);
+    static final Group GROUP = Group.of("retention", "retention.section", PAYLOADS, STATEMENTS, CHUNK_ROWS, PAUSE);
 
     public RetentionConfig {
         if (!payloads.isPositive() || !statements.isPositive() || chunkRows < 1) {

@@ -39,17 +39,14 @@ public record RetryConfig(
             .orAbsent(Words.of("retry.schedule.default"));
 
     private static final Key<Jitter> JITTER =
-            Key.of("jitter", Kinds.jitter(), Words.of("retry.jitter")).or("20%");
+            Key.of("retry.jitter", Kinds.jitter()).or("20%");
 
-    private static final Key<Duration> RETRY_AFTER_MAX = Key.of(
-                    "retry-after-max", Kinds.duration("1s", "1d"), Words.of("retry.retry-after-max"))
-            .or("1h");
+    private static final Key<Duration> RETRY_AFTER_MAX =
+            Key.of("retry.retry-after-max", Kinds.duration("1s", "1d")).or("1h");
 
-    private static final Key<Duration> DEADLINE = Key.of(
-                    "deadline", Kinds.duration("1s", "400d"), Words.of("retry.deadline"))
-            .orAbsent(Words.of("retry.deadline.default"));
+    private static final Key<Duration> DEADLINE = Key.optional("retry.deadline", Kinds.duration("1s", "400d"));
 
-    static final Group GROUP = Group.of("retry", Words.of("retry.section"), SCHEDULE, JITTER, RETRY_AFTER_MAX, DEADLINE)
+    static final Group GROUP = Group.of("retry", "retry.section", SCHEDULE, JITTER, RETRY_AFTER_MAX, DEADLINE)
             .with(BackoffReader.BRANCHES)
             .with(
                     Group.Branch.one("on-refused", BackoffReader.OUTCOME_GROUP),

@@ -11,7 +11,6 @@ import tallygate.config.key.Key;
 import tallygate.config.key.Kinds;
 import tallygate.config.key.Rules;
 import tallygate.config.key.Section;
-import tallygate.config.key.Words;
 import tallygate.config.source.Paths;
 import tallygate.config.value.DurationText;
 
@@ -54,48 +53,35 @@ public record RouteConfig(
         EVERY_EVENT
     }
 
-    private static final Key<Integer> CONCURRENCY = Key.of(
-                    "concurrency", Kinds.integer(1, 10_000), Words.of("route.concurrency"))
-            .or("64");
-    private static final Key<Integer> RATE = Key.of(
-                    "requests-per-second", Kinds.integer(1, 10_000), Words.of("route.requests-per-second"))
-            .orAbsent(Words.of("route.requests-per-second.default"))
-            .since("0.4.0");
-    private static final Key<Integer> WAITING = Key.of("waiting", Kinds.integer(0, 10_000), Words.of("route.waiting"))
-            .or("192");
-    private static final Key<Duration> RUN_MAX = Key.of(
-                    "run-max", Kinds.duration("100ms", "1h"), Words.of("route.run-max"))
-            .orAbsent(Words.of("route.run-max.default"));
-    private static final Key<Effects> EFFECTS = Key.of(
-                    "effects", Kinds.choice(Effects.class), Words.of("route.effects"))
-            .or("once");
-    private static final Key<List<String>> EVENTS = Key.of(
-                    "events", Kinds.list(Kinds.line(255), 1, 200), Words.of("route.events"))
-            .orAbsent(Words.of("route.events.default"))
-            .since("0.2.0");
-    private static final Key<String> SELECT = Key.of("select", Kinds.line(4_000), Words.of("route.select"))
-            .orAbsent(Words.of("route.select.default"))
-            .since("0.3.0");
-    private static final Key<Duration> SELECT_WAIT = Key.of(
-                    "select-wait", Kinds.duration("0s", "12h"), Words.of("route.select-wait"))
-            .or("5m")
-            .since("0.3.0");
-    private static final Key<Duration> ORDER_WAIT = Key.of(
-                    "order-wait", Kinds.duration("0s", "1h"), Words.of("route.order-wait"))
-            .orAbsent(Words.of("route.order-wait.default"))
-            .since("0.2.0");
+    private static final Key<Integer> CONCURRENCY =
+            Key.of("route.concurrency", Kinds.integer(1, 10_000)).or("64");
+    private static final Key<Integer> RATE =
+            Key.optional("route.requests-per-second", Kinds.integer(1, 10_000)).since("0.4.0");
+    private static final Key<Integer> WAITING =
+            Key.of("route.waiting", Kinds.integer(0, 10_000)).or("192");
+    private static final Key<Duration> RUN_MAX = Key.optional("route.run-max", Kinds.duration("100ms", "1h"));
+    private static final Key<Effects> EFFECTS =
+            Key.of("route.effects", Kinds.choice(Effects.class)).or("once");
+    private static final Key<List<String>> EVENTS =
+            Key.optional("route.events", Kinds.list(Kinds.line(255), 1, 200)).since("0.2.0");
+    private static final Key<String> SELECT =
+            Key.optional("route.select", Kinds.line(4_000)).since("0.3.0");
+    private static final Key<Duration> SELECT_WAIT =
+            Key.of("route.select-wait", Kinds.duration("0s", "12h")).or("5m").since("0.3.0");
+    private static final Key<Duration> ORDER_WAIT =
+            Key.optional("route.order-wait", Kinds.duration("0s", "1h")).since("0.2.0");
     private static final Duration SAGA_ORDER_WAIT = Duration.ofMinutes(5);
 
     private static final Duration SIBLING_WAIT = Duration.ofSeconds(10);
     private static final Duration DEFAULT_RUN_MAX = Duration.ofMinutes(1);
 
     private static final Group BIZ_TYPE = Group.of(
-                    "routes.NAME.biz-types.TYPE", Words.of("route.biz-type.section"), BizTypeConfig.SCAN)
+                    "routes.NAME.biz-types.TYPE", "route.biz-type.section", BizTypeConfig.SCAN)
             .with(Group.Branch.one("retry", RetryConfig.GROUP), Group.Branch.one("early", EarlyConfig.GROUP));
 
     static final Group GROUP = Group.of(
                     "routes.NAME",
-                    Words.of("route.section"),
+                    "route.section",
                     CONCURRENCY,
                     RATE,
                     WAITING,

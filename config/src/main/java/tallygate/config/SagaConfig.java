@@ -7,7 +7,6 @@ import tallygate.config.key.Group;
 import tallygate.config.key.Key;
 import tallygate.config.key.Kinds;
 import tallygate.config.key.Section;
-import tallygate.config.key.Words;
 
 /**
  * One version of a saga definition.
@@ -23,15 +22,14 @@ public record SagaConfig(String name, int version, Duration timeLimit, Lock lock
         NONE
     }
 
-    private static final Key<Integer> VERSION = Key.of("version", Kinds.integer(1, 1_000_000), Words.of("saga.version"))
-            .or("1");
-    private static final Key<Duration> TIME_LIMIT = Key.of(
-                    "time-limit", Kinds.duration("1s", "30d"), Words.of("saga.time-limit"))
-            .or("1h");
+    private static final Key<Integer> VERSION =
+            Key.of("saga.version", Kinds.integer(1, 1_000_000)).or("1");
+    private static final Key<Duration> TIME_LIMIT =
+            Key.of("saga.time-limit", Kinds.duration("1s", "30d")).or("1h");
     private static final Key<Lock> LOCK =
-            Key.of("lock", Kinds.choice(Lock.class), Words.of("saga.lock")).or("wait");
+            Key.of("saga.lock", Kinds.choice(Lock.class)).or("wait");
 
-    static final Group GROUP = Group.of("sagas.definitions.NAME", Words.of("saga.section"), VERSION, TIME_LIMIT, LOCK)
+    static final Group GROUP = Group.of("sagas.definitions.NAME", "saga.section", VERSION, TIME_LIMIT, LOCK)
             .with(Group.Branch.list("steps", SagaStepConfig.GROUP));
 
     public SagaConfig {

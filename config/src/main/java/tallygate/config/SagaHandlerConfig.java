@@ -7,7 +7,6 @@ import tallygate.config.key.Group;
 import tallygate.config.key.Key;
 import tallygate.config.key.Kinds;
 import tallygate.config.key.Section;
-import tallygate.config.key.Words;
 
 /**
  * Starts a saga for each task; the task is done in the same transaction.
@@ -15,11 +14,10 @@ import tallygate.config.key.Words;
  * @param saga its name among {@code sagas.definitions}
  */
 public record SagaHandlerConfig(String saga) implements HandlerConfig {
-    private static final Key<String> KIND =
-            Key.of("kind", Kinds.choice(List.of("saga")), Words.of("saga-handler.kind"));
-    private static final Key<String> SAGA = Key.of("saga", Kinds.name(), Words.of("saga-handler.saga"));
+    private static final Key<String> KIND = Key.of("saga-handler.kind", Kinds.choice(List.of("saga")));
+    private static final Key<String> SAGA = Key.of("saga-handler.saga", Kinds.name());
 
-    static final Group GROUP = Group.of("saga", Words.of("saga-handler.section"), KIND, SAGA);
+    static final Group GROUP = Group.of("saga", "saga-handler.section", KIND, SAGA);
 
     @Override
     public Duration longestCall() {

@@ -9,7 +9,6 @@ import tallygate.config.key.Group;
 import tallygate.config.key.Key;
 import tallygate.config.key.Kinds;
 import tallygate.config.key.Section;
-import tallygate.config.key.Words;
 
 /**
  * One step of a saga.
@@ -51,37 +50,29 @@ public record SagaStepConfig(
     private static final int TEXT_MAX = 500;
     private static final String DEFAULT_DELAYS = "[2s, 5s, 15s]";
 
-    private static final Key<String> NAME = Key.of("name", Kinds.name(), Words.of("saga-step.name"));
-    private static final Key<String> PARTICIPANT =
-            Key.of("participant", Kinds.name(), Words.of("saga-step.participant"));
-    private static final Key<String> ACTION = Key.of("action", Kinds.line(TEXT_MAX), Words.of("saga-step.action"));
-    private static final Key<String> COMPENSATION = Key.of(
-                    "compensation", Kinds.line(TEXT_MAX), Words.of("saga-step.compensation"))
-            .orAbsent(Words.of("saga-step.compensation.default"));
-    private static final Key<String> STATUS = Key.of("status", Kinds.line(TEXT_MAX), Words.of("saga-step.status"))
-            .orAbsent(Words.of("saga-step.status.default"));
+    private static final Key<String> NAME = Key.of("saga-step.name", Kinds.name());
+    private static final Key<String> PARTICIPANT = Key.of("saga-step.participant", Kinds.name());
+    private static final Key<String> ACTION = Key.of("saga-step.action", Kinds.line(TEXT_MAX));
+    private static final Key<String> COMPENSATION = Key.optional("saga-step.compensation", Kinds.line(TEXT_MAX));
+    private static final Key<String> STATUS = Key.optional("saga-step.status", Kinds.line(TEXT_MAX));
     private static final Key<Flag> PARALLEL = flag("parallel");
     private static final Key<Flag> PIVOT = flag("pivot");
     private static final Key<List<Duration>> RETRY = pauses("retry");
     private static final Key<List<Duration>> RETRY_COMPENSATION = pauses("retry-compensation");
-    private static final Key<Duration> TIMEOUT = Key.of(
-                    "timeout", Kinds.duration("10ms", "10m"), Words.of("saga-step.timeout"))
-            .or("5s");
-    private static final Key<Duration> FLOOR = Key.of(
-                    "timeout-floor", Kinds.duration("1ms", "10m"), Words.of("saga-step.timeout-floor"))
-            .or("500ms");
-    private static final Key<Duration> CEILING = Key.of(
-                    "timeout-ceiling", Kinds.duration("10ms", "10m"), Words.of("saga-step.timeout-ceiling"))
-            .or("20s");
-    private static final Key<Integer> FACTOR = Key.of(
-                    "timeout-factor", Kinds.integer(1, 20), Words.of("saga-step.timeout-factor"))
-            .or("4");
+    private static final Key<Duration> TIMEOUT =
+            Key.of("saga-step.timeout", Kinds.duration("10ms", "10m")).or("5s");
+    private static final Key<Duration> FLOOR =
+            Key.of("saga-step.timeout-floor", Kinds.duration("1ms", "10m")).or("500ms");
+    private static final Key<Duration> CEILING =
+            Key.of("saga-step.timeout-ceiling", Kinds.duration("10ms", "10m")).or("20s");
+    private static final Key<Integer> FACTOR =
+            Key.of("saga-step.timeout-factor", Kinds.integer(1, 20)).or("4");
     private static final Key<List<String>> INPUT = mapping("input");
     private static final Key<List<String>> OUTPUT = mapping("output");
 
     static final Group GROUP = Group.of(
             "sagas.definitions.NAME.steps",
-            Words.of("saga-step.section"),
+            "saga-step.section",
             NAME,
             PARTICIPANT,
             ACTION,
@@ -104,17 +95,16 @@ public record SagaStepConfig(
     }
 
     private static Key<Flag> flag(String name) {
-        return Key.of(name, Kinds.choice(Flag.class), Words.of("saga-step." + name))
-                .or("false");
+        return Key.of("saga-step." + name, Kinds.choice(Flag.class)).or("false");
     }
 
     private static Key<List<Duration>> pauses(String name) {
-        return Key.of(name, Kinds.list(Kinds.duration("0s", "1d"), 0, 20), Words.of("saga-step." + name))
+        return Key.of("saga-step." + name, Kinds.list(Kinds.duration("0s", "1d"), 0, 20))
                 .or(DEFAULT_DELAYS);
     }
 
     private static Key<List<String>> mapping(String name) {
-        return Key.of(name, Kinds.list(Kinds.line(TEXT_MAX), 0, 50), Words.of("saga-step." + name))
+        return Key.of("saga-step." + name, Kinds.list(Kinds.line(TEXT_MAX), 0, 50))
                 .or("[]");
     }
 

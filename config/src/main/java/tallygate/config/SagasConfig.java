@@ -25,20 +25,17 @@ public record SagasConfig(
         List<LocalTime> patrolAt,
         Map<String, ParticipantConfig> participants,
         Map<String, SagaConfig> definitions) {
-    private static final Key<Integer> CONCURRENCY = Key.of(
-                    "concurrency", Kinds.integer(1, 10_000), Words.of("sagas.concurrency"))
-            .or("256")
-            .atRestart();
+    private static final Key<Integer> CONCURRENCY =
+            Key.of("sagas.concurrency", Kinds.integer(1, 10_000)).or("256").atRestart();
     private static final Kind<LocalTime> TIME_OF_DAY = Kinds.text(
             SagasConfig::timeOfDay,
             LocalTime::toString,
             Words.of("sagas.time-of-day.format"),
             "^[0-2][0-9]:[0-5][0-9]$");
-    private static final Key<List<LocalTime>> PATROL_AT = Key.of(
-                    "patrol-at", Kinds.list(TIME_OF_DAY, 1, 24), Words.of("sagas.patrol-at"))
-            .or("[\"01:00\", \"13:00\"]");
+    private static final Key<List<LocalTime>> PATROL_AT =
+            Key.of("sagas.patrol-at", Kinds.list(TIME_OF_DAY, 1, 24)).or("[\"01:00\", \"13:00\"]");
 
-    static final Group GROUP = Group.of("sagas", Words.of("sagas.section"), CONCURRENCY, PATROL_AT)
+    static final Group GROUP = Group.of("sagas", "sagas.section", CONCURRENCY, PATROL_AT)
             .with(
                     Group.Branch.map("participants", ParticipantConfig.GROUP),
                     Group.Branch.map("definitions", SagaConfig.GROUP));

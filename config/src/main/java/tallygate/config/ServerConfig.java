@@ -6,7 +6,6 @@ import tallygate.config.key.Group;
 import tallygate.config.key.Key;
 import tallygate.config.key.Kinds;
 import tallygate.config.key.Section;
-import tallygate.config.key.Words;
 
 /**
  * Listeners, start-up and shutdown.
@@ -15,14 +14,12 @@ import tallygate.config.key.Words;
  */
 public record ServerConfig(
         CallbacksConfig callbacks, ManagementConfig management, DrainConfig drain, Optional<Duration> warmUp) {
-    private static final Key<Duration> WARM_UP = Key.of(
-                    "warm-up", Kinds.duration("0s", "1m"), Words.of("server.warm-up"))
-            .orAbsent(Words.of("server.warm-up.default"))
+    private static final Key<Duration> WARM_UP = Key.optional("server.warm-up", Kinds.duration("0s", "1m"))
             .since("0.2.0")
             .atRestart()
             .ofNode();
 
-    static final Group GROUP = Group.of("server", Words.of("server.section"), WARM_UP)
+    static final Group GROUP = Group.of("server", "server.section", WARM_UP)
             .with(
                     Group.Branch.one("callbacks", CallbacksConfig.GROUP),
                     Group.Branch.one("management", ManagementConfig.GROUP),

@@ -5,7 +5,6 @@ import tallygate.config.key.Key;
 import tallygate.config.key.Kinds;
 import tallygate.config.key.Rules;
 import tallygate.config.key.Section;
-import tallygate.config.key.Words;
 import tallygate.config.value.Size;
 
 /**
@@ -21,26 +20,19 @@ public record SizeLimits(
         Size bodyBytesMax,
         Size bodyBytesInFlightMax,
         int inFlightMax) {
-    private static final Key<Size> LINE_BYTES = Key.of(
-                    "line-bytes-max", Kinds.size("512B", "64KiB"), Words.of("size-limits.line-bytes-max"))
-            .or("4KiB");
-    private static final Key<Size> HEADER_BYTES = Key.of(
-                    "header-bytes-max", Kinds.size("1KiB", "1MiB"), Words.of("size-limits.header-bytes-max"))
-            .or("8KiB");
-    private static final Key<Integer> HEADER_COUNT = Key.of(
-                    "header-count-max", Kinds.integer(8, 1000), Words.of("size-limits.header-count-max"))
-            .or("64");
-    private static final Key<Size> BODY_BYTES = Key.of(
-                    "body-bytes-max", Kinds.size("1KiB", "16MiB"), Words.of("size-limits.body-bytes-max"))
-            .or("256KiB");
+    private static final Key<Size> LINE_BYTES =
+            Key.of("size-limits.line-bytes-max", Kinds.size("512B", "64KiB")).or("4KiB");
+    private static final Key<Size> HEADER_BYTES =
+            Key.of("size-limits.header-bytes-max", Kinds.size("1KiB", "1MiB")).or("8KiB");
+    private static final Key<Integer> HEADER_COUNT =
+            Key.of("size-limits.header-count-max", Kinds.integer(8, 1000)).or("64");
+    private static final Key<Size> BODY_BYTES =
+            Key.of("size-limits.body-bytes-max", Kinds.size("1KiB", "16MiB")).or("256KiB");
     private static final Key<Size> BODY_BYTES_IN_FLIGHT = Key.of(
-                    "body-bytes-in-flight-max",
-                    Kinds.size("1MiB", "16GiB"),
-                    Words.of("size-limits.body-bytes-in-flight-max"))
+                    "size-limits.body-bytes-in-flight-max", Kinds.size("1MiB", "16GiB"))
             .or("64MiB");
-    private static final Key<Integer> IN_FLIGHT = Key.of(
-                    "in-flight-max", Kinds.integer(1, 1_000_000), Words.of("size-limits.in-flight-max"))
-            .or("4096");
+    private static final Key<Integer> IN_FLIGHT =
+            Key.of("size-limits.in-flight-max", Kinds.integer(1, 1_000_000)).or("4096");
 
     static final List<Key<?>> KEYS =
             List.of(LINE_BYTES, HEADER_BYTES, HEADER_COUNT, BODY_BYTES, BODY_BYTES_IN_FLIGHT, IN_FLIGHT);

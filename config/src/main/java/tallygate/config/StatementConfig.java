@@ -77,92 +77,66 @@ public record StatementConfig(
     public static final List<String> FORMATS =
             List.of("wechat", "alipay", "unionpay", "stripe", "paypal", "adyen", "square", "mollie", "razorpay", "csv");
 
-    private static final Key<String> FORMAT = Key.of("format", Kinds.choice(FORMATS), Words.of("statement.format"));
-    private static final Key<List<String>> MERCHANTS = Key.of(
-                    "merchants", Kinds.list(Kinds.line(100), 0, 100), Words.of("statement.merchants"))
-            .or("[]");
-    private static final Key<ZoneId> ZONE = Key.of(
-                    "zone",
-                    Kinds.text(StatementConfig::zone, ZoneId::getId, Words.of("statement.zone.format"), "^.+$"),
-                    Words.of("statement.zone"))
-            .orAbsent(Words.of("statement.zone.default"));
-    private static final Key<Integer> POOL_BILLS = Key.of(
-                    "pool-bills", Kinds.integer(1, 60), Words.of("statement.pool-bills"))
-            .orAbsent(Words.of("statement.pool-bills.default"));
-    private static final Key<String> ORDER_PREFIX = Key.of(
-                    "order-prefix", Kinds.line(60), Words.of("statement.order-prefix"))
-            .orAbsent(Words.of("statement.order-prefix.default"));
-    private static final Key<Recover> RECOVER = Key.of(
-                    "recover", Kinds.choice(Recover.class), Words.of("statement.recover"))
-            .or("ask");
-    private static final Key<Integer> RECOVER_MAX = Key.of(
-                    "recover-max", Kinds.integer(0, 100_000), Words.of("statement.recover-max"))
-            .or("100");
-    private static final Key<Path> FOLDER = Key.of(
-                    "folder",
-                    Kinds.text(StatementConfig::folder, Path::toString, Words.of("statement.folder.format"), "^.+$"),
-                    Words.of("statement.folder"))
-            .orAbsent(Words.of("statement.folder.default"));
+    private static final Key<String> FORMAT = Key.of("statement.format", Kinds.choice(FORMATS));
+    private static final Key<List<String>> MERCHANTS =
+            Key.of("statement.merchants", Kinds.list(Kinds.line(100), 0, 100)).or("[]");
+    private static final Key<ZoneId> ZONE = Key.optional(
+            "statement.zone",
+            Kinds.text(StatementConfig::zone, ZoneId::getId, Words.of("statement.zone.format"), "^.+$"));
+    private static final Key<Integer> POOL_BILLS = Key.optional("statement.pool-bills", Kinds.integer(1, 60));
+    private static final Key<String> ORDER_PREFIX = Key.optional("statement.order-prefix", Kinds.line(60));
+    private static final Key<Recover> RECOVER =
+            Key.of("statement.recover", Kinds.choice(Recover.class)).or("ask");
+    private static final Key<Integer> RECOVER_MAX =
+            Key.of("statement.recover-max", Kinds.integer(0, 100_000)).or("100");
+    private static final Key<Path> FOLDER = Key.optional(
+            "statement.folder",
+            Kinds.text(StatementConfig::folder, Path::toString, Words.of("statement.folder.format"), "^.+$"));
 
-    private static final Key<String> FETCH = Key.of(
-                    "fetch", Kinds.choice(List.of("on", "off")), Words.of("statement.fetch"))
-            .or("off");
-    private static final Key<Duration> FETCH_AFTER = Key.of(
-                    "fetch-after", Kinds.duration("0s", "3d"), Words.of("statement.fetch-after"))
-            .orAbsent(Words.of("statement.fetch-after.default"));
-    private static final Key<Integer> FETCH_DAYS = Key.of(
-                    "fetch-days", Kinds.integer(1, 90), Words.of("statement.fetch-days"))
-            .or("7");
-    private static final Key<Integer> DISCREPANCIES_MAX = Key.of(
-                    "discrepancies-max", Kinds.integer(1, 1_000_000), Words.of("statement.discrepancies-max"))
-            .or("1000");
-    private static final Key<String> FEE_PERCENT = Key.of(
-                    "fee-percent",
-                    Kinds.text(
-                            StatementConfig::percent,
-                            text -> text,
-                            Words.of("statement.fee-percent.format"),
-                            "^[0-9]{1,2}(\\.[0-9]{1,4})?$"),
-                    Words.of("statement.fee-percent"))
-            .orAbsent(Words.of("statement.fee-percent.default"));
-    private static final Key<Integer> FEE_FIXED = Key.of(
-                    "fee-fixed", Kinds.integer(0, 1_000_000), Words.of("statement.fee-fixed"))
-            .or("0");
+    private static final Key<String> FETCH =
+            Key.of("statement.fetch", Kinds.choice(List.of("on", "off"))).or("off");
+    private static final Key<Duration> FETCH_AFTER = Key.optional("statement.fetch-after", Kinds.duration("0s", "3d"));
+    private static final Key<Integer> FETCH_DAYS =
+            Key.of("statement.fetch-days", Kinds.integer(1, 90)).or("7");
+    private static final Key<Integer> DISCREPANCIES_MAX =
+            Key.of("statement.discrepancies-max", Kinds.integer(1, 1_000_000)).or("1000");
+    private static final Key<String> FEE_PERCENT = Key.optional(
+            "statement.fee-percent",
+            Kinds.text(
+                    StatementConfig::percent,
+                    text -> text,
+                    Words.of("statement.fee-percent.format"),
+                    "^[0-9]{1,2}(\\.[0-9]{1,4})?$"));
+    private static final Key<Integer> FEE_FIXED =
+            Key.of("statement.fee-fixed", Kinds.integer(0, 1_000_000)).or("0");
 
     private static final Key<String> DATE_ORDER = Key.of(
-                    "date-order",
-                    Kinds.choice(List.of("auto", "day-first", "month-first")),
-                    Words.of("statement.date-order"))
+                    "statement.date-order", Kinds.choice(List.of("auto", "day-first", "month-first")))
             .or("auto")
             .since("0.2.0");
     private static final Key<String> DECIMAL_SEPARATOR = Key.of(
-                    "decimal-separator",
-                    Kinds.choice(List.of("auto", "point", "comma")),
-                    Words.of("statement.decimal-separator"))
+                    "statement.decimal-separator", Kinds.choice(List.of("auto", "point", "comma")))
             .or("auto")
             .since("0.2.0");
     private static final Key<List<String>> NON_PAYMENT_KINDS = Key.of(
-                    "non-payment-kinds", Kinds.list(Kinds.line(64), 0, 100), Words.of("statement.non-payment-kinds"))
+                    "statement.non-payment-kinds", Kinds.list(Kinds.line(64), 0, 100))
             .or("[]")
             .since("0.2.0");
 
-    private static final Key<String> CURRENCY = Key.of(
-                    "currency",
-                    Kinds.choice(List.of("USD", "CAD", "AUD", "GBP", "EUR", "JPY")),
-                    Words.of("statement.currency"))
-            .orAbsent(Words.of("statement.currency.default"))
+    private static final Key<String> CURRENCY = Key.optional(
+                    "statement.currency", Kinds.choice(List.of("USD", "CAD", "AUD", "GBP", "EUR", "JPY")))
             .since("0.3.0");
 
     private static final List<Key<String>> JOURNAL = Stream.of(
                     "balance", "bank", "sales", "refunds", "disputes", "fees", "other")
-            .map(role -> Key.of(role, Kinds.line(100), Words.of("journal." + role))
+            .map(role -> Key.of("journal." + role, Kinds.line(100))
                     .orAbsent(Words.of("journal.default"))
                     .since("0.4.0"))
             .toList();
 
     static final Group GROUP = Group.of(
                     "statements.ACCOUNT",
-                    Words.of("statement.section"),
+                    "statement.section",
                     FORMAT,
                     MERCHANTS,
                     ZONE,
@@ -185,7 +159,7 @@ public record StatementConfig(
                     Group.Branch.one("csv", CsvConfig.GROUP),
                     Group.Branch.one(
                             "journal",
-                            Group.of("statements.ACCOUNT.journal", Words.of("journal.section"))
+                            Group.of("statements.ACCOUNT.journal", "journal.section")
                                     .plus(JOURNAL)));
 
     public StatementConfig {

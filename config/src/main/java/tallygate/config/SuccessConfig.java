@@ -5,7 +5,6 @@ import tallygate.config.key.Group;
 import tallygate.config.key.Key;
 import tallygate.config.key.Kinds;
 import tallygate.config.key.Section;
-import tallygate.config.key.Words;
 import tallygate.config.value.StatusSet;
 
 /**
@@ -22,15 +21,13 @@ public record SuccessConfig(StatusSet status, Optional<String> body, HtmlPage ht
     }
 
     private static final Key<StatusSet> STATUS =
-            Key.of("status", Kinds.statuses(), Words.of("success.status")).or("[2xx]");
-    private static final Key<String> BODY = Key.of("body", Kinds.lineOrEmpty(1000), Words.of("success.body"))
-            .orAbsent(Words.of("success.body.default"));
-    private static final Key<HtmlPage> HTML_PAGE = Key.of(
-                    "html-page", Kinds.choice(HtmlPage.class), Words.of("success.html-page"))
+            Key.of("success.status", Kinds.statuses()).or("[2xx]");
+    private static final Key<String> BODY = Key.optional("success.body", Kinds.lineOrEmpty(1000));
+    private static final Key<HtmlPage> HTML_PAGE = Key.of("success.html-page", Kinds.choice(HtmlPage.class))
             .or("accept")
             .since("0.5.0");
 
-    static final Group GROUP = Group.of("success-when", Words.of("success.section"), STATUS, BODY, HTML_PAGE);
+    static final Group GROUP = Group.of("success-when", "success.section", STATUS, BODY, HTML_PAGE);
 
     static SuccessConfig from(Section section) {
         StatusSet status = section.value(STATUS);

@@ -7,7 +7,6 @@ import tallygate.config.key.Key;
 import tallygate.config.key.Kinds;
 import tallygate.config.key.Reload;
 import tallygate.config.key.Section;
-import tallygate.config.key.Words;
 
 /**
  * A TLS listener's PEM files, checked for readability at load time.
@@ -27,24 +26,17 @@ public record TlsConfig(Path certificate, Path key, Optional<Path> clientCa, Cli
     /** The TLS keys in one reload mode. */
     record Keys(Key<Path> certificate, Key<Path> key, Key<Path> clientCa, Key<ClientAuth> clientAuth, Group group) {
         static Keys of(Reload reload) {
-            Key<Path> certificate =
-                    when(reload, Key.of("certificate", Kinds.pemFile("CERTIFICATE"), Words.of("tls.certificate")));
-            Key<Path> key = when(reload, Key.of("key", Kinds.pemFile("PRIVATE KEY"), Words.of("tls.key")));
-            Key<Path> clientCa = when(
-                    reload,
-                    Key.of("client-ca", Kinds.pemFile("CERTIFICATE"), Words.of("tls.client-ca"))
-                            .orAbsent(Words.of("tls.client-ca.default")));
-            Key<ClientAuth> clientAuth = when(
-                    reload,
-                    Key.of("client-auth", Kinds.choice(ClientAuth.class), Words.of("tls.client-auth"))
-                            .orAbsent(Words.of("tls.client-auth.default")));
+            Key<Path> certificate = when(reload, Key.of("tls.certificate", Kinds.pemFile("CERTIFICATE")));
+            Key<Path> key = when(reload, Key.of("tls.key", Kinds.pemFile("PRIVATE KEY")));
+            Key<Path> clientCa = when(reload, Key.optional("tls.client-ca", Kinds.pemFile("CERTIFICATE")));
+            Key<ClientAuth> clientAuth = when(reload, Key.optional("tls.client-auth", Kinds.choice(ClientAuth.class)));
             return new Keys(
                     certificate, key, clientCa, clientAuth, group(reload, certificate, key, clientCa, clientAuth));
         }
 
         private static Group group(Reload reload, Key<?>... keys) {
             boolean isLive = reload == Reload.LIVE;
-            return Group.of("tls", isLive ? Words.of("tls.section.live") : Words.of("tls.section.restart"), keys);
+            return Group.of("tls", isLive ? "tls.section.live" : "tls.section.restart", keys);
         }
 
         private static <T> Key<T> when(Reload reload, Key<T> key) {

@@ -8,7 +8,6 @@ import tallygate.config.key.Key;
 import tallygate.config.key.Kinds;
 import tallygate.config.key.Rules;
 import tallygate.config.key.Section;
-import tallygate.config.key.Words;
 
 /**
  * Leasing and polling.
@@ -30,39 +29,26 @@ public record WorkConfig(
         Duration clockSkewMax) {
     private static final int DEFAULT_CONCURRENCY = 1_024;
 
-    private static final Key<Duration> LEASE = Key.of("lease", Kinds.duration("5s", "10m"), Words.of("work.lease"))
-            .or("30s")
-            .atRestart();
-    private static final Key<Duration> LEASE_PATROL = Key.of(
-                    "lease-patrol", Kinds.duration("100ms", "4s"), Words.of("work.lease-patrol"))
-            .or("2s")
-            .atRestart();
-    private static final Key<Duration> DUE_SCAN = Key.of(
-                    "due-scan", Kinds.duration("1s", "5m"), Words.of("work.due-scan"))
-            .or("10s")
-            .atRestart();
-    private static final Key<Duration> LEASE_SCAN = Key.of(
-                    "lease-scan", Kinds.duration("1s", "10m"), Words.of("work.lease-scan"))
-            .or("60s")
-            .atRestart();
-    private static final Key<Integer> CRASHES_MAX = Key.of(
-                    "crashes-max", Kinds.integer(1, 100), Words.of("work.crashes-max"))
-            .or("3")
-            .atRestart();
+    private static final Key<Duration> LEASE =
+            Key.of("work.lease", Kinds.duration("5s", "10m")).or("30s").atRestart();
+    private static final Key<Duration> LEASE_PATROL =
+            Key.of("work.lease-patrol", Kinds.duration("100ms", "4s")).or("2s").atRestart();
+    private static final Key<Duration> DUE_SCAN =
+            Key.of("work.due-scan", Kinds.duration("1s", "5m")).or("10s").atRestart();
+    private static final Key<Duration> LEASE_SCAN =
+            Key.of("work.lease-scan", Kinds.duration("1s", "10m")).or("60s").atRestart();
+    private static final Key<Integer> CRASHES_MAX =
+            Key.of("work.crashes-max", Kinds.integer(1, 100)).or("3").atRestart();
 
-    private static final Key<Integer> CONCURRENCY = Key.of(
-                    "concurrency", Kinds.integer(1, 100_000), Words.of("work.concurrency"))
-            .orAbsent(Words.of("work.concurrency.default"))
-            .atRestart();
+    private static final Key<Integer> CONCURRENCY =
+            Key.optional("work.concurrency", Kinds.integer(1, 100_000)).atRestart();
 
-    private static final Key<Duration> CLOCK_SKEW_MAX = Key.of(
-                    "clock-skew-max", Kinds.duration("1s", "24h"), Words.of("work.clock-skew-max"))
-            .or("5m")
-            .atRestart();
+    private static final Key<Duration> CLOCK_SKEW_MAX =
+            Key.of("work.clock-skew-max", Kinds.duration("1s", "24h")).or("5m").atRestart();
 
     static final Group GROUP = Group.of(
             "work",
-            Words.of("work.section"),
+            "work.section",
             LEASE,
             LEASE_PATROL,
             DUE_SCAN,

@@ -21,8 +21,9 @@ public record Group(
         hints = Map.copyOf(hints);
     }
 
-    public static Group of(String name, Words description, Key<?>... keys) {
-        return new Group(name, description, List.of(keys), List.of(), Map.of(), false);
+    /** @param message the key of its description in the {@code config} bundle */
+    public static Group of(String name, String message, Key<?>... keys) {
+        return new Group(name, Words.of(message), List.of(keys), List.of(), Map.of(), false);
     }
 
     /** Adds keys that another section shares. */

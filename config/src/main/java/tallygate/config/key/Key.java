@@ -22,7 +22,21 @@ public record Key<T>(
         record Absent(Words note) implements Fallback {}
     }
 
-    /** Creates a required, reloadable key. */
+    /**
+     * Creates a required, reloadable key.
+     *
+     * @param message the key of its description in the {@code config} bundle; the part after the last dot is its name
+     */
+    public static <T> Key<T> of(String message, Kind<T> kind) {
+        return of(message.substring(message.lastIndexOf('.') + 1), kind, Words.of(message));
+    }
+
+    /** Creates an optional key. The bundle's {@code MESSAGE.default} says what applies without it. */
+    public static <T> Key<T> optional(String message, Kind<T> kind) {
+        return of(message, kind).orAbsent(Words.of(message + ".default"));
+    }
+
+    /** Creates a required, reloadable key that shares its description with others. */
     public static <T> Key<T> of(String name, Kind<T> kind, Words description) {
         return new Key<>(name, kind, new Fallback.Required(), Reload.LIVE, false, description, "0.1.0");
     }
