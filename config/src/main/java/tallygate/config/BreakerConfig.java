@@ -12,6 +12,8 @@ import tallygate.config.key.Section;
  *
  * @param calls the minimum calls in the window before it can open; 0 disables it
  * @param percent the failure rate that opens it
+ * @param open the first open period; it doubles after each failed probe, up to {@code openMost}
+ * @param probes the calls that decide whether it closes again
  * @param ramp the ramp-up time after an outage; zero disables it
  * @param deadline the task age after which waiting counts as a failed attempt
  */
@@ -46,6 +48,14 @@ public record BreakerConfig(
 
     public BreakerConfig {
         new Rules().atMost("open", open, "open-most", openMost).hold();
+    }
+
+    public Duration openFor(int trip) {
+        Duration wait = open;
+        for (int n = 1; n < trip && wait.compareTo(openMost) < 0; n++) {
+            wait = wait.multipliedBy(2);
+        }
+        return wait.compareTo(openMost) < 0 ? wait : openMost;
     }
 
     /** The defaults. */

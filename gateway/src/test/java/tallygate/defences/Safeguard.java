@@ -69,7 +69,7 @@ enum Safeguard {
             "gateway.http.TlsTest#onlyHttp11IsOfferedToASenderThatKnowsHttp2"),
     TLS_HANDSHAKE_LIMIT(
             "gateway:gateway/http/TlsHandshakeHandler",
-            ".tryAcquire(1, connection.config().connections().handshakes());",
+            ".tryAcquire(1, connection.config().connections().handshakesMax());",
             ".tryAcquire(1, Integer.MAX_VALUE);",
             "gateway.http.TlsTest#timesOutAndLimitsHandshakes"),
     NO_EXTERNAL_ENTITIES(

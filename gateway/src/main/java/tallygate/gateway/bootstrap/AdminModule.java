@@ -16,6 +16,7 @@ import tallygate.config.EndpointConfig;
 import tallygate.config.GatewayConfig;
 import tallygate.config.HttpHandlerConfig;
 import tallygate.config.Loading;
+import tallygate.config.OidcConfig;
 import tallygate.config.RouteConfig;
 import tallygate.gateway.admin.Management;
 import tallygate.gateway.admin.account.AccountAuthenticator;
@@ -93,12 +94,10 @@ import tallygate.gateway.bootstrap.factory.ConfiguredAccounts;
 import tallygate.gateway.bootstrap.factory.ConfiguredBookingContext;
 import tallygate.gateway.bootstrap.factory.EndpointBindings;
 import tallygate.gateway.bootstrap.factory.EndpointFactory;
-import tallygate.gateway.bootstrap.factory.OidcFactory;
 import tallygate.gateway.bootstrap.factory.ReconciliationFactory;
 import tallygate.gateway.bootstrap.factory.SelectionFactory;
 import tallygate.gateway.identity.Passwords;
 import tallygate.gateway.identity.Secrets;
-import tallygate.gateway.identity.oidc.OidcSettings;
 import tallygate.gateway.identity.oidc.OidcSignIn;
 import tallygate.gateway.ingest.EndpointService;
 import tallygate.gateway.ingest.keys.KeyService;
@@ -217,7 +216,7 @@ public final class AdminModule {
         return signIn().firstAdmin();
     }
 
-    private OidcLoginService oidcLogin(OidcSettings settings) {
+    private OidcLoginService oidcLogin(OidcConfig settings) {
 
         Outbound outbound = runtime.outbound();
         OidcSignIn oidc = new OidcSignIn(settings, outbound, stores.attempts(), secrets, runtime.clock());
@@ -273,7 +272,7 @@ public final class AdminModule {
 
         // Console
         routes.addAll(new Assets().routes());
-        Optional<OidcSettings> oidc = OidcFactory.settings(config().server().management());
+        Optional<OidcConfig> oidc = config().server().management().oidc();
         routes.addAll(new LoginPages(views, signIn(), stores.identity(), pendingForms, oidc.isPresent()).routes());
         oidc.ifPresent(settings -> routes.addAll(new OidcPages(oidcLogin(settings)).routes()));
         routes.addAll(new OverviewPage(views, overview, this::coverage, new ActivityReader(stores.ledger())).routes());

@@ -5,6 +5,7 @@ import io.netty.channel.socket.SocketChannel;
 import java.net.InetAddress;
 import java.time.Duration;
 import java.util.List;
+import tallygate.config.ConnectionLimits;
 import tallygate.gateway.http.proxy.Peer;
 
 /** The phase and deadline of one connection. Shared by its pipeline handlers, on its event loop. */
@@ -129,8 +130,8 @@ final class Connection {
         requests++;
         ConnectionLimits limits = config().connections();
         return listener.isClosing()
-                || requests >= limits.requests()
-                || loop.now() - openedAt >= limits.age().toNanos();
+                || requests >= limits.requestsPerConnectionMax()
+                || loop.now() - openedAt >= limits.connectionAgeMax().toNanos();
     }
 
     /** True during a read; responses written meanwhile are flushed together. */

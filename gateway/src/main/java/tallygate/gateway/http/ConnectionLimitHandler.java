@@ -8,6 +8,7 @@ import io.netty.channel.socket.ChannelInputShutdownEvent;
 import io.netty.util.ReferenceCountUtil;
 import java.net.InetAddress;
 import java.util.Optional;
+import tallygate.config.ConnectionLimits;
 import tallygate.gateway.http.Connection.Phase;
 import tallygate.gateway.http.codec.HttpRejection;
 import tallygate.gateway.http.codec.HttpReply;
@@ -49,7 +50,7 @@ final class ConnectionLimitHandler extends ChannelDuplexHandler {
         ConnectionLimits limits = connection.config().connections();
         if (tryAcquireSlot()) {
             admit(ctx);
-        } else if (!peer.isTrusted() && listener.counts().isFull(peer.address(), limits.perAddress())) {
+        } else if (!peer.isTrusted() && listener.counts().isFull(peer.address(), limits.connectionsPerAddressMax())) {
             reject(ctx, HttpRejection.CONNECTIONS_OF_ADDRESS);
         } else {
             ctx.channel().config().setAutoRead(false);
@@ -60,7 +61,7 @@ final class ConnectionLimitHandler extends ChannelDuplexHandler {
     private boolean tryAcquireSlot() {
         return listener.counts()
                 .open()
-                .tryAcquire(1, connection.config().connections().total());
+                .tryAcquire(1, connection.config().connections().connectionsMax());
     }
 
     private void decide(ChannelHandlerContext ctx, boolean slotFreed) {
@@ -91,7 +92,7 @@ final class ConnectionLimitHandler extends ChannelDuplexHandler {
             return true;
         }
         if (!listener.counts()
-                .enter(peer.address(), connection.config().connections().perAddress())) {
+                .enter(peer.address(), connection.config().connections().connectionsPerAddressMax())) {
             leave();
             reject(ctx, HttpRejection.CONNECTIONS_OF_ADDRESS);
             return false;

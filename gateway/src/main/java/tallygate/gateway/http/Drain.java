@@ -6,6 +6,7 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import tallygate.config.DrainConfig;
 
 /**
  * Shuts a listener down in three steps: keep accepting, without keep-alive, until load balancers notice; stop accepting
@@ -66,7 +67,7 @@ final class Drain {
     }
 
     private void advance() {
-        DrainTimes times = listener.config().drain();
+        DrainConfig times = listener.config().drain();
         long now = loops.first().now();
         switch (stage) {
             case ACCEPTING -> {
@@ -86,9 +87,9 @@ final class Drain {
         }
     }
 
-    private void stopAccepting(long now, DrainTimes times) {
+    private void stopAccepting(long now, DrainConfig times) {
         stage = ListenerStage.CLOSING;
-        stageEnds = now + times.finish().toNanos();
+        stageEnds = now + times.shutdownWait().toNanos();
         server.close();
         loops.forEachConnection(
                 connection -> connection.channel().pipeline().fireUserEventTriggered(CloseIdleEvent.SHUTDOWN));
@@ -97,7 +98,7 @@ final class Drain {
                 listener.name(),
                 listener.inFlight().used(),
                 listener.counts().open().used(),
-                times.finish());
+                times.shutdownWait());
     }
 
     private void checkProgress() {

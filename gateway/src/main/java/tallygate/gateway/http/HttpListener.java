@@ -17,6 +17,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import tallygate.config.DrainConfig;
 import tallygate.gateway.http.tls.TlsContexts;
 import tallygate.gateway.http.tls.TlsFilesException;
 
@@ -105,7 +106,7 @@ public final class HttpListener implements AutoCloseable {
     }
 
     /**
-     * Shuts down according to {@link DrainTimes}; report not ready first. Each further call skips the current step.
+     * Shuts down according to {@link DrainConfig}; report not ready first. Each further call skips the current step.
      *
      * @return completed when everything is closed, with the number of requests that were cut off
      */

@@ -1,7 +1,11 @@
 package tallygate.gateway.http;
 
 import java.net.InetSocketAddress;
+import java.time.Duration;
 import java.util.Optional;
+import tallygate.config.ConnectionLimits;
+import tallygate.config.DrainConfig;
+import tallygate.config.LimitsConfig;
 import tallygate.gateway.http.codec.RequestLimits;
 import tallygate.gateway.http.proxy.Proxies;
 import tallygate.gateway.http.tls.TlsFiles;
@@ -22,7 +26,7 @@ public record ListenerConfig(
         Deadlines deadlines,
         Optional<TlsFiles> tls,
         Proxies proxies,
-        DrainTimes drain) {
+        DrainConfig drain) {
 
     /** Plain HTTP with all the defaults. */
     public static ListenerConfig plain(String name, InetSocketAddress bind, int loops) {
@@ -31,10 +35,10 @@ public record ListenerConfig(
                 bind,
                 new EventLoops(Transport.AUTO, loops, EventLoops.BACKLOG),
                 RequestLimits.defaults(),
-                ConnectionLimits.defaults(),
+                LimitsConfig.standard().connections(),
                 Deadlines.defaults(),
                 Optional.empty(),
                 Proxies.NONE,
-                DrainTimes.defaults());
+                new DrainConfig(Duration.ofSeconds(5), Duration.ofSeconds(10)));
     }
 }

@@ -24,7 +24,7 @@ final class TlsHandshakeHandler extends ChannelInboundHandlerAdapter {
     public void channelActive(ChannelHandlerContext ctx) {
         counted = listener.counts()
                 .handshakes()
-                .tryAcquire(1, connection.config().connections().handshakes());
+                .tryAcquire(1, connection.config().connections().handshakesMax());
         if (counted) {
             ctx.fireChannelActive();
         } else {

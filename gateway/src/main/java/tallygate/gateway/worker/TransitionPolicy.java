@@ -91,7 +91,7 @@ public final class TransitionPolicy {
     /** Parks the task until the breaker half-opens, with jitter. Past the deadline it counts as a failed attempt. */
     private static TaskTransition breakerOpen(LeasedTask task, WorkRoute route, Duration open, RandomGenerator random) {
         Duration deadline =
-                route.rules().breaker().orElse(RouteRules.Breaker.DEFAULT).deadline();
+                route.rules().breaker().orElse(RouteRules.DEFAULT_BREAKER).deadline();
         if (task.age().compareTo(deadline) > 0) {
             String error = "receiver unavailable and task older than " + deadline + ", so this counts as an attempt";
             return retryOrFail(

@@ -12,6 +12,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.parallel.Execution;
+import tallygate.config.DrainConfig;
 import tallygate.gateway.http.codec.HttpReply;
 
 /** How a listener ends while a load balancer still sends to it. */
@@ -30,13 +31,13 @@ class DrainTest {
 
     private static TestListener holding() {
         return TestListener.holding(s -> {
-            s.drain = new DrainTimes(Duration.ofSeconds(5), Duration.ofSeconds(10));
+            s.drain = new DrainConfig(Duration.ofSeconds(5), Duration.ofSeconds(10));
             s.deadlines = PATIENT;
         });
     }
 
     private static TestListener answering() {
-        return TestListener.answering(s -> s.drain = new DrainTimes(Duration.ofSeconds(5), Duration.ofSeconds(10)));
+        return TestListener.answering(s -> s.drain = new DrainConfig(Duration.ofSeconds(5), Duration.ofSeconds(10)));
     }
 
     private static void awaitStage(TestListener fixture, ListenerStage stage) {
@@ -113,7 +114,7 @@ class DrainTest {
     @Execution(CONCURRENT)
     void abortsAndCountsRequestsAfterTimeout() {
         try (TestListener fixture = TestListener.holding(s -> {
-                    s.drain = new DrainTimes(Duration.ZERO, Duration.ofSeconds(10));
+                    s.drain = new DrainConfig(Duration.ZERO, Duration.ofSeconds(10));
                     s.deadlines = PATIENT;
                 });
                 RawClient client = fixture.connect()) {

@@ -9,6 +9,7 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import tallygate.config.ConnectionLimits;
 import tallygate.config.ProxyProtocol;
 import tallygate.config.value.Cidr;
 import tallygate.gateway.http.codec.HttpReply;

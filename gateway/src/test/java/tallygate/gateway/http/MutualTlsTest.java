@@ -21,7 +21,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import tallygate.gateway.http.tls.ClientCertificates;
+import tallygate.config.ClientAuth;
 import tallygate.gateway.http.tls.TlsFiles;
 
 /** Client certificates: when they are required, which are trusted, and what the handler sees. */
@@ -44,7 +44,7 @@ class MutualTlsTest {
         stranger = Pem.selfSigned(directory, "stranger");
     }
 
-    private static Optional<TlsFiles> asking(ClientCertificates whom, Pem authority) {
+    private static Optional<TlsFiles> asking(ClientAuth whom, Pem authority) {
         return Optional.of(
                 new TlsFiles(server.certificate(), server.key(), Optional.of(authority.certificate()), whom));
     }
@@ -86,7 +86,7 @@ class MutualTlsTest {
     @ParameterizedTest
     @ValueSource(strings = {"TLSv1.3", "TLSv1.2"})
     void reportsOptionalClientCertificateIfPresent(String protocol) throws IOException {
-        try (TestListener fixture = TestListener.answering(s -> s.tls = asking(ClientCertificates.OPTIONAL, client))) {
+        try (TestListener fixture = TestListener.answering(s -> s.tls = asking(ClientAuth.OPTIONAL, client))) {
             assertThat(status(fixture, protocol, Optional.empty())).isEqualTo(200);
             assertThat(status(fixture, protocol, Optional.of(client))).isEqualTo(200);
             assertThat(fixture.waiting)
@@ -97,7 +97,7 @@ class MutualTlsTest {
 
     @Test
     void requestsNoCertificateInModeNone() throws IOException {
-        try (TestListener fixture = TestListener.answering(s -> s.tls = asking(ClientCertificates.NONE, client))) {
+        try (TestListener fixture = TestListener.answering(s -> s.tls = asking(ClientAuth.NONE, client))) {
             assertThat(status(fixture, "TLSv1.3", Optional.of(stranger))).isEqualTo(200);
             assertThat(fixture.waiting.getFirst().clientNames()).isEmpty();
         }
@@ -106,14 +106,14 @@ class MutualTlsTest {
     @Test
     void reloadAppliesNewAuthoritiesToNextHandshake() throws IOException {
         var settings = new Settings();
-        try (TestListener fixture = TestListener.answering(s -> s.tls = asking(ClientCertificates.REQUIRED, client))) {
+        try (TestListener fixture = TestListener.answering(s -> s.tls = asking(ClientAuth.REQUIRED, client))) {
             assertThat(status(fixture, "TLSv1.2", Optional.of(client))).isEqualTo(200);
-            settings.tls = asking(ClientCertificates.REQUIRED, stranger);
+            settings.tls = asking(ClientAuth.REQUIRED, stranger);
             fixture.listener.reload(settings.config());
             assertThat(status(fixture, "TLSv1.2", Optional.of(stranger))).isEqualTo(200);
             assertThatThrownBy(() -> status(fixture, "TLSv1.2", Optional.of(client)))
                     .isInstanceOf(IOException.class);
-            settings.tls = asking(ClientCertificates.OPTIONAL, stranger);
+            settings.tls = asking(ClientAuth.OPTIONAL, stranger);
             fixture.listener.reload(settings.config());
             assertThat(status(fixture, "TLSv1.2", Optional.empty())).isEqualTo(200);
         }
@@ -121,8 +121,8 @@ class MutualTlsTest {
 
     @Test
     void clientAuthRequiresAuthorities() {
-        assertThatThrownBy(() ->
-                        new TlsFiles(server.certificate(), server.key(), Optional.empty(), ClientCertificates.REQUIRED))
+        assertThatThrownBy(
+                        () -> new TlsFiles(server.certificate(), server.key(), Optional.empty(), ClientAuth.REQUIRED))
                 .hasMessageContaining("no authority");
     }
 }

@@ -10,6 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import tallygate.config.ConnectionLimits;
 import tallygate.gateway.http.codec.HttpReply;
 import tallygate.signature.Header;
 

@@ -4,6 +4,9 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.Optional;
+import tallygate.config.ConnectionLimits;
+import tallygate.config.DrainConfig;
+import tallygate.config.LimitsConfig;
 import tallygate.gateway.http.codec.RequestLimits;
 import tallygate.gateway.http.proxy.Proxies;
 import tallygate.gateway.http.tls.TlsFiles;
@@ -14,11 +17,11 @@ public final class Settings {
     int port = 0;
     int threads = 1;
     RequestLimits requests = RequestLimits.defaults();
-    public ConnectionLimits connections = ConnectionLimits.defaults();
+    public ConnectionLimits connections = LimitsConfig.standard().connections();
     Deadlines deadlines = Deadlines.defaults();
     Optional<TlsFiles> tls = Optional.empty();
     public Proxies proxies = Proxies.NONE;
-    DrainTimes drain = new DrainTimes(Duration.ZERO, Duration.ofSeconds(10));
+    DrainConfig drain = new DrainConfig(Duration.ZERO, Duration.ofSeconds(10));
 
     ListenerConfig config() {
         return new ListenerConfig(

@@ -30,6 +30,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import tallygate.config.ConnectionLimits;
 import tallygate.gateway.http.tls.TlsFiles;
 import tallygate.gateway.http.tls.TlsFilesException;
 

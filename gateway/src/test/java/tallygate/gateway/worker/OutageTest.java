@@ -14,6 +14,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import tallygate.callback.Outcome;
 import tallygate.config.Backoff;
+import tallygate.config.BreakerConfig;
 import tallygate.config.value.Jitter;
 import tallygate.gateway.audit.Actor;
 import tallygate.gateway.task.TaskStatus;
@@ -26,7 +27,7 @@ import tallygate.gateway.worker.policy.WorkRoute;
 /** Workers during a receiver outage and recovery. */
 class OutageTest {
     private static final Duration RAMP = Duration.ofSeconds(4);
-    private static final RouteRules.Breaker BREAKER = new RouteRules.Breaker(
+    private static final BreakerConfig BREAKER = new BreakerConfig(
             10, 50, Duration.ofSeconds(5), Duration.ofMillis(200), Duration.ofMillis(400), 2, RAMP, Duration.ofDays(1));
     private static final WorkRoute.Limits LIMITS = new WorkRoute.Limits(16, 16, Duration.ofMinutes(1));
 

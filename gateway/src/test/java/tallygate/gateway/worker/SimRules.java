@@ -7,6 +7,7 @@ import java.util.Optional;
 import tallygate.callback.Delivery;
 import tallygate.callback.Outcome;
 import tallygate.config.Backoff;
+import tallygate.config.BreakerConfig;
 import tallygate.config.value.Jitter;
 import tallygate.gateway.task.Ordering;
 import tallygate.gateway.worker.policy.ProbeRule;
@@ -44,7 +45,7 @@ final class SimRules {
         if (!plan.hasRules()) {
             return WorkerRig.WITHOUT_BREAKER;
         }
-        var breaker = new RouteRules.Breaker(
+        var breaker = new BreakerConfig(
                 2,
                 60,
                 Duration.ofSeconds(5),

@@ -198,7 +198,7 @@ class TransitionPolicyTest {
 
     @Test
     void anOpenBreakerUsesNoAttemptUntilItsDeadline() {
-        Duration deadline = RouteRules.Breaker.DEFAULT.deadline();
+        Duration deadline = RouteRules.DEFAULT_BREAKER.deadline();
         assertThat(unstarted(SkipReason.BREAKER, deadline))
                 .isInstanceOfSatisfying(
                         TaskTransition.Park.class,

@@ -16,6 +16,7 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.LongStream;
 import tallygate.callback.handler.Handler;
 import tallygate.config.Backoff;
+import tallygate.config.BreakerConfig;
 import tallygate.config.value.Jitter;
 import tallygate.gateway.alert.Alerts;
 import tallygate.gateway.alert.LoggedAlerts;
@@ -217,7 +218,7 @@ final class WorkerRig {
                 Optional.of(rule));
     }
 
-    static RouteRules withBreaker(RouteRules base, RouteRules.Breaker breaker) {
+    static RouteRules withBreaker(RouteRules base, BreakerConfig breaker) {
         return new RouteRules(
                 base.priority(),
                 base.minConcurrency(),

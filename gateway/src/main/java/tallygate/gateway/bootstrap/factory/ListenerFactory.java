@@ -2,20 +2,16 @@ package tallygate.gateway.bootstrap.factory;
 
 import java.net.InetSocketAddress;
 import tallygate.config.CallbacksConfig;
-import tallygate.config.DrainConfig;
 import tallygate.config.LimitsConfig;
 import tallygate.config.ServerConfig;
 import tallygate.config.TlsConfig;
 import tallygate.config.value.BindAddress;
-import tallygate.gateway.http.ConnectionLimits;
 import tallygate.gateway.http.Deadlines;
-import tallygate.gateway.http.DrainTimes;
 import tallygate.gateway.http.EventLoops;
 import tallygate.gateway.http.ListenerConfig;
 import tallygate.gateway.http.Transport;
 import tallygate.gateway.http.codec.RequestLimits;
 import tallygate.gateway.http.proxy.Proxies;
-import tallygate.gateway.http.tls.ClientCertificates;
 import tallygate.gateway.http.tls.TlsFiles;
 
 /** Builds listener settings from the configuration. */
@@ -30,11 +26,11 @@ public final class ListenerFactory {
                 address(callbacks.bind()),
                 new EventLoops(Transport.AUTO, loops(), EventLoops.BACKLOG),
                 requests(limits),
-                connections(limits),
+                limits.connections(),
                 deadlines(limits),
                 callbacks.tls().map(ListenerFactory::tls),
                 new Proxies(callbacks.proxyProtocol(), callbacks.trustedProxies()),
-                drain(server.drain()));
+                server.drain());
     }
 
     /** Half of the processors: the database's threads and the handlers need the others. */
@@ -56,15 +52,6 @@ public final class ListenerFactory {
                 limits.sizes().inFlightMax());
     }
 
-    private static ConnectionLimits connections(LimitsConfig limits) {
-        return new ConnectionLimits(
-                limits.connections().connectionsMax(),
-                limits.connections().connectionsPerAddressMax(),
-                limits.connections().handshakesMax(),
-                limits.connections().requestsPerConnectionMax(),
-                limits.connections().connectionAgeMax());
-    }
-
     private static Deadlines deadlines(LimitsConfig limits) {
         return new Deadlines(
                 limits.deadlines().header(),
@@ -77,18 +64,6 @@ public final class ListenerFactory {
     }
 
     public static TlsFiles tls(TlsConfig tls) {
-        return new TlsFiles(
-                tls.certificate(),
-                tls.key(),
-                tls.clientCa(),
-                switch (tls.clientAuth()) {
-                    case NONE -> ClientCertificates.NONE;
-                    case OPTIONAL -> ClientCertificates.OPTIONAL;
-                    case REQUIRED -> ClientCertificates.REQUIRED;
-                });
-    }
-
-    private static DrainTimes drain(DrainConfig drain) {
-        return new DrainTimes(drain.delay(), drain.shutdownWait());
+        return new TlsFiles(tls.certificate(), tls.key(), tls.clientCa(), tls.clientAuth());
     }
 }

@@ -12,7 +12,6 @@ import tallygate.callback.handler.HandlerTools;
 import tallygate.callback.handler.Handlers;
 import tallygate.callback.handler.HttpProbe;
 import tallygate.config.Backoff;
-import tallygate.config.BreakerConfig;
 import tallygate.config.CareConfig;
 import tallygate.config.EarlyConfig;
 import tallygate.config.OrderConfig;
@@ -123,23 +122,9 @@ public final class WorkRouteFactory {
                 care.concurrencyLeast(),
                 care.scan(),
                 care.poison(),
-                breaker(care.breaker()),
+                Optional.of(care.breaker()).filter(breaker -> breaker.calls() > 0),
                 care.order().map(WorkRouteFactory::order),
                 care.probe().map(probe -> probe(probe, tools)));
-    }
-
-    private static Optional<RouteRules.Breaker> breaker(BreakerConfig breaker) {
-        return breaker.calls() == 0
-                ? Optional.empty()
-                : Optional.of(new RouteRules.Breaker(
-                        breaker.calls(),
-                        breaker.percent(),
-                        breaker.window(),
-                        breaker.open(),
-                        breaker.openMost(),
-                        breaker.probes(),
-                        breaker.ramp(),
-                        breaker.deadline()));
     }
 
     private static ProbeRule probe(ProbeConfig probe, HandlerTools tools) {

@@ -6,6 +6,7 @@ import java.security.cert.X509Certificate;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import tallygate.config.ClientAuth;
 
 /**
  * A matching TLS key and certificate chain for the management listener.
@@ -17,7 +18,7 @@ public record ServerTls(
         PrivateKey key,
         List<X509Certificate> chain,
         Optional<List<X509Certificate>> clientAuthorities,
-        ClientCertificates clients) {
+        ClientAuth clients) {
     /** @throws TlsFilesException that names the file and what to do */
     public static ServerTls read(TlsFiles files) {
         List<X509Certificate> chain = TlsContexts.certificates(files.certificate());

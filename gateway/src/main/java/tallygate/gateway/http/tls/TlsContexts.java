@@ -57,7 +57,7 @@ public final class TlsContexts {
         }
     }
 
-    static ClientAuth clientAuth(ClientCertificates clients) {
+    static ClientAuth clientAuth(tallygate.config.ClientAuth clients) {
         return switch (clients) {
             case NONE -> ClientAuth.NONE;
             case OPTIONAL -> ClientAuth.OPTIONAL;

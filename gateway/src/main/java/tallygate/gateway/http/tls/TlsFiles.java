@@ -2,6 +2,7 @@ package tallygate.gateway.http.tls;
 
 import java.nio.file.Path;
 import java.util.Optional;
+import tallygate.config.ClientAuth;
 
 /**
  * The PEM files of a TLS listener.
@@ -11,9 +12,9 @@ import java.util.Optional;
  * @param clientAuthorities who may have issued the certificates of clients
  * @param clients whether clients show a certificate; more than none needs authorities
  */
-public record TlsFiles(Path certificate, Path key, Optional<Path> clientAuthorities, ClientCertificates clients) {
+public record TlsFiles(Path certificate, Path key, Optional<Path> clientAuthorities, ClientAuth clients) {
     public TlsFiles {
-        if (clients != ClientCertificates.NONE && clientAuthorities.isEmpty()) {
+        if (clients != ClientAuth.NONE && clientAuthorities.isEmpty()) {
             throw new IllegalArgumentException("certificates of clients are " + clients + " and no authority is known");
         }
     }
@@ -24,6 +25,6 @@ public record TlsFiles(Path certificate, Path key, Optional<Path> clientAuthorit
                 certificate,
                 key,
                 clientAuthorities,
-                clientAuthorities.isPresent() ? ClientCertificates.REQUIRED : ClientCertificates.NONE);
+                clientAuthorities.isPresent() ? ClientAuth.REQUIRED : ClientAuth.NONE);
     }
 }

@@ -8,8 +8,11 @@ import java.time.Instant;
 import java.util.Date;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import tallygate.config.OidcConfig;
 import tallygate.gateway.identity.Role;
 import tallygate.gateway.identity.Secrets;
 import tallygate.gateway.identity.User;
@@ -32,8 +35,8 @@ final class ClaimChecks {
         this.claims = claims;
     }
 
-    void source(OidcSettings settings) throws OidcRejection {
-        String client = settings.client().id();
+    void source(OidcConfig settings) throws OidcRejection {
+        String client = settings.clientId();
         require(settings.issuer().toString().equals(claims.getIssuer()), "issuer", "the token is from another issuer");
         List<String> audience = claims.getAudience();
         require(audience != null && audience.contains(client), "audience", "the token is for another client");
@@ -79,17 +82,29 @@ final class ClaimChecks {
         require(!at.isAfter(now.plus(SKEW)), "auth-time", "auth_time is in the future");
     }
 
-    VerifiedIdentity identity(OidcSettings settings) throws OidcRejection {
+    VerifiedIdentity identity(OidcConfig settings) throws OidcRejection {
         String subject = claims.getSubject() == null ? "" : claims.getSubject();
         require(!subject.isEmpty() && subject.length() <= SUBJECT_MAX, "subject", "the token has no valid subject");
         require(
                 !settings.groupsClaim().equals("email") || hasVerifiedEmail(),
                 "groups",
                 "roles are mapped by email address, but email_verified is not true");
-        Role role = settings.role(groups(settings.groupsClaim()))
-                .orElseThrow(() -> new OidcRejection("groups", "none of the user's groups is mapped to a role"));
+        Role role = role(settings.groups(), groups(settings.groupsClaim()));
         return new VerifiedIdentity(
                 settings.issuer().toString(), subject, userName(settings, subject), role, authenticatedAt());
+    }
+
+    /** The first role, in this order, to which one of the user's groups is mapped. */
+    private static Role role(OidcConfig.Groups mapped, List<String> groups) throws OidcRejection {
+        return Stream.of(
+                        Map.entry(Role.ADMIN, mapped.admin()),
+                        Map.entry(Role.OPERATOR, mapped.operator()),
+                        Map.entry(Role.FINANCE, mapped.finance()),
+                        Map.entry(Role.VIEWER, mapped.viewer()))
+                .filter(entry -> entry.getValue().stream().anyMatch(groups::contains))
+                .map(Map.Entry::getKey)
+                .findFirst()
+                .orElseThrow(() -> new OidcRejection("groups", "none of the user's groups is mapped to a role"));
     }
 
     /** Some providers send the claim as a string. */
@@ -98,7 +113,7 @@ final class ClaimChecks {
     }
 
     /** OpenID Connect allows any characters in a name. One that is not valid here keeps its valid part and gets a unique suffix. */
-    private String userName(OidcSettings settings, String subject) {
+    private String userName(OidcConfig settings, String subject) {
         String claimed = text(settings.nameClaim());
         String name = (claimed.isEmpty() && hasVerifiedEmail() ? text("email") : claimed).toLowerCase(Locale.ROOT);
         try {

@@ -24,6 +24,8 @@ import tallygate.callback.outbound.OutboundAnswer;
 import tallygate.callback.outbound.OutboundLimits;
 import tallygate.callback.outbound.OutboundRequest;
 import tallygate.callback.outbound.ServerAddress;
+import tallygate.config.OidcConfig;
+import tallygate.config.value.Secret;
 import tallygate.gateway.json.PlainJson;
 
 /**
@@ -38,13 +40,13 @@ final class OidcServer {
     private static final ObjectReader JSON =
             PlainJson.MAPPER.reader().with(StreamReadFeature.STRICT_DUPLICATE_DETECTION);
 
-    private final OidcSettings settings;
+    private final OidcConfig settings;
     private final Outbound outbound;
     private final InstantSource clock;
     private @Nullable Cached<Metadata> metadata;
     private @Nullable Cached<JWKSet> keys;
 
-    OidcServer(OidcSettings settings, Outbound outbound, InstantSource clock) {
+    OidcServer(OidcConfig settings, Outbound outbound, InstantSource clock) {
         this.settings = settings;
         this.outbound = outbound;
         this.clock = clock;
@@ -135,17 +137,17 @@ final class OidcServer {
         Map<String, String> form = new LinkedHashMap<>();
         form.put("grant_type", "authorization_code");
         form.put("code", code);
-        form.put("redirect_uri", settings.client().redirectUri().toString());
+        form.put("redirect_uri", settings.redirectUri().toString());
         form.put("code_verifier", verifier);
-        String secret = settings.client().secret();
+        String secret = settings.clientSecret().map(Secret::reveal).orElse("");
         if (secret.isEmpty()) {
-            form.put("client_id", settings.client().id());
+            form.put("client_id", settings.clientId());
         }
         OutboundRequest request = OutboundRequest.post(
                         destination(metadata().token()), "application/x-www-form-urlencoded", form(form))
                 .with("Accept", "application/json");
         if (!secret.isEmpty()) {
-            String pair = encoded(settings.client().id()) + ":" + encoded(secret);
+            String pair = encoded(settings.clientId()) + ":" + encoded(secret);
             String basic = Base64.getEncoder().encodeToString(pair.getBytes(StandardCharsets.UTF_8));
             request = request.with("Authorization", "Basic " + basic);
         }

@@ -8,6 +8,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import tallygate.callback.outbound.Outbound;
+import tallygate.config.OidcConfig;
 import tallygate.gateway.identity.Secrets;
 
 /** The authorization code flow with PKCE. A login can be completed once, within ten minutes, in the browser that started it. */
@@ -15,18 +16,14 @@ public final class OidcSignIn {
     private static final Duration ATTEMPT = Duration.ofMinutes(10);
     private static final int PARAMETER_MAX = 4_096;
 
-    private final OidcSettings settings;
+    private final OidcConfig settings;
     private final OidcServer server;
     private final LoginAttemptStore attempts;
     private final Secrets secrets;
     private final InstantSource clock;
 
     public OidcSignIn(
-            OidcSettings settings,
-            Outbound outbound,
-            LoginAttemptStore attempts,
-            Secrets secrets,
-            InstantSource clock) {
+            OidcConfig settings, Outbound outbound, LoginAttemptStore attempts, Secrets secrets, InstantSource clock) {
         this.settings = settings;
         this.server = new OidcServer(settings, outbound, clock);
         this.attempts = attempts;
@@ -76,8 +73,8 @@ public final class OidcSignIn {
                 Secrets.digest(secret.state()), returnTo, sessionKey, now, now.plus(ATTEMPT)));
         Map<String, String> query = new LinkedHashMap<>();
         query.put("response_type", "code");
-        query.put("client_id", settings.client().id());
-        query.put("redirect_uri", settings.client().redirectUri().toString());
+        query.put("client_id", settings.clientId());
+        query.put("redirect_uri", settings.redirectUri().toString());
         query.put("scope", String.join(" ", settings.scopes()));
         query.put("state", secret.state());
         query.put("nonce", secret.nonce());

@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
+import tallygate.config.BreakerConfig;
 import tallygate.gateway.runtime.MonotonicClock;
 import tallygate.gateway.worker.policy.RouteRules;
 import tallygate.gateway.worker.policy.WorkRoute;
@@ -16,7 +17,7 @@ import tallygate.gateway.worker.policy.WorkRoute;
  * lock of {@code InFlightTasks}.
  */
 public final class RouteLimiter {
-    private final RouteRules.Breaker rules;
+    private final BreakerConfig rules;
     private final Optional<CircuitBreaker> breaker;
     private final AimdLimit limit;
     private final RecoveryRamp ramp;
@@ -42,7 +43,7 @@ public final class RouteLimiter {
     }
 
     public RouteLimiter(WorkRoute route, LongSupplier nanos) {
-        this.rules = route.rules().breaker().orElse(RouteRules.Breaker.DEFAULT);
+        this.rules = route.rules().breaker().orElse(RouteRules.DEFAULT_BREAKER);
         this.nanos = nanos;
         this.limit =
                 new AimdLimit(route.rules().minConcurrency(), route.limits().concurrency());

@@ -7,22 +7,26 @@ import com.nimbusds.jwt.JWTClaimsSet;
 import java.net.URI;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import tallygate.config.OidcConfig;
 import tallygate.gateway.identity.Role;
 import tallygate.gateway.identity.User;
 
 class ClaimChecksTest {
     private static VerifiedIdentity person(String groupsClaim, Map<String, Object> claims) throws Exception {
         URI issuer = URI.create("https://id.example");
-        var settings = new OidcSettings(
+        var settings = new OidcConfig(
                 issuer,
-                new OidcSettings.Client("console", "", issuer),
+                "console",
+                Optional.empty(),
+                issuer,
                 List.of("openid"),
                 groupsClaim,
                 "preferred_username",
-                Map.of(Role.OPERATOR, List.of("oncall", "pat@shop.example")));
+                new OidcConfig.Groups(List.of(), List.of("oncall", "pat@shop.example"), List.of(), List.of()));
         return new ClaimChecks(JWTClaimsSet.parse(claims)).identity(settings);
     }
 

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
+import tallygate.config.BreakerConfig;
 import tallygate.gateway.worker.StubHandler;
 import tallygate.gateway.worker.policy.RetryPolicy;
 import tallygate.gateway.worker.policy.RouteRules;
@@ -16,7 +17,7 @@ import tallygate.gateway.worker.policy.WorkRoute;
 /** Time is ticked by hand. */
 class RouteLimiterTest {
     private static final int CONCURRENCY = 64;
-    private static final RouteRules.Breaker BREAKER = new RouteRules.Breaker(
+    private static final BreakerConfig BREAKER = new BreakerConfig(
             10,
             50,
             Duration.ofSeconds(30),
@@ -29,7 +30,7 @@ class RouteLimiterTest {
     private final AtomicLong nanos = new AtomicLong(1);
     private final RouteLimiter limiter = limiter(Optional.of(BREAKER));
 
-    private RouteLimiter limiter(Optional<RouteRules.Breaker> breaker) {
+    private RouteLimiter limiter(Optional<BreakerConfig> breaker) {
         var rules = new RouteRules(5, 2, Duration.ofMillis(200), 0, breaker, Optional.empty(), Optional.empty());
         var limits = new WorkRoute.Limits(CONCURRENCY, 0, Duration.ofMinutes(1));
         return new RouteLimiter(
