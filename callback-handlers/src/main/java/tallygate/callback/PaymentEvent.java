@@ -97,25 +97,35 @@ public record PaymentEvent(
 
     /** Replaces the content and keeps the original digest. */
     public PaymentEvent withContent(byte[] other) {
-        return copy(bizId, effect, other, facts);
+        return copy(eventId, bizId, effect, other, hold, facts);
     }
 
     /** Replaces the payment facts and keeps the original digest. */
     public PaymentEvent withFacts(PaymentFacts other) {
-        return copy(bizId, effect, content, other);
+        return copy(eventId, bizId, effect, content, hold, other);
     }
 
     /** Replaces the order and keeps the original digest. */
     public PaymentEvent withOrder(String order, int rank) {
-        return copy(order, effect, content, facts.withOrderRank(rank));
+        return copy(eventId, order, effect, content, hold, facts.withOrderRank(rank));
     }
 
     /** Adds an effect and keeps the original digest. */
     public PaymentEvent withEffect(EffectKind kind, String reference) {
-        return copy(bizId, Optional.of(new Effect(kind.code(), reference)), content, facts);
+        return copy(eventId, bizId, Optional.of(new Effect(kind.code(), reference)), content, hold, facts);
     }
 
-    private PaymentEvent copy(String bizId, Optional<Effect> effect, byte[] content, PaymentFacts facts) {
+    public PaymentEvent withIds(String otherEventId, String order) {
+        return copy(otherEventId, order, effect, content, hold, facts);
+    }
+
+    /** The event as its endpoint's settings read it. */
+    public PaymentEvent withSettings(String order, String otherHold, PaymentFacts otherFacts) {
+        return copy(eventId, order, effect, content, otherHold, otherFacts);
+    }
+
+    private PaymentEvent copy(
+            String eventId, String bizId, Optional<Effect> effect, byte[] content, String hold, PaymentFacts facts) {
         return new PaymentEvent(
                 eventId,
                 eventType,

@@ -35,14 +35,16 @@ public record HttpConfig(
         secrets.forEach(WebhookSigner::key);
     }
 
-    public HttpConfig(URI url, Format format, Timeouts timeouts, List<String> secrets, Answers answers) {
-        this(url, format, timeouts, secrets, answers, ClientOptions.DEFAULT, Optional.empty());
-    }
-
     /** Envelope format with a 5 s timeout. */
     public static HttpConfig of(URI url) {
         return new HttpConfig(
-                url, new Format.Envelope(), Timeouts.of(Duration.ofSeconds(5)), List.of(), Answers.DEFAULT);
+                url,
+                new Format.Envelope(),
+                Timeouts.of(Duration.ofSeconds(5)),
+                List.of(),
+                Answers.DEFAULT,
+                ClientOptions.DEFAULT,
+                Optional.empty());
     }
 
     /** What the receiver gets. */

@@ -23,6 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import tallygate.callback.Outcome;
+import tallygate.callback.outbound.ClientOptions;
 
 class HttpHandlerTest {
     private static final Instant NOW = Instant.parse("2026-11-30T10:00:30Z");
@@ -121,8 +122,14 @@ class HttpHandlerTest {
             int status = Integer.parseInt(expected.substring(0, 3));
             HttpConfig config =
                     HttpConfig.of(receiver(_ -> Receiver.Answer.of(status)).url("/events"));
-            Handler handler =
-                    handler(new HttpConfig(config.url(), config.format(), config.timeouts(), List.of(), answers));
+            Handler handler = handler(new HttpConfig(
+                    config.url(),
+                    config.format(),
+                    config.timeouts(),
+                    List.of(),
+                    answers,
+                    ClientOptions.DEFAULT,
+                    Optional.empty()));
             assertThat(handler.handle(Deliveries.plain()).getClass().getSimpleName())
                     .isEqualTo(expected.substring(4));
         }

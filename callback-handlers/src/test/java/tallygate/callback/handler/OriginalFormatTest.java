@@ -37,7 +37,9 @@ class OriginalFormatTest {
                 new HttpConfig.Format.Original(success),
                 HttpConfig.Timeouts.of(Duration.ofSeconds(5)),
                 List.of(),
-                HttpConfig.Answers.DEFAULT);
+                HttpConfig.Answers.DEFAULT,
+                ClientOptions.DEFAULT,
+                Optional.empty());
         Handler handler = Handlers.of(config, TOOLS);
         try {
             return handler.handle(delivery);

@@ -46,8 +46,7 @@ final class PaymentModule {
                     RouteConfig settings =
                             Objects.requireNonNull(config.routes().get(route.name()));
                     Handler handler = wrap(route.handler(), settings, preparer, selection);
-                    return new WorkRoute(
-                            route.name(), route.version(), handler, route.policy(), route.limits(), route.rules());
+                    return route.withHandler(handler);
                 })
                 .toList();
     }

@@ -108,7 +108,7 @@ public record EventRouting(
 
     /** The tasks for an event, that of the main route first. */
     public List<Routed> route(String account, PaymentEvent received, Origin origin) {
-        PaymentEvent event = received.facts().inheritsOrder() ? withIds(received, received.eventId(), "") : received;
+        PaymentEvent event = received.facts().inheritsOrder() ? received.withIds(received.eventId(), "") : received;
         boolean isNews = !OpeningFacts.isOpeningFact(event.eventId());
         boolean selected = isNews && main.events().selects(event);
         // A reconstructed payment lacks the webhook's event type, so type patterns cannot tell whether the route wants
@@ -197,24 +197,5 @@ public record EventRouting(
                 .filter(id -> !id.isEmpty())
                 .distinct()
                 .toList();
-    }
-
-    static PaymentEvent withIds(PaymentEvent event, String eventId, String bizId) {
-        return new PaymentEvent(
-                eventId,
-                event.eventType(),
-                event.bizType(),
-                bizId,
-                event.providerTxnId(),
-                event.amount(),
-                event.amountMinor(),
-                event.currency(),
-                event.status(),
-                event.occurredAt(),
-                event.effect(),
-                event.digest(),
-                event.content(),
-                event.hold(),
-                event.facts());
     }
 }

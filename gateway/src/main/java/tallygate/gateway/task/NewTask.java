@@ -89,7 +89,7 @@ public record NewTask(
                 endpoint,
                 provider,
                 route,
-                EventRouting.withIds(event, key.eventId(), event.bizId()),
+                event.withIds(key.eventId(), event.bizId()),
                 effectKey,
                 request,
                 start,

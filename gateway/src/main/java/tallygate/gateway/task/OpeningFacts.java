@@ -20,7 +20,7 @@ public final class OpeningFacts {
             List<PaymentEvent> events, Instant opening, Predicate<PaymentEvent> isWanted) {
         return events.stream()
                 .map(event -> event.occurredAt().filter(opening::isAfter).isPresent() && !isWanted.test(event)
-                        ? EventRouting.withIds(event, ID_PREFIX + event.eventId(), event.bizId())
+                        ? event.withIds(ID_PREFIX + event.eventId(), event.bizId())
                         : event)
                 .toList();
     }

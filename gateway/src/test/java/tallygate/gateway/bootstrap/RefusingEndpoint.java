@@ -29,6 +29,7 @@ import tallygate.gateway.ingest.keys.KeyService;
 import tallygate.gateway.mysql.MySqlStores;
 import tallygate.gateway.runtime.RuntimeContext;
 import tallygate.gateway.task.DuplicateStore;
+import tallygate.gateway.task.EventRouting;
 import tallygate.gateway.task.RejectedStore;
 import tallygate.gateway.task.Rejection;
 import tallygate.gateway.task.TaskIds;
@@ -51,7 +52,16 @@ public final class RefusingEndpoint implements BoundProvider, AutoCloseable {
         var meters = new SimpleMeterRegistry();
 
         Endpoint shop = new Endpoint(
-                "shop", "shop", "text", "orders", this, Set.of("POST"), List.of(), IpAllowList.everyone(), false);
+                "shop",
+                "shop",
+                "text",
+                EventRouting.to("orders", false, false),
+                this,
+                Set.of("POST"),
+                List.of(),
+                IpAllowList.everyone(),
+                Integer.MAX_VALUE,
+                Set.of());
         List<Endpoint> all = new ArrayList<>(others);
         all.add(shop);
         intake = new CallbackIntake(

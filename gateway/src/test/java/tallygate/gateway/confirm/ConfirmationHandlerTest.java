@@ -45,6 +45,7 @@ import tallygate.gateway.provider.ProviderClient;
 import tallygate.gateway.runtime.RuntimeContext;
 import tallygate.gateway.task.DuplicateStore;
 import tallygate.gateway.task.EffectKeys;
+import tallygate.gateway.task.EventRouting;
 import tallygate.gateway.task.HandOver;
 import tallygate.gateway.task.InMemoryStore;
 import tallygate.gateway.task.LeasedTask;
@@ -130,12 +131,13 @@ class ConfirmationHandlerTest {
                 "mollie",
                 "acc",
                 "mollie-legacy",
-                "orders",
+                EventRouting.to("orders", false, false),
                 bound.provider(),
                 Set.of("POST"),
                 List.of(),
                 IpAllowList.everyone(),
-                false);
+                Integer.MAX_VALUE,
+                Set.of());
         return new ConfirmationHandler(
                 name -> name.equals("mollie") ? Optional.of(endpoint) : Optional.empty(),
                 intake.confirmedEventWriter(),

@@ -17,6 +17,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import tallygate.config.ClientAuth;
 import tallygate.gateway.http.tls.TlsFiles;
 
 /**
@@ -38,8 +39,8 @@ class ClientHelloTest {
     @BeforeAll
     static void start() {
         Pem server = Pem.selfSigned(directory, "server");
-        fixture = TestListener.answering(
-                s -> s.tls = Optional.of(new TlsFiles(server.certificate(), server.key(), Optional.empty())));
+        fixture = TestListener.answering(s -> s.tls =
+                Optional.of(new TlsFiles(server.certificate(), server.key(), Optional.empty(), ClientAuth.NONE)));
     }
 
     @AfterAll

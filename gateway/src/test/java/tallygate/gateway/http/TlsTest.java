@@ -30,6 +30,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import tallygate.config.ClientAuth;
 import tallygate.config.ConnectionLimits;
 import tallygate.gateway.http.tls.TlsFiles;
 import tallygate.gateway.http.tls.TlsFilesException;
@@ -54,11 +55,12 @@ class TlsTest {
     }
 
     private static Optional<TlsFiles> files(Pem pem) {
-        return Optional.of(new TlsFiles(pem.certificate(), pem.key(), Optional.empty()));
+        return Optional.of(new TlsFiles(pem.certificate(), pem.key(), Optional.empty(), ClientAuth.NONE));
     }
 
     private static Optional<TlsFiles> mutual() {
-        return Optional.of(new TlsFiles(server.certificate(), server.key(), Optional.of(client.certificate())));
+        return Optional.of(new TlsFiles(
+                server.certificate(), server.key(), Optional.of(client.certificate()), ClientAuth.REQUIRED));
     }
 
     @ParameterizedTest
@@ -111,7 +113,8 @@ class TlsTest {
     @Test
     void keepsCertificateIfReloadIsInvalid() throws IOException {
         var settings = new Settings();
-        settings.tls = Optional.of(new TlsFiles(server.certificate(), renewed.key(), Optional.empty()));
+        settings.tls =
+                Optional.of(new TlsFiles(server.certificate(), renewed.key(), Optional.empty(), ClientAuth.NONE));
         try (TestListener fixture = TestListener.answering(s -> s.tls = files(server))) {
             assertThatThrownBy(() -> fixture.listener.reload(settings.config()))
                     .isInstanceOf(TlsFilesException.class)
@@ -129,7 +132,7 @@ class TlsTest {
         Files.copy(server.certificate(), certificate);
         Files.copy(server.key(), key);
         var settings = new Settings();
-        settings.tls = Optional.of(new TlsFiles(certificate, key, Optional.empty()));
+        settings.tls = Optional.of(new TlsFiles(certificate, key, Optional.empty(), ClientAuth.NONE));
         try (TestListener fixture = TestListener.answering(s -> s.tls = settings.tls)) {
             Files.copy(renewed.certificate(), certificate, StandardCopyOption.REPLACE_EXISTING);
             Files.copy(renewed.key(), key, StandardCopyOption.REPLACE_EXISTING);

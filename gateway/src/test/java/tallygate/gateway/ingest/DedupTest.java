@@ -4,11 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import tallygate.gateway.ingest.endpoint.Endpoint;
 import tallygate.gateway.ingest.endpoint.EndpointTable;
 import tallygate.gateway.ingest.endpoint.IpAllowList;
+import tallygate.gateway.task.EventRouting;
 import tallygate.gateway.task.TaskRow;
 import tallygate.gateway.task.TaskStatus;
 
@@ -153,12 +155,13 @@ class DedupTest {
                 "shop",
                 "shop",
                 "text",
-                "orders",
+                EventRouting.to("orders", true, false),
                 plain.bound(),
                 plain.methods(),
                 List.of(),
                 IpAllowList.everyone(),
-                true))));
+                Integer.MAX_VALUE,
+                Set.of()))));
         rig.deliver("evt_1 100 pay_77");
         rig.deliver("evt_2 100 pay_77");
         assertThat(rig.workers.given)

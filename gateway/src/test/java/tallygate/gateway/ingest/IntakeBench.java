@@ -24,6 +24,7 @@ import tallygate.gateway.ingest.endpoint.IpAllowList;
 import tallygate.gateway.ingest.endpoint.RejectionLimits;
 import tallygate.gateway.runtime.RuntimeContext;
 import tallygate.gateway.task.DuplicateStore;
+import tallygate.gateway.task.EventRouting;
 import tallygate.gateway.task.HandOver;
 import tallygate.gateway.task.InMemoryStore;
 import tallygate.gateway.task.LeasedTask;
@@ -115,12 +116,13 @@ public final class IntakeBench {
                         "shop",
                         "stripe-eu",
                         "stripe",
-                        "orders",
+                        EventRouting.to("orders", false, false),
                         provider,
                         Set.of("POST"),
                         List.of(),
                         IpAllowList.everyone(),
-                        false))));
+                        Integer.MAX_VALUE,
+                        Set.of()))));
     }
 
     public static void main(String[] args) {

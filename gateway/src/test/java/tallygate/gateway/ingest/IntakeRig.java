@@ -14,6 +14,7 @@ import tallygate.gateway.ingest.endpoint.IpAllowList;
 import tallygate.gateway.ingest.endpoint.RejectionLimits;
 import tallygate.gateway.runtime.RuntimeContext;
 import tallygate.gateway.task.DuplicateStore;
+import tallygate.gateway.task.EventRouting;
 import tallygate.gateway.task.InMemoryStore;
 import tallygate.gateway.task.IntakeStore;
 import tallygate.gateway.task.TaskIds;
@@ -83,12 +84,13 @@ public final class IntakeRig {
                 name,
                 account,
                 "text",
-                route,
+                EventRouting.to(route, false, false),
                 new TextProvider(false),
                 Set.of("POST"),
                 List.of(),
                 IpAllowList.everyone(),
-                false);
+                Integer.MAX_VALUE,
+                Set.of());
     }
 
     static RawRequest request(String method, String target, String body) {

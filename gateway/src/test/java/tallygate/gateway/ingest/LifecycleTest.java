@@ -15,6 +15,7 @@ import org.junit.jupiter.api.Test;
 import tallygate.gateway.ingest.endpoint.Endpoint;
 import tallygate.gateway.ingest.endpoint.EndpointTable;
 import tallygate.gateway.ingest.endpoint.IpAllowList;
+import tallygate.gateway.task.EventRouting;
 
 /** Threading, wake-ups and shutdown of the ingest path. */
 class LifecycleTest {
@@ -134,11 +135,12 @@ class LifecycleTest {
                 "shop",
                 "shop",
                 "text",
-                "orders",
+                EventRouting.to("orders", false, false),
                 new WaitingProvider(go),
                 Set.of("POST"),
                 List.of(),
                 IpAllowList.everyone(),
-                false);
+                Integer.MAX_VALUE,
+                Set.of());
     }
 }

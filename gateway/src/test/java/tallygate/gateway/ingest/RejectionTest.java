@@ -15,6 +15,7 @@ import tallygate.gateway.ingest.endpoint.Endpoint;
 import tallygate.gateway.ingest.endpoint.EndpointTable;
 import tallygate.gateway.ingest.endpoint.IpAllowList;
 import tallygate.gateway.ingest.endpoint.RejectionLimits;
+import tallygate.gateway.task.EventRouting;
 import tallygate.gateway.task.InMemoryStore;
 import tallygate.gateway.task.RejectedRequest;
 import tallygate.gateway.task.RejectedStore;
@@ -185,12 +186,13 @@ class RejectionTest {
                 "shop",
                 "shop",
                 "text",
-                "orders",
+                EventRouting.to("orders", false, false),
                 plain.bound(),
                 Set.of("POST"),
                 List.of(),
                 new IpAllowList(ranges.stream().map(Cidr::parse).toList()),
-                false);
+                Integer.MAX_VALUE,
+                Set.of());
     }
 
     private Rejection rejection() {

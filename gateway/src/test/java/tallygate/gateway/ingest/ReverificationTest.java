@@ -19,6 +19,7 @@ import tallygate.gateway.audit.Actor;
 import tallygate.gateway.ingest.endpoint.Endpoint;
 import tallygate.gateway.ingest.endpoint.EndpointTable;
 import tallygate.gateway.ingest.endpoint.IpAllowList;
+import tallygate.gateway.task.EventRouting;
 import tallygate.gateway.task.RejectedRequest;
 import tallygate.gateway.task.RejectedStore;
 import tallygate.gateway.task.Rejection;
@@ -80,7 +81,16 @@ class ReverificationTest {
             }
         };
         rig.intake.replace(new EndpointTable(List.of(new Endpoint(
-                "shop", "shop", "text", "orders", fixed, Set.of("POST"), List.of(), IpAllowList.everyone(), false))));
+                "shop",
+                "shop",
+                "text",
+                EventRouting.to("orders", false, false),
+                fixed,
+                Set.of("POST"),
+                List.of(),
+                IpAllowList.everyone(),
+                Integer.MAX_VALUE,
+                Set.of()))));
     }
 
     private String result(long id) {

@@ -14,6 +14,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import tallygate.gateway.ingest.endpoint.Endpoint;
 import tallygate.gateway.ingest.endpoint.EndpointTable;
 import tallygate.gateway.ingest.endpoint.IpAllowList;
+import tallygate.gateway.task.EventRouting;
 import tallygate.signature.Header;
 import tallygate.signature.RawRequest;
 
@@ -182,7 +183,16 @@ class RoutingTest {
     private static Endpoint withMethods(String name, Set<String> methods) {
         Endpoint plain = IntakeRig.endpoint(name);
         return new Endpoint(
-                name, name, "text", "orders", plain.bound(), methods, List.of(), IpAllowList.everyone(), false);
+                name,
+                name,
+                "text",
+                EventRouting.to("orders", false, false),
+                plain.bound(),
+                methods,
+                List.of(),
+                IpAllowList.everyone(),
+                Integer.MAX_VALUE,
+                Set.of());
     }
 
     private static Endpoint withAlias(String name, String alias) {
@@ -191,12 +201,13 @@ class RoutingTest {
                 name,
                 name,
                 "text",
-                "orders",
+                EventRouting.to("orders", false, false),
                 plain.bound(),
                 Set.of("POST"),
                 List.of(alias),
                 IpAllowList.everyone(),
-                false);
+                Integer.MAX_VALUE,
+                Set.of());
     }
 
     @Test

@@ -64,12 +64,13 @@ public final class SimIntake {
                     "shop-" + route,
                     "shop",
                     "text",
-                    route,
+                    EventRouting.to(route, false, false),
                     new TextProvider(false),
                     Set.of("POST"),
                     List.of(),
                     IpAllowList.everyone(),
-                    false);
+                    Integer.MAX_VALUE,
+                    Set.of());
         }
     }
 

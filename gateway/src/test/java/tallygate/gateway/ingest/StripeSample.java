@@ -14,6 +14,7 @@ import tallygate.callback.provider.catalog.Providers;
 import tallygate.gateway.ingest.endpoint.Endpoint;
 import tallygate.gateway.ingest.endpoint.EndpointTable;
 import tallygate.gateway.ingest.endpoint.IpAllowList;
+import tallygate.gateway.task.EventRouting;
 import tallygate.signature.Header;
 import tallygate.signature.Hmac;
 import tallygate.signature.RawRequest;
@@ -41,12 +42,13 @@ final class StripeSample {
                 "shop",
                 "stripe-eu",
                 "stripe",
-                "orders",
+                EventRouting.to("orders", false, false),
                 provider(),
                 Set.of("POST"),
                 List.of(),
                 IpAllowList.everyone(),
-                false)));
+                Integer.MAX_VALUE,
+                Set.of())));
     }
 
     /** @param from the number of the first event */

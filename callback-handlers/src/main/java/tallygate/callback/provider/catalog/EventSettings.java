@@ -68,20 +68,8 @@ record EventSettings(List<OrderField> orderFields, EndpointOptions.Environment e
         String order = orderFields.isEmpty() ? event.bizId() : OrderField.find(orderFields, event);
         boolean keepsRank = orderFields.isEmpty()
                 || (order.isEmpty() && event.facts().orderRank() == PaymentFacts.PROVISIONAL_RANK);
-        return new PaymentEvent(
-                event.eventId(),
-                event.eventType(),
-                event.bizType(),
+        return event.withSettings(
                 order,
-                event.providerTxnId(),
-                event.amount(),
-                event.amountMinor(),
-                event.currency(),
-                event.status(),
-                event.occurredAt(),
-                event.effect(),
-                event.digest(),
-                event.content(),
                 isHeldTest ? "test" : event.hold(),
                 keepsRank ? event.facts() : event.facts().withOrderRank(PaymentFacts.ORDER_FIELD_RANK));
     }

@@ -56,8 +56,7 @@ public final class ForwardingFactory {
                             : route.handler();
                     var handler = new ForwardingHandler(
                             sender, signing(http.resign()), sources, discrepancies, runtime.alerts(), runtime.clock());
-                    return new WorkRoute(
-                            route.name(), route.version(), handler, route.policy(), route.limits(), route.rules());
+                    return route.withHandler(handler);
                 })
                 .toList();
     }

@@ -29,6 +29,7 @@ import tallygate.gateway.ingest.endpoint.IpAllowList;
 import tallygate.gateway.ingest.endpoint.RejectionLimits;
 import tallygate.gateway.runtime.RuntimeContext;
 import tallygate.gateway.task.DuplicateStore;
+import tallygate.gateway.task.EventRouting;
 import tallygate.gateway.task.HandOver;
 import tallygate.gateway.task.IntakeStore;
 import tallygate.gateway.task.LeasedTask;
@@ -133,12 +134,13 @@ final class WriterBenchmark {
                 BenchGateway.ENDPOINT,
                 "bench-writer",
                 "stripe",
-                route,
+                EventRouting.to(route, false, false),
                 provider,
                 Set.of("POST"),
                 List.of(),
                 IpAllowList.everyone(),
-                false)));
+                Integer.MAX_VALUE,
+                Set.of())));
     }
 
     /** Submits callbacks so that a fixed number is always waiting for a commit. */

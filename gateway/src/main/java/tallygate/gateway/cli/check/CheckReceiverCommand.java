@@ -70,7 +70,14 @@ public final class CheckReceiverCommand extends BaseCommand implements Callable<
                 throw usageError(text("usage.url"));
             }
             HttpConfig plain = HttpConfig.of(receiver);
-            http = new HttpConfig(receiver, plain.format(), plain.timeouts(), List.of(secret.strip()), plain.answers());
+            http = new HttpConfig(
+                    receiver,
+                    plain.format(),
+                    plain.timeouts(),
+                    List.of(secret.strip()),
+                    plain.answers(),
+                    ClientOptions.DEFAULT,
+                    Optional.empty());
         } catch (IOException e) {
             return Terminal.failToRead(err(), e);
         } catch (IllegalArgumentException e) {

@@ -18,13 +18,4 @@ public record TlsFiles(Path certificate, Path key, Optional<Path> clientAuthorit
             throw new IllegalArgumentException("certificates of clients are " + clients + " and no authority is known");
         }
     }
-
-    /** With authorities every client needs a certificate. */
-    public TlsFiles(Path certificate, Path key, Optional<Path> clientAuthorities) {
-        this(
-                certificate,
-                key,
-                clientAuthorities,
-                clientAuthorities.isPresent() ? ClientAuth.REQUIRED : ClientAuth.NONE);
-    }
 }

@@ -29,29 +29,6 @@ public record Endpoint(
         IpAllowList allowed,
         int bodyBytesMax,
         Set<String> clientNames) {
-    /** Without an endpoint-specific body limit. */
-    public Endpoint(
-            String name,
-            String account,
-            String provider,
-            String route,
-            BoundProvider bound,
-            Set<String> methods,
-            List<String> aliases,
-            IpAllowList allowed,
-            boolean runsEveryEvent) {
-        this(
-                name,
-                account,
-                provider,
-                EventRouting.to(route, runsEveryEvent, false),
-                bound,
-                methods,
-                aliases,
-                allowed,
-                Integer.MAX_VALUE,
-                Set.of());
-    }
 
     public Endpoint {
         methods = Set.copyOf(methods);

@@ -27,6 +27,10 @@ public record WorkRoute(
         }
     }
 
+    public WorkRoute withHandler(Handler other) {
+        return new WorkRoute(name, version, other, policy, limits, rules);
+    }
+
     /**
      * A route's capacity on one node. It is not shared, so a hung receiver blocks only its own route.
      *

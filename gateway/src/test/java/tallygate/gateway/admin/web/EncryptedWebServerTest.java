@@ -19,6 +19,7 @@ import javax.net.ssl.TrustManagerFactory;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tallygate.config.ClientAuth;
 import tallygate.deploy.BalancerTls;
 import tallygate.gateway.http.tls.ReloadingTls;
 import tallygate.gateway.http.tls.TlsFiles;
@@ -31,7 +32,8 @@ class EncryptedWebServerTest {
     @Tag("T-28")
     void sendsStrictTransportSecurity() throws Exception {
         BalancerTls files = BalancerTls.make(folder);
-        ReloadingTls tls = ReloadingTls.read(new TlsFiles(files.certificate(), files.key(), Optional.empty()));
+        ReloadingTls tls =
+                ReloadingTls.read(new TlsFiles(files.certificate(), files.key(), Optional.empty(), ClientAuth.NONE));
         try (WebServer web = WebServer.start(
                         new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
                         Optional.of(tls),

@@ -21,6 +21,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tallygate.config.ClientAuth;
 import tallygate.gateway.admin.web.AdminResponse;
 import tallygate.gateway.admin.web.WebServer;
 import tallygate.gateway.http.Pem;
@@ -85,7 +86,7 @@ class ReloadingTlsTest {
 
     @Test
     void reloadAppliesToNextHandshake() throws Exception {
-        ReloadingTls tls = ReloadingTls.read(new TlsFiles(certificate, key, Optional.empty()));
+        ReloadingTls tls = ReloadingTls.read(new TlsFiles(certificate, key, Optional.empty(), ClientAuth.NONE));
         try (WebServer web = start(tls);
                 SSLSocket before = handshake(web)) {
             assertThat(shown(web)).isEqualTo("CN=first");
@@ -105,7 +106,7 @@ class ReloadingTlsTest {
     @Test
     @Tag("F-45")
     void aCertificateWithoutItsKeyIsRefusedAndTheOldOneStays() throws Exception {
-        ReloadingTls tls = ReloadingTls.read(new TlsFiles(certificate, key, Optional.empty()));
+        ReloadingTls tls = ReloadingTls.read(new TlsFiles(certificate, key, Optional.empty(), ClientAuth.NONE));
         try (WebServer web = start(tls)) {
             put(second.certificate(), certificate);
             assertThatThrownBy(tls::reload)

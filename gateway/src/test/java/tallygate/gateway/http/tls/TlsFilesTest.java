@@ -13,6 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import tallygate.config.ClientAuth;
 import tallygate.gateway.http.Pem;
 
 /** Which PEM files make a TLS server, and what an operator is told about the others. */
@@ -30,15 +31,16 @@ class TlsFilesTest {
     @Test
     void explainsUnusableFiles() throws IOException {
         Path text = Files.writeString(directory.resolve("text.pem"), "no PEM at all");
-        assertThatThrownBy(() -> TlsContexts.read(new TlsFiles(text, server.key(), Optional.empty())))
+        assertThatThrownBy(() -> TlsContexts.read(new TlsFiles(text, server.key(), Optional.empty(), ClientAuth.NONE)))
                 .isInstanceOf(TlsFilesException.class)
                 .hasMessageContaining("text.pem holds no");
-        assertThatThrownBy(() -> TlsContexts.read(new TlsFiles(server.certificate(), text, Optional.empty())))
+        assertThatThrownBy(() ->
+                        TlsContexts.read(new TlsFiles(server.certificate(), text, Optional.empty(), ClientAuth.NONE)))
                 .isInstanceOf(TlsFilesException.class)
                 .hasMessageContaining("text.pem is no unencrypted private key")
                 .hasMessageContaining("openssl pkcs8");
-        assertThatThrownBy(() ->
-                        TlsContexts.read(new TlsFiles(directory.resolve("absent.pem"), server.key(), Optional.empty())))
+        assertThatThrownBy(() -> TlsContexts.read(
+                        new TlsFiles(directory.resolve("absent.pem"), server.key(), Optional.empty(), ClientAuth.NONE)))
                 .isInstanceOf(TlsFilesException.class)
                 .hasMessageContaining("absent.pem");
     }
@@ -61,7 +63,7 @@ class TlsFilesTest {
         openssl.getInputStream().readAllBytes();
         assumeThat(openssl.waitFor()).as("openssl is here").isZero();
         assertThat(Files.readString(key)).contains("BEGIN " + algorithm + " PRIVATE KEY");
-        assertThat(TlsContexts.read(new TlsFiles(certificate, key, Optional.empty()))
+        assertThat(TlsContexts.read(new TlsFiles(certificate, key, Optional.empty(), ClientAuth.NONE))
                         .isServer())
                 .isTrue();
     }

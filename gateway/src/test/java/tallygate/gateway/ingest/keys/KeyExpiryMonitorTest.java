@@ -22,6 +22,7 @@ import tallygate.gateway.ingest.TestClock;
 import tallygate.gateway.ingest.endpoint.Endpoint;
 import tallygate.gateway.ingest.endpoint.EndpointTable;
 import tallygate.gateway.ingest.endpoint.IpAllowList;
+import tallygate.gateway.task.EventRouting;
 import tallygate.signature.RawRequest;
 
 class KeyExpiryMonitorTest {
@@ -66,12 +67,13 @@ class KeyExpiryMonitorTest {
                 "shop",
                 "shop",
                 "wechatpay-v3",
-                "orders",
+                EventRouting.to("orders", false, false),
                 new KeysOnlyProvider(List.of(keys)),
                 Set.of("POST"),
                 List.of(),
                 IpAllowList.everyone(),
-                false)));
+                Integer.MAX_VALUE,
+                Set.of())));
     }
 
     private HeldKey expiring(String slot, Duration in) {

@@ -19,6 +19,7 @@ import tallygate.gateway.ingest.IntakeRig;
 import tallygate.gateway.ingest.endpoint.Endpoint;
 import tallygate.gateway.ingest.endpoint.EndpointTable;
 import tallygate.gateway.ingest.endpoint.IpAllowList;
+import tallygate.gateway.task.EventRouting;
 import tallygate.gateway.task.RejectedStore;
 import tallygate.gateway.task.Rejection;
 import tallygate.signature.RawRequest;
@@ -58,12 +59,13 @@ public class KeyTrialTest {
                 "shop",
                 "shop",
                 "stripe",
-                "orders",
+                EventRouting.to("orders", false, false),
                 stripe(OLD, NEW),
                 Set.of("POST"),
                 List.of(),
                 IpAllowList.everyone(),
-                false))));
+                Integer.MAX_VALUE,
+                Set.of()))));
         for (RawRequest request : List.of(signed(OLD, "evt_1"), signed(OLD, "evt_2"), signed(NEW, "evt_3"))) {
             rig.send(request);
             rig.work();
