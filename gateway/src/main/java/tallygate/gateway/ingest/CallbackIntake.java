@@ -16,6 +16,7 @@ import tallygate.gateway.ingest.endpoint.EndpointMeters;
 import tallygate.gateway.ingest.endpoint.EndpointTable;
 import tallygate.gateway.ingest.endpoint.RejectionLimits;
 import tallygate.gateway.ingest.endpoint.RejectionMonitors;
+import tallygate.gateway.runtime.Meters;
 import tallygate.gateway.runtime.RuntimeContext;
 import tallygate.gateway.runtime.TimeLeft;
 import tallygate.gateway.task.AdminStore;
@@ -259,24 +260,25 @@ public final class CallbackIntake implements RequestHandler {
     }
 
     private void registerGauges() {
+        Meters meters = Meters.in(runtime.meters());
 
-        metrics.gauge("tallygate.intake.queue.rows", "Events accepted and not yet committed.", writers::rows);
-        metrics.gauge(
+        meters.gauge("tallygate.intake.queue.rows", "Events accepted and not yet committed.", writers::rows);
+        meters.gauge(
                 "tallygate.intake.queue.bound",
                 "Current limit of the commit queues; reduced under sustained overload.",
                 writers::bound);
-        metrics.gauge(
+        meters.gauge(
                 "tallygate.intake.queue.bytes", "Size of the events accepted and not yet committed.", writers::bytes);
-        metrics.gauge(
+        meters.gauge(
                 "tallygate.intake.queue.age.seconds",
                 "How long the oldest queued event has waited for a commit.",
                 () -> writers.busyFor(runtime.nanos().getAsLong()) / 1e9);
-        metrics.gauge("tallygate.verify.queue", "Requests that wait for a verification thread.", verifyPool::waiting);
-        metrics.gauge(
+        meters.gauge("tallygate.verify.queue", "Requests that wait for a verification thread.", verifyPool::waiting);
+        meters.gauge(
                 "tallygate.refused.sources",
                 "Sources with a rejected callback in the last minute.",
                 rateLimiter::bucketCount);
-        metrics.gauge("tallygate.dedup.cache.entries", "Committed events in the dedup cache.", cache::size);
+        meters.gauge("tallygate.dedup.cache.entries", "Committed events in the dedup cache.", cache::size);
     }
 
     /** Logs only the first two segments: the rest of a webhook URL may be a secret. */

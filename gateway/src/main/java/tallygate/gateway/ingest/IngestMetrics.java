@@ -2,7 +2,6 @@ package tallygate.gateway.ingest;
 
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.DistributionSummary;
-import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Timer;
 import java.time.Duration;
@@ -10,11 +9,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
-import java.util.function.Supplier;
 import tallygate.callback.TraceContext;
 import tallygate.gateway.ingest.endpoint.Endpoint;
 import tallygate.gateway.ingest.endpoint.EndpointMeters;
 import tallygate.gateway.ingest.endpoint.EnumCounters;
+import tallygate.gateway.runtime.Meters;
 import tallygate.gateway.task.Insertion;
 import tallygate.gateway.task.TaskId;
 import tallygate.gateway.trace.Spans;
@@ -48,24 +47,21 @@ record IngestMetrics(
         EnumCounters<ShedReason> shed) {
 
     static IngestMetrics in(MeterRegistry registry, Spans spans) {
+        Meters meters = Meters.in(registry);
         EnumCounters<ShedReason> shed = new EnumCounters<>(
                 ShedReason.values(),
-                cause -> Counter.builder("tallygate.callbacks.shed")
-                        .description("Callbacks that got a retry response.")
-                        .tag("cause", cause.code())
-                        .register(registry));
+                cause -> meters.tag("cause", cause.code())
+                        .counter("tallygate.callbacks.shed", "Callbacks that got a retry response."));
         return new IngestMetrics(
                 registry,
                 spans,
-                counter(registry, "tallygate.callbacks.unrouted", "Requests that matched no endpoint."),
-                counter(registry, "tallygate.commit.unknown", "Inserts with an unknown commit outcome."),
-                counter(registry, "tallygate.commit.retries", "Inserts rolled back by the database and sent again."),
-                counter(
-                        registry,
-                        "tallygate.late.released",
-                        "Rows found committed after their senders got a retry response."),
-                counter(registry, "tallygate.dedup.copies.dropped", "Duplicates missing from the per-task counts."),
-                counter(registry, "tallygate.rejected.dropped", "Rejected requests that could not be recorded."),
+                meters.counter("tallygate.callbacks.unrouted", "Requests that matched no endpoint."),
+                meters.counter("tallygate.commit.unknown", "Inserts with an unknown commit outcome."),
+                meters.counter("tallygate.commit.retries", "Inserts rolled back by the database and sent again."),
+                meters.counter(
+                        "tallygate.late.released", "Rows found committed after their senders got a retry response."),
+                meters.counter("tallygate.dedup.copies.dropped", "Duplicates missing from the per-task counts."),
+                meters.counter("tallygate.rejected.dropped", "Rejected requests that could not be recorded."),
                 DistributionSummary.builder("tallygate.commit.batch.rows")
                         .description("Rows per commit.")
                         .serviceLevelObjectives(1, 4, 16, 64, 256)
@@ -105,14 +101,6 @@ record IngestMetrics(
         } else {
             timer.record(nanos, TimeUnit.NANOSECONDS);
         }
-    }
-
-    void gauge(String name, String description, Supplier<Number> value) {
-        Gauge.builder(name, value).description(description).register(registry);
-    }
-
-    private static Counter counter(MeterRegistry registry, String name, String description) {
-        return Counter.builder(name).description(description).register(registry);
     }
 
     private static Timer timer(MeterRegistry registry, String name, String description) {

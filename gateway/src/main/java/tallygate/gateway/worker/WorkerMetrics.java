@@ -11,6 +11,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
+import tallygate.gateway.runtime.Meters;
 import tallygate.gateway.task.StoreException;
 
 /**
@@ -58,15 +59,13 @@ public record WorkerMetrics(
             Counter alarms,
             Counter breakerOpened) {
         static RouteMeters in(MeterRegistry registry, String route) {
+            Meters meters = Meters.in(registry).tag("route", route);
             var results = new EnumMap<Result, Counter>(Result.class);
             for (Result result : Result.values()) {
                 results.put(
                         result,
-                        Counter.builder("tallygate.work")
-                                .description("Attempts by committed outcome")
-                                .tag("route", route)
-                                .tag("outcome", result.label())
-                                .register(registry));
+                        meters.tag("outcome", result.label())
+                                .counter("tallygate.work", "Attempts by committed outcome"));
             }
             return new RouteMeters(
                     results,
@@ -80,22 +79,16 @@ public record WorkerMetrics(
                             .serviceLevelObjectives(DELAYS)
                             .tag("route", route)
                             .register(registry),
-                    Counter.builder("tallygate.work.abandoned")
-                            .description("Calls abandoned after exceeding their run limit")
-                            .tag("route", route)
-                            .register(registry),
-                    Counter.builder("tallygate.work.misconfigured")
-                            .description("Responses 401, 403 and 404, which indicate a deployment error")
-                            .tag("route", route)
-                            .register(registry),
-                    Counter.builder("tallygate.breaker.opened")
-                            .description("Times the circuit breaker of the route opened")
-                            .tag("route", route)
-                            .register(registry));
+                    meters.counter("tallygate.work.abandoned", "Calls abandoned after exceeding their run limit"),
+                    meters.counter(
+                            "tallygate.work.misconfigured",
+                            "Responses 401, 403 and 404, which indicate a deployment error"),
+                    meters.counter("tallygate.breaker.opened", "Times the circuit breaker of the route opened"));
         }
     }
 
     public static WorkerMetrics in(MeterRegistry registry) {
+        Meters meters = Meters.in(registry);
         return new WorkerMetrics(
                 registry,
                 new ConcurrentHashMap<>(),
@@ -111,12 +104,8 @@ public record WorkerMetrics(
                 Timer.builder("tallygate.completion")
                         .description("Duration of outcome commits")
                         .register(registry),
-                Counter.builder("tallygate.leases.taken.over")
-                        .description("Expired leases that this node took over")
-                        .register(registry),
-                Counter.builder("tallygate.illegal.moves")
-                        .description("Rejected illegal state transitions; each indicates a bug")
-                        .register(registry));
+                meters.counter("tallygate.leases.taken.over", "Expired leases that this node took over"),
+                meters.counter("tallygate.illegal.moves", "Rejected illegal state transitions; each indicates a bug"));
     }
 
     RouteMeters of(String route) {
@@ -153,40 +142,26 @@ public record WorkerMetrics(
         if (registry.find("tallygate.workers.busy").tag("route", route).gauge() != null) {
             return;
         }
-        Gauge.builder(
-                        "tallygate.workers.busy",
-                        inFlightTasks,
-                        h -> h.inspect(route, routeQueue -> routeQueue.running, 0))
-                .description("Handler calls in progress on this node")
-                .tag("route", route)
-                .register(registry);
-        Gauge.builder(
-                        "tallygate.workers.waiting",
-                        inFlightTasks,
-                        h -> h.inspect(route, routeQueue -> routeQueue.waiting.size(), 0))
-                .description("Leased tasks that wait for a worker on this node")
-                .tag("route", route)
-                .register(registry);
-        Gauge.builder(
-                        "tallygate.workers.limit",
-                        inFlightTasks,
-                        h -> h.inspect(route, routeQueue -> routeQueue.limiter.calls(), 0))
-                .description("Current adaptive concurrency limit of the route")
-                .tag("route", route)
-                .register(registry);
-        Gauge.builder(
-                        "tallygate.breaker.open",
-                        inFlightTasks,
-                        h -> h.inspect(route, routeQueue -> routeQueue.limiter.isClosed() ? 0 : 1, 0))
-                .description("1 while the route's circuit breaker is open or half-open")
-                .tag("route", route)
-                .register(registry);
-        Gauge.builder(
-                        "tallygate.lane.paused",
-                        inFlightTasks,
-                        h -> h.inspect(route, routeQueue -> routeQueue.isPaused ? 1 : 0, 0))
-                .description("1 while the route's lane, or this node's version of its handler, is paused")
-                .tag("route", route)
-                .register(registry);
+        Meters meters = Meters.in(registry).tag("route", route);
+        meters.gauge(
+                "tallygate.workers.busy",
+                "Handler calls in progress on this node",
+                () -> inFlightTasks.inspect(route, routeQueue -> routeQueue.running, 0));
+        meters.gauge(
+                "tallygate.workers.waiting",
+                "Leased tasks that wait for a worker on this node",
+                () -> inFlightTasks.inspect(route, routeQueue -> routeQueue.waiting.size(), 0));
+        meters.gauge(
+                "tallygate.workers.limit",
+                "Current adaptive concurrency limit of the route",
+                () -> inFlightTasks.inspect(route, routeQueue -> routeQueue.limiter.calls(), 0));
+        meters.gauge(
+                "tallygate.breaker.open",
+                "1 while the route's circuit breaker is open or half-open",
+                () -> inFlightTasks.inspect(route, routeQueue -> routeQueue.limiter.isClosed() ? 0 : 1, 0));
+        meters.gauge(
+                "tallygate.lane.paused",
+                "1 while the route's lane, or this node's version of its handler, is paused",
+                () -> inFlightTasks.inspect(route, routeQueue -> routeQueue.isPaused ? 1 : 0, 0));
     }
 }

@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.util.function.Supplier;
 import tallygate.config.GatewayConfig;
 import tallygate.config.RetentionConfig;
+import tallygate.gateway.runtime.Meters;
 import tallygate.gateway.runtime.NextRun;
 import tallygate.gateway.task.RejectedStore;
 import tallygate.gateway.task.RetentionStore;
@@ -22,22 +23,17 @@ final class RetentionJob {
     private final Counter deleted;
     private final Counter statementRows;
 
-    RetentionJob(RetentionStore store, RejectedStore rejected, Supplier<GatewayConfig> config, MeterRegistry meters) {
+    RetentionJob(RetentionStore store, RejectedStore rejected, Supplier<GatewayConfig> config, MeterRegistry registry) {
+        Meters meters = Meters.in(registry);
         this.store = store;
         this.rejected = rejected;
         this.config = config;
-        this.emptied = Counter.builder("tallygate.retention.emptied")
-                .description("Finished tasks whose payload was emptied.")
-                .register(meters);
-        this.sagas = Counter.builder("tallygate.retention.sagas")
-                .description("Finished sagas whose payload was emptied.")
-                .register(meters);
-        this.deleted = Counter.builder("tallygate.retention.deleted")
-                .description("Finished tasks deleted after the deduplication period.")
-                .register(meters);
-        this.statementRows = Counter.builder("tallygate.retention.statement.rows")
-                .description("Rows of old statements that were deleted.")
-                .register(meters);
+        this.emptied = meters.counter("tallygate.retention.emptied", "Finished tasks whose payload was emptied.");
+        this.sagas = meters.counter("tallygate.retention.sagas", "Finished sagas whose payload was emptied.");
+        this.deleted =
+                meters.counter("tallygate.retention.deleted", "Finished tasks deleted after the deduplication period.");
+        this.statementRows =
+                meters.counter("tallygate.retention.statement.rows", "Rows of old statements that were deleted.");
     }
 
     NextRun run() {

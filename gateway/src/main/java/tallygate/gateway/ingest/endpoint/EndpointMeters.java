@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import tallygate.callback.provider.HeldKey;
+import tallygate.gateway.runtime.Meters;
 import tallygate.gateway.task.Insertion;
 import tallygate.signature.Reason;
 
@@ -50,68 +51,44 @@ public final class EndpointMeters {
     private final EnumCounters<Reason> rejections;
 
     public EndpointMeters(MeterRegistry registry, String endpoint, List<HeldKey> keys) {
-        byKey = byKey(registry, endpoint, keys);
-        stored = counter(registry, "tallygate.events.stored", endpoint, "Events stored for the first time.");
-        cacheHits = counter(registry, "tallygate.dedup.cache.hits", endpoint, "Duplicates found in the dedup cache.");
-        databaseDuplicates = counter(
-                registry, "tallygate.dedup.database.duplicates", endpoint, "Duplicates that the unique index found.");
-        batchDuplicates = counter(
-                registry,
-                "tallygate.dedup.batch.duplicates",
-                endpoint,
-                "Duplicates committed in the same batch as their first delivery.");
-        conflicts = counter(
-                registry,
-                "tallygate.conflicts",
-                endpoint,
-                "Events redelivered with different content; each needs review.");
-        effectClashes = counter(
-                registry, "tallygate.effect.clashes", endpoint, "Events whose effect key belongs to another task.");
-        quarantined = counter(
-                registry,
-                "tallygate.quarantined",
-                endpoint,
-                "Events quarantined because the database rejected their row.");
-        held = counter(registry, "tallygate.held", endpoint, "Stored events held for an operator or a confirmation.");
-        faults = counter(
-                registry, "tallygate.provider.faults", endpoint, "Unexpected errors of a provider definition; a bug.");
-        cvvRedactions = counter(
-                registry,
-                "tallygate.card.values.dropped",
-                endpoint,
-                "Callbacks stored with their card verification values removed.");
+        Meters meters = Meters.in(registry).tag("endpoint", endpoint);
+        byKey = byKey(meters, keys);
+        stored = meters.counter("tallygate.events.stored", "Events stored for the first time.");
+        cacheHits = meters.counter("tallygate.dedup.cache.hits", "Duplicates found in the dedup cache.");
+        databaseDuplicates =
+                meters.counter("tallygate.dedup.database.duplicates", "Duplicates that the unique index found.");
+        batchDuplicates = meters.counter(
+                "tallygate.dedup.batch.duplicates", "Duplicates committed in the same batch as their first delivery.");
+        conflicts =
+                meters.counter("tallygate.conflicts", "Events redelivered with different content; each needs review.");
+        effectClashes = meters.counter("tallygate.effect.clashes", "Events whose effect key belongs to another task.");
+        quarantined =
+                meters.counter("tallygate.quarantined", "Events quarantined because the database rejected their row.");
+        held = meters.counter("tallygate.held", "Stored events held for an operator or a confirmation.");
+        faults = meters.counter("tallygate.provider.faults", "Unexpected errors of a provider definition; a bug.");
+        cvvRedactions = meters.counter(
+                "tallygate.card.values.dropped", "Callbacks stored with their card verification values removed.");
         responses = new EnumCounters<>(
                 ResponseKind.values(),
-                a -> Counter.builder("tallygate.callbacks")
-                        .description("Responses to callbacks.")
-                        .tag("endpoint", endpoint)
-                        .tag("answer", a.code)
-                        .register(registry));
+                a -> meters.tag("answer", a.code).counter("tallygate.callbacks", "Responses to callbacks."));
         rejections = new EnumCounters<>(
                 Reason.values(),
-                r -> Counter.builder("tallygate.verify.failures")
-                        .description("Callbacks rejected.")
-                        .tag("endpoint", endpoint)
-                        .tag("reason", r.code())
-                        .register(registry));
+                r -> meters.tag("reason", r.code()).counter("tallygate.verify.failures", "Callbacks rejected."));
     }
 
     /** Usage of one key since the node started. */
     private record KeyMeter(Counter callbacks, AtomicLong lastMillis) {}
 
     /** Two slots may hold one key; it is counted under the first. */
-    private static Map<String, KeyMeter> byKey(MeterRegistry registry, String endpoint, List<HeldKey> keys) {
+    private static Map<String, KeyMeter> byKey(Meters meters, List<HeldKey> keys) {
         Map<String, KeyMeter> counters = new HashMap<>();
         for (HeldKey key : keys) {
             counters.computeIfAbsent(
                     key.id(),
                     id -> new KeyMeter(
-                            Counter.builder("tallygate.key.callbacks")
-                                    .description("Verified callbacks by signing key.")
-                                    .tag("endpoint", endpoint)
-                                    .tag("key", id)
+                            meters.tag("key", id)
                                     .tag("slot", key.slot())
-                                    .register(registry),
+                                    .counter("tallygate.key.callbacks", "Verified callbacks by signing key."),
                             new AtomicLong()));
         }
         return Map.copyOf(counters);
@@ -166,13 +143,6 @@ public final class EndpointMeters {
 
     public void refused(Reason reason) {
         rejections.increment(reason);
-    }
-
-    private static Counter counter(MeterRegistry registry, String name, String endpoint, String description) {
-        return Counter.builder(name)
-                .description(description)
-                .tag("endpoint", endpoint)
-                .register(registry);
     }
 
     /** Keeps each key's last use across a reload; the counters live in the registry already. */
