@@ -31,14 +31,8 @@ public final class DatabaseSource implements AutoCloseable {
      */
     public static DatabaseSource of(GatewayConfig config, DataDirLock lock, Optional<Path> home, Progress progress) {
         return switch (config.database().location()) {
-            case DatabaseConfig.Location.External external ->
-                new DatabaseSource(
-                        settings(
-                                config,
-                                external.url(),
-                                external.username(),
-                                external.password().reveal()),
-                        null);
+            case DatabaseConfig.Location.External _ ->
+                new DatabaseSource(external(config).orElseThrow(), null);
             case DatabaseConfig.Location.Embedded _ -> {
                 Optional<Path> archive =
                         home.map(h -> h.resolve("lib").resolve("embedded")).filter(Files::isDirectory);

@@ -95,7 +95,7 @@ final class ErasePayloadHandler extends ActionHandler<ErasePayload> {
         TaskId task = action.task();
         Scope scope = lockScope(session, task);
         // A repetition succeeds, because a script may erase each event of a payment in turn.
-        if (session.prepare(EXISTS, task).first(row -> row.getLong("id")).isEmpty()) {
+        if (!session.prepare(EXISTS, task).exists()) {
             throw ActionHandler.refused(task, "does not exist");
         }
         Optional<String> unfinished = unfinishedWork(session, scope);
@@ -165,9 +165,7 @@ final class ErasePayloadHandler extends ActionHandler<ErasePayload> {
             if (!task.isEnded()) {
                 return Optional.of("unfinished task " + task.id());
             }
-            if (session.prepare(UNFINISHED_SAGA, task.id())
-                    .first(row -> row.getLong("id"))
-                    .isPresent()) {
+            if (session.prepare(UNFINISHED_SAGA, task.id()).exists()) {
                 return Optional.of("the unfinished saga of task " + task.id());
             }
         }

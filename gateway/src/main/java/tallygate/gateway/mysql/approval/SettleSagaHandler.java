@@ -9,7 +9,6 @@ import tallygate.gateway.mysql.jdbc.JdbcSession;
 import tallygate.gateway.mysql.saga.MySqlSagaAdminStore;
 import tallygate.gateway.operations.Approval;
 import tallygate.gateway.operations.OperatorAction.SettleSaga;
-import tallygate.gateway.task.StoreException;
 
 /** Marks a saga whose compensation failed as compensated, and resolves its dead letters. */
 final class SettleSagaHandler extends ActionHandler<SettleSaga> {
@@ -36,9 +35,7 @@ final class SettleSagaHandler extends ActionHandler<SettleSaga> {
                         action.saga(),
                         row.getString("saga_type"),
                         TaskAmounts.orders(List.of(row.text("biz_id")))))
-                .orElseThrow(() -> new StoreException(
-                        StoreException.Kind.REFUSED,
-                        "saga " + action.saga() + " has no failed compensation; nothing was done"));
+                .orElseThrow(() -> refused("saga " + action.saga() + " has no failed compensation"));
         return new Proposal(new Approval.Action(NAME, "saga", action.saga()), "", summary);
     }
 

@@ -8,7 +8,7 @@ import tallygate.gateway.mysql.jdbc.Row;
 import tallygate.gateway.mysql.jdbc.Transactor;
 
 /** Stores the results of API writes by idempotency key. */
-public final class MySqlIdempotencyStore implements IdempotencyStore {
+public record MySqlIdempotencyStore(Transactor transactor) implements IdempotencyStore {
     private static final String PURGE =
             "DELETE FROM api_repeat WHERE created_at < UTC_TIMESTAMP(3) - INTERVAL 1 DAY LIMIT 1000";
     private static final String BEGIN = """
@@ -27,12 +27,6 @@ public final class MySqlIdempotencyStore implements IdempotencyStore {
         """;
 
     private static final String FREE = "DELETE FROM api_repeat WHERE caller = ? AND repeat_key = ? AND status = 0";
-
-    private final Transactor transactor;
-
-    public MySqlIdempotencyStore(Transactor transactor) {
-        this.transactor = transactor;
-    }
 
     @Override
     public Known begin(String caller, String key, String digest) {
@@ -60,16 +54,9 @@ public final class MySqlIdempotencyStore implements IdempotencyStore {
 
     @Override
     public void end(String caller, String key, Optional<Known.Done> answer) {
-        transactor.autocommit(
-                "end write",
-                session -> answer.isPresent()
-                        ? session.update(
-                                END,
-                                answer.get().status(),
-                                answer.get().contentType(),
-                                answer.get().body(),
-                                caller,
-                                key)
-                        : session.update(FREE, caller, key));
+        answer.ifPresentOrElse(
+                done -> transactor.update(
+                        "end write", END, done.status(), done.contentType(), done.body(), caller, key),
+                () -> transactor.update("end write", FREE, caller, key));
     }
 }

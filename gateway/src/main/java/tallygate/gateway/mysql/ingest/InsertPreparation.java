@@ -119,7 +119,7 @@ final class InsertPreparation {
 
     /** Duplicates store nothing, so a redelivery does not bring back a request that was erased. */
     private void storeRequest(List<NewTask> batch) {
-        database.run("store batch request", Transactor.Mode.AUTOCOMMIT, session -> {
+        database.autocommit("store batch request", session -> {
             Map<StoredRow.Key, StoredRow> known = InsertConflictResolver.byKey(
                     session, batch.stream().map(StoredRow.Key::of).toList());
             known.values().removeIf(StoredRow::isCopy);

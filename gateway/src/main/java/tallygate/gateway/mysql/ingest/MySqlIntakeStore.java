@@ -121,7 +121,7 @@ public final class MySqlIntakeStore implements IntakeStore {
     @Override
     public Insertion quarantine(NewTask task, String why) {
         int lane = lanes.of(TextColumns.truncate(task.route(), 64));
-        return connection.run("quarantine", Transactor.Mode.AUTOCOMMIT, session -> {
+        return connection.autocommit("quarantine", session -> {
             InsertRow row = InsertRow.ended(reduced(task), lane, TaskStatus.FAILED, "quarantined: " + why);
             return quarantine(session, row, task, why);
         });
@@ -178,7 +178,7 @@ public final class MySqlIntakeStore implements IntakeStore {
     @Override
     public List<Insertion> release(List<TaskId> ids, long owner) {
         checkNumber(ids);
-        return connection.run("release", Transactor.Mode.TRANSACTION, session -> {
+        return connection.transaction("release", session -> {
             Batches.updateAll(session, IntakeSql.RELEASE, ids, owner);
             return committed(session, ids);
         });
@@ -187,7 +187,7 @@ public final class MySqlIntakeStore implements IntakeStore {
     @Override
     public List<Insertion> find(List<TaskId> ids) {
         checkNumber(ids);
-        return connection.run("find", Transactor.Mode.AUTOCOMMIT, session -> committed(session, ids));
+        return connection.autocommit("find", session -> committed(session, ids));
     }
 
     private static void checkNumber(List<TaskId> ids) {

@@ -170,8 +170,8 @@ public final class MySqlRejectedStore implements RejectedStore {
     @Override
     public int purge(int limit) {
         return transactor.autocommit("purge rejected", session -> {
-            session.prepare(RejectedSql.PURGE_TALLIES).add(limit).update();
-            return session.prepare(RejectedSql.PURGE).add(limit).update();
+            session.update(RejectedSql.PURGE_TALLIES, limit);
+            return session.update(RejectedSql.PURGE, limit);
         });
     }
 }

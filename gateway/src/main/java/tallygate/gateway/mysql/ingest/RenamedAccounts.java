@@ -16,7 +16,7 @@ final class RenamedAccounts {
         if (tasks.stream().allMatch(task -> task.payment().formerAccounts().isEmpty())) {
             return tasks;
         }
-        return database.run("find events of former accounts", Transactor.Mode.READ, session -> {
+        return database.read("find events of former accounts", session -> {
             Set<StoredRow.Key> events = InsertConflictResolver.byKey(
                             session,
                             tasks.stream()

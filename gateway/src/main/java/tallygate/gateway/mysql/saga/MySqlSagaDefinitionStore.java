@@ -12,7 +12,7 @@ import tallygate.gateway.saga.SagaDefinitionStore;
 import tallygate.signature.HashAlgorithm;
 
 /** Stores saga definitions by type and version. */
-public final class MySqlSagaDefinitionStore implements SagaDefinitionStore {
+public record MySqlSagaDefinitionStore(Transactor transactor) implements SagaDefinitionStore {
     private static final String INSERT = """
         INSERT INTO saga_definition (saga_type, version, digest, body)
         VALUES (?, ?, ?, ?)
@@ -52,27 +52,16 @@ public final class MySqlSagaDefinitionStore implements SagaDefinitionStore {
           FROM saga_definition
         """;
 
-    private final Transactor transactor;
-
-    public MySqlSagaDefinitionStore(Transactor transactor) {
-        this.transactor = transactor;
-    }
-
     @Override
     public boolean save(SagaDefinition definition) {
         String body = DefinitionText.write(definition);
+        byte[] digest = HashAlgorithm.SHA256.of(body);
         return transactor.transaction("save saga definition", session -> {
-            session.update(INSERT, definition.name(), definition.version(), HashAlgorithm.SHA256.of(body), body);
+            session.update(INSERT, definition.name(), definition.version(), digest, body);
             Optional<String> stored = session.prepare(BODY, definition.name(), definition.version())
                     .first(row -> row.getString("body"));
             return stored.equals(Optional.of(body))
-                    || session.update(
-                                    REPLACE,
-                                    HashAlgorithm.SHA256.of(body),
-                                    body,
-                                    definition.name(),
-                                    definition.version())
-                            == 1;
+                    || session.update(REPLACE, digest, body, definition.name(), definition.version()) == 1;
         });
     }
 

@@ -23,7 +23,6 @@ import tallygate.gateway.mysql.jdbc.Params;
 import tallygate.gateway.mysql.jdbc.Row;
 import tallygate.gateway.mysql.jdbc.SqlErrorClassifier;
 import tallygate.gateway.mysql.jdbc.TextColumns;
-import tallygate.gateway.mysql.jdbc.Transactor;
 import tallygate.gateway.task.LeasedTask;
 import tallygate.gateway.task.Ordering;
 import tallygate.gateway.task.PaymentInfo;
@@ -38,6 +37,7 @@ import tallygate.gateway.task.WorkStore;
  */
 public final class ClaimTransaction {
     private static final Logger log = LoggerFactory.getLogger(ClaimTransaction.class);
+    private static final int CLAIM_MAX = 500;
 
     /** Bounds a claim in which every due task is blocked by ordering, so that each pass only parks tasks. */
     private static final int PASSES_MAX = 10;
@@ -67,6 +67,9 @@ public final class ClaimTransaction {
     }
 
     synchronized List<LeasedTask> claim(Set<String> routes, int limit, boolean fullScan, Request claimRequest) {
+        if (limit < 1 || limit > CLAIM_MAX) {
+            throw new IllegalArgumentException("a claim takes 1..500 tasks, asked for " + limit);
+        }
         if (routes.isEmpty()) {
             return List.of();
         }
@@ -84,7 +87,7 @@ public final class ClaimTransaction {
             for (int passes = 0; !requested.isEmpty() && claimed.size() < limit && passes < PASSES_MAX; passes++) {
                 var step =
                         new Step(claimRequest, requested, marks, limit - claimed.size(), mayNeedLanes, isIndexMissing);
-                Pass pass = connection.run("claim", Transactor.Mode.TRANSACTION, session -> pass(session, step));
+                Pass pass = connection.transaction("claim", session -> pass(session, step));
                 claimed.addAll(pass.claimed());
                 requested = pass.full();
                 if (pass.needsLanes()) {
@@ -288,7 +291,7 @@ public final class ClaimTransaction {
 
     /** Assigns lanes to directly inserted tasks, whether or not this node knows their route. */
     private void assignLanes() {
-        connection.run("assign lanes", Transactor.Mode.TRANSACTION, session -> {
+        connection.transaction("assign lanes", session -> {
             Map<Long, String> routes =
                     session.prepare(WorkSql.UNASSIGNED).map(row -> row.getLong("id"), row -> row.getString("route"));
             for (Map.Entry<Long, String> row : routes.entrySet()) {

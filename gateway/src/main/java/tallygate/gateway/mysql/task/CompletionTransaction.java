@@ -164,7 +164,7 @@ public final class CompletionTransaction {
     }
 
     void wakeNext(String route, String bizId) {
-        connection.run("wake next", Transactor.Mode.TRANSACTION, session -> {
+        connection.transaction("wake next", session -> {
             Optional<TaskId> next = session.prepare(TaskOrderingSql.NEXT, IdColumns.column(bizId), route)
                     .first(row -> row.taskId("id"));
             return next.isPresent() ? session.update(TaskOrderingSql.WAKE, next.get()) : 0;
@@ -173,7 +173,7 @@ public final class CompletionTransaction {
 
     /** Each update waits for a claim that is parking its row, so that no wake-up is lost. */
     void wakeRelated(TaskId ended) {
-        connection.run("wake related", Transactor.Mode.AUTOCOMMIT, session -> {
+        connection.autocommit("wake related", session -> {
             List<TaskId> waiting = session.prepare(TaskOrderingSql.PENDING_RELATED, TaskOrderingSql.related(ended))
                     .list(row -> row.taskId("id"));
             for (TaskId task : waiting) {
@@ -192,7 +192,7 @@ public final class CompletionTransaction {
         }
         List<Lease> sorted = new ArrayList<>(leases);
         sorted.sort(Comparator.comparing(Lease::id));
-        return connection.run("renew", Transactor.Mode.AUTOCOMMIT, session -> {
+        return connection.autocommit("renew", session -> {
             Params params = session.prepare(WorkSql.RENEW.atLeast(sorted.size()));
             params.add(lease.toMillis() * 1000);
             bindLeases(params, sorted);

@@ -13,12 +13,7 @@ import tallygate.gateway.task.TaskId;
 import tallygate.gateway.task.TaskRow;
 
 /** Stores outcome probes in {@code task_probe}. One node at a time claims each. */
-public final class MySqlProbeStore implements ProbeStore {
-    private final Transactor transactor;
-
-    public MySqlProbeStore(Transactor transactor) {
-        this.transactor = transactor;
-    }
+public record MySqlProbeStore(Transactor transactor) implements ProbeStore {
 
     private record Taken(TaskId task, Cause cause, int asked, int reopened) {}
 
@@ -39,8 +34,7 @@ public final class MySqlProbeStore implements ProbeStore {
                     session, ProbeSql.CLAIM, taken.stream().map(Taken::task).toList(), again);
             List<Probe> probes = new ArrayList<>();
             for (Taken probe : taken) {
-                for (TaskRow task : TaskRows.read(
-                        session.prepare(AdminSql.FIND, probe.task().value()))) {
+                for (TaskRow task : TaskRows.read(session.prepare(AdminSql.FIND, probe.task()))) {
                     probes.add(new Probe(task, probe.cause(), probe.asked(), probe.reopened()));
                 }
             }

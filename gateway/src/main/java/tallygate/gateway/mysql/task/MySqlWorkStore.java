@@ -14,7 +14,6 @@ import tallygate.gateway.task.WorkStore;
 
 /** Leases and completes tasks; claiming and completing have a connection each, so neither waits for the other. */
 public final class MySqlWorkStore implements WorkStore {
-    private static final int CLAIM_MAX = 500;
 
     private final ClaimTransaction claims;
     private final CompletionTransaction completions;
@@ -29,9 +28,6 @@ public final class MySqlWorkStore implements WorkStore {
     @Override
     public List<LeasedTask> claim(
             Scan scan, Set<String> routes, int limit, long owner, Duration lease, boolean fullScan) {
-        if (limit < 1 || limit > CLAIM_MAX) {
-            throw new IllegalArgumentException("a claim takes 1..500 tasks, asked for " + limit);
-        }
         return claims.claim(
                 routes, limit, fullScan, new ClaimTransaction.Request(scan, owner, lease, Optional.empty()));
     }
@@ -39,9 +35,6 @@ public final class MySqlWorkStore implements WorkStore {
     @Override
     public List<LeasedTask> claimInOrder(
             String route, Ordering ordering, int limit, long owner, Duration lease, boolean fullScan) {
-        if (limit < 1 || limit > CLAIM_MAX) {
-            throw new IllegalArgumentException("a claim takes 1..500 tasks, asked for " + limit);
-        }
         return claims.claim(
                 Set.of(route),
                 limit,
