@@ -1,7 +1,6 @@
 package tallygate.callback.handler;
 
 import com.rabbitmq.client.AMQP;
-import java.time.Duration;
 import java.util.Date;
 import java.util.HashMap;
 import java.util.Map;
@@ -35,7 +34,7 @@ final class AmqpHandler implements Handler {
         try (AwaitedResults.PendingResult awaited = results.await(delivery)) {
             String token = token(delivery);
             return switch (queue.send(properties(delivery, token), Envelope.of(delivery, token))) {
-                case AmqpQueue.Sent.Confirmed _ -> toOutcome(awaited);
+                case AmqpQueue.Sent.Confirmed _ -> awaited.afterPublishing(config.doneWhen(), "published");
                 case AmqpQueue.Sent.Away(String why) ->
                     new Outcome.Retry("the broker cannot be reached: " + why, Optional.empty());
                 case AmqpQueue.Sent.Misconfigured(String why) -> new Outcome.Misconfigured(why);
@@ -44,13 +43,6 @@ final class AmqpHandler implements Handler {
                     new Outcome.Unknown("the broker did not confirm the message: " + why);
             };
         }
-    }
-
-    private Outcome toOutcome(AwaitedResults.PendingResult awaited) throws InterruptedException {
-        return switch (config.doneWhen()) {
-            case DoneWhen.Published _ -> new Outcome.Done("published");
-            case DoneWhen.Result(Duration longest, Duration within) -> awaited.orUnknown(longest, within);
-        };
     }
 
     private String token(Delivery delivery) {

@@ -58,6 +58,14 @@ final class AwaitedResults {
             }
         }
 
+        /** The outcome of a message that the broker has taken. */
+        Outcome afterPublishing(DoneWhen doneWhen, String note) throws InterruptedException {
+            return switch (doneWhen) {
+                case DoneWhen.Published _ -> new Outcome.Done(note);
+                case DoneWhen.Result(Duration longest, Duration within) -> orUnknown(longest, within);
+            };
+        }
+
         @Override
         public void close() {
             waiting.remove(taskId, this);

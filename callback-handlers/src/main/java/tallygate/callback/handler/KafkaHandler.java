@@ -1,6 +1,5 @@
 package tallygate.callback.handler;
 
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -29,10 +28,7 @@ final class KafkaHandler implements Handler {
         try (AwaitedResults.PendingResult awaited = results.await(delivery)) {
             String token = config.doneWhen() instanceof DoneWhen.Result ? tools.token(delivery) : "";
             Outcome sent = topic.send(delivery.bizId(), headers(delivery, token), Envelope.of(delivery, token));
-            return sent instanceof Outcome.Done
-                            && config.doneWhen() instanceof DoneWhen.Result(Duration longest, Duration within)
-                    ? awaited.orUnknown(longest, within)
-                    : sent;
+            return sent instanceof Outcome.Done(String note) ? awaited.afterPublishing(config.doneWhen(), note) : sent;
         }
     }
 

@@ -2,7 +2,6 @@ package tallygate.callback.handler;
 
 import java.net.ConnectException;
 import java.net.UnknownHostException;
-import java.time.Duration;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
@@ -33,7 +32,7 @@ final class RedisHandler implements Handler {
         try (AwaitedResults.PendingResult awaited = results.await(delivery)) {
             queue.push(
                     Envelope.of(delivery, config.doneWhen() instanceof DoneWhen.Result ? tools.token(delivery) : ""));
-            return toOutcome(awaited);
+            return awaited.afterPublishing(config.doneWhen(), "pushed");
         } catch (JedisAccessControlException e) {
             return new Outcome.Misconfigured("Redis rejected the user name or password");
         } catch (JedisDataException e) {
@@ -64,13 +63,6 @@ final class RedisHandler implements Handler {
             }
         }
         return false;
-    }
-
-    private Outcome toOutcome(AwaitedResults.PendingResult awaited) throws InterruptedException {
-        return switch (config.doneWhen()) {
-            case DoneWhen.Published _ -> new Outcome.Done("pushed");
-            case DoneWhen.Result(Duration longest, Duration within) -> awaited.orUnknown(longest, within);
-        };
     }
 
     @Override

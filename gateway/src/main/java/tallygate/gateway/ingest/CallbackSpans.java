@@ -20,51 +20,42 @@ final class CallbackSpans {
             Spans spans, ActiveEndpoint activeEndpoint, RawRequest request, List<Receipt> stored, Times times) {
         for (Receipt receipt : stored) {
             TraceContext trace = TraceContext.ofTask(receipt.task().value());
-            if (spans.isSampled(trace)) {
-                record(spans, trace, activeEndpoint, request, receipt, times);
+            if (!spans.isSampled(trace)) {
+                continue;
             }
-        }
-    }
-
-    private static void record(
-            Spans spans,
-            TraceContext trace,
-            ActiveEndpoint activeEndpoint,
-            RawRequest request,
-            Receipt receipt,
-            Times times) {
-        Map<Attribute, String> attributes = new EnumMap<>(Attribute.class);
-        attributes.put(Attribute.ENDPOINT, activeEndpoint.endpoint().name());
-        attributes.put(Attribute.PROVIDER, activeEndpoint.endpoint().provider());
-        attributes.put(Attribute.ROUTE, activeEndpoint.endpoint().route());
-        attributes.put(Attribute.TASK, receipt.task().toString());
-        attributes.put(Attribute.METHOD, request.method());
-        attributes.put(Attribute.OUTCOME, receipt.isNew() ? "stored" : "duplicate");
-        // A duplicate becomes a child span of the first delivery.
-        String id = receipt.isNew() ? trace.root() : trace.span("again " + times.arrived);
-        spans.record(new Span(
-                trace,
-                id,
-                receipt.isNew() ? "" : trace.root(),
-                Span.Kind.SERVER,
-                "callback",
-                times.arrived,
-                times.acknowledged,
-                attributes,
-                incomingTraceparent(request),
-                false));
-        if (receipt.isNew()) {
+            Map<Attribute, String> attributes = new EnumMap<>(Attribute.class);
+            attributes.put(Attribute.ENDPOINT, activeEndpoint.endpoint().name());
+            attributes.put(Attribute.PROVIDER, activeEndpoint.endpoint().provider());
+            attributes.put(Attribute.ROUTE, activeEndpoint.endpoint().route());
+            attributes.put(Attribute.TASK, receipt.task().toString());
+            attributes.put(Attribute.METHOD, request.method());
+            attributes.put(Attribute.OUTCOME, receipt.isNew() ? "stored" : "duplicate");
+            // A duplicate becomes a child span of the first delivery.
+            String id = receipt.isNew() ? trace.root() : trace.span("again " + times.arrived);
             spans.record(new Span(
                     trace,
-                    trace.span("commit"),
                     id,
-                    Span.Kind.INTERNAL,
-                    "commit",
-                    times.verified,
+                    receipt.isNew() ? "" : trace.root(),
+                    Span.Kind.SERVER,
+                    "callback",
+                    times.arrived,
                     times.acknowledged,
-                    Map.of(Attribute.TASK, receipt.task().toString()),
-                    "",
+                    attributes,
+                    incomingTraceparent(request),
                     false));
+            if (receipt.isNew()) {
+                spans.record(new Span(
+                        trace,
+                        trace.span("commit"),
+                        id,
+                        Span.Kind.INTERNAL,
+                        "commit",
+                        times.verified,
+                        times.acknowledged,
+                        Map.of(Attribute.TASK, receipt.task().toString()),
+                        "",
+                        false));
+            }
         }
     }
 

@@ -12,27 +12,13 @@ import tallygate.gateway.task.Rejection;
 import tallygate.signature.Reason;
 
 /** Has the provider verify a callback, then submits its events or records the rejection. Every path leads to a response. */
-final class CallbackVerifier {
+record CallbackVerifier(
+        EventSubmitter submitter,
+        UnsignedNotifications unsignedNotifications,
+        RejectionRecorder rejections,
+        RejectionRateLimiter rateLimiter,
+        CertificateRequests certificates) {
     private static final Logger log = LoggerFactory.getLogger(CallbackVerifier.class);
-
-    private final EventSubmitter submitter;
-    private final UnsignedNotifications unsignedNotifications;
-    private final RejectionRecorder rejections;
-    private final RejectionRateLimiter rateLimiter;
-    private final CertificateRequests certificates;
-
-    CallbackVerifier(
-            EventSubmitter submitter,
-            UnsignedNotifications unsignedNotifications,
-            RejectionRecorder rejections,
-            RejectionRateLimiter rateLimiter,
-            CertificateRequests certificates) {
-        this.submitter = submitter;
-        this.unsignedNotifications = unsignedNotifications;
-        this.rejections = rejections;
-        this.rateLimiter = rateLimiter;
-        this.certificates = certificates;
-    }
 
     /** True while the sender has had too many rejections. */
     boolean isRateLimited(CallbackExchange exchange) {
@@ -66,26 +52,24 @@ final class CallbackVerifier {
 
     /** Rejects a sender outside the endpoint's IP allow list, without verifying. */
     void rejectAddress(CallbackExchange exchange) {
-        reject(
+        rejectSender(
                 exchange,
-                new Judgement.Refused(
-                        Reason.CONFIG,
-                        "the address is not in the endpoint's list; behind a proxy, check"
-                                + " server.callbacks.trusted-proxies",
-                        Answer.empty(401)));
+                "the address is not in the endpoint's list; behind a proxy, check"
+                        + " server.callbacks.trusted-proxies");
     }
 
     /** Rejects a sender without an allowed client certificate, without verifying. */
     void rejectClient(CallbackExchange exchange) {
-        reject(
+        rejectSender(
                 exchange,
-                new Judgement.Refused(
-                        Reason.CONFIG,
-                        "the client's certificate carries none of the endpoint's client-names; it carries "
-                                + (exchange.clientNames().isEmpty()
-                                        ? "no name, or no certificate was presented"
-                                        : exchange.clientNames()),
-                        Answer.empty(401)));
+                "the client's certificate carries none of the endpoint's client-names; it carries "
+                        + (exchange.clientNames().isEmpty()
+                                ? "no name, or no certificate was presented"
+                                : exchange.clientNames()));
+    }
+
+    private void rejectSender(CallbackExchange exchange, String detail) {
+        reject(exchange, new Judgement.Refused(Reason.CONFIG, detail, Answer.empty(401)));
     }
 
     private void accept(CallbackExchange exchange, Judgement.Genuine genuine) {

@@ -2,10 +2,6 @@ package tallygate.gateway.ingest;
 
 import java.time.Instant;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.function.LongSupplier;
 import tallygate.callback.PaymentEvent;
 import tallygate.gateway.ingest.endpoint.Endpoint;
@@ -54,24 +50,6 @@ public final class ConfirmedEventWriter {
         this.nanos = nanos;
     }
 
-    private static final class BlockingSubmission extends Submission {
-        private final CompletableFuture<WriteResult> end = new CompletableFuture<>();
-
-        BlockingSubmission(int events) {
-            super(events);
-        }
-
-        @Override
-        void stored(List<Receipt> all) {
-            end.complete(new WriteResult.Stored(all.stream().map(Receipt::task).toList()));
-        }
-
-        @Override
-        void unavailable(ShedReason why) {
-            end.complete(new WriteResult.RetryLater(why.code()));
-        }
-    }
-
     /**
      * Stores the events and waits for the commit, with the same deadline as a callback.
      *
@@ -91,13 +69,7 @@ public final class ConfirmedEventWriter {
                 events,
                 new CallbackExchange.Arrival(now, nanos.getAsLong()),
                 waiting);
-        try {
-            // Commit threads complete every submission by its deadline; the margin covers shutdown.
-            return waiting.end.get(limits.responseTimeout().toMillis() * 2, TimeUnit.MILLISECONDS);
-        } catch (TimeoutException e) {
-            return new WriteResult.RetryLater("not committed in time");
-        } catch (ExecutionException e) {
-            throw new IllegalStateException("a submission completed exceptionally", e);
-        }
+        // Commit threads complete every submission by its deadline; the margin covers shutdown.
+        return waiting.await(limits.responseTimeout().multipliedBy(2), "not committed in time");
     }
 }

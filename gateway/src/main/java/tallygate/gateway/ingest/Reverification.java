@@ -2,15 +2,10 @@ package tallygate.gateway.ingest;
 
 import io.micrometer.core.instrument.Counter;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import tallygate.callback.provider.Judgement;
@@ -146,14 +141,11 @@ public final class Reverification {
         var arrival = new CallbackExchange.Arrival(rejection.arrivedAt(), nanos.getAsLong());
         BlockingSubmission waiting = new BlockingSubmission(genuine.events().size());
         submitter.submit(activeEndpoint, rejection.request(), genuine.events(), arrival, waiting);
-        try {
-            return waiting.settled.get(STORE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
-        } catch (TimeoutException e) {
-            return new ReverificationResult.NotStored(
-                    "its commit has not returned within " + STORE_TIMEOUT.toSeconds() + " s");
-        } catch (ExecutionException e) {
-            throw new IllegalStateException("a submission completed exceptionally", e);
-        }
+        String whenLate = "its commit has not returned within " + STORE_TIMEOUT.toSeconds() + " s";
+        return switch (waiting.await(STORE_TIMEOUT, whenLate)) {
+            case ConfirmedEventWriter.WriteResult.Stored(var tasks) -> new ReverificationResult.Taken(tasks);
+            case ConfirmedEventWriter.WriteResult.RetryLater(var why) -> new ReverificationResult.NotStored(why);
+        };
     }
 
     /** Only final results are recorded, so that a request that was not stored can be verified again. */
@@ -186,26 +178,5 @@ public final class Reverification {
                 .tag("result", result)
                 .register(metrics.registry())
                 .increment();
-    }
-
-    /** Waits for the commit of every event. */
-    private static final class BlockingSubmission extends Submission {
-        private final CompletableFuture<ReverificationResult> settled = new CompletableFuture<>();
-
-        BlockingSubmission(int events) {
-            super(events);
-        }
-
-        @Override
-        void stored(List<Receipt> all) {
-            List<TaskId> tasks = new ArrayList<>();
-            all.forEach(receipt -> tasks.add(receipt.task()));
-            settled.complete(new ReverificationResult.Taken(tasks));
-        }
-
-        @Override
-        void unavailable(ShedReason why) {
-            settled.complete(new ReverificationResult.NotStored(why.code()));
-        }
     }
 }

@@ -1,8 +1,7 @@
 package tallygate.gateway.worker;
 
-import java.util.HexFormat;
-import tallygate.gateway.task.LeasedTask;
 import tallygate.gateway.task.RecoveredRequests;
+import tallygate.gateway.task.StoredTask;
 import tallygate.signature.HashAlgorithm;
 
 /**
@@ -15,7 +14,7 @@ final class IdempotencyKey {
     private IdempotencyKey() {}
 
     /** The effect key, else the event identity {@code account:event:id}; no effect kind is named {@code event}. */
-    static String of(LeasedTask task) {
+    static String of(StoredTask task) {
         if (!task.payment().isKeyedByEffect()) {
             return of(task.source(), "", task.eventId());
         }
@@ -24,14 +23,10 @@ final class IdempotencyKey {
 
     static String of(String source, String effectKey, String eventId) {
         String plain = effectKey.isEmpty() ? source + ":event:" + RecoveredRequests.providerId(eventId) : effectKey;
-        return isPlain(plain) ? plain : "sha256:" + sha256(plain);
+        return isPlain(plain) ? plain : "sha256:" + HashAlgorithm.SHA256.hex(plain);
     }
 
     private static boolean isPlain(String key) {
         return key.length() <= CHARS_MAX && key.chars().allMatch(c -> c > ' ' && c < 0x7F);
-    }
-
-    private static String sha256(String text) {
-        return HexFormat.of().formatHex(HashAlgorithm.SHA256.of(text));
     }
 }

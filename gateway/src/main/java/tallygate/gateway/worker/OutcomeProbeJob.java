@@ -117,12 +117,7 @@ final class OutcomeProbeJob {
     private static OutcomeProbe.Question question(ProbeStore.Probe probe) {
         var task = probe.task();
         return new OutcomeProbe.Question(
-                task.id().value(),
-                IdempotencyKey.of(
-                        task.source(), task.payment().isKeyedByEffect() ? task.effectKey() : "", task.eventId()),
-                task.bizType(),
-                task.bizId(),
-                task.eventId());
+                task.id().value(), IdempotencyKey.of(task), task.bizType(), task.bizId(), task.eventId());
     }
 
     private void handleMissingEffect(ProbeStore.Probe probe, ProbeRule rule) {

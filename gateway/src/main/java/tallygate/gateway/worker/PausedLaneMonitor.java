@@ -5,6 +5,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -80,20 +81,12 @@ final class PausedLaneMonitor {
             String version = inFlightTasks.inspect(lane.route(), routeQueue -> routeQueue.route.version(), "");
             lane.pauseOf(version).ifPresent(pause -> pauses.put(lane.route(), pause));
             boolean isKnown = inFlightTasks.inspect(lane.route(), routeQueue -> !routeQueue.isRemoved, false);
-            boolean keepsOrder = inFlightTasks.inspect(
-                    lane.route(), routeQueue -> routeQueue.route.rules().order().isPresent(), false);
-            boolean bindsOthers = inFlightTasks.inspect(
-                    lane.route(),
-                    routeQueue -> routeQueue
-                            .route
-                            .rules()
-                            .order()
-                            .filter(Ordering::bindsOtherNodes)
-                            .isPresent(),
-                    false);
+            Optional<Ordering> order = inFlightTasks.inspect(
+                    lane.route(), routeQueue -> routeQueue.route.rules().order(), Optional.empty());
+            boolean bindsOthers = order.filter(Ordering::bindsOtherNodes).isPresent();
             if (isKnown && bindsOthers && !lane.isOrdered()) {
                 store.order(lane.route(), true, GATEWAY, "a node is configured for ordered delivery");
-            } else if (isKnown && lane.isOrdered() && !keepsOrder) {
+            } else if (isKnown && lane.isOrdered() && order.isEmpty()) {
                 orderMismatches.add(lane.route());
             }
         }

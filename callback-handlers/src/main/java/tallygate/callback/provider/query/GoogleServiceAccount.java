@@ -8,7 +8,6 @@ import tallygate.callback.provider.read.CompactJws;
 import tallygate.callback.provider.read.JsonReader;
 import tallygate.callback.provider.read.JsonValue;
 import tallygate.callback.provider.read.JsonWriter;
-import tallygate.callback.provider.read.UnreadableException;
 import tallygate.signature.PublicKeyAlgorithm;
 import tallygate.signature.SignatureMaker;
 import tallygate.signature.SigningKey;
@@ -22,12 +21,7 @@ record GoogleServiceAccount(String email, SignatureMaker signer) {
 
     /** @throws UnusableKeyException if the text is not a service account's JSON key file */
     static GoogleServiceAccount read(String keyFile) {
-        JsonValue key;
-        try {
-            key = JsonReader.read(keyFile);
-        } catch (UnreadableException _) {
-            key = new JsonValue.Nothing();
-        }
+        JsonValue key = JsonReader.readOrNothing(keyFile);
         if (key.scalarAt("/client_email").isEmpty()
                 || key.scalarAt("/private_key").isEmpty()) {
             throw new UnusableKeyException("must be the content of a service account's JSON key file");

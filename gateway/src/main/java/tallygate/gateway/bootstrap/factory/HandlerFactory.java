@@ -6,11 +6,12 @@ import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import tallygate.callback.handler.AmqpConfig;
 import tallygate.callback.handler.BodyExpression;
 import tallygate.callback.handler.DoneWhen;
@@ -112,12 +113,9 @@ public final class HandlerFactory {
     }
 
     private static Set<Integer> statuses(StatusSet statuses) {
-        Set<Integer> all = new HashSet<>();
-        for (int status = STATUS_MIN; status <= STATUS_MAX; status++) {
-            if (statuses.contains(status)) {
-                all.add(status);
-            }
-        }
-        return all;
+        return IntStream.rangeClosed(STATUS_MIN, STATUS_MAX)
+                .filter(statuses::contains)
+                .boxed()
+                .collect(Collectors.toSet());
     }
 }

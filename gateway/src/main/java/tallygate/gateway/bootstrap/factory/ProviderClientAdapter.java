@@ -35,29 +35,22 @@ record ProviderClientAdapter(
 
     @Override
     public Optional<StateQuery> state(String endpoint) {
-        return bindings.get()
-                .provider(endpoint)
-                .flatMap(BoundProvider::stateQuery)
-                .map(query -> client.forJob(endpoint, query));
+        return provider(endpoint).flatMap(BoundProvider::stateQuery).map(query -> client.forJob(endpoint, query));
     }
 
     @Override
     public Optional<EventList> events(String endpoint) {
-        return bindings.get().provider(endpoint).flatMap(BoundProvider::eventList);
+        return provider(endpoint).flatMap(BoundProvider::eventList);
     }
 
     @Override
     public List<PaymentEvent> read(String endpoint, RawRequest request) {
-        return bindings.get()
-                .provider(endpoint)
-                .map(provider -> provider.readProven(request))
-                .orElse(List.of());
+        return provider(endpoint).map(provider -> provider.readProven(request)).orElse(List.of());
     }
 
     @Override
     public boolean canSign(String endpoint, byte[] body, Instant now) {
-        return bindings.get()
-                .provider(endpoint)
+        return provider(endpoint)
                 .flatMap(provider -> provider.resigner().webhookOf(body, now))
                 .isPresent();
     }
@@ -67,7 +60,7 @@ record ProviderClientAdapter(
         Set<String> paths = new HashSet<>();
         for (EndpointConfig own : config.get().endpoints()) {
             if (own.account().equals(account)) {
-                Optional<String> url = bindings.get().provider(own.name()).flatMap(BoundProvider::publicUrl);
+                Optional<String> url = provider(own.name()).flatMap(BoundProvider::publicUrl);
                 // Another installation of the same account may use the same path.
                 String origin = url.orElse("").replaceFirst("^(\\w+://[^/?#]*).*", "$1");
                 paths.add(origin + "/callbacks/" + own.name());
@@ -76,11 +69,7 @@ record ProviderClientAdapter(
             }
         }
         return new Subscription.Expected(
-                paths,
-                bindings.get()
-                        .provider(endpoint)
-                        .map(BoundProvider::bookingTypes)
-                        .orElse(List.of()));
+                paths, provider(endpoint).map(BoundProvider::bookingTypes).orElse(List.of()));
     }
 
     @Override
@@ -99,5 +88,9 @@ record ProviderClientAdapter(
                 .flatMap(provider -> provider.stateQuery().stream())
                 .flatMap(query -> query.openTypes().stream())
                 .collect(Collectors.toSet());
+    }
+
+    private Optional<BoundProvider> provider(String endpoint) {
+        return bindings.get().provider(endpoint);
     }
 }
