@@ -64,10 +64,10 @@ public final class Main {
                     new Options(arguments.isEmpty() ? arguments : arguments.subList(1, arguments.size()), environment);
             switch (command) {
                 case "drive" -> new DriveCommand(clock, nanos).run(options, out);
-                case "provider" -> new ProviderCommand(clock, nanos).run(options, out);
+                case "provider" -> ProviderCommand.run(options, out, clock, nanos);
                 case "downstream" -> ServerCommands.downstream(options, out, System.in);
                 case "floor" -> ServerCommands.floor(options, out, System.in);
-                case "raw" -> new RawCommand(nanos).run(options, out);
+                case "raw" -> RawCommand.run(options, out, nanos);
                 case "raw-saga" -> RawSagaCommand.run(options, out, nanos);
                 case "model" -> ModelCommand.run(options, out);
                 case "query" -> QueryCommand.run(options, out);

@@ -16,15 +16,11 @@ import tallygate.loadtest.provider.ResendPlan;
 
 /** {@code provider}: sends notifications, retries unacknowledged ones and prints the results. */
 final class ProviderCommand {
-    private final InstantSource clock;
-    private final LongSupplier nanos;
 
-    ProviderCommand(InstantSource clock, LongSupplier nanos) {
-        this.clock = clock;
-        this.nanos = nanos;
-    }
+    private ProviderCommand() {}
 
-    void run(Options options, PrintStream out) throws Options.UsageException, IOException {
+    static void run(Options options, PrintStream out, InstantSource clock, LongSupplier nanos)
+            throws Options.UsageException, IOException {
         FeedOptions to = FeedOptions.of(options);
         int connections = options.number("connections", 64);
         Duration timeout = options.duration("timeout", "5s");

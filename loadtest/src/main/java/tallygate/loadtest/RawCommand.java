@@ -12,13 +12,10 @@ import tallygate.loadtest.raw.RawInsert;
 
 /** {@code raw}: inserts rows like those of a table, and prints the rate and what each cost. */
 final class RawCommand {
-    private final LongSupplier nanos;
 
-    RawCommand(LongSupplier nanos) {
-        this.nanos = nanos;
-    }
+    private RawCommand() {}
 
-    void run(Options options, PrintStream out)
+    static void run(Options options, PrintStream out, LongSupplier nanos)
             throws Options.UsageException, SQLException, IOException, InterruptedException {
         var database = new RawInsert.Database(options.text("url"), options.text("user"), options.text("password", ""));
         var plan = new RawInsert.Plan(

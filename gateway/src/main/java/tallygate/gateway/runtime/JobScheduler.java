@@ -48,6 +48,11 @@ public final class JobScheduler implements AutoCloseable {
         return job;
     }
 
+    /** Starts a job that sets its own pace. */
+    public void schedulePaced(String name, Duration retryDelay, PacedTask task) {
+        definePaced(name, retryDelay, task).start();
+    }
+
     /** Like {@link #schedule}, but the job waits for {@link BackgroundJob#start}. */
     public BackgroundJob define(String name, Duration interval, Task task) {
         return definePaced(name, interval, () -> {

@@ -62,15 +62,13 @@ public final class BookingJobs {
     public void start() {
         newEvents.start();
         // The job keeps its released name, which is a metric label.
-        jobs.definePaced("payment-linking", RETRY_DELAY, booker::bookDue).start();
-        jobs.definePaced("ledger-history", HISTORY_INTERVAL, this::enterHistory).start();
-        jobs.definePaced("ledger-check", LedgerMonitor.INTERVAL, monitor::checkChanged)
-                .start();
-        jobs.definePaced(
-                        "ledger-gaps",
-                        LedgerMonitor.INTERVAL,
-                        () -> gaps.update() ? NextRun.NOW : NextRun.after(LedgerMonitor.INTERVAL))
-                .start();
+        jobs.schedulePaced("payment-linking", RETRY_DELAY, booker::bookDue);
+        jobs.schedulePaced("ledger-history", HISTORY_INTERVAL, this::enterHistory);
+        jobs.schedulePaced("ledger-check", LedgerMonitor.INTERVAL, monitor::checkChanged);
+        jobs.schedulePaced(
+                "ledger-gaps",
+                LedgerMonitor.INTERVAL,
+                () -> gaps.update() ? NextRun.NOW : NextRun.after(LedgerMonitor.INTERVAL));
         jobs.schedule("ledger-sweep", LedgerMonitor.INTERVAL, monitor::sweep);
         jobs.schedule("booking-delay", LedgerMonitor.INTERVAL, monitor::watchBooking);
     }

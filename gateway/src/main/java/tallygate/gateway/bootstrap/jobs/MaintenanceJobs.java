@@ -86,20 +86,16 @@ public final class MaintenanceJobs implements AutoCloseable {
             }
         });
         StuckEntriesJob stuck = factory.stuckEntries();
-        jobs.definePaced(
-                        "stuck-entries",
-                        StuckEntriesJob.INTERVAL,
-                        () -> stuck.run() ? NextRun.NOW : NextRun.after(StuckEntriesJob.INTERVAL))
-                .start();
+        jobs.schedulePaced(
+                "stuck-entries",
+                StuckEntriesJob.INTERVAL,
+                () -> stuck.run() ? NextRun.NOW : NextRun.after(StuckEntriesJob.INTERVAL));
         RevocationStore revocations = stores.revocations();
-        jobs.definePaced(
-                        "key-revocation",
-                        REVOCATION_INTERVAL,
-                        () -> NextRun.after(
-                                revocations.step(REVOCATION_BATCH)
-                                        ? REVOCATION_INTERVAL.dividedBy(4)
-                                        : REVOCATION_INTERVAL))
-                .start();
+        jobs.schedulePaced(
+                "key-revocation",
+                REVOCATION_INTERVAL,
+                () -> NextRun.after(
+                        revocations.step(REVOCATION_BATCH) ? REVOCATION_INTERVAL.dividedBy(4) : REVOCATION_INTERVAL));
     }
 
     private Set<String> httpRoutes() {
@@ -111,68 +107,60 @@ public final class MaintenanceJobs implements AutoCloseable {
 
     private void startStorageJobs() {
         var retention = new RetentionJob(stores.retention(), stores.rejected(), config, runtime.meters());
-        jobs.definePaced(
-                        "retention",
-                        RetentionJob.INTERVAL,
-                        // The ledger must read the tasks of earlier versions before they expire, and locks them.
-                        () -> stores.ledger().state() == LedgerState.ENTERING_HISTORY
-                                ? NextRun.after(RetentionJob.INTERVAL)
-                                : retention.run())
-                .start();
+        jobs.schedulePaced(
+                "retention",
+                RetentionJob.INTERVAL,
+                // The ledger must read the tasks of earlier versions before they expire, and locks them.
+                () -> stores.ledger().state() == LedgerState.ENTERING_HISTORY
+                        ? NextRun.after(RetentionJob.INTERVAL)
+                        : retention.run());
         PaymentList payments = stores.paymentList();
-        jobs.definePaced(
-                        "ledger-summaries",
-                        SUMMARY_INTERVAL,
-                        () -> NextRun.after(payments.summarise() ? SUMMARY_PAUSE : SUMMARY_INTERVAL))
-                .start();
+        jobs.schedulePaced(
+                "ledger-summaries",
+                SUMMARY_INTERVAL,
+                () -> NextRun.after(payments.summarise() ? SUMMARY_PAUSE : SUMMARY_INTERVAL));
         var keys = new PayloadKeyJob(stores.vault(), runtime.alerts());
         jobs.schedule("payload-keys", PayloadKeyJob.INTERVAL, keys::checkKeys);
-        jobs.definePaced(
-                        "payload-reencryption",
-                        PayloadKeyJob.INTERVAL,
-                        () -> keys.reencrypt(config.get().retention()))
-                .start();
+        jobs.schedulePaced(
+                "payload-reencryption",
+                PayloadKeyJob.INTERVAL,
+                () -> keys.reencrypt(config.get().retention()));
         jobs.schedule(
                 "query-plans", POLL_INTERVAL, new QueryPlanJob(stores::plans, runtime.alerts(), runtime.nanos())::run);
     }
 
     private void startReconciliationJobs() {
         scheduledGapCheck.start();
-        jobs.definePaced(
-                        "coverage",
-                        CoverageJob.INTERVAL,
-                        LONG_RUN,
-                        new CoverageJob(accounts, stores.reconciliation().reports(), runtime)::run)
-                .start();
+        startLong(
+                "coverage",
+                CoverageJob.INTERVAL,
+                new CoverageJob(accounts, stores.reconciliation().reports(), runtime)::run);
         var folders = new StatementFolderJob(
                 config, accounts::account, factory.importer(), factory.reconciliation("reconcile"), stores, runtime);
-        jobs.definePaced("statement-folders", POLL_INTERVAL, LONG_RUN, () -> {
-                    folders.round();
-                    return NextRun.after(POLL_INTERVAL);
-                })
-                .start();
-        jobs.definePaced(
-                        "statement-download",
-                        StatementDownloadJob.INTERVAL,
-                        LONG_RUN,
-                        new StatementDownloadJob(accounts, factory.fetcher("fetch"), runtime.alerts())::run)
-                .start();
-        jobs.definePaced(
-                        "payment-inquiry",
-                        InquiryJob.INTERVAL,
-                        LONG_RUN,
-                        new InquiryJob(factory.inquiryProcessor(), stores.inquiries(), runtime.meters())::run)
-                .start();
+        startLong("statement-folders", POLL_INTERVAL, () -> {
+            folders.round();
+            return NextRun.after(POLL_INTERVAL);
+        });
+        startLong(
+                "statement-download",
+                StatementDownloadJob.INTERVAL,
+                new StatementDownloadJob(accounts, factory.fetcher("fetch"), runtime.alerts())::run);
+        startLong(
+                "payment-inquiry",
+                InquiryJob.INTERVAL,
+                new InquiryJob(factory.inquiryProcessor(), stores.inquiries(), runtime.meters())::run);
         var deliveries = new ApprovedDeliveriesJob(
                 stores.reconciliation().reports(), accounts::account, factory.reconciliation("approved-deliveries"));
-        jobs.definePaced("approved-deliveries", ApprovedDeliveriesJob.INTERVAL, LONG_RUN, deliveries::run)
-                .start();
+        startLong("approved-deliveries", ApprovedDeliveriesJob.INTERVAL, deliveries::run);
         var days = new WaitingDaysJob(
                 stores.reconciliation(), accounts::account, factory.reconciliation("waiting-days"), runtime.clock());
-        jobs.definePaced("waiting-days", WaitingDaysJob.INTERVAL, LONG_RUN, days::run)
-                .start();
+        startLong("waiting-days", WaitingDaysJob.INTERVAL, days::run);
         var discrepancies = new OpenDiscrepanciesJob(stores.discrepancies(), runtime.alerts(), runtime.meters());
         jobs.schedule("open-discrepancies", OpenDiscrepanciesJob.INTERVAL, discrepancies::run);
+    }
+
+    private void startLong(String name, Duration retryDelay, JobScheduler.PacedTask task) {
+        jobs.definePaced(name, retryDelay, LONG_RUN, task).start();
     }
 
     private void startAuditJobs() {
