@@ -25,7 +25,7 @@ public record RetryConfig(
         Optional<Backoff> refused,
         Optional<Backoff> unknown,
         Duration retryAfterMax) {
-    private static final List<Duration> DEFAULT_SCHEDULE = List.of(
+    public static final List<Duration> DEFAULT_SCHEDULE = List.of(
             Duration.ofSeconds(1),
             Duration.ofSeconds(4),
             Duration.ofSeconds(16),

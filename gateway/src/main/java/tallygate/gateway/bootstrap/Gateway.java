@@ -369,7 +369,7 @@ public final class Gateway {
                 node::newId,
                 new ToldResults(this::applyLateResult, tools.tokens()),
                 intake.endpointService(stores.admin()),
-                KeyService.of(intake, stores.admin(), stores.rejected(), keyExpiry),
+                new KeyService(intake, stores.admin(), stores.rejected(), keyExpiry),
                 candidateKeys);
     }
 

@@ -50,6 +50,10 @@ public record TaskQuery(
                 limit);
     }
 
+    public TaskQuery ofEndpoint(String value) {
+        return new TaskQuery(statuses, route, Optional.of(value), bizId, eventId, before, from, to, limit);
+    }
+
     public TaskQuery ofBizId(String value) {
         return new TaskQuery(statuses, route, endpoint, Optional.of(value), eventId, before, from, to, limit);
     }

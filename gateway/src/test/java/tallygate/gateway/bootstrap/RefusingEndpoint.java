@@ -77,7 +77,7 @@ public final class RefusingEndpoint implements BoundProvider, AutoCloseable {
                 new EndpointTable(all));
         intake.start();
         keyService =
-                KeyService.of(intake, stores.admin(), stores.rejected(), new KeyExpiryMonitor(clock, alerts, meters));
+                new KeyService(intake, stores.admin(), stores.rejected(), new KeyExpiryMonitor(clock, alerts, meters));
     }
 
     public EndpointService endpoints() {

@@ -28,23 +28,12 @@ public final class KeyService {
     private final Supplier<EndpointTable> live;
     private final KeyExpiryMonitor expiryMonitor;
 
-    private KeyService(
-            Reverification reverification,
-            KeyTrial trial,
-            RejectedStore rejected,
-            Supplier<EndpointTable> live,
-            KeyExpiryMonitor expiryMonitor) {
-        this.reverification = reverification;
-        this.trial = trial;
+    public KeyService(CallbackIntake intake, AdminStore tasks, RejectedStore rejected, KeyExpiryMonitor expiryMonitor) {
+        this.reverification = intake.reverification();
+        this.trial = new KeyTrial(tasks, rejected);
         this.rejected = rejected;
-        this.live = live;
+        this.live = intake::table;
         this.expiryMonitor = expiryMonitor;
-    }
-
-    public static KeyService of(
-            CallbackIntake intake, AdminStore tasks, RejectedStore rejected, KeyExpiryMonitor expiryMonitor) {
-        return new KeyService(
-                intake.reverification(), new KeyTrial(tasks, rejected), rejected, intake::table, expiryMonitor);
     }
 
     /** Raises or resolves the alerts for expiring keys. */

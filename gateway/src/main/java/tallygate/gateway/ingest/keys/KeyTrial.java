@@ -5,7 +5,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 import tallygate.callback.provider.BoundProvider;
 import tallygate.callback.provider.Judgement;
@@ -15,24 +14,15 @@ import tallygate.gateway.task.AdminStore;
 import tallygate.gateway.task.RejectedRequest;
 import tallygate.gateway.task.RejectedStore;
 import tallygate.gateway.task.TaskContent;
-import tallygate.gateway.task.TaskId;
 import tallygate.gateway.task.TaskQuery;
 import tallygate.gateway.task.TaskRow;
 import tallygate.signature.RawRequest;
 import tallygate.signature.Reason;
 
 /** Verifies recorded callbacks against candidate keys, and finds those that one key signed. Read-only; may block. */
-public final class KeyTrial {
+public record KeyTrial(AdminStore tasks, RejectedStore rejected) {
     private static final int PAGE = 100;
     private static final int LISTED_MAX = 100;
-
-    private final AdminStore tasks;
-    private final RejectedStore rejected;
-
-    public KeyTrial(AdminStore tasks, RejectedStore rejected) {
-        this.tasks = tasks;
-        this.rejected = rejected;
-    }
 
     /**
      * The result of verifying recorded traffic against candidate keys.
@@ -150,24 +140,15 @@ public final class KeyTrial {
 
     private List<TaskRow> newest(String endpoint, int limit) {
         List<TaskRow> rows = new ArrayList<>();
-        Optional<TaskId> before = Optional.empty();
         while (rows.size() < limit) {
             int size = Math.min(PAGE, limit - rows.size());
-            List<TaskRow> page = tasks.list(new TaskQuery(
-                    Set.of(),
-                    Optional.empty(),
-                    Optional.of(endpoint),
-                    Optional.empty(),
-                    Optional.empty(),
-                    before,
-                    Optional.empty(),
-                    Optional.empty(),
-                    size));
+            TaskQuery query = TaskQuery.newest(size).ofEndpoint(endpoint);
+            List<TaskRow> page = tasks.list(
+                    rows.isEmpty() ? query : query.after(rows.getLast().id()));
             rows.addAll(page);
             if (page.size() < size) {
                 return rows;
             }
-            before = Optional.of(page.getLast().id());
         }
         return rows;
     }

@@ -1,11 +1,11 @@
 package tallygate.gateway.worker.policy;
 
 import java.time.Duration;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.random.RandomGenerator;
 import tallygate.config.Backoff;
+import tallygate.config.RetryConfig;
 import tallygate.config.value.Jitter;
 import tallygate.gateway.task.LastOutcome;
 
@@ -28,16 +28,8 @@ public record RetryPolicy(
     private static final Duration RETRY_AFTER_SPREAD_MAX = Duration.ofSeconds(10);
 
     /** 1 s, 4 s, 16 s, 64 s, 5 min, 30 min, 2 h, 20 % shorter or longer: eight calls in all. */
-    public static final RetryPolicy DEFAULT = of(
-            new Backoff.Schedule(List.of(
-                    Duration.ofSeconds(1),
-                    Duration.ofSeconds(4),
-                    Duration.ofSeconds(16),
-                    Duration.ofSeconds(64),
-                    Duration.ofMinutes(5),
-                    Duration.ofMinutes(30),
-                    Duration.ofHours(2))),
-            new Jitter.Share(20));
+    public static final RetryPolicy DEFAULT =
+            of(new Backoff.Schedule(RetryConfig.DEFAULT_SCHEDULE), new Jitter.Share(20));
 
     public RetryPolicy {
         byOutcome = Map.copyOf(byOutcome);
