@@ -63,39 +63,22 @@ public record PaymentFacts(
         references = List.copyOf(references);
     }
 
-    /** Facts of an event that names no customer. */
-    public PaymentFacts(
-            String paymentId,
-            List<String> references,
-            boolean inheritsOrder,
-            Basis basis,
-            String reverses,
-            long uncapturedMinor,
-            Mode mode,
-            String formerEventId,
-            String formerEffectKey,
-            int orderRank,
-            Announcement announcement) {
-        this(
-                paymentId,
-                references,
-                inheritsOrder,
-                basis,
-                reverses,
-                uncapturedMinor,
-                mode,
-                formerEventId,
-                formerEffectKey,
-                orderRank,
-                announcement,
-                Customer.NONE,
-                Optional.empty());
-    }
-
     /** Facts of an event that names only its payment. */
     public static PaymentFacts ofPayment(String id) {
         return new PaymentFacts(
-                id, List.of(), false, Basis.INCREMENT, "", 0, Mode.UNKNOWN, "", "", FIRST_RANK, Announcement.NOTHING);
+                id,
+                List.of(),
+                false,
+                Basis.INCREMENT,
+                "",
+                0,
+                Mode.UNKNOWN,
+                "",
+                "",
+                FIRST_RANK,
+                Announcement.NOTHING,
+                Customer.NONE,
+                Optional.empty());
     }
 
     public boolean restatesMovementBefore(Instant time) {

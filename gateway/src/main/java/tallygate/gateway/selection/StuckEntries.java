@@ -8,6 +8,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import tallygate.callback.Announcement;
+import tallygate.callback.Customer;
 import tallygate.callback.PaymentEvent;
 import tallygate.callback.PaymentFacts;
 import tallygate.callback.provider.BoundProvider;
@@ -274,6 +275,8 @@ public record StuckEntries(
                         "",
                         "",
                         info.ledger().orderRank(),
-                        Announcement.NOTHING));
+                        Announcement.NOTHING,
+                        Customer.NONE,
+                        Optional.empty()));
     }
 }

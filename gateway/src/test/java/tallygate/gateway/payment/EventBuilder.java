@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import tallygate.callback.Announcement;
+import tallygate.callback.Customer;
 import tallygate.callback.PaymentEvent;
 import tallygate.callback.PaymentFacts;
 
@@ -137,7 +138,9 @@ public final class EventBuilder {
                 formerId,
                 formerEffect,
                 rank,
-                isUnbooked ? Announcement.UNKNOWN : Announcement.NOTHING);
+                isUnbooked ? Announcement.UNKNOWN : Announcement.NOTHING,
+                Customer.NONE,
+                Optional.empty());
         return new PaymentEvent(
                 id,
                 type,

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import tallygate.callback.Announcement;
+import tallygate.callback.Customer;
 import tallygate.callback.EffectKind;
 import tallygate.callback.PaymentEvent;
 import tallygate.callback.PaymentFacts;
@@ -122,7 +123,9 @@ record AuthorizeNetQuery(Api api, String loginId, String transactionKey) impleme
                         "",
                         "",
                         facts.orderRank(),
-                        Announcement.NOTHING));
+                        Announcement.NOTHING,
+                        Customer.NONE,
+                        Optional.empty()));
     }
 
     /** Omits the credentials. */

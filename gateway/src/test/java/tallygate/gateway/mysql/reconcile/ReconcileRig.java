@@ -22,6 +22,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 import tallygate.callback.Announcement;
+import tallygate.callback.Customer;
 import tallygate.callback.PaymentEvent;
 import tallygate.callback.PaymentFacts;
 import tallygate.callback.provider.EventList;
@@ -268,7 +269,9 @@ abstract class ReconcileRig {
                         "",
                         "",
                         PaymentFacts.FIRST_RANK,
-                        Announcement.NOTHING));
+                        Announcement.NOTHING,
+                        Customer.NONE,
+                        Optional.empty()));
         EventRouting.Routed routed = SampleAccounts.target("shop", "stripe")
                 .routing()
                 .route("shop", reported, EventRouting.Origin.SINGLE)
