@@ -206,9 +206,12 @@ class SagaFlowTest {
         long request = approvals.request(new OperatorAction.SettleSaga(saga.value()), ann, "restored by hand");
         assertThat(approvals.decide(request, true, ann, "")).isEqualTo(ApprovalStore.Outcome.SAME_PERSON);
         assertThat(status(saga)).isEqualTo(5);
+        assertThat(stores.sagaAdmin().deadLetters(true, 10))
+                .anyMatch(letter -> letter.requestId().equals(saga + ":c:s3"));
         assertThat(approvals.decide(request, true, new Actor("bob", "test"), "seen"))
                 .isEqualTo(ApprovalStore.Outcome.DONE);
-        assertThat(stores.sagaAdmin().deadLetters(true, 10)).isEmpty();
+        assertThat(stores.sagaAdmin().deadLetters(true, 10))
+                .noneMatch(letter -> letter.requestId().equals(saga + ":c:s3"));
         assertThat(status(saga)).isEqualTo(4);
     }
 
