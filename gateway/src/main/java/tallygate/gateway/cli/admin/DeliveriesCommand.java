@@ -115,12 +115,14 @@ public final class DeliveriesCommand {
 
     @Command(mixinStandardHelpOptions = true)
     int retry(@Mixin Target target, @Mixin ReasonOption why) {
-        return target.gateway.run(target.post("/retry", why), task -> changed(target.gateway, task));
+        return target.gateway.run(
+                target.post(DeliveryLookup.ONLY_UNFINISHED, "/retry", why), task -> changed(target.gateway, task));
     }
 
     @Command(mixinStandardHelpOptions = true)
     int resolve(@Mixin Target target, @Mixin ReasonOption why) {
-        return target.gateway.run(target.post("/settle", why), task -> changed(target.gateway, task));
+        return target.gateway.run(
+                target.post(DeliveryLookup.ONLY_DELIVERY, "/settle", why), task -> changed(target.gateway, task));
     }
 
     @Command(mixinStandardHelpOptions = true)
@@ -151,7 +153,7 @@ public final class DeliveriesCommand {
 
     @Command(mixinStandardHelpOptions = true)
     int resend(@Mixin Target target, @Mixin ReasonOption why) {
-        return target.gateway.request(target.post("/force", why));
+        return target.gateway.request(target.post(DeliveryLookup.ONLY_DELIVERY, "/force", why));
     }
 
     private static String changed(AdminApiMixin gateway, JsonNode delivery) {
@@ -170,9 +172,8 @@ public final class DeliveriesCommand {
             return api -> api.get(DeliveryLookup.ONLY_DELIVERY.path(gateway, api, given) + below);
         }
 
-        ApiCall post(String below, ReasonOption why) {
-            return api -> api.post(
-                    DeliveryLookup.ONLY_DELIVERY.path(gateway, api, given) + below, Map.of("reason", why.reason));
+        ApiCall post(DeliveryLookup lookup, String below, ReasonOption why) {
+            return api -> api.post(lookup.path(gateway, api, given) + below, Map.of("reason", why.reason));
         }
     }
 

@@ -14,6 +14,8 @@ enum DeliveryLookup {
     /** For what all deliveries of an order have in common. */
     ANY,
     ONLY_DELIVERY,
+    /** For a retry, which the order's finished deliveries cannot take. */
+    ONLY_UNFINISHED,
     /** For corrections. Entries outlive deliveries, so an order with one delivery may still have several payments. */
     ONLY_ENTRY;
 
@@ -42,6 +44,10 @@ enum DeliveryLookup {
         if (found.isEmpty()) {
             throw gateway.usageError(message("delivery.unknown", given));
         }
+        List<JsonNode> unfinished = found.stream()
+                .filter(task -> task.path("status").asText().matches("failed|pending"))
+                .toList();
+        found = this == ONLY_UNFINISHED && !unfinished.isEmpty() ? unfinished : found;
         boolean isOnly = found.size() == 1 && !page.hasNonNull("next");
         if (isOnly && this == ONLY_ENTRY) {
             JsonNode ledger = AdminApiMixin.body(api.get("/api/v1/order?orderId=" + order));

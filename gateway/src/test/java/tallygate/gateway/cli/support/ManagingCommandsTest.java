@@ -96,6 +96,15 @@ class ManagingCommandsTest {
     }
 
     @Test
+    void aRetryByOrderTakesItsOnlyUnfinishedDelivery() {
+        rig.ofOrder("A-1", rig.delivered("evt-1"));
+        String refund = rig.ofOrder("A-1", rig.failed("evt-2", "x"));
+
+        assertThat(run("deliveries", "resolve", "A-1", "--reason", "r").exit()).isEqualTo(Exit.USAGE);
+        assertThat(run("deliveries", "retry", "A-1", "--reason", "r").out()).contains(refund, "pending");
+    }
+
+    @Test
     void neitherABlankNorAnIdIsReadAsAnOrder() {
         String id = rig.ofOrder("", rig.failed("evt-1", "x"));
         assertThat(run("deliveries", "resolve", "", "--reason", "r").exit()).isEqualTo(Exit.USAGE);
