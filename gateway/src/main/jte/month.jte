@@ -47,7 +47,7 @@
 <section class="card" aria-label="${text.get("settled", currency)}"><header><h2>${text.get("settled", currency)}</h2><p><span class="st ${List.of("good", "failed", "warn").get(balance.status().ordinal())}">${text.get("balance." + balance.status().code())}</span></p></header>
 <table><tbody>
 @for(var line : settled.lines().entrySet())
-!{var isSum = List.of("opening", "net", "closing").contains(line.getKey()); var hasRows = line.getValue().isPresent() && !List.of("opening", "funds", "unexplained", "closing").contains(line.getKey());}
+!{var isSum = List.of("opening", "net", "closing").contains(line.getKey()); var hasRows = line.getValue().isPresent() && !List.of("opening", "funds", "unexplained", "closing").contains(line.getKey()) && !(line.getKey().equals("payouts") && report.account().fund().isPresent());}
 <tr class="${isSum ? "subtotal" : null}"><th scope="row">${text.get("settled." + line.getKey())}</th><td class="right nowrap">@if(hasRows)<a href="${rows}${line.getKey()}">${listings.money(line.getValue(), currency)}</a>@else${listings.money(line.getValue(), currency)}@endif</td></tr>
 @endfor
 </tbody></table>

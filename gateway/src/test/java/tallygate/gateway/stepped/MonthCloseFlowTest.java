@@ -570,6 +570,20 @@ class MonthCloseFlowTest {
     }
 
     @Test
+    void theJournalPostsWhatTheBankReceived() throws Exception {
+        pay("A", 4500, "eur", 0);
+        upload("activity", ACTIVITY + charge("A", 45, "45.00,eur", 0));
+        upload("payouts", payout(44));
+
+        json(gateway.post("/api/v1/books/shop/payouts/po_1", "{\"amount\":\"42.50\"}"));
+
+        assertThat(sheet("journal"))
+                .filteredOn(line -> line.contains("po_1"))
+                .map(line -> String.join(",", List.of(line.split(",", -1)).subList(1, 4)))
+                .containsExactly("Bank,44.00,", "Balance at shop,,44.00", "Bank,,1.50", "Other movements,1.50,");
+    }
+
+    @Test
     void theJournalHasEachPayoutAndAnAcceptedGap() throws Exception {
         pay("A", 4500, "eur", 0);
         upload("activity", ACTIVITY + charge("A", 45, "45.00,eur", 0));

@@ -435,7 +435,7 @@ public record BooksApi(
     public Payout enterAmount(AdminRequest call, BankAmount entered) {
         Payout payout = payout(call, entered.currency());
         LocalDate day = entered.day()
-                .filter(text -> !text.isBlank())
+                .filter(text -> !text.isBlank() && !payout.isWithdrawal())
                 .map(StatementsApi::day)
                 .orElse(payout.day());
         var record = new PayoutRecord(

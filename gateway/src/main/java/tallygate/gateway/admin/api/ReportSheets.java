@@ -184,24 +184,32 @@ public record ReportSheets(PeriodReports reports, Language language) {
         Map<String, String> references = new HashMap<>();
         report.payouts()
                 .forEach(payout -> references.put(payout.id(), payout.record().bankReference()));
-        return Journal.of(settled, report.period().last()).stream().map(line -> {
-            String entry =
-                    Set.of("payouts", "funds", "unexplained").contains(line.figure()) ? line.figure() : "activity";
-            String note = text().get(
-                            "journal." + entry,
-                            account.source(),
-                            report.period().sentence().in(language));
-            BigDecimal debit = Amounts.scaled(line.debit(), settled.currency());
-            return List.of(
-                    line.day(),
-                    account.journal().getOrDefault(line.role(), text().get("journal." + line.role(), account.source())),
-                    debit.signum() > 0 ? debit : "",
-                    debit.signum() < 0 ? debit.negate() : "",
-                    settled.currency(),
-                    (note + " " + caveat).strip(),
-                    line.payout(),
-                    references.getOrDefault(line.payout(), ""));
-        });
+        Stream<Journal.Line> differences = report.payouts().stream()
+                .filter(payout -> payout.currency().equals(settled.currency())
+                        && settled.figure(Category.PAYOUTS).isPresent())
+                .flatMap(Journal::bankDifference);
+        return Stream.concat(Journal.of(settled, report.period().last()).stream(), differences)
+                .map(line -> {
+                    String entry = Set.of("payouts", "funds", "unexplained", "bank-difference")
+                                    .contains(line.figure())
+                            ? line.figure()
+                            : "activity";
+                    String note = text().get(
+                                    "journal." + entry,
+                                    account.source(),
+                                    report.period().sentence().in(language));
+                    BigDecimal debit = Amounts.scaled(line.debit(), settled.currency());
+                    return List.of(
+                            line.day(),
+                            account.journal()
+                                    .getOrDefault(line.role(), text().get("journal." + line.role(), account.source())),
+                            debit.signum() > 0 ? debit : "",
+                            debit.signum() < 0 ? debit.negate() : "",
+                            settled.currency(),
+                            (note + " " + caveat).strip(),
+                            line.payout(),
+                            references.getOrDefault(line.payout(), ""));
+                });
     }
 
     private List<Object> statementRow(StoredStatementRow stored, Account account) {
@@ -374,7 +382,7 @@ public record ReportSheets(PeriodReports reports, Language language) {
                         Optional.of(payout.carried()),
                         Optional.of(payout.expected()).filter(_ -> payout.hasRows() || payout.isWithdrawal()),
                         payout.amount(),
-                        payout.difference().filter(_ -> payout.hasRows()))
+                        payout.difference().filter(_ -> payout.hasRows() || payout.isWithdrawal()))
                 .forEach(amount -> cells.add(amount.isEmpty() ? "" : Amounts.scaled(amount.get(), payout.currency())));
         Collections.addAll(
                 cells,

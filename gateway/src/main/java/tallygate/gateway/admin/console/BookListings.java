@@ -18,6 +18,7 @@ import tallygate.gateway.admin.console.view.Listing.Row;
 import tallygate.gateway.admin.console.view.PageContext;
 import tallygate.gateway.admin.web.LocalUrls;
 import tallygate.gateway.discrepancy.DiscrepancyFinding;
+import tallygate.gateway.discrepancy.DiscrepancyKind;
 import tallygate.gateway.discrepancy.DiscrepancyRow;
 import tallygate.gateway.discrepancy.Sentence;
 import tallygate.gateway.payment.LedgerRow;
@@ -117,7 +118,7 @@ public record BookListings(PageContext context, Messages text) {
 
     /** The order, or else what the difference is about. */
     private String subject(DiscrepancyFinding finding) {
-        if (Balances.isGap(finding.kind())) {
+        if (Balances.isGap(finding.kind()) || finding.kind().equals(DiscrepancyKind.PAYOUT_GAP.code())) {
             return DiscrepancyKinds.of(context, finding.kind());
         }
         return finding.bizId().isEmpty() ? context.shortened(finding.reference()) : finding.bizId();
@@ -285,7 +286,7 @@ public record BookListings(PageContext context, Messages text) {
         String rows = address(account, "/rows", payout.days()) + "&payout=" + LocalUrls.encode(payout.id());
         String currency = payout.currency();
         List<Row> parts = new ArrayList<>();
-        for (Category category : Settled.PARTS) {
+        for (Category category : payout.isWithdrawal() && !payout.hasRows() ? List.<Category>of() : Settled.PARTS) {
             parts.add(row(
                     rows + "&figure=" + category.code(),
                     text.get("figure." + category.code()),
@@ -294,7 +295,7 @@ public record BookListings(PageContext context, Messages text) {
         if (payout.carried().signum() != 0) {
             parts.add(row("", text.get("column.carried"), money(payout.carried(), currency)));
         }
-        parts.add(row(rows, text.get("column.expected"), money(payout.expected(), currency)));
+        parts.add(row(payout.hasRows() ? rows : "", text.get("column.expected"), money(payout.expected(), currency)));
         parts.add(row("", text.get("column.paid-out"), money(payout.amount(), currency)));
         parts.add(row(
                 "",
@@ -324,7 +325,9 @@ public record BookListings(PageContext context, Messages text) {
                         text.get("payout.check"),
                         Listing.Field.text(text.get("payout.amount", currency), "amount"),
                         Listing.Field.preset(
-                                text.get("payout.day"), "day", payout.day().toString()),
+                                payout.isWithdrawal() ? "" : text.get("payout.day"),
+                                "day",
+                                payout.day().toString()),
                         Listing.Field.optional(text.get("column.bank-reference"), "reference"));
     }
 

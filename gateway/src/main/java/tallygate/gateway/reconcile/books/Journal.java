@@ -6,8 +6,10 @@ import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import tallygate.gateway.reconcile.Category;
 import tallygate.gateway.reconcile.run.Balance;
+import tallygate.gateway.reconcile.run.Payout;
 import tallygate.gateway.reconcile.statement.Amounts;
 
 /** The lines of {@link Settled} as balanced double entries: one for the period's activity, and one for each payout. */
@@ -30,7 +32,7 @@ public final class Journal {
             "other");
 
     /**
-     * @param figure the code of its line in {@link Settled#lines}
+     * @param figure the code of its line in {@link Settled#lines}, or {@code bank-difference}
      * @param role of the account, as in the {@code journal} settings
      * @param debit negative for a credit
      * @param payout its id; empty for activity
@@ -38,6 +40,15 @@ public final class Journal {
     public record Line(LocalDate day, String figure, String role, BigDecimal debit, String payout) {}
 
     private Journal() {}
+
+    /** Brings the bank account to the amount that a user has read from its statement. */
+    public static Stream<Line> bankDifference(Payout payout) {
+        BigDecimal more = payout.bankDifference();
+        return Stream.of(
+                        new Line(payout.day(), "bank-difference", "bank", more, payout.id()),
+                        new Line(payout.day(), "bank-difference", "other", more.negate(), payout.id()))
+                .filter(_ -> more.signum() != 0);
+    }
 
     /** What is unknown is left out. */
     public static List<Line> of(Settled settled, LocalDate lastDay) {

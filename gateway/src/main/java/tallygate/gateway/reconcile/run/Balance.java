@@ -13,7 +13,7 @@ import tallygate.gateway.reconcile.statement.StatedBalance;
 /**
  * Opening balance + net + payouts = closing balance, for one currency and any days. Amounts are signed major units.
  *
- * @param isCovered statements show all days between the two balances
+ * @param firstGap the first day between the two balances that no statement shows
  */
 public record Balance(
         String currency,
@@ -21,7 +21,7 @@ public record Balance(
         BigDecimal net,
         List<Transfer> transfers,
         Optional<StatedBalance> closing,
-        boolean isCovered) {
+        Optional<LocalDate> firstGap) {
 
     /** A payout or withdrawal. Its amount is negative if money went to the bank. */
     public record Transfer(LocalDate day, String payout, BigDecimal amount) {}
@@ -50,7 +50,7 @@ public record Balance(
     /** Positive if the provider has more than the rows explain. */
     public Optional<BigDecimal> difference() {
         return expected()
-                .filter(_ -> isCovered)
+                .filter(_ -> firstGap.isEmpty())
                 .flatMap(expected -> closing.map(end -> end.amount().subtract(expected)));
     }
 
@@ -64,7 +64,9 @@ public record Balance(
         return switch (status()) {
             case AGREES -> Sentence.of("balance.agrees");
             case UNCHECKED ->
-                Sentence.of(opening.isPresent() && closing.isPresent() ? "balance.not-covered" : "balance.unknown");
+                opening.isPresent() && closing.isPresent()
+                        ? Sentence.of("balance.not-covered", firstGap.orElseThrow())
+                        : Sentence.of("balance.unknown");
             case DIFFERS ->
                 Sentence.of(
                         "balance.differs",

@@ -169,7 +169,7 @@ public final class Balances {
                     Balance between = day.isBefore(balance.start())
                             ? balance(currency, Optional.empty(), Optional.empty(), day, balance.start())
                             : balance(currency, Optional.empty(), Optional.empty(), balance.start(), day);
-                    return between.isCovered()
+                    return between.firstGap().isEmpty()
                             && between.net().signum() == 0
                             && between.payouts().signum() == 0;
                 })
@@ -215,7 +215,7 @@ public final class Balances {
                 Amounts.scaled(net, currency),
                 transfers,
                 closing,
-                from.datesUntil(until).allMatch(covered::contains));
+                from.datesUntil(until).filter(day -> !covered.contains(day)).findFirst());
     }
 
     /** Whether each of the days lies between two balances that agree. */

@@ -101,8 +101,13 @@ public record Payout(
         return amount().map(amount -> amount.subtract(expected()));
     }
 
+    /** Positive if the bank got more than the provider states; zero unless both are known. */
+    public BigDecimal bankDifference() {
+        return entered.flatMap(bank -> stated.map(bank::subtract)).orElse(BigDecimal.ZERO);
+    }
+
     private boolean bankDiffers() {
-        return entered.isPresent() && stated.isPresent() && entered.get().compareTo(stated.get()) != 0;
+        return bankDifference().signum() != 0;
     }
 
     public Status status() {

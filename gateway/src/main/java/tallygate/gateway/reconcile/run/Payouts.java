@@ -142,6 +142,7 @@ public record Payouts(Reconciliation.Stores stores, Account account) {
                 .findAny();
         Period days = days(groups);
         LocalDate day = record.day()
+                .filter(_ -> !hasWithdrawals())
                 .orElse(
                         payoutRows.isEmpty()
                                 ? days.last()

@@ -10,17 +10,21 @@ import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import tallygate.gateway.audit.Actor;
 import tallygate.gateway.discrepancy.DiscrepancyQuery;
 import tallygate.gateway.reconcile.Account;
 import tallygate.gateway.reconcile.FundStore;
 import tallygate.gateway.reconcile.SampleAccounts;
 import tallygate.gateway.reconcile.books.Journal;
+import tallygate.gateway.reconcile.books.PeriodReport;
 import tallygate.gateway.reconcile.books.PeriodReports;
 import tallygate.gateway.reconcile.books.Settled;
 import tallygate.gateway.reconcile.imports.StatementImport;
+import tallygate.gateway.reconcile.statement.PayoutRecord;
 import tallygate.gateway.reconcile.statement.Period;
 import tallygate.gateway.reconcile.statement.StatementFixtures;
 import tallygate.gateway.reconcile.statement.StatementFormat;
@@ -172,6 +176,28 @@ class FundCheckTest extends ReconcileRig {
                 .containsExactly(
                         "fund-balance balance:2026-05-02:closing:column:CNY",
                         "fund-balance balance:2026-05-03:opening:column:CNY");
+    }
+
+    @Test
+    void aWithdrawalKeepsItsDayAndAMissingFundBillIsNamed() throws Exception {
+        String first = StatementFixtures.wechatMoved("2026-05-02 10:00:00", "", "F4", "提现", "支出", "1.00 9.00");
+        String last = StatementFixtures.wechatMoved("2026-05-04 10:00:00", "", "F5", "提现", "支出", "1.00 5.00");
+        fund(DAY, List.of(first), "1", "0", "0.00", "1", "1.00");
+        fund(DAY.plusDays(2), List.of(last), "1", "0", "0.00", "1", "1.00");
+        run();
+        run(DAY.plusDays(2), Account.RecoveryMode.NEVER);
+        Account account = account(Account.RecoveryMode.NEVER);
+        var reports = new PeriodReports(
+                rig().stores().reconciliation(), rig().stores().ledger());
+        var arrived = new PayoutRecord("F4", "CNY", Optional.of(DAY.plusMonths(1)), "", false);
+        reports.store().enterBankAmount(account.source(), arrived, 100, new Actor("finance", "test"));
+
+        PeriodReport report = reports.refresh(account, new Period(DAY, DAY.plusDays(2)));
+
+        assertThat(report.payouts())
+                .map(payout -> payout.day() + " " + payout.status())
+                .containsExactly("2026-05-02 EXPLAINED", "2026-05-04 EXPLAINED");
+        assertThat(report.settled().getFirst().balance().sentence().english()).contains("2026-05-03");
     }
 
     @Test
