@@ -6,6 +6,8 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import tallygate.gateway.embedded.ServerAddress;
+import tallygate.gateway.embedded.TestServers;
 
 /** Loads a second copy of the product and its tests, with some classes replaced. Libraries come from the parent loader. */
 final class PatchedClasses extends ClassLoader {
@@ -19,6 +21,12 @@ final class PatchedClasses extends ClassLoader {
             Path.of("..", "signature", "target", "test-classes"),
             Path.of("..", "config", "target", "test-classes"));
 
+    /** The copies run one after the other, so they share their database servers instead of each starting its own. */
+    private static final List<String> SERVER_CLASSES =
+            List.of(TestServers.class.getName(), ServerAddress.class.getName());
+
+    private static final ClassLoader SERVERS = new PatchedClasses(Path.of("target", "classes"));
+
     private final Path patched;
 
     /** @param patched the class path folder of the replacement classes */
@@ -31,6 +39,9 @@ final class PatchedClasses extends ClassLoader {
     protected Class<?> loadClass(String name, boolean resolve) throws ClassNotFoundException {
         if (!name.startsWith(OWN_PACKAGES) && !name.startsWith(TEMPLATES)) {
             return super.loadClass(name, resolve);
+        }
+        if (!equals(SERVERS) && SERVER_CLASSES.contains(name)) {
+            return SERVERS.loadClass(name);
         }
         synchronized (getClassLoadingLock(name)) {
             Class<?> loaded = findLoadedClass(name);
