@@ -85,10 +85,17 @@ record EntryEvidence(Payment record, List<StoredEntry> rows, List<PaymentTask> t
         if (offered.isEmpty()) {
             offered.add(told(key, carriers.getFirst(), balance));
         }
+        // The events decide a correction that no task carries, unless the record has had to stand in for some of them.
+        boolean hasAllTasks = tasks.stream().map(PaymentTask::id).toList().containsAll(record.taskIds());
+        Comparator<Entry> byEvidence = Comparator.comparingLong(this::doubts)
+                .thenComparing(entry -> hasAllTasks
+                        && balance.positions().stream()
+                                .noneMatch(position -> position.effect().equals(entry.effect())
+                                        && position.amount().equals(Optional.of(entry.amount()))));
         List<Entry> best = offered.stream()
                 .distinct()
                 .filter(entry -> isConfirmed(entry, carriers))
-                .sorted(Comparator.comparingLong(this::doubts))
+                .sorted(byEvidence)
                 .toList();
         if (best.isEmpty()) {
             throw new Refusal("rebuild.contradicted", key, carriers.getFirst().id());
@@ -97,7 +104,7 @@ record EntryEvidence(Payment record, List<StoredEntry> rows, List<PaymentTask> t
                 && isSound
                 && !isUndisputed
                 && best.size() > 1
-                && doubts(best.get(0)) == doubts(best.get(1))) {
+                && byEvidence.compare(best.get(0), best.get(1)) == 0) {
             throw new Refusal("rebuild.undecided", key);
         }
         return best.getFirst();

@@ -164,8 +164,10 @@ public final class PaymentRebuilder {
                     .filter(fact -> fact.reports(entry.effect()))
                     .flatMap(fact -> fact.report().stream())
                     .findFirst();
+            // A reversal has no amount once its target is voided.
             boolean counts = balance.positions().stream()
-                    .anyMatch(position -> position.effect().equals(entry.effect()));
+                    .anyMatch(position -> position.effect().equals(entry.effect())
+                            && (trustsEntries || position.amount().isPresent()));
             List<PaymentTask> carriers = evidence.carriers(entry.key());
             // A partial capture enters nothing itself. With that amount fixed, it would no longer correct its payment.
             if (counts && facts.stream().anyMatch(fact -> fact.reports(entry.effect()) && fact.isCorrectingCapture())) {

@@ -157,7 +157,9 @@ public final class LedgerHistory {
     /** The tasks of any version that name this key of a payment. */
     static Set<TaskId> allNaming(JdbcSession session, String account, String key) throws SQLException {
         List<String> effectKeys = key.startsWith("#") ? List.of(account + ":" + key.substring(1)) : List.of();
-        return find(session, OF_ALL, Set.of(account), List.of(key), effectKeys);
+        // A task that names no payment and does not carry its effect has only that effect's reference.
+        List<String> ids = List.of(key, key.replaceFirst("^#[a-z-]+:", ""));
+        return find(session, OF_ALL, Set.of(account), ids, effectKeys);
     }
 
     private static Set<TaskId> related(JdbcSession session, Lookups lookups, Collection<PaymentTask> tasks)

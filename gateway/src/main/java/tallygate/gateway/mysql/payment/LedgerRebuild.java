@@ -77,6 +77,9 @@ public final class LedgerRebuild {
             Set<TaskId> candidates = ledger.candidates(record);
             candidates.addAll(record.taskIds());
             candidates.addAll(LedgerHistory.allRelated(session, tasks.values()));
+            for (String key : keys) {
+                candidates.addAll(LedgerHistory.allNaming(session, EffectKeys.scope(key), EffectKeys.effect(key)));
+            }
             candidates.removeAll(tasks.keySet());
             for (PaymentTask task : taskRows.read(candidates)) {
                 if (record.taskIds().contains(task.id()) || !Collections.disjoint(keys, PaymentRows.keys(task))) {
