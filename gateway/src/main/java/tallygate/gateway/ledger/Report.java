@@ -11,7 +11,7 @@ import java.util.Optional;
  * @param uncapturedMinor the released part of an authorisation, which the provider also reports as a refund, or {@link
  *     #RELEASE_ALREADY_OFFSET}
  * @param isFinal an earlier version has already delivered this amount, so only a later partial capture changes it
- * @param deliveredOrder the order under which an earlier version delivered the effect; only an operator changes it
+ * @param deliveredOrder the order under which an earlier version delivered the effect, or a person booked it; only an operator changes it
  */
 public record Report(
         EffectKey effect,
@@ -54,6 +54,10 @@ public record Report(
     public Report deliveredAs(Money entered) {
         return new Report(
                 effect, Optional.of(entered.absolute()), basis, reverses, uncapturedMinor, true, deliveredOrder);
+    }
+
+    public Report deliveredUnder(String order) {
+        return new Report(effect, amount, basis, reverses, uncapturedMinor, isFinal, order);
     }
 
     long minor() {

@@ -2,7 +2,9 @@ package tallygate.gateway.payment;
 
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import tallygate.callback.Announcement;
 import tallygate.callback.PaymentFacts;
@@ -86,6 +88,17 @@ public record Payment(List<Fact> facts, List<Entry> entries, List<Member> member
                 Fact.Admission.ADMITTED,
                 Announcement.NOTHING);
         return new Payment(concat(facts, List.of(claim)), entries, members, carriers);
+    }
+
+    /** Keeps these reports on the order that the receivers have them on. Those that are not stored yet are added. */
+    public Payment withDeliveredOrder(List<Fact> reports, String order) {
+        Map<String, Fact> all = new LinkedHashMap<>();
+        facts.forEach(fact -> all.put(fact.eventId(), fact));
+        for (Fact report : reports) {
+            Fact fact = all.getOrDefault(report.eventId(), report);
+            all.put(fact.eventId(), fact.with(fact.report().orElseThrow().deliveredUnder(order)));
+        }
+        return new Payment(List.copyOf(all.values()), entries, members, carriers);
     }
 
     private static <T> List<T> concat(List<T> one, List<T> other) {

@@ -24,7 +24,6 @@ import tallygate.gateway.mysql.approval.ActionHandler.Change;
 import tallygate.gateway.mysql.approval.ActionHandler.Proposal;
 import tallygate.gateway.mysql.encryption.PayloadCipher;
 import tallygate.gateway.mysql.ingest.LedgerTaskInserts;
-import tallygate.gateway.mysql.jdbc.IdColumns;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
 import tallygate.gateway.mysql.payment.HandBookings;
 import tallygate.gateway.mysql.payment.LedgerHistory;
@@ -45,13 +44,6 @@ import tallygate.gateway.task.TaskIds;
 /** Enters a movement by hand. It becomes an event of the gateway's own, which is booked and routed like any other. */
 final class AdjustHandler extends ActionHandler<Adjust> {
     private static final String NAME = "ledger-adjust";
-
-    private static final String PAYMENTS = """
-        (SELECT payment_id, effect_key FROM ledger_entry FORCE INDEX (k_order) WHERE order_id = ? ORDER BY occurred_at DESC LIMIT 200)
-        UNION
-        (SELECT payment_id, effect_key FROM ledger_entry FORCE INDEX (k_order)
-          WHERE order_id = '' AND occurred_at > ? AND delta_minor = ? LIMIT 200)
-        """;
 
     /**
      * @param twin a standing entry that may be the same movement
@@ -117,15 +109,8 @@ final class AdjustHandler extends ActionHandler<Adjust> {
         near.addAll(payments(
                 session,
                 endpoint,
-                session.prepare(
-                                PAYMENTS,
-                                IdColumns.column(typed.order()),
-                                typed.time().minus(HandBooking.ORDER_WINDOW),
-                                typed.kind().sign() * typed.amountMinor())
-                        .list(row -> row.text("payment_id").isEmpty()
-                                ? EffectKey.parse(EffectKeys.effect(row.text("effect_key")))
-                                        .lookupKey()
-                                : row.text("payment_id"))));
+                new HandBookings(session)
+                        .paymentsNear(typed.order(), typed.time(), typed.kind().sign() * typed.amountMinor())));
 
         List<StoredEntry> standing = near.stream()
                 .flatMap(payment -> EntryRules.standing(payment.entries()).values().stream()
@@ -135,7 +120,7 @@ final class AdjustHandler extends ActionHandler<Adjust> {
         Optional<StoredEntry> twin = standing.stream()
                 .filter(entry -> entry.effect().isSameKind(typedEffect)
                         && (entry.amount().absolute().equals(amount)
-                                || mayInclude(near, entry, amount)
+                                || HandBookings.mayInclude(near, entry, amount)
                                 || (typedEffect.collects() && entry.paymentId().equals(typed.paymentId()))))
                 .findFirst();
         Optional<EffectKey> voided = near.stream()
@@ -182,15 +167,6 @@ final class AdjustHandler extends ActionHandler<Adjust> {
                 HandBooking.State.OPEN,
                 TaskIds.instantOf(main.id()));
         return Optional.of(new Plan(routed, booking, twin, obstacle(named, booking, voided.isPresent())));
-    }
-
-    /** The increase of a running total includes the movements whose own webhooks were lost. */
-    private static boolean mayInclude(Set<Payment> payments, StoredEntry entry, Money amount) {
-        return entry.amount().absolute().minor() > amount.minor()
-                && payments.stream()
-                        .flatMap(payment -> payment.facts().stream())
-                        .anyMatch(fact -> fact.reports(entry.effect())
-                                && fact.report().orElseThrow().basis() == Report.Basis.RUNNING_TOTAL);
     }
 
     private static boolean isOfOrder(Payment payment, String order) {

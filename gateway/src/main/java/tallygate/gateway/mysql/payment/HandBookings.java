@@ -2,12 +2,16 @@ package tallygate.gateway.mysql.payment;
 
 import java.sql.SQLException;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import tallygate.callback.EffectKind;
 import tallygate.gateway.discrepancy.DiscrepancyFinding;
 import tallygate.gateway.discrepancy.DiscrepancyRow;
@@ -17,6 +21,7 @@ import tallygate.gateway.ledger.Fact;
 import tallygate.gateway.ledger.HandBooking;
 import tallygate.gateway.ledger.HandBooking.State;
 import tallygate.gateway.ledger.Money;
+import tallygate.gateway.ledger.Report;
 import tallygate.gateway.mysql.jdbc.Batches;
 import tallygate.gateway.mysql.jdbc.IdColumns;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
@@ -25,6 +30,7 @@ import tallygate.gateway.mysql.jdbc.Row;
 import tallygate.gateway.payment.LedgerFindings;
 import tallygate.gateway.payment.Payment;
 import tallygate.gateway.payment.StoredEntry;
+import tallygate.gateway.task.EffectKeys;
 import tallygate.gateway.task.TaskId;
 
 /** The {@code hand_booking} table, inside the caller's transaction. */
@@ -46,6 +52,31 @@ public record HandBookings(JdbcSession session) {
     private static final String ASKED = """
         SELECT task_id FROM discrepancy WHERE biz_id = ? AND status IN ({discrepancy.open}, {discrepancy.in_work}) AND kind = ?
         """;
+
+    private static final String PAYMENTS = """
+        (SELECT payment_id, effect_key FROM ledger_entry FORCE INDEX (k_order) WHERE order_id = ? ORDER BY occurred_at DESC LIMIT 200)
+        UNION
+        (SELECT payment_id, effect_key FROM ledger_entry FORCE INDEX (k_order)
+          WHERE order_id = '' AND occurred_at > ? AND delta_minor = ? LIMIT 200)
+        """;
+
+    /** The keys of the order's payments, and of recent ones that have this signed amount and no order. */
+    public List<String> paymentsNear(String order, Instant time, long minor) throws SQLException {
+        return session.prepare(PAYMENTS, IdColumns.column(order), time.minus(HandBooking.ORDER_WINDOW), minor)
+                .list(row -> row.text("payment_id").isEmpty()
+                        ? EffectKey.parse(EffectKeys.effect(row.text("effect_key")))
+                                .lookupKey()
+                        : row.text("payment_id"));
+    }
+
+    /** The increase of a running total includes the movements whose own webhooks were lost. */
+    public static boolean mayInclude(Collection<Payment> payments, StoredEntry entry, Money amount) {
+        return entry.amount().absolute().minor() > amount.minor()
+                && payments.stream()
+                        .flatMap(payment -> payment.facts().stream())
+                        .anyMatch(fact -> fact.reports(entry.effect())
+                                && fact.report().orElseThrow().basis() == Report.Basis.RUNNING_TOTAL);
+    }
 
     /** Those that the payments name by an id or an order, and the adjustments that only their amounts may reveal. Empty if nothing was ever booked by hand. */
     Optional<Set<HandBooking>> near(List<Payment> payments) throws SQLException {
@@ -137,14 +168,24 @@ public record HandBookings(JdbcSession session) {
                 true,
                 State.OPEN,
                 row.updatedAt());
-        // The webhook may have come since the statement was reconciled.
-        Optional<StoredEntry> entered =
-                MySqlLedgerStore.payments(session, finding.source(), List.of(listed.lookupKey())).values().stream()
-                        .flatMap(payment -> EntryRules.standing(payment.entries()).values().stream()
-                                .map(entry -> StoredEntry.of(payment, entry)))
-                        .filter(entry -> entry.effect().equals(listed) && listed.isSameKind(booking.effect()))
-                        .findFirst();
-        save(row.isAccepted() && entered.isEmpty() ? booking : booking.with(State.WITHDRAWN));
+        // The webhook may have come since the statement was reconciled, also as another stage or in a running total.
+        List<String> keys = new ArrayList<>(List.of(listed.lookupKey()));
+        if (!booking.order().isEmpty()) {
+            keys.addAll(paymentsNear(
+                    booking.order(),
+                    booking.bookedAt(),
+                    kind.sign() * booking.amount().minor()));
+        }
+        Collection<Payment> near =
+                MySqlLedgerStore.payments(session, finding.source(), keys).values();
+        Predicate<StoredEntry> isSame = entry -> entry.effect().reference().equals(listed.reference());
+        Optional<StoredEntry> entered = near.stream()
+                .flatMap(payment -> EntryRules.standing(payment.entries()).values().stream()
+                        .map(entry -> StoredEntry.of(payment, entry)))
+                .filter(entry -> entry.effect().isSameKind(booking.effect())
+                        && (isSame.test(entry) || mayInclude(near, entry, booking.amount())))
+                .max(Comparator.comparing(isSame::test));
+        save(row.isAccepted() && entered.filter(isSame).isEmpty() ? booking : booking.with(State.WITHDRAWN));
         if (row.isAccepted() && entered.isPresent()) {
             discrepancies.open(session, LedgerFindings.enteredBefore(booking, entered.get()));
         }

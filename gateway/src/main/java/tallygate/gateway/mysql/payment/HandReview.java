@@ -128,6 +128,17 @@ final class HandReview {
                     !held.isEmpty() && own.stream().allMatch(task -> task.fact().isAdjustment());
             if (!isWaitingAdjustment && rivals.isEmpty()) {
                 resolveOnNewRoutes(movement, isInShop ? own : List.of());
+                for (PaymentTask task : own) {
+                    if (isInShop
+                            && task.fact().isAdjustment()
+                            && before.entries().stream()
+                                    .noneMatch(entry -> entry.effect().equals(movement.effect()))) {
+                        keepOrder(
+                                movement,
+                                factOf(task).reference().order(),
+                                task.event().provider());
+                    }
+                }
             } else if (!held.isEmpty() && (!held.stream().allMatch(PaymentTask::isHeld) || isAccepted(movement))) {
                 answered.add(movement.source().eventId());
                 applyAnswer(movement, held, rivals);
@@ -281,6 +292,8 @@ final class HandReview {
                         movement.effect(),
                         provider,
                         payment -> payment.withFallbackOrder(movement.source(), first.order()));
+            } else {
+                keepOrder(movement, first.order(), provider);
             }
             table.save(new HandBooking(
                     first.account(),
@@ -293,6 +306,23 @@ final class HandReview {
                     first.bookedAt()));
         }
         return isInShop;
+    }
+
+    /** Entered on another order, the movement would later be moved from where the receivers do not have it. */
+    private void keepOrder(Position movement, String order, String provider) throws SQLException {
+        if (!order.isEmpty()
+                && !order.equals(movement.order())
+                && movement.report().deliveredOrder().isEmpty()) {
+            List<Fact> reports = released.facts().stream()
+                    .filter(fact -> fact.reports(movement.effect()))
+                    .toList();
+            rewrite(
+                    movement.source().account(),
+                    movement.effect(),
+                    provider,
+                    payment -> payment.withDeliveredOrder(reports, order));
+            tasksOf(movement).forEach(task -> changed.add(task.id()));
+        }
     }
 
     private void endWait(PaymentTask task, boolean isInShop) throws SQLException {

@@ -114,6 +114,15 @@ class MoneySimulationTest {
         an adjustment while its webhook is queued | RUNNING_TOTALS | HTTP | false | SEND_UNBOOKED 1, ADJUST 1, BOOK_QUEUE
         an acceptance after its webhook | RUNNING_TOTALS | HTTP | false | SEND 1, DELIVER_ALL, ACCEPT
         a rebuild while running totals are held | RUNNING_TOTALS | HTTP | false | SEND 7, SEND 11, REVOKE_KEY, REBUILD
+        a rebuild of a waiting adjustment without a payment | RUNNING_TOTALS | HTTP | true | SEND_UNBOOKED 234708, BOOK_QUEUE 24376, ADJUST 228925, REBUILD 786822
+        a rebuild of an adjustment that shares only its effect | RUNNING_TOTALS | HTTP | true | SEND_UNBOOKED 512588, ADJUST 544792, REBUILD 642922
+        a changed record of a correction that no task carries | PARTIAL_CAPTURE | NARROW | false | SEND 895650, SEND 767013, REBUILD 575810
+        an acceptance after another stage of its payment | TWO_STAGES | HTTP | false | SEND 423678, ACCEPT 425952
+        an acceptance after a running total that includes it | RUNNING_TOTALS | HTTP | false | SEND 549879, ADJUST 586420, SEND 22788, ACCEPT 1008274
+        an accepted payment is reported for a cart, and then for its order | CHECKOUT | HTTP | false | ACCEPT 458285, SEND 208643, ANSWER 949292
+        the same for a refund | CHECKOUT | HTTP | false | ACCEPT 327518, SEND_UNBOOKED 830452, SEND 801794, ANSWER 533916
+        the same for an adjustment | CHECKOUT | HTTP | false | ADJUST 842782, SEND 377062, ANSWER 718761
+        a lost record of a reversal whose target was voided | FAILED_CAPTURE | NARROW | true | SEND 116895, SEND 912629, VOID 546646, REBUILD 44453
         """)
     void soDoTheseHistories(
             String name, SimulatedPayment payment, SimulatedRoutes.Kind route, boolean hasAdditional, String steps)
