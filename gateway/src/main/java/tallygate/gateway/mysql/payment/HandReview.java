@@ -124,8 +124,10 @@ final class HandReview {
                                     && movesMoney(movement)
                                     && booking.mayBe(movement, released.facts()))
                             .toList());
-            boolean isWaitingAdjustment =
-                    !held.isEmpty() && own.stream().allMatch(task -> task.fact().isAdjustment());
+            // The provider's own event answers nothing if another entry, such as a running total, has its money.
+            boolean isWaitingAdjustment = !held.isEmpty()
+                    && (movesMoney(movement) ? own : held)
+                            .stream().allMatch(task -> task.fact().isAdjustment());
             if (!isWaitingAdjustment && rivals.isEmpty()) {
                 resolveOnNewRoutes(movement, isInShop ? own : List.of());
                 for (PaymentTask task : own) {

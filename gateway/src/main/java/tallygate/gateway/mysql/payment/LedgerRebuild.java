@@ -12,6 +12,8 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import tallygate.gateway.ledger.Entry;
+import tallygate.gateway.ledger.EntryRules;
+import tallygate.gateway.ledger.HandBooking;
 import tallygate.gateway.mysql.jdbc.IdColumns;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
 import tallygate.gateway.payment.Payment;
@@ -121,6 +123,7 @@ public final class LedgerRebuild {
             payment = new PaymentRebuilder(
                             record, own, List.copyOf(tasks.values()), PaymentTaskRows.expiredThrough(session))
                     .rebuild();
+            new HandBookings(session).near(List.of(payment)).orElse(Set.of()).forEach(this::keepOrder);
             List<StoredEntry> after = StoredEntry.of(payment);
             List<Entry> due = payment.dueEntries().stream()
                     .filter(entry -> after.stream().noneMatch(row -> row.key().equals(entry.key())))
@@ -128,6 +131,26 @@ public final class LedgerRebuild {
             return new RebuildPreview(ledger.key(), rows, after, due, Optional.empty());
         } catch (PaymentRebuilder.Refusal e) {
             return new RebuildPreview(ledger.key(), rows, rows, List.of(), Optional.ofNullable(e.getMessage()));
+        }
+    }
+
+    /** No task tells that a movement was kept on the order on which a person had booked it. */
+    private void keepOrder(HandBooking booking) {
+        Entry entry = EntryRules.standing(payment.entries()).get(booking.effect());
+        boolean isKept = entry != null
+                && booking.isInShop()
+                && booking.is(entry.key())
+                && booking.account().equals(entry.account())
+                && booking.order().equals(entry.order());
+        if (isKept
+                && payment.dueEntries().stream()
+                        .anyMatch(due -> due.effect().equals(booking.effect())
+                                && !due.order().equals(booking.order()))) {
+            payment = payment.withDeliveredOrder(
+                    payment.facts().stream()
+                            .filter(fact -> fact.reports(booking.effect()))
+                            .toList(),
+                    booking.order());
         }
     }
 

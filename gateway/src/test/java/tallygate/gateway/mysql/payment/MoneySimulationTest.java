@@ -122,6 +122,10 @@ class MoneySimulationTest {
         an accepted payment is reported for a cart, and then for its order | CHECKOUT | HTTP | false | ACCEPT 458285, SEND 208643, ANSWER 949292
         the same for a refund | CHECKOUT | HTTP | false | ACCEPT 327518, SEND_UNBOOKED 830452, SEND 801794, ANSWER 533916
         the same for an adjustment | CHECKOUT | HTTP | false | ADJUST 842782, SEND 377062, ANSWER 718761
+        the same with a lost record | CHECKOUT | HTTP | false | ADJUST 842782, SEND 377062, REBUILD 465706
+        the webhook of an adjustment that waits for a running total | RUNNING_TOTALS | HTTP | true | SEND 608619, SEND 1, ADJUST 571120, BOOK_DUE, SEND 1
+        the same before the total has an order | RUNNING_TOTALS | HTTP | true | SEND 608619, ADJUST 571120
+        an accepted payment for a cart, and a lost record | CHECKOUT | HTTP | false | ACCEPT 458285, SEND 208643, ANSWER 949292, REBUILD
         a lost record of a reversal whose target was voided | FAILED_CAPTURE | NARROW | true | SEND 116895, SEND 912629, VOID 546646, REBUILD 44453
         """)
     void soDoTheseHistories(

@@ -158,9 +158,10 @@ final class SimulatedBookkeeper {
                     new BigDecimal(reported.group(1)).movePointRight(2).longValueExact() - same.minor());
         } else if (same != null && isTooLate && same.adjustment() != null) {
             // The void of an adjustment that never counted takes nothing back.
-            bookInShop(
-                    same.effect(),
-                    same.isInShop() && rig.row(same.adjustment()).effectKey().isEmpty() ? -same.minor() : 0);
+            var entered = rig.row(same.adjustment());
+            boolean hasCounted =
+                    !entered.effectKey().isEmpty() && entered.amountMinor().orElseThrow() != 0;
+            bookInShop(same.effect(), same.isInShop() && !hasCounted ? -same.minor() : 0);
             approvals.request(new OperatorAction.VoidEvent(same.adjustment()), PERSON, "entered twice");
         } else if (same != null && same.isInShop()) {
             bookInShop(same.effect(), -same.minor());
