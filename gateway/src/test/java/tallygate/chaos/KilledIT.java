@@ -115,8 +115,9 @@ class KilledIT {
         String deadly = Sender.newId();
         assertThat(sender.send(gateway, deadly).status()).isEqualTo(200);
         int deaths = 0;
+        int arrived = 0;
         while (rows(deadly, " AND status = 3") == 0) {
-            int before = business.arrivals();
+            int before = arrived;
             await().atMost(SOON).until(() -> business.arrivals() > before || rows(deadly, " AND status = 3") == 1);
             if (rows(deadly, " AND status = 3") == 1) {
                 break;
@@ -124,9 +125,11 @@ class KilledIT {
             gateway.kill(Kill.JVM);
             deaths++;
             assertThat(deaths).as("nodes that it may kill").isLessThan(8);
+            // Counted while no node runs: an attempt that is overlooked times out, which resets the task's crashes.
+            arrived = business.arrivals();
             gateway.startAgain();
-            gateway.awaitReady();
         }
+        gateway.awaitReady();
         business.be(Business.Manner.OPEN);
         assertThat(deaths).isGreaterThanOrEqualTo(2);
         List<String> others = List.of(Sender.newId(), Sender.newId(), Sender.newId());
