@@ -91,7 +91,7 @@ public record GapCheck(
         Instant now = clock.instant();
         Instant settled = now.minus(SETTLE);
         if (mark.get().awaitsSwitch()) {
-            return awaitSwitch(source, target, list.get(), now);
+            return awaitSwitch(source, target, list.get(), now, isAfterFailover);
         }
         Instant since = rangeStart(mark.get(), target, now, isAfterFailover);
         // Recent events are normally left to their webhooks. After a failover they are the ones that were lost.
@@ -114,9 +114,10 @@ public record GapCheck(
 
     /**
      * The shop gets the provider's events itself until the webhook is switched, so the opening moves along until one has arrived or the
-     * provider lists it. The list is read only to test the credentials.
+     * provider lists it. The list is read only to test the credentials, unless a failover may have lost events since the switch.
      */
-    private Checked awaitSwitch(String source, Account.Target target, EventList list, Instant now)
+    private Checked awaitSwitch(
+            String source, Account.Target target, EventList list, Instant now, boolean isAfterFailover)
             throws InterruptedException {
         Optional<Instant> switched = Stream.concat(Stream.of(source), target.routing().formerAccounts().stream())
                 .flatMap(account -> store.firstWebhook(account).stream())
@@ -124,6 +125,9 @@ public record GapCheck(
         store.moveOpening(source, switched.orElse(now));
         if (switched.isPresent() || !subscription(source, target, list).own().isEmpty()) {
             store.confirm(source, switched.orElse(now));
+            if (isAfterFailover) {
+                return check(source, target, true);
+            }
         }
         return list.page(new EventList.Span(now, now.plusSeconds(1)), "", providerClients.tools())
                         instanceof EventList.Failed failed
