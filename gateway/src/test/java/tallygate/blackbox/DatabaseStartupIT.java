@@ -69,6 +69,7 @@ class DatabaseStartupIT {
 
             gate.be(DatabaseGate.State.OPEN);
             awaitMessages(channel, "resolved", 1);
+            gateway.awaitReady();
             ServedMetrics.assertFiring(gateway.get("/metrics").body(), folder);
 
             gate.be(DatabaseGate.State.HANGING);
