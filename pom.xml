@@ -48,8 +48,10 @@
     <aot.phase>none</aot.phase>
     <demo-archive.phase>none</demo-archive.phase>
     <!-- Less inlining cuts the work of the JIT compiler. Only Linux knows the flag for huge pages. -->
-    <test.jvm>-XX:+UseSerialGC -XX:FreqInlineSize=50 -XX:InlineSmallCode=500 -XX:MetaspaceSize=256m -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages -Djazzer.hooks=${fuzz.hooks} --enable-native-access=ALL-UNNAMED -Dfile.encoding=UTF-8</test.jvm>
+    <test.jvm>-XX:+UseSerialGC -XX:FreqInlineSize=50 -XX:InlineSmallCode=500 -XX:MetaspaceSize=256m -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages -Djazzer.hooks=${fuzz.hooks} --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -Dfile.encoding=UTF-8</test.jvm>
+    <!-- Libraries to preload into the tests and their servers, such as libfaketime. -->
     <test.preload/>
+    <test.no-fsync/>
     <javac.jit>1</javac.jit>
     <lint.phase>none</lint.phase>
     <licences.phase>none</licences.phase>
@@ -356,22 +358,22 @@
             <configuration>
               <target>
                 <fileset id="jdk25" dir="/" includes="usr/lib/jvm/*/release,Library/Java/JavaVirtualMachines/*/Contents/Home/release,opt/*/release,opt/java/*/release" erroronmissingdir="false">
-                  <contains text="JAVA_VERSION=&quot;25"/>
+                  <containsregexp expression="^JAVA_VERSION=&quot;(2[5-9]|[3-9][0-9])"/>
                 </fileset>
                 <fileset id="jdk25.home" dir="${user.home}" includes=".jdks/*/release,.sdkman/candidates/java/*/release" erroronmissingdir="false">
-                  <contains text="JAVA_VERSION=&quot;25"/>
+                  <containsregexp expression="^JAVA_VERSION=&quot;(2[5-9]|[3-9][0-9])"/>
                 </fileset>
                 <pathconvert property="jdk25.found" refid="jdk25" setonempty="false"/>
                 <pathconvert property="jdk25.home.found" refid="jdk25.home" setonempty="false"/>
                 <condition property="jdk25.here">
                   <or>
-                    <equals arg1="${java.specification.version}" arg2="25"/>
+                    <javaversion atleast="25"/>
                     <isset property="jdk25.found"/>
                     <isset property="jdk25.home.found"/>
                     <available file="${user.home}/.m2/toolchains.xml"/>
                   </or>
                 </condition>
-                <fail unless="jdk25.here" message="Tallygate is built with JDK 25 and none was found: install one (for example Eclipse Temurin 25) under /usr/lib/jvm, /opt, ~/.jdks or with sdkman, or set JAVA_HOME to it. Maven itself may run on JDK 17."/>
+                <fail unless="jdk25.here" message="Tallygate is built with JDK 25 or newer, and none was found: install one (for example Eclipse Temurin 25) under /usr/lib/jvm, /opt, ~/.jdks or with sdkman, or set JAVA_HOME to it. Maven itself may run on JDK 17."/>
               </target>
             </configuration>
           </execution>
@@ -384,7 +386,7 @@
         <executions>
           <execution>
             <goals><goal>select-jdk-toolchain</goal></goals>
-            <configuration><version>[25,26)</version></configuration>
+            <configuration><version>[25,)</version></configuration>
           </execution>
         </executions>
       </plugin>
@@ -481,7 +483,11 @@
           <groups>${tests.selected}</groups>
           <trimStackTrace>true</trimStackTrace>
           <redirectTestOutputToFile>true</redirectTestOutputToFile>
-          <environmentVariables><LD_PRELOAD>${test.preload}</LD_PRELOAD></environmentVariables>
+          <environmentVariables>
+            <LD_PRELOAD>${test.no-fsync} ${test.preload}</LD_PRELOAD>
+            <!-- Tests expect English messages unless they ask for Chinese. The locale stays the user's. -->
+            <TALLYGATE_LANG>en</TALLYGATE_LANG>
+          </environmentVariables>
         </configuration>
       </plugin>
 
@@ -543,7 +549,12 @@
     <profile>
       <id>without-fsync</id>
       <activation><file><exists>/usr/lib/x86_64-linux-gnu/libeatmydata.so</exists></file></activation>
-      <properties><test.preload>libeatmydata.so</test.preload></properties>
+      <properties><test.no-fsync>libeatmydata.so</test.no-fsync></properties>
+    </profile>
+    <profile>
+      <id>inherited-preload</id>
+      <activation><property><name>env.LD_PRELOAD</name></property></activation>
+      <properties><test.preload>${env.LD_PRELOAD}</test.preload></properties>
     </profile>
     <!-- Each tier runs only its own tests. -->
     <profile>

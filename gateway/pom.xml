@@ -228,7 +228,11 @@
               <argLine>@{argLine} ${test.jvm} -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=200m -Xmx1g</argLine>
               <groups>${packaged.selected}</groups>
               <redirectTestOutputToFile>true</redirectTestOutputToFile>
-              <environmentVariables><TALLYGATE_JAVA_OPTS>-XX:TieredStopAtLevel=1</TALLYGATE_JAVA_OPTS></environmentVariables>
+              <environmentVariables>
+                <LD_PRELOAD>${test.preload}</LD_PRELOAD>
+                <TALLYGATE_LANG>en</TALLYGATE_LANG>
+                <TALLYGATE_JAVA_OPTS>-XX:TieredStopAtLevel=1</TALLYGATE_JAVA_OPTS>
+              </environmentVariables>
             </configuration>
           </execution>
         </executions>

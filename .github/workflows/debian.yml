@@ -21,6 +21,8 @@ jobs:
     steps:
       - run: apt-get update -q && apt-get install -y -q --no-install-recommends bzip2 ca-certificates curl git maven procps python3
       - uses: actions/checkout@v5
+      # The workspace belongs to the runner's user, and tests ask Git for the tracked files.
+      - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
       - uses: actions/setup-java@v5
         with: { distribution: temurin, java-version: 25, cache: maven }
       - uses: mamba-org/setup-micromamba@v2

@@ -11,8 +11,11 @@ jobs:
   test:
     uses: ./.github/workflows/test.yml
 
+  full:
+    uses: ./.github/workflows/full.yml
+
   publish:
-    needs: test
+    needs: [test, full]
     runs-on: ubuntu-latest
     timeout-minutes: 30
     permissions:

@@ -19,6 +19,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tallygate.project.InstalledPrograms;
+import tallygate.project.Repository;
 
 /** Validates alert rules and dashboards with promtool, and checks that their metrics exist. */
 @Tag("ci")
@@ -107,7 +108,7 @@ class MonitoringFilesTest {
     }
 
     static List<Path> dashboards() throws IOException {
-        try (var files = Files.list(Deployment.file("grafana/dashboards"))) {
+        try (var files = Repository.filesIn(Deployment.file("grafana/dashboards"))) {
             return files.filter(file -> file.toString().endsWith(".json"))
                     .sorted()
                     .toList();

@@ -2,7 +2,6 @@ package tallygate.project;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
@@ -16,7 +15,6 @@ import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -28,10 +26,10 @@ class DocsTest {
     private static final Pattern LINK = Pattern.compile("\\]\\(([^)\\s]+)\\)");
     private static final Pattern HEAD = Pattern.compile("^#+ (.*)$", Pattern.MULTILINE);
 
-    private static List<Path> pages(Path folder) throws IOException {
-        try (Stream<Path> all = Files.walk(folder)) {
-            return all.filter(path -> path.toString().endsWith(".md")).sorted().toList();
-        }
+    private static List<Path> pages(Path folder) {
+        return Repository.filesIn(folder)
+                .filter(path -> path.toString().endsWith(".md"))
+                .toList();
     }
 
     private static List<String> links(Path page) {
@@ -75,11 +73,11 @@ class DocsTest {
     }
 
     @Test
-    void everyPageExistsInBothLanguages() throws IOException {
+    void everyPageExistsInBothLanguages() {
         assertThat(names("zh")).isEqualTo(names("en")).hasSizeGreaterThan(30);
     }
 
-    private static Set<String> names(String language) throws IOException {
+    private static Set<String> names(String language) {
         Path folder = DOCS.resolve(language);
         return pages(folder).stream()
                 .map(page -> folder.relativize(page).toString())
@@ -88,7 +86,7 @@ class DocsTest {
 
     @ParameterizedTest
     @CsvSource({"README.md, en", "README.zh-CN.md, zh"})
-    void everyPageIsReachedFromTheReadmeOfItsLanguage(String readme, String language) throws IOException {
+    void everyPageIsReachedFromTheReadmeOfItsLanguage(String readme, String language) {
         Set<Path> reached = new HashSet<>();
         Deque<Path> open = new ArrayDeque<>(List.of(Repository.root().resolve(readme)));
         while (!open.isEmpty()) {

@@ -19,7 +19,7 @@ class PinnedTest {
 
     /** The version ranges of Maven and Java, which are installed and not downloaded. */
     private static final Pattern TOOL_REQUIREMENTS =
-            Pattern.compile("<require(?:Maven|Java)Version>.*?</require|<configuration><version>\\[25,26\\)</version>");
+            Pattern.compile("<require(?:Maven|Java)Version>.*?</require|<configuration><version>\\[25,\\)</version>");
 
     private static List<Path> poms() {
         List<Path> poms = Repository.files("pom.xml");

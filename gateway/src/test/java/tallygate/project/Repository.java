@@ -1,5 +1,7 @@
 package tallygate.project;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -8,9 +10,27 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** The checkout that the tests run in. */
+/** The checkout that the tests run in. Tests list its files here, so that they never judge a user's untracked ones. */
 public final class Repository {
-    private static final Set<String> NOT_OURS = Set.of("target", ".git", "node_modules", "data", "tallygate-data");
+    static final Set<String> TOP_LEVEL = Set.of(
+            "pom.xml",
+            "gateway",
+            "callback-handlers",
+            "signature",
+            "config",
+            "loadtest",
+            "docs",
+            "Dockerfile",
+            "README.md",
+            "README.zh-CN.md",
+            "ARCHITECTURE.md",
+            "DECISIONS.md",
+            "CHANGELOG.md",
+            "CONTRIBUTING.md",
+            "LICENSE");
+
+    private static final Set<String> GENERATED = Set.of("target", "node_modules", "data", "tallygate-data");
+    private static final List<Path> FILES = filesOf(root());
 
     private Repository() {}
 
@@ -28,12 +48,15 @@ public final class Repository {
 
     /** All files of ours with one of the endings, by path relative to the root. */
     public static List<Path> files(String... endings) {
-        Path root = root();
-        return filesUnder(root).stream()
-                .map(root::relativize)
+        return FILES.stream()
                 .filter(p -> Stream.of(endings).anyMatch(p.toString()::endsWith))
-                .sorted()
                 .toList();
+    }
+
+    /** Our files in the folder and below it, by absolute path. A relative folder starts at the working directory. */
+    public static Stream<Path> filesIn(Path folder) {
+        Path absolute = folder.toAbsolutePath().normalize();
+        return FILES.stream().map(root()::resolve).filter(file -> file.startsWith(absolute));
     }
 
     public static String text(Path relative) {
@@ -44,13 +67,48 @@ public final class Repository {
         }
     }
 
-    /** Never enters build output, where other tests' servers create and delete files. */
-    private static List<Path> filesUnder(Path folder) {
-        try (Stream<Path> entries = Files.list(folder)) {
-            return entries.filter(
-                            entry -> !NOT_OURS.contains(entry.getFileName().toString()))
-                    .flatMap(entry -> Files.isDirectory(entry) ? filesUnder(entry).stream() : Stream.of(entry))
+    /** The files that Git tracks. In a source archive, the files of the project's own folders. */
+    static List<Path> filesOf(Path root) {
+        List<Path> tracked = tracked(root);
+        Stream<Path> files = tracked.isEmpty()
+                ? TOP_LEVEL.stream()
+                        .map(root::resolve)
+                        .flatMap(Repository::walk)
+                        .map(root::relativize)
+                : tracked.stream();
+        return files.filter(file -> Files.isRegularFile(root.resolve(file)))
+                .distinct()
+                .sorted()
+                .toList();
+    }
+
+    /** Empty without Git, or outside a clone. */
+    private static List<Path> tracked(Path root) {
+        try {
+            Process git = new ProcessBuilder("git", "ls-files", "-z")
+                    .directory(root.toFile())
+                    .redirectError(ProcessBuilder.Redirect.DISCARD)
+                    .start();
+            return Stream.of(new String(git.getInputStream().readAllBytes(), UTF_8).split("\0"))
+                    .filter(name -> !name.isEmpty())
+                    .map(Path::of)
                     .toList();
+        } catch (IOException _) {
+            return List.of();
+        }
+    }
+
+    /** Never enters build output, where other tests' servers create and delete files. */
+    private static Stream<Path> walk(Path path) {
+        String name = path.getFileName().toString();
+        if (name.startsWith(".") || GENERATED.contains(name)) {
+            return Stream.empty();
+        }
+        if (!Files.isDirectory(path)) {
+            return Stream.of(path);
+        }
+        try (Stream<Path> entries = Files.list(path)) {
+            return entries.toList().stream().flatMap(Repository::walk);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -1,6 +1,7 @@
 package tallygate.project;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumingThat;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -11,8 +12,8 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Style that a formatter cannot see. Each banned thing names its substitute. */
 class TidyTest {
@@ -24,29 +25,6 @@ class TidyTest {
             Pattern.compile("INSERT" + " IGNORE"),
                     "ON DUPLICATE KEY UPDATE id = id: IGNORE hides truncation and bad values",
             Pattern.compile("@auth" + "or|@since \\d"), "git blame");
-
-    private static final Set<String> TOP_LEVEL = Set.of(
-            "pom.xml",
-            "gateway",
-            "callback-handlers",
-            "signature",
-            "config",
-            "loadtest",
-            "docs",
-            "Dockerfile",
-            "README.md",
-            "README.zh-CN.md",
-            "ARCHITECTURE.md",
-            "DECISIONS.md",
-            "CHANGELOG.md",
-            "CONTRIBUTING.md",
-            "LICENSE",
-            "target",
-            // What the README's commands leave in a clone.
-            "data",
-            "secrets",
-            "tallygate-data",
-            "tallygate.yaml");
 
     @Test
     void sourcesContainNoBannedPattern() {
@@ -81,10 +59,28 @@ class TidyTest {
     }
 
     @Test
-    void theRepositoryRootHasOnlyKnownEntries() throws Exception {
-        try (Stream<Path> top = Files.list(Repository.root())) {
-            assertThat(top.map(p -> p.getFileName().toString()).filter(n -> !n.startsWith(".")))
-                    .isSubsetOf(TOP_LEVEL);
+    void theRepositoryRootHasOnlyKnownEntries() {
+        assertThat(Repository.files("").stream()
+                        .map(file -> file.getName(0).toString())
+                        .filter(name -> !name.startsWith("."))
+                        .distinct())
+                .containsExactlyInAnyOrderElementsOf(Repository.TOP_LEVEL);
+    }
+
+    @Test
+    void aUsersOwnFilesAreNotJudged(@TempDir Path copy) throws Exception {
+        Files.createDirectory(copy.resolve("docs"));
+        for (String name : List.of("README.md", "docs/page.md", "verify.log", "notes.md", "docs/.DS_Store")) {
+            Files.createFile(copy.resolve(name));
         }
+        List<Path> ours = List.of(Path.of("README.md"), Path.of("docs/page.md"));
+        assertThat(Repository.filesOf(copy)).as("in a source archive").isEqualTo(ours);
+
+        assumingThat(Files.exists(Repository.root().resolve(".git")), () -> {
+            Files.createFile(copy.resolve("docs/draft.md"));
+            var git = new ProcessBuilder("sh", "-c", "git init -q && git add README.md docs/page.md");
+            assertThat(git.directory(copy.toFile()).start().waitFor()).isZero();
+            assertThat(Repository.filesOf(copy)).as("in a clone").isEqualTo(ours);
+        });
     }
 }

@@ -2,7 +2,6 @@ package tallygate.gateway.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -186,8 +185,8 @@ class RunbooksTest {
     }
 
     private static Set<String> names(String language) throws Exception {
-        try (var files =
-                Files.list(Repository.root().resolve(DOCS.resolve(language).resolve("runbooks")))) {
+        try (var files = Repository.filesIn(
+                Repository.root().resolve(DOCS.resolve(language).resolve("runbooks")))) {
             return files.map(file -> file.getFileName().toString().replace(".md", ""))
                     .filter(name -> !name.equals("README"))
                     .collect(Collectors.toCollection(TreeSet::new));

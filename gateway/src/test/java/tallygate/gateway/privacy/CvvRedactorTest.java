@@ -14,6 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import tallygate.project.Repository;
 import tallygate.signature.Header;
 import tallygate.signature.RawRequest;
 
@@ -91,7 +92,7 @@ class CvvRedactorTest {
 
     @Test
     void noSampleOfAProviderIsTouched() throws IOException {
-        try (Stream<Path> files = Files.walk(Path.of("../callback-handlers/src/test/resources"))) {
+        try (Stream<Path> files = Repository.filesIn(Path.of("../callback-handlers/src/test/resources"))) {
             List<Path> samples = files.filter(Files::isRegularFile).toList();
             assertThat(samples).isNotEmpty();
             for (Path sample : samples) {

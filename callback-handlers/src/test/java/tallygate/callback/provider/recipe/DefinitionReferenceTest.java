@@ -33,7 +33,8 @@ class DefinitionReferenceTest {
     private static Map<String, List<String>> keys() throws IOException {
         var reading = new DefinitionErrors("");
         try (Stream<Path> files = Files.list(DEFINITIONS)) {
-            for (Path file : files.toList()) {
+            for (Path file :
+                    files.filter(path -> path.toString().endsWith(".yaml")).toList()) {
                 RecipeReader.read(Files.readString(file), reading);
             }
         }

@@ -50,7 +50,9 @@ class ProviderPagesTest {
     @EnumSource
     void hasNoOrphanedPages(PageText.Language language) throws IOException {
         try (Stream<Path> pages = Files.list(page(language, "x").getParent())) {
-            assertThat(pages.map(page -> page.getFileName().toString().replace(".md", "")))
+            assertThat(pages.map(page -> page.getFileName().toString())
+                            .filter(name -> name.endsWith(".md"))
+                            .map(name -> name.replace(".md", "")))
                     .allMatch(name -> name.equals("README") || providers.names().contains(name));
         }
     }

@@ -25,6 +25,7 @@ import tallygate.callback.provider.Credentials;
 import tallygate.callback.provider.catalog.Providers;
 import tallygate.callback.provider.code.PlainPayloads;
 import tallygate.callback.provider.recipe.RecipeDefinition;
+import tallygate.project.Repository;
 import tallygate.signature.Header;
 import tallygate.signature.RawRequest;
 
@@ -50,7 +51,7 @@ public record Lifecycle(String name, String provider, List<Step> steps, Map<Stri
     public static List<Lifecycle> all() {
         List<Lifecycle> all = new ArrayList<>();
         var yaml = new Load(LoadSettings.builder().build());
-        try (Stream<Path> files = Files.list(FOLDER)) {
+        try (Stream<Path> files = Repository.filesIn(FOLDER)) {
             for (Path file : files.sorted().toList()) {
                 new ObjectMapper()
                         .valueToTree(yaml.loadFromString(Files.readString(file)))

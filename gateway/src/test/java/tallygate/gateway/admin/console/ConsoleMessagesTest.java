@@ -38,7 +38,7 @@ class ConsoleMessagesTest {
     private static String sources() throws IOException {
         var text = new StringBuilder();
         Path main = Repository.root().resolve("gateway/src/main");
-        try (Stream<Path> files = Files.walk(main)) {
+        try (Stream<Path> files = Repository.filesIn(main)) {
             for (Path file : files.filter(Files::isRegularFile).toList()) {
                 if (main.relativize(file)
                         .toString()
