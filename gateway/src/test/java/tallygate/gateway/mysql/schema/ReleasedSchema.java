@@ -2,6 +2,8 @@ package tallygate.gateway.mysql.schema;
 
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.Map;
+import java.util.stream.Collectors;
 import tallygate.gateway.mysql.TestDatabases.TestDatabase;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
 
@@ -11,6 +13,12 @@ public final class ReleasedSchema {
     public static final int V0_2_0 = 26;
 
     private ReleasedSchema() {}
+
+    /** The checksums that a starting node compares with the database's, by file name. */
+    public static Map<String, Integer> checksums() {
+        return MigrationScript.BUNDLED.stream()
+                .collect(Collectors.toMap(MigrationScript::fileName, MigrationScript::checksum));
+    }
 
     /** Drops whatever the database holds. */
     public static void recreate(TestDatabase database, int lastMigration) throws SQLException {

@@ -16,10 +16,7 @@ import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.flywaydb.core.Flyway;
 import org.junit.jupiter.api.AfterEach;
@@ -122,33 +119,6 @@ class UpgradeTest {
         return refused;
     }
 
-    /** {@code table.column}, and whether an INSERT must name it. */
-    private Map<String, Boolean> columns() throws SQLException {
-        Map<String, Boolean> columns = new TreeMap<>();
-        try (Connection connection = source.getConnection();
-                Statement statement = connection.createStatement();
-                ResultSet row = statement.executeQuery("""
-                    SELECT CONCAT(c.table_name, '.', c.column_name),
-                           c.is_nullable = 'NO' AND c.column_default IS NULL AND c.extra NOT LIKE '%auto_increment%'
-                           AND c.extra NOT LIKE '%GENERATED%'
-                      FROM information_schema.columns c
-                      JOIN information_schema.tables t USING (table_schema, table_name)
-                     WHERE c.table_schema = DATABASE() AND t.table_type = 'BASE TABLE' AND t.table_name <> 'tallygate_schema'
-                    """)) {
-            while (row.next()) {
-                columns.put(row.getString(1), row.getBoolean(2));
-            }
-        }
-        return columns;
-    }
-
-    private static Set<String> columnsOfTheFirstVersion() throws IOException {
-        return resource("columns-0.1.0.txt")
-                .lines()
-                .filter(line -> !line.startsWith("#"))
-                .collect(Collectors.toCollection(TreeSet::new));
-    }
-
     @Test
     @Tag("F-53")
     void firstReleaseStatementsWorkOnLatestSchema() throws Exception {
@@ -162,25 +132,6 @@ class UpgradeTest {
         migrate();
         sql("ALTER TABLE lane DROP COLUMN route");
         assertThat(refused()).isNotEmpty();
-    }
-
-    @Test
-    void migrationsNeitherDropNorRequireColumns() throws Exception {
-        migrate();
-        Map<String, Boolean> now = columns();
-        Set<String> first = columnsOfTheFirstVersion();
-        assertThat(now.keySet()).containsAll(first);
-        Set<String> oldTables = first.stream().map(UpgradeTest::table).collect(Collectors.toSet());
-        assertThat(now.entrySet().stream()
-                        .filter(Map.Entry::getValue)
-                        .map(Map.Entry::getKey)
-                        .filter(column -> oldTables.contains(table(column)) && !first.contains(column)))
-                .as("added without a default: an INSERT of the older version fails")
-                .isEmpty();
-    }
-
-    private static String table(String column) {
-        return column.substring(0, column.indexOf('.'));
     }
 
     /** The migrations of an older version, as its jar has them. */

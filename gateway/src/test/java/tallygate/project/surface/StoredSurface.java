@@ -1,0 +1,179 @@
+package tallygate.project.surface;
+
+import java.io.IOException;
+import java.io.StringReader;
+import java.lang.classfile.Attributes;
+import java.lang.classfile.ClassModel;
+import java.lang.classfile.MethodModel;
+import java.lang.reflect.AccessFlag;
+import java.lang.reflect.Method;
+import java.nio.file.Path;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Properties;
+import java.util.Set;
+import java.util.regex.Pattern;
+import tallygate.gateway.discrepancy.DiscrepancyStore;
+import tallygate.gateway.mysql.schema.ReleasedSchema;
+import tallygate.gateway.stepped.SteppedGateway;
+import tallygate.project.Repository;
+
+/** What a version leaves in the database: the schema, and the numbers, names and texts that later versions read back. */
+final class StoredSurface {
+    private static final String GATEWAY = "tallygate.gateway.";
+
+    /** Enums stored by position, besides those that {@code Codes} names. */
+    private static final List<String> BY_ORDINAL = List.of(
+            "reconcile.ShopOrder$State",
+            "reconcile.statement.Contents",
+            "reconcile.statement.StatedBalance$Origin",
+            "saga.Direction");
+
+    /** Enums stored by name. Those with a {@code code()} or {@code word()} are found without a list. */
+    private static final List<String> BY_NAME = List.of(
+            "alert.Alert$Severity",
+            "ledger.Fact$Admission$State",
+            "ledger.Fact$Source",
+            "ledger.Gap$Cause",
+            "ledger.HandBooking$State",
+            "ledger.OrderReference$Tier",
+            "ledger.Report$Basis",
+            "payment.LedgerCheckStore$Scan",
+            "payment.LedgerState",
+            "selection.Decision",
+            "task.RetentionStore$Pass");
+
+    /** Classes whose one-word string constants are stored as field names or keys. */
+    private static final List<String> CODECS = List.of(
+            "mysql.approval.AdjustHandler",
+            "mysql.encryption.PaymentColumns",
+            "mysql.payment.PaymentCodec",
+            "reconcile.books.Settled");
+
+    /** Records, nested ones included, that are written as JSON or whose {@code toString()} is hashed. */
+    private static final Pattern RECORDS = Pattern.compile(".*\\.(BenchResult|RebuildPreview|Sentence)(\\$.*)?");
+
+    /** Constants that are compared with stored text, or that split it. */
+    private static final Map<String, String> TEXTS = Map.of(
+            "ledger.HandBooking", "HOLD",
+            "mysql.approval.EditPayloadHandler", "SEPARATOR",
+            "mysql.approval.RevokeKeyHandler", "SEPARATOR",
+            "mysql.payment.BookingTransaction", "DEFERRED");
+
+    private static final String COLUMNS = """
+         FROM information_schema.columns
+        WHERE table_schema = DATABASE()
+        """;
+
+    private StoredSurface() {}
+
+    static void addSchema(Surface surface, SteppedGateway gateway) throws SQLException {
+        ReleasedSchema.checksums().forEach((file, sum) -> surface.add("migration", file, sum.toString()));
+        for (String query : List.of(
+                "SELECT CONCAT('table ', table_name)" + COLUMNS,
+                """
+                    SELECT CONCAT('column ', table_name, '.', column_name, ' ', REGEXP_REPLACE(data_type, '^(tiny|small|medium|big|long)', ''),
+                                  ' >= ', COALESCE(character_maximum_length, numeric_precision, datetime_precision, 0))
+                    """ + COLUMNS,
+                "SELECT CONCAT('column ', table_name, '.', column_name, ' accepts null')" + COLUMNS
+                        + "AND is_nullable = 'YES'",
+                // An earlier version's INSERT fails on a new column without a default.
+                "SELECT CONCAT('table ', table_name, ' requires ', column_name)" + COLUMNS + """
+                    AND is_nullable = 'NO' AND column_default IS NULL AND extra NOT REGEXP 'auto_increment|GENERATED'
+                    AND table_name NOT IN (SELECT table_name FROM information_schema.views WHERE table_schema = DATABASE())
+                    """)) {
+            gateway.column(query).forEach(surface::add);
+        }
+    }
+
+    static void addCodes(Surface surface, CompiledClasses classes) throws ReflectiveOperationException {
+        ((Map<?, ?>) CompiledClasses.constant(GATEWAY + "mysql.jdbc.Codes", "CODES"))
+                .forEach((name, code) -> surface.add("code " + name + " = " + code));
+        for (String type : BY_ORDINAL) {
+            constants(GATEWAY + type)
+                    .forEach(one -> surface.add("code", shortName(type), one.name() + " = " + one.ordinal()));
+        }
+        for (String type : BY_NAME) {
+            constants(GATEWAY + type).forEach(one -> surface.add("code", shortName(type), one.name()));
+        }
+        for (String type : CODECS) {
+            classes.literals(GATEWAY + type).stream()
+                    .filter(text -> text.matches("[a-zA-Z-]+"))
+                    .forEach(word -> surface.add("code", shortName(type), word));
+        }
+        for (var entry : classes.byName().entrySet()) {
+            String type = entry.getKey();
+            if (entry.getValue().flags().has(AccessFlag.ENUM)) {
+                addEnumCodes(surface, type, entry.getValue());
+            } else if (RECORDS.matcher(type).matches()) {
+                entry.getValue().findAttribute(Attributes.record()).stream()
+                        .flatMap(record -> record.components().stream())
+                        .forEach(component -> surface.add(
+                                "code", shortName(type), component.name().stringValue()));
+            }
+        }
+    }
+
+    private static void addEnumCodes(Surface surface, String type, ClassModel model)
+            throws ReflectiveOperationException {
+        for (MethodModel method : model.methods()) {
+            String name = method.methodName().stringValue();
+            if (List.of("code", "word").contains(name)
+                    && method.methodTypeSymbol().parameterCount() == 0) {
+                Method code = Class.forName(type).getDeclaredMethod(name);
+                code.setAccessible(true);
+                for (Enum<?> one : constants(type)) {
+                    surface.add("code", shortName(type), one.name() + " = " + code.invoke(one));
+                }
+            }
+        }
+    }
+
+    static void addTexts(Surface surface, CompiledClasses classes) throws ReflectiveOperationException, IOException {
+        for (var text : TEXTS.entrySet()) {
+            Object value = CompiledClasses.constant(GATEWAY + text.getKey(), text.getValue());
+            surface.add("text", shortName(text.getKey()) + "." + text.getValue(), "'" + value + "'");
+        }
+        surface.add("text DiscrepancyStore.RECONCILE", DiscrepancyStore.RECONCILE.name());
+        Pattern.compile("(?<=last_error (NOT )?LIKE )'\\w[^']*'")
+                .matcher(String.join("\n", classes.literals(GATEWAY + "mysql.")))
+                .results()
+                .forEach(pattern -> surface.add("text last_error", pattern.group()));
+        Pattern.compile(" (\\w+\\.)")
+                .matcher(String.join("\n", classes.literals(GATEWAY + "reconcile.books.PeriodReport")))
+                .results()
+                .forEach(prefix -> surface.add("text PeriodReport.totals", prefix.group(1)));
+
+        // A stored sentence names its message. The console has a label for each approved action and each audit or
+        // timeline event.
+        messageKeys("findings").forEach(key -> surface.add("message", key));
+        Set<String> ofApprovals = classes.literals(GATEWAY + "mysql.approval.");
+        Set<String> ofGateway = classes.literals(GATEWAY);
+        for (String key : messageKeys("console")) {
+            String code = key.substring(key.indexOf('.') + 1);
+            if (key.startsWith("effect.")) {
+                surface.add("message", key);
+            } else if ((key.startsWith("action.") && ofApprovals.contains(code))
+                    || (key.startsWith("event.") && ofGateway.contains(code))) {
+                surface.add("code", key);
+            }
+        }
+    }
+
+    private static Set<String> messageKeys(String bundle) throws IOException {
+        var messages = new Properties();
+        messages.load(new StringReader(
+                Repository.text(Path.of("gateway/src/main/resources/tallygate/messages", bundle + "_en.properties"))));
+        return messages.stringPropertyNames();
+    }
+
+    private static List<Enum<?>> constants(String type) throws ClassNotFoundException {
+        return List.of((Enum<?>[]) Objects.requireNonNull(Class.forName(type).getEnumConstants()));
+    }
+
+    private static String shortName(String type) {
+        return type.substring(type.lastIndexOf('.') + 1);
+    }
+}
