@@ -91,6 +91,7 @@ public final class Gateway {
     private volatile @Nullable BookingJobs bookingJobs;
     private volatile @Nullable MaintenanceJobs maintenance;
     private volatile boolean isWarmingUp;
+    private volatile boolean isLoadingHistory;
     private volatile boolean isDraining;
 
     private Gateway(Loading.Loaded loaded, EndpointBindings bindings, MySqlStores stores, RuntimeContext base) {
@@ -202,7 +203,7 @@ public final class Gateway {
                 runtime);
         maintenance = jobs;
         alerts.open(stores, lease.incarnation());
-        jobs.start(lease.incarnation());
+        jobs.start(lease.incarnation(), () -> isLoadingHistory);
         activity.start(stores.nodes());
         stores.connectAll();
     }
@@ -244,6 +245,11 @@ public final class Gateway {
     /** While it warms up, the gateway reports that it is not ready, but works as usual. */
     public void setWarmingUp(boolean warmingUp) {
         isWarmingUp = warmingUp;
+    }
+
+    /** While the demo loads past payments, their statements are still to come, so none counts as overdue. */
+    public void setLoadingHistory(boolean loadingHistory) {
+        isLoadingHistory = loadingHistory;
     }
 
     public Health health() {

@@ -503,6 +503,19 @@ class MonthCloseFlowTest {
     }
 
     @Test
+    void noPaymentIsOverdueWhileHistoryIsLoading() throws Exception {
+        gateway.node().gateway().setLoadingHistory(true);
+        pay("A", 4500, "eur", 0);
+        gateway.advance(Duration.ofMinutes(5));
+        assertThat(gateway.get("/api/v1/alerts").body()).doesNotContain("not-reconciled");
+
+        gateway.node().gateway().setLoadingHistory(false);
+        gateway.advance(Duration.ofMinutes(2));
+
+        assertThat(gateway.get("/api/v1/alerts").body()).contains("not-reconciled");
+    }
+
+    @Test
     void aFetchedStripeDayNeedsNoUploadAndNoTyping() throws Exception {
         pay("A", 4500, "eur", 3);
         String row = "txn_A,%s 10:00:00,eur,45.00,1.00,44.00,charge,ch_A,pi_A\n".formatted(day(3));

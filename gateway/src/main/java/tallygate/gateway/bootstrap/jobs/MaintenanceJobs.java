@@ -2,6 +2,7 @@ package tallygate.gateway.bootstrap.jobs;
 
 import java.time.Duration;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import tallygate.config.GatewayConfig;
@@ -67,10 +68,13 @@ public final class MaintenanceJobs implements AutoCloseable {
         this.scheduledGapCheck = jobs.definePaced("gap-check", POLL_INTERVAL, LONG_RUN, gapCheck::run);
     }
 
-    /** @param incarnation identifies this node in leases */
-    public void start(long incarnation) {
+    /**
+     * @param incarnation identifies this node in leases
+     * @param isLoadingHistory suspends the check for unreconciled payments
+     */
+    public void start(long incarnation, BooleanSupplier isLoadingHistory) {
         startStorageJobs();
-        startReconciliationJobs();
+        startReconciliationJobs(isLoadingHistory);
         startAuditJobs();
 
         jobs.schedule("bulk-retry", BulkRetryRunner.INTERVAL, new BulkRetryRunner(stores.bulk(), incarnation)::advance);
@@ -129,12 +133,13 @@ public final class MaintenanceJobs implements AutoCloseable {
                 "query-plans", POLL_INTERVAL, new QueryPlanJob(stores::plans, runtime.alerts(), runtime.nanos())::run);
     }
 
-    private void startReconciliationJobs() {
+    private void startReconciliationJobs(BooleanSupplier isLoadingHistory) {
         scheduledGapCheck.start();
+        var coverage = new CoverageJob(accounts, stores.reconciliation().reports(), runtime);
         startLong(
                 "coverage",
                 CoverageJob.INTERVAL,
-                new CoverageJob(accounts, stores.reconciliation().reports(), runtime)::run);
+                () -> isLoadingHistory.getAsBoolean() ? NextRun.after(CoverageJob.INTERVAL) : coverage.run());
         var folders = new StatementFolderJob(
                 config, accounts::account, factory.importer(), factory.reconciliation("reconcile"), stores, runtime);
         startLong("statement-folders", POLL_INTERVAL, () -> {

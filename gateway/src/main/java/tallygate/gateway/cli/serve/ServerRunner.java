@@ -204,6 +204,7 @@ final class ServerRunner {
                 .orElse(Spans.NONE);
         Gateway gateway = Gateway.listen(loaded, bindings, stores, runtime.tracing(traces));
         gateway.setWarmingUp(true);
+        gateway.setLoadingHistory(origin.demo().isPresent());
         ManagementListener listener =
                 ManagementListener.of(loaded.config().server().management());
         Supplier<Management.Reload> reload = () -> reload(gateway, listener, origin);
@@ -233,6 +234,7 @@ final class ServerRunner {
                 if (origin.demo().isPresent() && !isPaused) {
                     origin.demo().get().playHistory(banner.callbacks(), banner.management(), stopRequested);
                 }
+                gateway.setLoadingHistory(false);
                 banner.printAddresses(origin.file(), origin.demo().isPresent());
                 printFirstPassword(admin, banner, origin.file(), stopRequested);
                 out.flush();
