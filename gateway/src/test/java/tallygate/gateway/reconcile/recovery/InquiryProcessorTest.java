@@ -10,6 +10,7 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Clock;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -39,6 +40,7 @@ import tallygate.gateway.task.TaskIds;
 class InquiryProcessorTest {
     private static final String PATH = "/v1/payment_intents/pi_1";
 
+    private final Instant created = Instant.now();
     private final ProviderApi stripe = new ProviderApi();
     private final TestDatabases.TestDatabase database = TestDatabases.embedded();
     private final MySqlStores stores = database.open();
@@ -122,8 +124,8 @@ class InquiryProcessorTest {
     private void stripeSays(String status) {
         stripe.knows(PATH, 200, """
             {"id":"pi_1","object":"payment_intent","status":"%s","amount":8800,"amount_received":8800,"currency":"eur",
-             "created":1800000000,"metadata":{"order_id":"PG-1"},"latest_charge":{"amount_refunded":0}}
-            """.formatted(status));
+             "created":%d,"metadata":{"order_id":"PG-1"},"latest_charge":{"amount_refunded":0}}
+            """.formatted(status, created.getEpochSecond()));
     }
 
     private void due() {
