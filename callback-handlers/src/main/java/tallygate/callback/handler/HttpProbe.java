@@ -79,7 +79,7 @@ public final class HttpProbe implements OutcomeProbe {
         return switch (calls.call(new HttpCall("POST", target, headers, body))) {
             case Called.Answered answer
             when answer.status() == OK && !answer.isCut() ->
-                ErrorBody.describe(answer).map(this::noResults).orElseGet(() -> read(answer.body()));
+                ErrorBody.describe(answer).map(this::noResults).orElseGet(() -> read(answer.body(), questions));
             case Called.Answered answer -> noResults("HTTP " + answer.status());
             case Called.NotSent notSent -> noResults(notSent.why());
             case Called.NoAnswer(String why) -> noResults(why);
@@ -113,13 +113,15 @@ public final class HttpProbe implements OutcomeProbe {
         return bytes.toByteArray();
     }
 
-    private Map<Long, Answer> read(byte[] body) {
+    private Map<Long, Answer> read(byte[] body, List<Question> questions) {
+        Map<String, Long> asked = new HashMap<>();
+        questions.forEach(question -> asked.put(Long.toString(question.taskId()), question.taskId()));
         try {
             Map<Long, Answer> answers = new HashMap<>();
             if (JsonReader.read(new String(body, StandardCharsets.UTF_8)) instanceof JsonValue.Fields(var fields)
                     && fields.get("answers") instanceof JsonValue.Items(var items)) {
                 for (JsonValue item : items) {
-                    addAnswer(item, answers);
+                    addAnswer(item, asked, answers);
                 }
                 return answers;
             }
@@ -130,14 +132,14 @@ public final class HttpProbe implements OutcomeProbe {
     }
 
     /** Conflicting results for one task count as unknown. */
-    private static void addAnswer(JsonValue item, Map<Long, Answer> to) {
+    private static void addAnswer(JsonValue item, Map<String, Long> asked, Map<Long, Answer> to) {
         if (item instanceof JsonValue.Fields(var fields)
                 && fields.get("taskId") instanceof JsonValue.Text(String id)
-                && id.matches("[0-9]{1,18}")) {
+                && asked.containsKey(id)) {
             Answer answer = fields.get("applied") instanceof JsonValue.Truth(boolean isApplied)
                     ? (isApplied ? Answer.APPLIED : Answer.NOT_APPLIED)
                     : Answer.UNKNOWN;
-            to.merge(Long.parseLong(id), answer, (a, b) -> a == b ? a : Answer.UNKNOWN);
+            to.merge(asked.get(id), answer, (a, b) -> a == b ? a : Answer.UNKNOWN);
         }
     }
 

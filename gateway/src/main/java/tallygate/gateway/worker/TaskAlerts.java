@@ -90,7 +90,7 @@ public final class TaskAlerts {
     /** For alerts that the worker raises once, with the task id as their subject. */
     private void keepWhile(String kind, Predicate<TaskRow> causeRemains) {
         for (Alert alert : alerts.unresolved(kind)) {
-            tasks.find(new TaskId(Long.parseLong(alert.subject())))
+            tasks.find(TaskId.of(alert.subject()))
                     .filter(causeRemains)
                     .ifPresentOrElse(
                             task -> alerts.raise(

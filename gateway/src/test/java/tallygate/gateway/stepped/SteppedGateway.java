@@ -69,7 +69,7 @@ public final class SteppedGateway implements AutoCloseable {
 
     private final TestDatabase database;
     private final Path folder;
-    private final SteppedClock clock = new SteppedClock(Instant.now().truncatedTo(ChronoUnit.SECONDS));
+    private final SteppedClock clock;
     private final StubReceiver receiver = new StubReceiver();
     private final List<SteppedNode> nodes = new ArrayList<>();
     private final CapturedLog log = new CapturedLog();
@@ -83,6 +83,16 @@ public final class SteppedGateway implements AutoCloseable {
 
     /** @param database migrated; it may already hold data */
     public SteppedGateway(Path folder, String config, TestDatabase database) throws IOException, SQLException {
+        this(folder, config, database, Instant.now().truncatedTo(ChronoUnit.SECONDS));
+    }
+
+    public SteppedGateway(Path folder, String config, Instant start) throws IOException, SQLException {
+        this(folder, config, TestDatabases.embedded(), start);
+    }
+
+    private SteppedGateway(Path folder, String config, TestDatabase database, Instant start)
+            throws IOException, SQLException {
+        this.clock = new SteppedClock(start);
         this.folder = folder;
         this.database = database;
         this.sql = new ConnectionFactory(clock.drive(database.settings())).connect(STUCK_AFTER);

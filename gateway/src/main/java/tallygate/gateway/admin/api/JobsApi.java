@@ -8,8 +8,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
-import java.util.TreeSet;
-import java.util.stream.Collectors;
 import tallygate.gateway.admin.web.AdminRequest;
 import tallygate.gateway.admin.web.AdminResponse;
 import tallygate.gateway.admin.web.AdminRoute;
@@ -24,7 +22,6 @@ import tallygate.gateway.operations.BulkStore;
 import tallygate.gateway.operations.FailureGroups;
 import tallygate.gateway.operations.OperatorAction.StartJob;
 import tallygate.gateway.operations.TaskSearch;
-import tallygate.gateway.task.TaskId;
 
 /** Groups failed tasks by cause, and plans and controls bulk jobs. */
 public record JobsApi(BulkPlans plans, BulkStore bulk, ApprovalStore approvals) {
@@ -187,17 +184,7 @@ public record JobsApi(BulkPlans plans, BulkStore bulk, ApprovalStore approvals) 
      * @throws ProblemException 400 if the ids are missing, invalid or too many
      */
     public long ofTasks(List<String> ids, Actor actor) {
-        Set<String> selection = new TreeSet<>(ids);
-        if (selection.isEmpty()
-                || selection.size() > BulkPlans.TASKS_MAX
-                || !selection.stream().allMatch(number -> number.matches("[1-9]\\d{0,17}"))) {
-            throw ProblemException.badRequest("tasks", "error.task-ids", BulkPlans.TASKS_MAX);
-        }
-        return plans.ofTasks(
-                selection.stream()
-                        .map(number -> new TaskId(Long.parseLong(number)))
-                        .collect(Collectors.toSet()),
-                actor);
+        return plans.ofTasks(Set.copyOf(TasksApi.ids(ids, BulkPlans.TASKS_MAX)), actor);
     }
 
     /** @throws ProblemException 404 */

@@ -58,23 +58,18 @@ public final class ReleasesApi {
 
     /** @throws ProblemException 400 if the ids are missing, invalid or too many; 409 if no task is held */
     public Released release(List<String> numbers, Actor actor, String reason) {
-        List<String> wanted = numbers.stream().distinct().sorted().toList();
-        if (wanted.isEmpty()
-                || wanted.size() > TASKS_MAX
-                || !wanted.stream().allMatch(number -> number.matches("[1-9]\\d{0,17}"))) {
-            throw ProblemException.badRequest("tasks", "error.task-ids", TASKS_MAX);
-        }
+        List<TaskId> wanted = TasksApi.ids(numbers, TASKS_MAX);
         int due = 0;
         List<TaskRow> needingApproval = new ArrayList<>();
         List<String> unchanged = new ArrayList<>();
-        for (String number : wanted) {
-            switch (store.release(new TaskId(Long.parseLong(number)), actor, reason)) {
+        for (TaskId id : wanted) {
+            switch (store.release(id, actor, reason)) {
                 case ChangeResult.Made _ -> due++;
                 case ChangeResult.NeedsApproval(TaskRow now) -> needingApproval.add(now);
                 case ChangeResult.Stale _,
                         ChangeResult.ProbePending _,
                         ChangeResult.Emptied _,
-                        ChangeResult.Missing _ -> unchanged.add(number);
+                        ChangeResult.Missing _ -> unchanged.add(id.toString());
             }
         }
         if (unchanged.size() == wanted.size()) {

@@ -7,6 +7,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import tallygate.callback.FailedCall;
 import tallygate.gateway.admin.web.AdminRequest;
@@ -263,5 +264,23 @@ public record TasksApi(AdminStore store, ApprovalStore approvals, OperationsStor
                 throw new IllegalStateException("task " + now.id() + " needs approval to be released");
             case ChangeResult.Missing() -> throw ProblemException.notFound("error.task-gone");
         };
+    }
+
+    /**
+     * The distinct ids of a selection, oldest first.
+     *
+     * @throws ProblemException 400 if the ids are missing, invalid or too many
+     */
+    static List<TaskId> ids(List<String> texts, int max) {
+        Supplier<ProblemException> invalid = () -> ProblemException.badRequest("tasks", "error.task-ids", max);
+        List<TaskId> ids = texts.stream()
+                .map(text -> Optional.ofNullable(text).flatMap(TaskId::parse).orElseThrow(invalid))
+                .distinct()
+                .sorted()
+                .toList();
+        if (ids.isEmpty() || ids.size() > max) {
+            throw invalid.get();
+        }
+        return ids;
     }
 }

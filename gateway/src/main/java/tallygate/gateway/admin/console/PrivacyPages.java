@@ -160,9 +160,7 @@ public record PrivacyPages(
         byte[] wanted = approvals
                 .readDraft(approval.id(), call.actor())
                 .orElseThrow(() -> ProblemException.notFound("error.no-draft"));
-        String now =
-                masked(read(call, new TaskId(Long.parseLong(approval.action().objectId())))
-                        .content());
+        String now = masked(read(call, TaskId.of(approval.action().objectId())).content());
         return views.page(
                 call, "draft", Map.of("id", Long.toString(approval.id()), "now", now, "wanted", masked(wanted)));
     }

@@ -23,6 +23,7 @@ import tallygate.gateway.audit.AuditRow;
 import tallygate.gateway.identity.Permission;
 import tallygate.gateway.node.NodeStore;
 import tallygate.gateway.operations.OperationsStore;
+import tallygate.gateway.task.TaskId;
 
 /** The nodes, the effective configuration and the audit log. */
 public record SystemPages(
@@ -115,7 +116,8 @@ public record SystemPages(
         for (AuditRow row : found.subList(0, Math.min(ROWS, found.size()))) {
             rows.add(new Row(
                     Long.toString(row.id()),
-                    row.objectType().equals("task") && row.objectId().matches("\\d{1,19}")
+                    row.objectType().equals("task")
+                                    && TaskId.parse(row.objectId()).isPresent()
                             ? "/tasks/" + row.objectId()
                             : "",
                     Cell.of(

@@ -61,7 +61,7 @@ abstract class CorrectionHandler<A extends OperatorAction> extends ActionHandler
 
     @Override
     public final String fingerprint(JdbcSession session, Approval.Action target) throws SQLException {
-        return Corrections.fingerprint(session, new TaskId(Long.parseLong(target.objectId())));
+        return Corrections.fingerprint(session, TaskId.of(target.objectId()));
     }
 
     @Override

@@ -195,7 +195,7 @@ public final class MySqlApprovalStore implements ApprovalStore {
             if (open.isEmpty()) {
                 return Optional.empty();
             }
-            var task = new TaskId(Long.parseLong(open.get().action().objectId()));
+            var task = TaskId.of(open.get().action().objectId());
             Optional<byte[]> draft =
                     edits.draft(session, approval, task, open.get().detail());
             if (draft.isPresent()) {

@@ -74,7 +74,7 @@ final class ReleaseTasksHandler extends ActionHandler<ReleaseTasks> {
         int released = 0;
         for (String line : lines) {
             String[] task = line.split(" ", 2);
-            if (session.update(RELEASE, Long.parseLong(task[0]), task[1]) == 1) {
+            if (session.update(RELEASE, TaskId.of(task[0]).value(), task[1]) == 1) {
                 AuditSql.write(
                         session,
                         approved.by(),

@@ -105,8 +105,7 @@ public final class PaymentColumns {
                 }
             }
         }
-        Optional<TaskId> sourceTask =
-                source[0].isEmpty() ? Optional.empty() : Optional.of(new TaskId(Long.parseLong(source[0])));
+        Optional<TaskId> sourceTask = source[0].isEmpty() ? Optional.empty() : Optional.of(TaskId.of(source[0]));
         var ledger = new PaymentInfo.Ledger(
                 effect,
                 rank,

@@ -60,8 +60,12 @@ public final class MySqlOperationsStore implements OperationsStore {
 
     private static List<TaskRow> byText(JdbcSession session, String text, TaskSearch search) throws SQLException {
         Map<Long, TaskRow> found = new LinkedHashMap<>();
-        if (text.matches("\\d{1,18}")) {
-            collect(found, session.prepare(AdminSql.tasks(OperationsSql.BY_ID), Long.parseLong(text)));
+        Optional<TaskId> id = TaskId.parse(text);
+        if (id.isPresent()) {
+            collect(
+                    found,
+                    session.prepare(
+                            AdminSql.tasks(OperationsSql.BY_ID), id.get().value()));
         }
         byte[] key = IdColumns.column(text);
         collect(found, session.prepare(AdminSql.tasks(OperationsSql.BY_BIZ), key));

@@ -225,11 +225,9 @@ final class TaskIndexScan {
     }
 
     private static long number(String cursor) {
-        try {
-            return new TaskId(Long.parseLong(cursor)).value();
-        } catch (NumberFormatException e) {
-            throw new IllegalArgumentException("invalid cursor: " + cursor, e);
-        }
+        return TaskId.parse(cursor)
+                .orElseThrow(() -> new IllegalArgumentException("invalid cursor: " + cursor))
+                .value();
     }
 
     /** Scans a bounded range of the order index. The cursor is the id of the last task scanned. */

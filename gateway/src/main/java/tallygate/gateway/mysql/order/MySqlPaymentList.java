@@ -29,6 +29,7 @@ import tallygate.gateway.payment.LedgerRow;
 import tallygate.gateway.payment.LedgerStore.Cursor;
 import tallygate.gateway.payment.Payment;
 import tallygate.gateway.payment.StoredEntry;
+import tallygate.gateway.task.TaskId;
 
 /** Searches by customer first, then by payment id, order and amount. */
 public final class MySqlPaymentList implements PaymentList {
@@ -122,9 +123,9 @@ public final class MySqlPaymentList implements PaymentList {
     }
 
     private static OptionalLong taskOf(Cursor cursor) {
-        return cursor.effectKey().matches("\\d{1,19}")
-                ? OptionalLong.of(Long.parseUnsignedLong(cursor.effectKey()))
-                : OptionalLong.empty();
+        return TaskId.parse(cursor.effectKey()).stream()
+                .mapToLong(TaskId::value)
+                .findFirst();
     }
 
     /** Adds the entries that match by order or amount to those that an index has found. */
