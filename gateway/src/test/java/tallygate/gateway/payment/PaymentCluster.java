@@ -7,6 +7,8 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -36,7 +38,11 @@ final class PaymentCluster implements AutoCloseable {
     private int turn;
 
     PaymentCluster(Path folder, String config) throws IOException, SQLException {
-        gateway = new SteppedGateway(folder, KEYS + config);
+        this(folder, config, Instant.now().truncatedTo(ChronoUnit.SECONDS));
+    }
+
+    PaymentCluster(Path folder, String config, Instant start) throws IOException, SQLException {
+        gateway = new SteppedGateway(folder, KEYS + config, start);
         gateway.addNode();
     }
 

@@ -86,7 +86,8 @@ class PaymentFlowTest {
 
     @BeforeAll
     void start(@TempDir Path folder) throws IOException, SQLException {
-        cluster = new PaymentCluster(folder, CONFIG);
+        // The providers' samples have fixed times, and an event older than dedup.memory would be held.
+        cluster = new PaymentCluster(folder, CONFIG, Instant.parse("2026-12-15T12:00:00Z"));
         StubReceiver receiver = cluster.gateway().receiver();
         receiver.respond("/refusing", 422);
         receiver.respond(
