@@ -130,6 +130,11 @@
                   <filterset><filter token="jars" value="${project.build.finalName}.jar ${jars}"/></filterset>
                 </copy>
                 <chmod file="${home}/bin/tallygate" perm="755"/>
+                <!-- By this list, the launcher of any other release tells these jars from the user's. -->
+                <concat destfile="${home}/lib/shipped/${project.version}.txt">
+                  <string value="${project.build.finalName}.jar ${jars} "/>
+                  <filterchain><replacestring from=" " to="${line.separator}"/></filterchain>
+                </concat>
                 <!-- The distribution keeps the manual under config/docs, so links into and out of it are adjusted. -->
                 <copy todir="${home}/config/docs"><fileset dir="../docs"/></copy>
                 <copy todir="${home}"><fileset dir=".." includes="*.md,config/deploy/*.md"/></copy>

@@ -84,16 +84,28 @@ class LauncherIT {
     }
 
     @Test
-    void usesOnlyTheJarsAndTheCacheOfItsOwnBuild() throws IOException {
+    void loadsItsOwnJarsThenTheUsersAndNothingOfAnotherRelease() throws IOException {
         Path bin = fakePrograms(Map.of("java", "printf '%s\\n' \"$@\""));
         Path launcher = Files.copy(RunningGateway.launcher(), bin.resolve("tallygate"));
         Path lib = Files.createDirectory(folder.resolve("lib"));
-        for (String earlier : List.of(
+        Path lists = Files.createDirectory(lib.resolve("shipped"));
+        Files.copy(shippedList("0.1.0-0.5.0"), lists.resolve("0.1.0-0.5.0.txt"));
+        Files.writeString(lists.resolve("9.0.0.txt"), "later-library-1.0.jar\n");
+        Files.createDirectory(lib.resolve("ext"));
+        List<String> ofUser =
+                List.of("ext/snakeyaml-2.5.jar", "library-1.0.jar", "my [new] steps.jar", "tallygate-steps-1.0.jar");
+        for (String jar : ofUser) {
+            Files.createFile(lib.resolve(jar));
+        }
+        Files.createFile(lib.resolve(gatewayJar()));
+        for (String other : List.of(
                 "tallygate-gateway-0.3.0.jar",
-                "netty-common-4.1.0.Final.jar",
+                "netty-common-4.2.18.Final.jar",
+                "snakeyaml-2.5.jar",
+                "later-library-1.0.jar",
                 "tallygate.aot",
                 "tallygate-gateway-0.3.0.aot")) {
-            Files.createFile(lib.resolve(earlier));
+            Files.createFile(lib.resolve(other));
         }
 
         List<String> options = Deployment.run(
@@ -103,9 +115,42 @@ class LauncherIT {
                 .toList();
 
         assertThat(options).noneMatch(option -> option.contains("AOTCache"));
-        assertThat(options.get(options.indexOf("-cp") + 1).split(":"))
+        assertThat(List.of(options.get(options.indexOf("-cp") + 1).split(":")))
+                .map(jar -> lib.relativize(Path.of(jar)).toString())
                 .containsExactlyInAnyOrderElementsOf(
-                        shippedJars().map(jar -> lib.resolve(jar).toString()).toList());
+                        Stream.concat(shippedJars(), ofUser.stream()).toList())
+                .endsWith(ofUser.toArray(String[]::new));
+    }
+
+    @Test
+    void listsItsJarsForOtherReleases() throws IOException {
+        String version = gatewayJar().replace("tallygate-gateway-", "").replace(".jar", "");
+
+        assertThat(Files.readAllLines(shippedList(version)))
+                .containsExactlyInAnyOrderElementsOf(shippedJars().toList());
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "1.8.0_402, bundled, false",
+        "24.0.2, bundled, false",
+        "25.0.1, chosen, false",
+        "26-ea, chosen, true",
+        "101, chosen, true"
+    })
+    void prefersJavaHomeFrom25OnAndThenTheBundledJava(String version, String used, boolean isLenient)
+            throws IOException {
+        Path jre = Files.createDirectory(folder.resolve("jre"));
+        Files.move(fakePrograms(Map.of("java", "echo bundled \"$@\"")), jre.resolve("bin"));
+        Files.move(folder.resolve("release"), jre.resolve("release"));
+        Path bin = fakePrograms(Map.of("java", "echo chosen \"$@\""));
+        Files.writeString(folder.resolve("release"), "JAVA_VERSION=\"" + version + "\"\n");
+        Files.copy(RunningGateway.launcher(), bin.resolve("tallygate"));
+
+        var said = Deployment.run(folder, Map.of("JAVA_HOME", folder.toString()), List.of("sh", "bin/tallygate"));
+
+        assertThat(said.text()).startsWith(used);
+        assertThat(said.text().contains("IgnoreUnrecognizedVMOptions")).isEqualTo(isLenient);
     }
 
     @Test
@@ -115,6 +160,10 @@ class LauncherIT {
         var said = Deployment.run(home, Map.of("CDPATH", ".:" + folder), List.of("sh", "bin/tallygate", "--version"));
 
         assertThat(said.text()).startsWith("tallygate ");
+    }
+
+    private static Path shippedList(String version) {
+        return RunningGateway.launcher().getParent().resolveSibling("lib/shipped/" + version + ".txt");
     }
 
     private static Stream<String> shippedJars() {

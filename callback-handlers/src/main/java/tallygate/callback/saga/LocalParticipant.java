@@ -1,8 +1,13 @@
 package tallygate.callback.saga;
 
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.Iterator;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.ServiceConfigurationError;
 import java.util.ServiceLoader;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
@@ -24,7 +29,11 @@ public final class LocalParticipant implements Participant {
         Reply run(StepCall call) throws InterruptedException;
     }
 
+    /** {@link ServiceLoader} does not promise to get past a failure. */
+    private static final int FAILURES_MAX = 1_000;
+
     private final Map<String, LocalStep> steps;
+    private final List<String> problems;
 
     public LocalParticipant(Iterable<LocalStep> steps) {
         Map<String, LocalStep> byName = new HashMap<>();
@@ -34,11 +43,50 @@ public final class LocalParticipant implements Participant {
             }
         }
         this.steps = Map.copyOf(byName);
+        this.problems = List.of();
     }
 
-    /** Loads the steps on the class path. */
+    private LocalParticipant(Map<String, LocalStep> steps, List<String> problems) {
+        this.steps = Map.copyOf(steps);
+        this.problems = problems.stream().distinct().toList();
+    }
+
+    /** Loads the steps on the class path. Those that fail to load or share a name are left out; see {@link #problems}. */
     public static LocalParticipant found() {
-        return new LocalParticipant(ServiceLoader.load(LocalStep.class));
+        Map<String, LocalStep> byName = new HashMap<>();
+        List<String> ambiguous = new ArrayList<>();
+        List<String> problems = new ArrayList<>();
+        Iterator<LocalStep> providers = ServiceLoader.load(LocalStep.class).iterator();
+        while (problems.size() < FAILURES_MAX) {
+            try {
+                if (!providers.hasNext()) {
+                    break;
+                }
+                LocalStep step = providers.next();
+                String type = step.getClass().getName();
+                String name = Objects.requireNonNull(step.name(), type + " has no name");
+                LocalStep other = byName.put(name, step);
+                if (other != null) {
+                    ambiguous.add(name);
+                    problems.add("two local steps are called " + name + ", so neither is used: "
+                            + other.getClass().getName() + " and " + type);
+                }
+            } catch (ServiceConfigurationError | LinkageError | RuntimeException e) {
+                problems.add("a local step cannot be loaded: " + e + (e.getCause() == null ? "" : ": " + e.getCause()));
+            }
+        }
+        ambiguous.forEach(byName::remove);
+        return new LocalParticipant(byName, problems);
+    }
+
+    /** Whether a step has this name. */
+    public boolean has(String name) {
+        return steps.containsKey(name);
+    }
+
+    /** Why {@link #found} left steps out. */
+    public List<String> problems() {
+        return problems;
     }
 
     @Override

@@ -9,7 +9,6 @@ import tallygate.callback.handler.DoneWhen;
 import tallygate.callback.saga.AmqpParticipant;
 import tallygate.callback.saga.HttpParticipant;
 import tallygate.callback.saga.KafkaParticipant;
-import tallygate.callback.saga.LocalParticipant;
 import tallygate.callback.saga.Participant;
 import tallygate.config.KafkaHandlerConfig;
 import tallygate.config.ParticipantConfig;
@@ -60,7 +59,7 @@ public final class ParticipantFactory {
             case KAFKA ->
                 new KafkaParticipant(
                         HandlerFactory.kafka(config.kafka().orElseThrow()), answers.results(), answers.tokens());
-            case LOCAL -> LocalParticipant.found();
+            case LOCAL -> LocalSteps.participant();
         };
     }
 

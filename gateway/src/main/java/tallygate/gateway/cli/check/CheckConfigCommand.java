@@ -19,6 +19,7 @@ import tallygate.config.text.Language;
 import tallygate.gateway.bootstrap.factory.ClientOptionsLoader;
 import tallygate.gateway.bootstrap.factory.DatabaseSource;
 import tallygate.gateway.bootstrap.factory.EndpointBindings;
+import tallygate.gateway.bootstrap.factory.LocalSteps;
 import tallygate.gateway.bootstrap.factory.ProviderLoader;
 import tallygate.gateway.bootstrap.factory.RoutingWarnings;
 import tallygate.gateway.bootstrap.factory.SagaDefinitionFactory;
@@ -57,6 +58,7 @@ public final class CheckConfigCommand extends BaseCommand implements Callable<In
         switch (GatewayConfig.load(file, ConfigFiles.environment(file))) {
             case Loading.Loaded loaded -> {
                 warnings.addAll(loaded.warnings());
+                warnings.addAll(LocalSteps.warnings(loaded.config().sagas()));
                 problems.addAll(ClientOptionsLoader.problems(loaded.config()));
                 EndpointBindings bindings = EndpointBindings.of(loaded.config().endpoints(), own.providers());
                 warnings.addAll(RoutingWarnings.of(loaded.config(), bindings));

@@ -42,6 +42,7 @@ import tallygate.gateway.bootstrap.ManagementListener;
 import tallygate.gateway.bootstrap.factory.ClientOptionsLoader;
 import tallygate.gateway.bootstrap.factory.DatabaseSource;
 import tallygate.gateway.bootstrap.factory.EndpointBindings;
+import tallygate.gateway.bootstrap.factory.LocalSteps;
 import tallygate.gateway.bootstrap.factory.PrivacyFactory;
 import tallygate.gateway.bootstrap.factory.ProviderLoader;
 import tallygate.gateway.bootstrap.factory.RoutingWarnings;
@@ -154,6 +155,7 @@ final class ServerRunner {
             return refuse(file, fileProblems);
         }
         loaded.warnings().forEach(warning -> log.warn("{}", warning));
+        LocalSteps.warnings(loaded.config().sagas()).forEach(warning -> log.warn("{}", warning));
         RoutingWarnings.of(loaded.config(), bindings).forEach(warning -> log.warn("{}", warning));
         try (DataDirLock lock = DataDirLock.take(loaded.config().dataDir());
                 DatabaseSource database =
