@@ -2,22 +2,27 @@ package tallygate.callback.provider.catalog;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import tallygate.callback.PaymentEvent;
-import tallygate.callback.provider.CallbackMaker.Spoil;
 import tallygate.callback.provider.SampleEndpoint;
 
-/** Pins which providers skip each conformance check, so that any change gets reviewed. */
+/** Pins which providers each conformance check leaves out, so that any change gets reviewed. */
 class ConformanceSkipsTest {
-    private static Set<String> those(Predicate<ProviderFixture> what) {
-        return ConformanceTest.signed()
-                .filter(endpoint -> what.test(ProviderFixture.of(endpoint)))
-                .map(SampleEndpoint::provider)
-                .collect(Collectors.toCollection(TreeSet::new));
+    private static Set<String> providers(Stream<SampleEndpoint> cases) {
+        return cases.map(SampleEndpoint::provider).collect(Collectors.toCollection(TreeSet::new));
+    }
+
+    /** The providers of which at least one sample endpoint is missing. */
+    private static Set<String> leftOutOf(Stream<SampleEndpoint> cases) {
+        List<String> left =
+                ConformanceTest.signed().map(SampleEndpoint::provider).collect(Collectors.toCollection(ArrayList::new));
+        cases.map(SampleEndpoint::provider).forEach(left::remove);
+        return new TreeSet<>(left);
     }
 
     private static Set<String> names(String... names) {
@@ -38,16 +43,14 @@ class ConformanceSkipsTest {
     /** A token or password authenticates the sender but not the body. */
     @Test
     void providersWhoseProofDoesNotCoverTheBody() {
-        assertThat(those(fixture -> fixture.maker()
-                        .spoiled(ProviderFixture.EVENT, ProviderFixture.URL, ProviderFixture.NOW, Spoil.BODY)
-                        .isEmpty()))
+        assertThat(leftOutOf(ConformanceTest.signingContent()))
                 .isEqualTo(names("chargebee", "google-play", "payjp", "phonepe", "xendit"));
     }
 
     /** For all others, only deduplication stops replays. */
     @Test
     void providersWithReplayWindow() {
-        assertThat(those(fixture -> fixture.maker().signsTime()))
+        assertThat(providers(ConformanceTest.signingTime()))
                 .isEqualTo(names(
                         "airwallex",
                         "bluesnap",
@@ -69,9 +72,7 @@ class ConformanceSkipsTest {
     /** Without an amount there can be no amount conflict. */
     @Test
     void providersWhoseSampleNamesNoAmount() {
-        assertThat(those(fixture -> fixture.genuine(fixture.request()).events().stream()
-                        .map(PaymentEvent::amount)
-                        .allMatch(String::isEmpty)))
+        assertThat(leftOutOf(ConformanceTest.withAmount()))
                 .isEqualTo(names(
                         "dwolla",
                         "github",
@@ -87,9 +88,66 @@ class ConformanceSkipsTest {
                         "wise"));
     }
 
-    /** All fields are in the query. */
+    /** All fields are in the query, or a token is the only proof. */
     @Test
-    void providersWithoutABody() {
-        assertThat(those(fixture -> fixture.request().body().length == 0)).isEqualTo(names("epay", "vnpay"));
+    void providersWithoutASignedBody() {
+        assertThat(leftOutOf(ConformanceTest.signingBody()))
+                .isEqualTo(names("chargebee", "epay", "google-play", "payjp", "phonepe", "vnpay", "xendit"));
+    }
+
+    @Test
+    void providersWithoutASecretList() {
+        assertThat(leftOutOf(ConformanceTest.withSecretList())).containsExactly(words("""
+            alipay allinpay antom app-store chargebee douyin-trade douyinpay ecpay google-play huifu jdpay
+            klarna lakala midtrans newebpay opayo paddle-classic paypal paytm payu-latam phonepe toss
+            unionpay wechatpay-v3 wechatpay-v3-sm wise worldline-connect
+            """));
+    }
+
+    @Test
+    void providersWithoutAnUnknownDisputeEvent() {
+        assertThat(leftOutOf(ConformanceTest.withOpenEventTypes())).containsExactly(words("""
+            adyen-platform alipay cryptopay doku dwolla ecpay epay finix github google-play huifu jdpay
+            lakala momo newebpay paytm przelewy24 riskified robokassa shopify vnpay wechat-virtual
+            wechatpay-v2 wise zalopay
+            """));
+    }
+
+    @Test
+    void providersThatAcceptAnAddedLineFeed() {
+        assertThat(leftOutOf(RejectionDiagnosisTest.refusingLineFeed())).containsExactly(words("""
+            adyen app-store chargebee douyin-mini google-play iyzico jdpay mercadopago midtrans momo noon
+            novalnet nuvei payfast payjp paytm payu-latam phonepe przelewy24 skrill trustpay vnpay wechat-
+            virtual wechatpay-v2 xendit zalopay zen
+            """));
+    }
+
+    @Test
+    void providersThatDoNotSignRawJson() {
+        assertThat(leftOutOf(RejectionDiagnosisTest.refusingSpacedJson())).containsExactly(words("""
+            2checkout adyen alipay allinpay app-store bluesnap braintree chargebee douyin-mini ecpay epay
+            fiuu google-play huifu iyzico jdpay mercadopago midtrans momo newebpay noon novalnet nuvei opayo
+            paddle-classic payfast payjp paytm payu-india payu-latam phonepe przelewy24 redsys robokassa
+            skrill stripe tpay trustpay unionpay vnpay wechat-virtual wechatpay-v2 xendit zalopay zen
+            """));
+    }
+
+    @Test
+    void providersThatNeedNoHyphenatedHeader() {
+        assertThat(leftOutOf(RejectionDiagnosisTest.refusingRenamedHeaders())).containsExactly(words("""
+            2checkout adyen adyen-platform alipay allinpay app-store braintree chargebee douyin-mini ecpay
+            epay fiuu google-play huifu iatapay jdpay lakala midtrans momo newebpay noon novalnet nuvei
+            opayo paddle-classic payfast paytm payu-india payu-latam phonepe przelewy24 rapyd redsys
+            robokassa skrill trustpay unionpay vnpay wechat-virtual wechatpay-v2 zalopay zen
+            """));
+    }
+
+    @Test
+    void providersWithoutATruncationCheck() {
+        assertThat(leftOutOf(RejectionDiagnosisTest.refusingTruncatedBody())).containsExactly(words("epay vnpay"));
+    }
+
+    private static String[] words(String text) {
+        return text.strip().split("\\s+");
     }
 }

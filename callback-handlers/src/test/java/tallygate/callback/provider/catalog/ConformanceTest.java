@@ -1,8 +1,6 @@
 package tallygate.callback.provider.catalog;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeFalse;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -14,6 +12,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -50,6 +49,11 @@ class ConformanceTest {
         return PROVIDERS.named(endpoint.provider()).orElseThrow();
     }
 
+    /** {@link ConformanceSkipsTest} pins the providers that each narrower source leaves out. */
+    static Stream<SampleEndpoint> where(Predicate<ProviderFixture> applies) {
+        return signed().filter(endpoint -> applies.test(ProviderFixture.of(endpoint)));
+    }
+
     @Test
     void everyProviderHasAnEndpointHere() {
         Set<String> missing = new HashSet<>(PROVIDERS.names());
@@ -75,15 +79,20 @@ class ConformanceTest {
         assertThat(ProviderFixture.of(endpoint).provider().tryAgain().status()).isGreaterThanOrEqualTo(400);
     }
 
+    private static Optional<RawRequest> changedBody(ProviderFixture fixture) {
+        return fixture.maker().spoiled(ProviderFixture.EVENT, ProviderFixture.URL, ProviderFixture.NOW, Spoil.BODY);
+    }
+
+    static Stream<SampleEndpoint> signingContent() {
+        return where(fixture -> changedBody(fixture).isPresent());
+    }
+
     @ParameterizedTest
     @Tag("T-01")
-    @MethodSource("signed")
+    @MethodSource("signingContent")
     void rejectsChangedBody(SampleEndpoint endpoint) {
         ProviderFixture fixture = ProviderFixture.of(endpoint);
-        Optional<RawRequest> spoiled =
-                fixture.maker().spoiled(ProviderFixture.EVENT, ProviderFixture.URL, ProviderFixture.NOW, Spoil.BODY);
-        assumeTrue(spoiled.isPresent(), "a token does not cover the body");
-        assertThat(fixture.refused(spoiled.orElseThrow()).reason())
+        assertThat(fixture.refused(changedBody(fixture).orElseThrow()).reason())
                 .isIn(Reason.SIGNATURE_MISMATCH, Reason.DECRYPT_FAILED, Reason.BODY_MALFORMED);
     }
 
@@ -102,12 +111,15 @@ class ConformanceTest {
                         Reason.DECRYPT_FAILED);
     }
 
+    static Stream<SampleEndpoint> signingTime() {
+        return where(fixture -> fixture.maker().signsTime());
+    }
+
     @ParameterizedTest
     @Tag("T-02")
-    @MethodSource("signed")
+    @MethodSource("signingTime")
     void rejectsExpiredAndFutureTimestamps(SampleEndpoint endpoint) {
         ProviderFixture fixture = ProviderFixture.of(endpoint);
-        assumeTrue(fixture.maker().signsTime(), "no time is signed");
         RawRequest ahead = fixture.maker()
                 .spoiled(ProviderFixture.EVENT, ProviderFixture.URL, ProviderFixture.NOW, Spoil.TIME)
                 .orElseThrow();
@@ -179,17 +191,16 @@ class ConformanceTest {
         }
     }
 
+    static Stream<SampleEndpoint> signingBody() {
+        return where(fixture ->
+                fixture.request().body().length > 0 && changedBody(fixture).isPresent());
+    }
+
     @ParameterizedTest
-    @MethodSource("signed")
+    @MethodSource("signingBody")
     void rejectsMalformedBodyWithoutThrowing(SampleEndpoint endpoint) {
         ProviderFixture fixture = ProviderFixture.of(endpoint);
         RawRequest request = fixture.request();
-        assumeTrue(request.body().length > 0, "everything is in the query");
-        assumeTrue(
-                fixture.maker()
-                        .spoiled(ProviderFixture.EVENT, ProviderFixture.URL, ProviderFixture.NOW, Spoil.BODY)
-                        .isPresent(),
-                "a token");
         byte[] half = Arrays.copyOf(request.body(), request.body().length / 2);
         for (byte[] body :
                 List.of(new byte[0], half, deep(), "[]".getBytes(StandardCharsets.UTF_8), new byte[] {-1, 0})) {
@@ -249,12 +260,16 @@ class ConformanceTest {
         }
     }
 
+    static Stream<SampleEndpoint> withAmount() {
+        return where(fixture ->
+                !fixture.genuine(fixture.request()).events().getFirst().amount().isEmpty());
+    }
+
     @ParameterizedTest
-    @MethodSource("signed")
+    @MethodSource("withAmount")
     void anotherAmountHasAnotherDigest(SampleEndpoint endpoint) {
         ProviderFixture fixture = ProviderFixture.of(endpoint);
         PaymentEvent event = fixture.genuine(fixture.request()).events().getFirst();
-        assumeTrue(!event.amount().isEmpty(), "the notification has no amount");
         RawRequest other = fixture.maker()
                 .genuine(ProviderFixture.EVENT.withAmountMinor(99_900), ProviderFixture.URL, ProviderFixture.NOW);
         assertThat(fixture.genuine(other).events().getFirst().digest()).isNotEqualTo(event.digest());
@@ -271,11 +286,16 @@ class ConformanceTest {
         event.amountMinor().ifPresent(minor -> assertThat(minor).isEqualTo(12_300));
     }
 
+    static Stream<SampleEndpoint> withSecretList() {
+        return signed().filter(
+                        endpoint -> endpoint.credentials().texts("secrets").size() == 1
+                                && !endpoint.provider().equals("payu-latam"));
+    }
+
     @ParameterizedTest
-    @MethodSource("signed")
+    @MethodSource("withSecretList")
     void acceptsEveryListedSecret(SampleEndpoint endpoint) {
         List<String> secrets = endpoint.credentials().texts("secrets");
-        assumeTrue(secrets.size() == 1 && !definition(endpoint).name().equals("payu-latam"), "no list of secrets");
         String other = secrets.getFirst().startsWith("whpk_")
                 ? "whpk_11qYAYKxCrfVS/7TyWQHOg7hcvPapiMlrwIaaPcHURo="
                 : reversed(secrets.getFirst());
@@ -297,28 +317,39 @@ class ConformanceTest {
                 + secret.substring(padding);
     }
 
-    /** A provider may add a dispute event at any time. */
-    @ParameterizedTest
-    @MethodSource("signed")
-    void unknownDisputeEventIsReported(SampleEndpoint endpoint) {
-        ProviderFixture fixture = ProviderFixture.of(endpoint);
-        assumeFalse(Set.of("momo", "vnpay", "zalopay").contains(endpoint.provider()), "its types are numbers");
-        assumeFalse(endpoint.provider().equals("shopify"), "only its topics for transactions and disputes move money");
-        assumeFalse(
-                Set.of("adyen-platform", "dwolla", "github", "riskified", "wise")
-                        .contains(endpoint.provider()),
-                "it reports no customer payments");
+    private static List<PaymentEvent> unknownDisputeEvents(ProviderFixture fixture) {
         String type = "chargeback_posted";
         var sample = new SampleEvent(type, "EV-1", 1, "A-7", "7001", OptionalLong.of(100), "");
         Judgement result = fixture.provider()
                 .judge(fixture.maker().genuine(sample, ProviderFixture.URL, ProviderFixture.NOW), Optional.empty());
-        List<PaymentEvent> events = result instanceof Judgement.Genuine genuine
+        return result instanceof Judgement.Genuine genuine
                 ? genuine.events().stream()
                         .filter(event -> (event.eventType() + event.status()).contains(type))
                         .filter(event -> event.effect().isEmpty())
                         .toList()
                 : List.of();
-        assumeTrue(!events.isEmpty(), "no such event can be generated");
-        assertThat(events).allMatch(event -> event.facts().announcement().isOfMoney());
+    }
+
+    static Stream<SampleEndpoint> withOpenEventTypes() {
+        return signed()
+                // Their types are numbers.
+                .filter(endpoint -> !Set.of("momo", "vnpay", "zalopay").contains(endpoint.provider()))
+                // Only its topics for transactions and disputes move money.
+                .filter(endpoint -> !endpoint.provider().equals("shopify"))
+                // They report no customer payments.
+                .filter(endpoint -> !Set.of("adyen-platform", "dwolla", "github", "riskified", "wise")
+                        .contains(endpoint.provider()))
+                .filter(endpoint ->
+                        !unknownDisputeEvents(ProviderFixture.of(endpoint)).isEmpty());
+    }
+
+    /** A provider may add a dispute event at any time. */
+    @ParameterizedTest
+    @MethodSource("withOpenEventTypes")
+    void unknownDisputeEventIsReported(SampleEndpoint endpoint) {
+        ProviderFixture fixture = ProviderFixture.of(endpoint);
+        assertThat(unknownDisputeEvents(fixture))
+                .isNotEmpty()
+                .allMatch(event -> event.facts().announcement().isOfMoney());
     }
 }

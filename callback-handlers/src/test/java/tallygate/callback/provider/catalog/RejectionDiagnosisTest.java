@@ -1,7 +1,6 @@
 package tallygate.callback.provider.catalog;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -64,42 +63,65 @@ class RejectionDiagnosisTest {
         return secrets;
     }
 
-    @ParameterizedTest
-    @MethodSource("signed")
-    void anAddedLineFeedIsRecognised(SampleEndpoint endpoint) {
-        ProviderFixture fixture = ProviderFixture.of(endpoint);
-        RawRequest request = fixture.request();
+    private static RawRequest withLineFeed(RawRequest request) {
         byte[] longer = Arrays.copyOf(request.body(), request.body().length + 1);
         longer[longer.length - 1] = '\n';
-        RawRequest changed = ProviderFixture.withBody(request, longer);
-        assumeTrue(isRefused(fixture, changed), "a line feed at the end does not matter to this scheme");
-        assertThat(explained(fixture, changed)).extracting(Finding::cause).contains(Cause.BODY_ALTERED);
+        return ProviderFixture.withBody(request, longer);
+    }
+
+    static Stream<SampleEndpoint> refusingLineFeed() {
+        return ConformanceTest.where(fixture -> isRefused(fixture, withLineFeed(fixture.request())));
     }
 
     @ParameterizedTest
-    @MethodSource("signed")
+    @MethodSource("refusingLineFeed")
+    void anAddedLineFeedIsRecognised(SampleEndpoint endpoint) {
+        ProviderFixture fixture = ProviderFixture.of(endpoint);
+        RawRequest changed = withLineFeed(fixture.request());
+        assertThat(explained(fixture, changed)).extracting(Finding::cause).contains(Cause.BODY_ALTERED);
+    }
+
+    private static boolean isJsonOnOneLine(RawRequest request) {
+        String text = new String(request.body(), StandardCharsets.UTF_8);
+        return text.startsWith("{\"") && !text.contains("\n");
+    }
+
+    private static RawRequest withSpacedJson(RawRequest request) {
+        String text = new String(request.body(), StandardCharsets.UTF_8);
+        byte[] spaced = text.replaceFirst("\\{\"", "{ \"").getBytes(StandardCharsets.UTF_8);
+        return ProviderFixture.withBody(request, spaced);
+    }
+
+    static Stream<SampleEndpoint> refusingSpacedJson() {
+        return ConformanceTest.where(
+                fixture -> isJsonOnOneLine(fixture.request()) && isRefused(fixture, withSpacedJson(fixture.request())));
+    }
+
+    @ParameterizedTest
+    @MethodSource("refusingSpacedJson")
     void diagnosesReserialisedJson(SampleEndpoint endpoint) {
         ProviderFixture fixture = ProviderFixture.of(endpoint);
-        RawRequest request = fixture.request();
-        String text = new String(request.body(), StandardCharsets.UTF_8);
-        assumeTrue(text.startsWith("{\"") && !text.contains("\n"), "no JSON on one line");
-        byte[] spaced = text.replaceFirst("\\{\"", "{ \"").getBytes(StandardCharsets.UTF_8);
-        RawRequest changed = ProviderFixture.withBody(request, spaced);
-        assumeTrue(isRefused(fixture, changed), "blanks between JSON tokens do not matter to this scheme");
+        RawRequest changed = withSpacedJson(fixture.request());
         assertThat(explained(fixture, changed)).extracting(Finding::cause).contains(Cause.BODY_ALTERED);
     }
 
-    @ParameterizedTest
-    @MethodSource("signed")
-    void headersThatAProxyRenamedAreRecognised(SampleEndpoint endpoint) {
-        ProviderFixture fixture = ProviderFixture.of(endpoint);
-        RawRequest request = fixture.request();
-        RawRequest changed = ProviderFixture.withHeaders(
+    private static RawRequest withRenamedHeaders(RawRequest request) {
+        return ProviderFixture.withHeaders(
                 request,
                 request.headers().stream()
                         .map(h -> new Header(h.name().replace('-', '_'), h.value()))
                         .toList());
-        assumeTrue(isRefused(fixture, changed), "no header with a hyphen matters to this scheme");
+    }
+
+    static Stream<SampleEndpoint> refusingRenamedHeaders() {
+        return ConformanceTest.where(fixture -> isRefused(fixture, withRenamedHeaders(fixture.request())));
+    }
+
+    @ParameterizedTest
+    @MethodSource("refusingRenamedHeaders")
+    void headersThatAProxyRenamedAreRecognised(SampleEndpoint endpoint) {
+        ProviderFixture fixture = ProviderFixture.of(endpoint);
+        RawRequest changed = withRenamedHeaders(fixture.request());
         assertThat(explained(fixture, changed)).extracting(Finding::cause).contains(Cause.HEADER_MISSING);
     }
 
@@ -132,11 +154,14 @@ class RejectionDiagnosisTest {
         }
     }
 
+    static Stream<SampleEndpoint> signingTime() {
+        return ConformanceTest.signingTime();
+    }
+
     @ParameterizedTest
-    @MethodSource("signed")
+    @MethodSource("signingTime")
     void reportsClockSkewInSeconds(SampleEndpoint endpoint) {
         ProviderFixture fixture = ProviderFixture.of(endpoint);
-        assumeTrue(fixture.maker().signsTime(), "no time is signed");
         RawRequest old = fixture.maker()
                 .spoiled(ProviderFixture.EVENT, ProviderFixture.URL, ProviderFixture.NOW, Spoil.REPLAY)
                 .orElseThrow();
@@ -146,16 +171,23 @@ class RejectionDiagnosisTest {
         });
     }
 
-    @ParameterizedTest
-    @MethodSource("signed")
-    void diagnosesTruncatedBody(SampleEndpoint endpoint) {
-        ProviderFixture fixture = ProviderFixture.of(endpoint);
-        RawRequest request = fixture.request();
+    private static RawRequest withTruncatedBody(RawRequest request) {
         byte[] half = Arrays.copyOf(request.body(), request.body().length / 2);
         List<Header> headers = new ArrayList<>(request.headers());
         headers.add(new Header("Content-Length", Integer.toString(request.body().length)));
-        RawRequest changed = ProviderFixture.withBody(ProviderFixture.withHeaders(request, headers), half);
-        assumeTrue(request.body().length > 1 && isRefused(fixture, changed), "the body proves nothing");
+        return ProviderFixture.withBody(ProviderFixture.withHeaders(request, headers), half);
+    }
+
+    static Stream<SampleEndpoint> refusingTruncatedBody() {
+        return ConformanceTest.where(fixture ->
+                fixture.request().body().length > 1 && isRefused(fixture, withTruncatedBody(fixture.request())));
+    }
+
+    @ParameterizedTest
+    @MethodSource("refusingTruncatedBody")
+    void diagnosesTruncatedBody(SampleEndpoint endpoint) {
+        ProviderFixture fixture = ProviderFixture.of(endpoint);
+        RawRequest changed = withTruncatedBody(fixture.request());
         assertThat(explained(fixture, changed)).isNotEmpty();
     }
 

@@ -1,12 +1,11 @@
-package tallygate.gateway.mysql.saga;
+package tallygate.gateway.mysql;
 
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
-import tallygate.gateway.mysql.TestDatabases;
 
-/** The saga contract on the server of -Dtallygate.test.jdbc-url. */
+/** The contract on the server of -Dtallygate.test.jdbc-url. */
 @EnabledIfSystemProperty(named = "tallygate.test.jdbc-url", matches = ".+")
-class NamedSagasTest extends RealSagaStore {
-    NamedSagasTest() {
+class NamedStoreCheck extends RealStore {
+    NamedStoreCheck() {
         super(TestDatabases::named, "no server is named by -Dtallygate.test.jdbc-url");
     }
 }

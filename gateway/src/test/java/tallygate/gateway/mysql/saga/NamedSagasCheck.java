@@ -1,11 +1,12 @@
-package tallygate.gateway.mysql;
+package tallygate.gateway.mysql.saga;
 
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+import tallygate.gateway.mysql.TestDatabases;
 
-/** The contract on the server of -Dtallygate.test.jdbc-url. */
+/** The saga contract on the server of -Dtallygate.test.jdbc-url. */
 @EnabledIfSystemProperty(named = "tallygate.test.jdbc-url", matches = ".+")
-class NamedStoreTest extends RealStore {
-    NamedStoreTest() {
+class NamedSagasCheck extends RealSagaStore {
+    NamedSagasCheck() {
         super(TestDatabases::named, "no server is named by -Dtallygate.test.jdbc-url");
     }
 }

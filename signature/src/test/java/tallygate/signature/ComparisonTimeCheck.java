@@ -13,7 +13,7 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
  * Whether the time of a verification tells how much of a signature is right: Welch's t over two classes of wrong signatures, one
  * wrong in its first byte, one in its last. By hand on a quiet machine: {@code -Dtallygate.timing=true}.
  */
-class ComparisonTimeTest {
+class ComparisonTimeCheck {
     private static final int SAMPLES = 200_000;
     private static final int CALLS_A_SAMPLE = 8;
     private static final double T_MAX = 5;
