@@ -18,16 +18,44 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The SBOM and the licence list match the shipped jars, and each licence allows shipping. Only the full tier builds the SBOM. */
 @Tag("T-40")
 class SupplyChainIT {
     private static final Path DISTRIBUTION = Path.of("target/tallygate").toAbsolutePath();
 
-    /** Weak copyleft is used unchanged and as a library; MariaDB's server and MySQL's driver are GPL 2, see the page of licences. */
-    private static final Pattern ALLOWED =
-            Pattern.compile("(?i).*(apache|mit|bsd|bouncy|edl|eclipse|epl|cddl|lgpl|mpl|public domain|cc0|universal"
-                    + " foss|gpl-2.0|gpl.*exception|general public license.*2|json).*");
+    /**
+     * Whole names, as the POMs and the SBOM spell them. Weak copyleft is used unchanged and as a library; MariaDB's
+     * server and MySQL's driver are GPL 2, see the page of licences.
+     */
+    private static final Set<String> ALLOWED = Set.of(
+            "0BSD",
+            "Apache 2",
+            "Apache 2.0",
+            "Apache License 2.0",
+            "Apache License, Version 2.0",
+            "Apache-2.0",
+            "Bouncy Castle Licence",
+            "BSD 2-Clause License",
+            "BSD-2-Clause",
+            "BSD-3-Clause",
+            "EDL 1.0",
+            "EPL-2.0",
+            "MIT",
+            "MIT-0",
+            "MPL 2.0",
+            "MPL-2.0",
+            "Public Domain",
+            "The Apache License, Version 2.0",
+            "The Apache Software License, Version 2.0",
+            "The Apache Software License, version 2.0",
+            "The BSD 2-Clause License",
+            "The GNU General Public License, v2 with Universal FOSS Exception, v1.0");
+
+    /** A line of THIRD-PARTY.txt: {@code (licence) (licence) name (group:artifact:version - url)}. */
+    private static final Pattern ENTRY = Pattern.compile(" *\\((.*?)\\) (?!\\().*\\([^: ]+:([^: ]+):([^: ]+) - .*");
 
     private static JsonNode bom(String folder) throws IOException {
         Path file = DISTRIBUTION.resolve(folder).resolve("bom.json");
@@ -104,9 +132,7 @@ class SupplyChainIT {
             component.path("licenses").findValuesAsText("id").forEach(licences::add);
             component.path("licenses").findValuesAsText("name").forEach(licences::add);
             component.path("licenses").findValuesAsText("expression").forEach(licences::add);
-            if (!name.startsWith("tallygate:")
-                    && licences.stream()
-                            .noneMatch(licence -> ALLOWED.matcher(licence).matches())) {
+            if (!name.startsWith("tallygate:") && licences.stream().noneMatch(ALLOWED::contains)) {
                 wrong.add(name + " " + licences);
             }
         }
@@ -130,16 +156,37 @@ class SupplyChainIT {
 
     @Test
     void everyShippedLibraryIsListedWithAnAllowedLicence() throws IOException {
-        Pattern entry = Pattern.compile(" *(\\(.*\\)) .*\\([^: ]+:([^: ]+):([^: ]+) - .*");
-        List<String> allowed = Files.readAllLines(DISTRIBUTION.resolve("THIRD-PARTY.txt")).stream()
-                .map(entry::matcher)
-                .filter(line -> line.matches() && ALLOWED.matcher(line.group(1)).matches())
-                .map(line -> line.group(2) + "-" + line.group(3))
-                .toList();
+        List<String> allowed = allowedLibraries(Files.readAllLines(DISTRIBUTION.resolve("THIRD-PARTY.txt")));
         assertThat(jarNames("lib"))
                 .filteredOn(jar -> !jar.startsWith("tallygate-"))
                 .isNotEmpty()
                 .allMatch(jar -> allowed.stream().anyMatch(jar::startsWith));
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "(Limited Use License) Library",
+                "(Example Corp EULA) Library",
+                "(Apache-2.0 with Commons Clause) Library",
+                "(GPL-2.0) Library",
+                "(Unknown license) Library (MIT) bindings"
+            })
+    void refusesALicenceThatOnlyResemblesAnAllowedOne(String entry) {
+        assertThat(allowedLibraries(List.of(
+                        entry + " (example:refused:1.0 - no url defined)",
+                        "(GPL v2) (MIT) Library (example:dual:1.0 - no url defined)")))
+                .containsExactly("dual-1.0");
+    }
+
+    /** Several licences are a choice, so one allowed licence is enough. */
+    private static List<String> allowedLibraries(List<String> lines) {
+        return lines.stream()
+                .map(ENTRY::matcher)
+                .filter(line -> line.matches()
+                        && Stream.of(line.group(1).split("\\) \\(")).anyMatch(ALLOWED::contains))
+                .map(line -> line.group(2) + "-" + line.group(3))
+                .toList();
     }
 
     private static List<String> jarNames(String folder) throws IOException {

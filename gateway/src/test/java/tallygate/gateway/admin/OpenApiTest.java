@@ -29,6 +29,12 @@ import tallygate.project.Repository;
 class OpenApiTest {
     private static final Pattern NAME = Pattern.compile("\\{([^}]*)}");
     private static final Set<String> METHODS = Set.of("get", "post", "put", "delete");
+    private static final Map<String, String> REQUIRED_QUERIES = Map.of(
+            "/api/v1/certificates", "?day=2026-03-01",
+            "/api/v1/order", "?orderId=A-1",
+            "/api/v1/orders/totals", "?orderId=A-1",
+            "/api/v1/replay", "?from=2020-01-02",
+            "/api/v1/statements", "?day=2026-03-01");
 
     private final AdminRig rig = new AdminRig();
     private final JsonNode document = json(rig.send("GET", "/api/v1/openapi.json", ""));
@@ -121,18 +127,28 @@ class OpenApiTest {
             JsonNode get = path.getValue().path("get");
             if (!get.isMissingNode() && !path.getKey().contains("{")) {
                 rig.advanceClock(Duration.ofSeconds(1));
-                HttpReply reply = rig.get(path.getKey());
-                boolean isGood = reply.status() == 200;
-                JsonNode content = get.path("responses")
-                        .path(isGood ? "2XX" : "default")
-                        .path("content")
-                        .path(isGood ? "application/json" : "application/problem+json");
-                if (!content.isMissingNode()) {
-                    shapes.fits(path.getKey(), json(reply), content.path("schema"), wrong);
+                String target = path.getKey() + REQUIRED_QUERIES.getOrDefault(path.getKey(), "");
+                check(target, 200, get.at("/responses/2XX/content"), wrong);
+                if (REQUIRED_QUERIES.containsKey(path.getKey())) {
+                    check(path.getKey(), 400, get.at("/responses/default/content"), wrong);
                 }
             }
         });
         assertThat(wrong).isEmpty();
+    }
+
+    private void check(String target, int status, JsonNode content, List<String> wrong) {
+        HttpReply reply = rig.get(target);
+        String type = reply.contentType().split(";", 2)[0];
+        if (reply.status() != status) {
+            wrong.add(target + " answers " + reply.status() + ": " + AdminRig.body(reply));
+        } else if (target.equals("/api/v1/openapi.json")) {
+            assertThat(json(reply)).isEqualTo(document);
+        } else if (!content.path(type).has("schema")) {
+            wrong.add(target + " has no schema for " + type);
+        } else if (type.endsWith("json")) {
+            shapes.fits(target, json(reply), content.path(type).path("schema"), wrong);
+        }
     }
 
     @Test
