@@ -117,8 +117,8 @@ class ConformanceSkipsTest {
     void providersThatAcceptAnAddedLineFeed() {
         assertThat(leftOutOf(RejectionDiagnosisTest.refusingLineFeed())).containsExactly(words("""
             adyen app-store chargebee douyin-mini google-play iyzico jdpay mercadopago midtrans momo noon
-            novalnet nuvei payfast payjp paytm payu-latam phonepe przelewy24 skrill trustpay vnpay wechat-
-            virtual wechatpay-v2 xendit zalopay zen
+            novalnet nuvei payfast payjp paytm payu-latam phonepe przelewy24 skrill trustpay vnpay
+            wechat-virtual wechatpay-v2 xendit zalopay zen
             """));
     }
 
