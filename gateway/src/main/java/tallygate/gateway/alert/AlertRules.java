@@ -10,6 +10,7 @@ import io.micrometer.core.instrument.search.Search;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
@@ -85,8 +86,14 @@ public final class AlertRules {
                             "failed-task-ratio",
                             route,
                             Severity.CRITICAL,
-                            "%.0f of %.0f tasks finished in the last ten minutes failed (%.1f %%, limit %d %%). Check the receiver's responses."
-                                    .formatted(failed, ended, percent, limits.failedPercent()),
+                            String.format(
+                                    Locale.ROOT,
+                                    "%.0f of %.0f tasks finished in the last ten minutes failed (%.1f %%, limit %d"
+                                            + " %%). Check the receiver's responses.",
+                                    failed,
+                                    ended,
+                                    percent,
+                                    limits.failedPercent()),
                             Map.of("route", route, "failed", "%.0f / %.0f".formatted(failed, ended))));
         });
     }
@@ -104,9 +111,13 @@ public final class AlertRules {
                             "work-delay",
                             route,
                             Severity.WARNING,
-                            "Mean delivery latency was %.1f s over the last ten minutes (limit %d s). The receiver is slow or the backlog is growing."
-                                    .formatted(mean, limits.delay().toSeconds()),
-                            Map.of("route", route, "delay_seconds", "%.1f".formatted(mean))));
+                            String.format(
+                                    Locale.ROOT,
+                                    "Mean delivery latency was %.1f s over the last ten minutes (limit %d s). The"
+                                            + " receiver is slow or the backlog is growing.",
+                                    mean,
+                                    limits.delay().toSeconds()),
+                            Map.of("route", route, "delay_seconds", String.format(Locale.ROOT, "%.1f", mean))));
         }
     }
 
@@ -150,9 +161,12 @@ public final class AlertRules {
                             "clock-skew",
                             node,
                             Severity.WARNING,
-                            "This node's clock differs from the database's by %.1f s, which affects signature timestamp checks. Check NTP."
-                                    .formatted(gauge.value()),
-                            Map.of("skew_seconds", "%.1f".formatted(gauge.value()))));
+                            String.format(
+                                    Locale.ROOT,
+                                    "This node's clock differs from the database's by %.1f s, which affects signature"
+                                            + " timestamp checks. Check NTP.",
+                                    gauge.value()),
+                            Map.of("skew_seconds", String.format(Locale.ROOT, "%.1f", gauge.value()))));
         }
     }
 

@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.ResourceBundle;
 import org.jspecify.annotations.Nullable;
@@ -104,6 +105,8 @@ public final class Main {
     private Main() {}
 
     public static void main(String[] args) {
+        // Some locales have digits of their own, which must not reach SQL, URLs or keys.
+        Locale.setDefault(Locale.Category.FORMAT, Locale.ROOT);
         System.exit(commandLine(args).execute(args));
     }
 

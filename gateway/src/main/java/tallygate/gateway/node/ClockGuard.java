@@ -1,6 +1,7 @@
 package tallygate.gateway.node;
 
 import java.time.Duration;
+import java.util.Locale;
 import java.util.Map;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -76,7 +77,7 @@ public final class ClockGuard implements NodeMembership.Listener {
     }
 
     private String seconds() {
-        return String.format("%.1f", skew.toMillis() / 1000.0);
+        return String.format(Locale.ROOT, "%.1f", skew.toMillis() / 1000.0);
     }
 
     public boolean isSkewed() {
