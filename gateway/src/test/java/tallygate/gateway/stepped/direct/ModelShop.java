@@ -7,19 +7,39 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import tallygate.gateway.stepped.direct.ProviderHistory.Event;
+import tallygate.gateway.stepped.direct.ProviderHistory.Step;
+import tallygate.gateway.stepped.direct.ShopHabits.EarlyUpdate;
 
 /** Keeps the last state that it was told, as plugins do, and counts how often it has booked each movement. */
 final class ModelShop {
+    private final ShopHabits habits;
     private final Map<String, Event> lastTold = new HashMap<>();
     private final Map<String, Integer> bookings = new HashMap<>();
     private final Set<String> appliedKeys = new HashSet<>();
+    private final List<Event> accepted = new ArrayList<>();
 
-    /** A plugin recognises a movement that it has booked. */
-    synchronized void tell(Event event) {
-        lastTold.put(field(event), event);
-        if (event.step().movesMoney()) {
-            bookings.putIfAbsent(event.order() + " " + event.step().state, 1);
+    ModelShop(ShopHabits habits) {
+        this.habits = habits;
+    }
+
+    /** @return whether the plugin responds with success */
+    synchronized boolean tell(Event event) {
+        Step step = event.step();
+        boolean isEarly =
+                step.field.equals(Step.CREATED.field) && step != Step.CREATED && !lastTold.containsKey(field(event));
+        if (habits.refused().contains(step) || (isEarly && habits.earlyUpdate() == EarlyUpdate.REFUSES)) {
+            return false;
         }
+        boolean isSkipped = (habits.skipsKnownIds() && accepted.contains(event))
+                || (isEarly && habits.earlyUpdate() == EarlyUpdate.IGNORES);
+        accepted.add(event);
+        if (!isSkipped && !step.field.isEmpty()) {
+            lastTold.put(field(event), event);
+        }
+        if (!isSkipped && step.movesMoney()) {
+            bookings.merge(event.order() + " " + step.state, 1, Integer::sum);
+        }
+        return true;
     }
 
     /** A receiver of envelopes recognises only the keys that it has stored. */
@@ -33,24 +53,29 @@ final class ModelShop {
         return event.order() + " " + event.step().field;
     }
 
-    /** The fields in which this shop has an older state than the other one, and a wrong one. */
-    synchronized List<String> statesBehind(ModelShop other, List<Event> history) {
-        Map<String, String> truth = new HashMap<>();
-        history.forEach(event -> truth.put(field(event), event.step().state));
-        List<String> faults = new ArrayList<>();
-        other.lastTold.forEach((field, theirs) -> {
-            Event own = lastTold.get(field);
-            if (own == null
-                    || (own.number() < theirs.number() && !own.step().state.equals(truth.get(field)))) {
-                faults.add("%s is %s instead of %s"
-                        .formatted(field, own == null ? "unknown" : own.step().state, theirs.step().state));
-            }
-        });
-        return faults;
+    synchronized List<Event> accepted(String order) {
+        return accepted.stream().filter(event -> event.order().equals(order)).toList();
     }
 
-    /** The movements that this shop has booked twice, or lacks although the other one has them. */
-    synchronized List<String> bookingsBehind(ModelShop other) {
+    /** The order's fields in which this shop has an older state than the other one, and not that of the ideal one. */
+    synchronized List<String> fieldsBehind(ModelShop other, ModelShop ideal, String order) {
+        List<String> fields = new ArrayList<>();
+        other.lastTold.forEach((field, theirs) -> {
+            Event own = lastTold.get(field);
+            if (theirs.order().equals(order)
+                    && (own == null
+                            || (own.number() < theirs.number()
+                                    && !own.step()
+                                            .state
+                                            .equals(ideal.lastTold.get(field).step().state)))) {
+                fields.add(theirs.step().field);
+            }
+        });
+        return fields;
+    }
+
+    /** The order's movements that this shop has booked twice, or lacks although the other one has them. */
+    synchronized List<String> bookingsBehind(ModelShop other, String order) {
         List<String> faults = new ArrayList<>();
         bookings.forEach((movement, times) -> {
             if (times > 1) {
@@ -60,6 +85,7 @@ final class ModelShop {
         other.bookings.keySet().stream()
                 .filter(movement -> !bookings.containsKey(movement))
                 .forEach(movement -> faults.add(movement + " is not booked"));
+        faults.removeIf(fault -> !fault.startsWith(order + " "));
         return faults;
     }
 }

@@ -10,17 +10,20 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.slf4j.LoggerFactory;
 import tallygate.gateway.cli.TestCommands;
 import tallygate.gateway.stepped.SteppedGateway;
 import tallygate.gateway.stepped.direct.ProviderHistory.Sender;
 
 /**
  * Plays each history twice: straight to a shop, and through the gateway with recovery on, on the routes that {@code init} writes. The
- * shop behind the gateway must not end worse. {@code -Dshop.seed=N} sets the first seed, and {@code -Dshop.seeds} their number.
+ * shop behind the gateway must not end worse unreported.
+ * {@code -Dshop.seed=N} sets the first seed, and {@code -Dshop.seeds} their number.
  */
 class NeverWorseSimulationTest {
     private static final long FIRST_SEED = Long.getLong("shop.seed", 0);
@@ -40,16 +43,29 @@ class NeverWorseSimulationTest {
     @Tag("ci")
     @Tag("scales")
     void aShopBehindTheGatewayNeverEndsWorse() throws Exception {
-        List<String> faults = new ArrayList<>();
+        List<Verdict> verdicts = new ArrayList<>();
         for (long first = FIRST_SEED; first < FIRST_SEED + SEEDS; first += SEEDS_PER_GATEWAY) {
-            faults.addAll(play(LongStream.range(first, Math.min(first + SEEDS_PER_GATEWAY, FIRST_SEED + SEEDS))
+            verdicts.addAll(play(LongStream.range(first, Math.min(first + SEEDS_PER_GATEWAY, FIRST_SEED + SEEDS))
                     .mapToObj(ProviderHistory::of)
                     .toList()));
         }
-        assertThat(String.join("\n", faults)).isEmpty();
+        LoggerFactory.getLogger(getClass())
+                .info(
+                        "orders={} rightDirectly={} right={} wrongAndReported={} rightAndReported={}",
+                        verdicts.size(),
+                        verdicts.stream().filter(Verdict::isRightDirectly).count(),
+                        verdicts.stream().filter(Verdict::isRight).count(),
+                        verdicts.stream()
+                                .filter(order -> !order.isRight() && order.isReported())
+                                .count(),
+                        verdicts.stream()
+                                .filter(order -> order.isRight() && order.isReported())
+                                .count());
+        assertThat(verdicts.stream().flatMap(order -> order.faults().stream()).collect(Collectors.joining("\n")))
+                .isEmpty();
     }
 
-    private List<String> play(List<ProviderHistory> histories) throws Exception {
+    private List<Verdict> play(List<ProviderHistory> histories) throws Exception {
         Path home = Files.createTempDirectory(folder, "gateway");
         Files.writeString(home.resolve("paypal.pem"), ProviderMessages.PAYPAL_KEY.publicKey());
         String idle = """
@@ -85,15 +101,14 @@ class NeverWorseSimulationTest {
                 }
                 gateway.runDueJobs();
             }
-            gateway.runUntilIdle().pass(Duration.ofHours(1));
-            gateway.runUntilIdle();
+            gateway.advance(Duration.ofHours(1));
 
             assertThat(gateway.command("ledger", "verify").exit()).isZero();
-            List<String> faults = new ArrayList<>();
+            List<Verdict> verdicts = new ArrayList<>();
             for (SimulatedAccount account : accounts) {
-                faults.addAll(account.faults());
+                verdicts.addAll(account.verdicts());
             }
-            return faults;
+            return verdicts;
         }
     }
 

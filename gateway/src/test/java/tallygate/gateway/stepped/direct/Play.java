@@ -21,7 +21,7 @@ final class Play {
         boolean send(Event event) throws GeneralSecurityException;
     }
 
-    final ModelShop shop = new ModelShop();
+    final ModelShop shop;
 
     private final ProviderHistory history;
     private final Map<Event, Integer> nextAttempts = new HashMap<>();
@@ -29,6 +29,7 @@ final class Play {
 
     Play(ProviderHistory history) {
         this.history = history;
+        this.shop = new ModelShop(history.habits());
         history.events().forEach(event -> nextAttempts.put(event, event.firstAttempt()));
     }
 
@@ -47,10 +48,9 @@ final class Play {
             if (nextAttempts.get(event) != tick) {
                 continue;
             }
-            boolean isAcknowledged = !history.unreachable().contains(tick)
-                    && (tick < history.switchTick()
-                            ? sendToShop(event, history.shopTrouble().get(tick))
-                            : gateway.send(event));
+            boolean isAcknowledged = tick < history.switchTick()
+                    ? sendToShop(event, history.shopTrouble().get(tick))
+                    : gateway.send(event);
             if (!isAcknowledged) {
                 nextAttempts.put(event, tick + RETRY_TICKS * Math.min(4, failures.merge(event, 1, Integer::sum)));
             }
@@ -59,9 +59,8 @@ final class Play {
 
     /** Stripe and PayPal take any 2xx for success. WeChat Pay reads the body. */
     private boolean sendToShop(Event event, Trouble trouble) {
-        if (trouble == null) {
-            shop.tell(event);
-        }
-        return trouble == null || (trouble == Trouble.MAINTENANCE_PAGE && history.provider() != Sender.WECHAT);
+        return trouble == null
+                ? shop.tell(event)
+                : trouble == Trouble.MAINTENANCE_PAGE && history.provider() != Sender.WECHAT;
     }
 }

@@ -13,7 +13,7 @@ import java.util.SplittableRandom;
  *
  * @param isPlugin the shop reads the provider's webhooks; otherwise it books the gateway's envelopes after the switch
  * @param switchTick from here on, the provider sends to the gateway
- * @param unreachable when the URL that the provider calls does not respond, be it the gateway's or the shop's
+ * @param gatewayOutage when the provider cannot reach the gateway; a direct shop is spared this
  * @param hidesWebhooks the API key may not list the account's webhooks
  * @param pinsVersion the webhook has another API version than the event list
  */
@@ -21,9 +21,10 @@ record ProviderHistory(
         long seed,
         Sender provider,
         boolean isPlugin,
+        ShopHabits habits,
         int switchTick,
         List<Event> events,
-        Set<Integer> unreachable,
+        Set<Integer> gatewayOutage,
         Set<Integer> apiOutage,
         Map<Integer, Trouble> shopTrouble,
         boolean hidesWebhooks,
@@ -34,6 +35,9 @@ record ProviderHistory(
 
     /** Every outage is over before this tick. */
     static final int CALM = 22;
+
+    /** Customers who leave without paying, all at once: more than it takes to open a circuit breaker. */
+    private static final int CROWD = 45;
 
     enum Sender {
         STRIPE("stripe"),
@@ -50,11 +54,15 @@ record ProviderHistory(
     enum Trouble {
         DOWN,
         MAINTENANCE_PAGE,
+        /** Status 500 for every event. */
+        ERROR,
+        /** Every event is refused, as with a wrong secret. */
         REFUSAL
     }
 
-    /** A step sets one field of an order to a state. */
+    /** A step sets one field of an order to a state, or none. */
     enum Step {
+        STARTED("", ""),
         FAILED("payment", "failed"),
         PAID("payment", "paid"),
         REFUNDED("payment", "refunded"),
@@ -62,6 +70,8 @@ record ProviderHistory(
         REFUND_UPDATED("payment", "refunded"),
         REVIEW_OPENED("review", "open"),
         REVIEW_CLOSED("review", "closed"),
+        CREATED("subscription", "trialing"),
+        REMINDED("", "trialing"),
         ACTIVE("subscription", "active"),
         PAST_DUE("subscription", "past_due"),
         CANCELLED("subscription", "canceled");
@@ -89,13 +99,22 @@ record ProviderHistory(
         List<Event> events = new ArrayList<>();
         for (int order = 0; order < 4; order++) {
             int tick = random.nextInt(3) == 0 ? YESTERDAY : random.nextInt(1, 6);
+            boolean isPunctual = random.nextBoolean();
             for (Step step : steps(provider, random)) {
                 // A bank takes much longer for its reference than the gap check for one round.
                 tick += step == Step.REFUND_UPDATED && tick != YESTERDAY ? 3 : 0;
-                events.add(new Event(events.size(), seed + "x" + order, step, tick, firstAttempt(tick, random)));
+                events.add(new Event(
+                        events.size(), seed + "x" + order, step, tick, isPunctual ? tick : firstAttempt(tick, random)));
                 tick = tick == YESTERDAY && random.nextBoolean() ? YESTERDAY : Math.max(tick, 0) + random.nextInt(1, 3);
             }
         }
+        if (provider == Sender.STRIPE && random.nextInt(8) == 0) {
+            int tick = random.nextInt(1, 4);
+            for (int customer = 0; customer < CROWD; customer++) {
+                events.add(new Event(events.size(), seed + "y" + customer, Step.STARTED, tick, tick));
+            }
+        }
+        boolean isPlugin = random.nextInt(4) > 0;
         Map<Integer, Trouble> trouble = new HashMap<>();
         for (Trouble kind : Trouble.values()) {
             outage(random).forEach(tick -> trouble.put(tick, kind));
@@ -103,7 +122,8 @@ record ProviderHistory(
         return new ProviderHistory(
                 seed,
                 provider,
-                random.nextInt(3) > 0,
+                isPlugin,
+                isPlugin ? ShopHabits.draw(random) : ShopHabits.ACCEPTS_ALL,
                 random.nextBoolean() ? 0 : random.nextInt(1, 9),
                 events,
                 outage(random),
@@ -118,9 +138,15 @@ record ProviderHistory(
             return List.of(Step.PAID);
         }
         if (random.nextInt(3) == 0) {
-            return List.of(Step.ACTIVE, Step.PAST_DUE, random.nextBoolean() ? Step.ACTIVE : Step.CANCELLED);
+            Step last = random.nextBoolean() ? Step.ACTIVE : Step.CANCELLED;
+            return provider == Sender.STRIPE
+                    ? List.of(Step.CREATED, Step.REMINDED, Step.ACTIVE, Step.PAST_DUE, last)
+                    : List.of(Step.CREATED, Step.ACTIVE, Step.PAST_DUE, last);
         }
-        List<Step> steps = new ArrayList<>(random.nextInt(3) == 0 ? List.of(Step.FAILED) : List.of());
+        List<Step> steps = new ArrayList<>(provider == Sender.STRIPE ? List.of(Step.STARTED) : List.of());
+        if (random.nextInt(3) == 0) {
+            steps.add(Step.FAILED);
+        }
         steps.add(Step.PAID);
         if (provider == Sender.STRIPE && random.nextInt(3) == 0) {
             steps.addAll(List.of(Step.REVIEW_OPENED, Step.REVIEW_CLOSED));
@@ -151,6 +177,24 @@ record ProviderHistory(
             }
         }
         return ticks;
+    }
+
+    /** Without the crowd's. */
+    List<String> orders() {
+        return events.stream()
+                .filter(event -> event.step() != Step.STARTED)
+                .map(Event::order)
+                .distinct()
+                .toList();
+    }
+
+    /** Whether the gateway got each of the order's webhooks when its event happened. */
+    boolean cameOnTime(String order) {
+        return events.stream()
+                .filter(event -> event.order().equals(order))
+                .allMatch(event -> event.tick() >= switchTick
+                        && event.firstAttempt() == event.tick()
+                        && !gatewayOutage.contains(event.tick()));
     }
 
     String account() {

@@ -52,6 +52,9 @@ final class ProviderMessages {
         String subscription =
                 "{\"id\":\"sub_#\",\"object\":\"subscription\",\"status\":\"" + event.step().state + "\"}";
         String[] parts = switch (event.step()) {
+            case STARTED -> new String[] {"payment_intent.created", intent + "\"requires_payment_method\"}"};
+            case CREATED -> new String[] {"customer.subscription.created", subscription};
+            case REMINDED -> new String[] {"customer.subscription.trial_will_end", subscription};
             case FAILED -> new String[] {"payment_intent.payment_failed", intent + "\"requires_payment_method\"}"};
             case PAID -> new String[] {"payment_intent.succeeded", intent + "\"succeeded\",\"amount_received\":5000}"};
             case REFUNDED -> new String[] {"refund.created", refund};
@@ -91,9 +94,16 @@ final class ProviderMessages {
             default ->
                 new String[] {
                     "BILLING.SUBSCRIPTION."
-                            + (event.step() == Step.ACTIVE
-                                    ? "ACTIVATED"
-                                    : event.step() == Step.PAST_DUE ? "SUSPENDED" : "CANCELLED"),
+                            + Map.of(
+                                            Step.CREATED,
+                                            "CREATED",
+                                            Step.ACTIVE,
+                                            "ACTIVATED",
+                                            Step.PAST_DUE,
+                                            "SUSPENDED",
+                                            Step.CANCELLED,
+                                            "CANCELLED")
+                                    .get(event.step()),
                     "subscription",
                     "\"id\":\"I-#\""
                 };

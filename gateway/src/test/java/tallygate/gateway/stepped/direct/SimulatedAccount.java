@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.net.URLDecoder;
 import java.security.GeneralSecurityException;
+import java.sql.SQLException;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
@@ -79,6 +80,9 @@ final class SimulatedAccount {
 
     void sendWebhooks() throws GeneralSecurityException {
         play.tick(tick, event -> {
+            if (history.gatewayOutage().contains(tick)) {
+                return false;
+            }
             String body = body(event, webhookVersion());
             Map<String, String> headers = ProviderMessages.headers(
                     history.provider(), body, gateway.now().truncatedTo(ChronoUnit.SECONDS));
@@ -184,8 +188,8 @@ final class SimulatedAccount {
 
     private Reply shop(Request request) throws GeneralSecurityException {
         Trouble trouble = history.shopTrouble().get(tick);
-        if (trouble == Trouble.DOWN) {
-            return Reply.of(502);
+        if (trouble == Trouble.DOWN || trouble == Trouble.ERROR) {
+            return Reply.of(trouble == Trouble.DOWN ? 502 : 500);
         }
         if (trouble == Trouble.MAINTENANCE_PAGE) {
             return new Reply(200, Map.of("Content-Type", "text/html"), "<!DOCTYPE html><html>Back soon</html>");
@@ -204,40 +208,21 @@ final class SimulatedAccount {
         boolean isAccepted = trouble == null
                 && ProviderMessages.isSigned(
                         history.provider(), request.headers()::getFirst, request.body(), gateway.now())
-                && (history.provider() != Sender.STRIPE || request.body().contains(webhookVersion()));
-        if (isAccepted) {
-            history.events().stream()
-                    .filter(event -> request.body().contains(ProviderMessages.id(event)))
-                    .forEach(play.shop::tell);
-        }
+                && (history.provider() != Sender.STRIPE || request.body().contains(webhookVersion()))
+                && history.events().stream()
+                        .filter(event -> request.body().contains(ProviderMessages.id(event)))
+                        .allMatch(play.shop::tell);
         return history.provider() == Sender.WECHAT
                 ? new Reply(200, Map.of(), ProviderMessages.xml(Map.of("return_code", isAccepted ? "SUCCESS" : "FAIL")))
-                : Reply.of(isAccepted ? 200 : 400);
+                : Reply.of(
+                        isAccepted
+                                ? history.habits().successStatus()
+                                : history.habits().refusalStatus());
     }
 
-    /**
-     * Where the shop behind the gateway ended worse. An outage of the direct shop can by chance put right the order of webhooks that
-     * the provider sent in the wrong one, so a state must also be worse than without such outages.
-     */
-    List<String> faults() throws GeneralSecurityException {
-        ModelShop direct = Play.direct(history, Play.TICKS);
-        List<String> faults = play.shop.bookingsBehind(direct);
-        if (history.isPlugin()) {
-            List<String> withoutLuck =
-                    play.shop.statesBehind(Play.direct(history, history.switchTick()), history.events());
-            play.shop.statesBehind(direct, history.events()).stream()
-                    .filter(fault ->
-                            withoutLuck.stream().anyMatch(other -> field(other).equals(field(fault))))
-                    .forEach(faults::add);
-        }
-        return faults.stream()
-                .map(fault -> "seed %d, %s %s: %s"
-                        .formatted(
-                                history.seed(), history.provider(), history.isPlugin() ? "plugin" : "receiver", fault))
-                .toList();
-    }
-
-    private static String field(String fault) {
-        return fault.substring(0, fault.indexOf(" is "));
+    List<Verdict> verdicts() throws GeneralSecurityException, SQLException {
+        List<String> open = gateway.column(
+                "SELECT detail FROM discrepancy WHERE resolved_at IS NULL AND source = '" + history.account() + "'");
+        return Verdict.of(history, play.shop, order -> open.stream().anyMatch(detail -> detail.contains(order)));
     }
 }
