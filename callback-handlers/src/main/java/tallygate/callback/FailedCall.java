@@ -20,6 +20,16 @@ public record FailedCall(String url, int status, long durationMillis, String bod
         return new FailedCall(url, status, durationMillis, replacement, isTruncated);
     }
 
+    /**
+     * Whether the receiver's own code may have turned this event down. No response, a redirect, a maintenance page, a rate limit and a
+     * proxy's error concern every event.
+     */
+    public boolean isRefusal() {
+        return status / 100 == 2
+                ? !HtmlPage.matches(body)
+                : status >= 400 && status <= 501 && status != 408 && status != 429;
+    }
+
     /** Omits the body, which must not reach a log. */
     @Override
     public String toString() {

@@ -8,7 +8,7 @@ import java.time.format.DateTimeFormatter;
 import java.time.format.DateTimeParseException;
 import java.util.Optional;
 import java.util.function.Predicate;
-import java.util.regex.Pattern;
+import tallygate.callback.HtmlPage;
 import tallygate.callback.Outcome;
 import tallygate.callback.outbound.Called;
 
@@ -18,10 +18,6 @@ final class ResponseClassifier {
     static final String DONE_HEADER = "Idempotency-Status";
     /** {@code early} on any error response: the order does not exist yet. */
     static final String WAIT_HEADER = "Tallygate-Wait";
-
-    /** The start of a page, after any comments and XML declaration. A comment may run past the size limit. */
-    private static final Pattern HTML_PAGE = Pattern.compile(
-            "(?is)(?:\\s|\uFEFF|<!--.*?-->|<\\?xml.*?>)*+<(?:!--|!doctype\\s+html|(?:html|head|body|title|meta|script|h1)[\\s/>])");
 
     private final HttpConfig.Answers answers;
     private final InstantSource clock;
@@ -76,19 +72,14 @@ final class ResponseClassifier {
         if (error.isPresent()) {
             return Optional.of(new Outcome.Unknown(error.get()));
         }
-        return success.retriesHtmlPage() && isHtmlPage(trimmedBody(answer))
+        return success.retriesHtmlPage() && HtmlPage.matches(trimmedBody(answer))
                 ? Optional.of(new Outcome.Unknown(describe(answer) + ", an HTML page, such as a maintenance page"))
                 : done;
     }
 
-    /** The content type is no guide: WooCommerce accepts with an empty {@code text/html}. */
-    static boolean isHtmlPage(String body) {
-        return HTML_PAGE.matcher(body).lookingAt();
-    }
-
     /** Names what the body is, where that shows the cause: the setting is right to refuse a login wall. */
     private static Outcome notSuccess(Called.Answered answer) {
-        String page = answer.status() / 100 == 2 && isHtmlPage(trimmedBody(answer))
+        String page = answer.status() / 100 == 2 && HtmlPage.matches(trimmedBody(answer))
                 ? ": an HTML page, such as a login or maintenance page"
                 : "";
         return new Outcome.Unknown(

@@ -4,6 +4,7 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Predicate;
 import tallygate.callback.Delivery;
+import tallygate.callback.HtmlPage;
 import tallygate.callback.Outcome;
 import tallygate.callback.outbound.Called;
 
@@ -35,7 +36,7 @@ public record TrialDelivery(Outcome outcome, int status, String body) {
     }
 
     public boolean isHtmlPage() {
-        return ResponseClassifier.isHtmlPage(body);
+        return HtmlPage.matches(body);
     }
 
     public boolean isDone() {

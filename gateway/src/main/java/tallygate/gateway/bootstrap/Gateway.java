@@ -334,7 +334,7 @@ public final class Gateway {
                                 WorkRouteFactory.of(config.routes(), tools, sagas::handler),
                                 config,
                                 intake::endpoint,
-                                stores.discrepancies(),
+                                stores,
                                 runtime),
                         config,
                         bookingContext,

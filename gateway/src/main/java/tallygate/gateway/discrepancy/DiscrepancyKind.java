@@ -53,7 +53,8 @@ public enum DiscrepancyKind {
     NOT_SELECTED("not-selected", Group.ROUTES),
     SELECTION_CONFLICT("selection-conflict", Group.ROUTES),
     SIGNATURE_STALE("signature-stale", Group.ROUTES),
-    WEBHOOK_MISSING("webhook-missing", Group.ROUTES);
+    WEBHOOK_MISSING("webhook-missing", Group.ROUTES),
+    OUT_OF_ORDER("out-of-order", Group.ROUTES);
 
     /** The six differences between statements and books, and then two groups for operators. */
     public enum Group {

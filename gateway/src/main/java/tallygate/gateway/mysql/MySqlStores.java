@@ -3,7 +3,9 @@ package tallygate.gateway.mysql;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import tallygate.config.text.Language;
@@ -85,6 +87,7 @@ import tallygate.gateway.mysql.task.MySqlProbeStore;
 import tallygate.gateway.mysql.task.MySqlSelectionStore;
 import tallygate.gateway.mysql.task.MySqlTaskHealthStore;
 import tallygate.gateway.mysql.task.MySqlWorkStore;
+import tallygate.gateway.mysql.task.RelatedTasks;
 import tallygate.gateway.node.NodeStore;
 import tallygate.gateway.operations.AdjustmentTasks;
 import tallygate.gateway.operations.ApprovalStore;
@@ -119,6 +122,7 @@ import tallygate.gateway.task.BackoffStore;
 import tallygate.gateway.task.DuplicateStore;
 import tallygate.gateway.task.IntakeStore;
 import tallygate.gateway.task.LaneStore;
+import tallygate.gateway.task.LateState;
 import tallygate.gateway.task.ProbeStore;
 import tallygate.gateway.task.RejectedStore;
 import tallygate.gateway.task.RetentionStore;
@@ -307,6 +311,10 @@ public final class MySqlStores implements AutoCloseable {
 
     public TaskHealthStore taskHealth() {
         return new MySqlTaskHealthStore(pool);
+    }
+
+    public Function<TaskId, Optional<LateState>> lateStates() {
+        return task -> pool.read("find newer events", session -> RelatedTasks.lateState(session, task));
     }
 
     public GapStore gaps() {

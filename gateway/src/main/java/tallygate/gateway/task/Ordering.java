@@ -18,4 +18,9 @@ public record Ordering(Duration settle, boolean isFailureBlocking, boolean isByP
             throw new IllegalArgumentException("settle must not be below 0, was " + settle);
         }
     }
+
+    /** The order that {@code format: original} implies gives way to {@link RefusalOrder}. One that the user wrote does not. */
+    public boolean passesRefused() {
+        return isByPayment && !bindsOtherNodes;
+    }
 }

@@ -38,8 +38,12 @@ public interface WorkStore {
     /**
      * In a lane that is ordered by payment, makes the parked tasks that are related to this one due now. A store that does not
      * order by payment has none.
+     *
+     * @return whether any is due now
      */
-    default void wakeRelated(TaskId ended) {}
+    default boolean wakeRelated(TaskId ended) {
+        return false;
+    }
 
     /**
      * Applies transitions in one transaction. Idempotent: one that the same lease already committed counts as applied.

@@ -94,7 +94,10 @@ final class InFlightTask {
         boolean hadPermit = hasPermit;
         hasPermit = false;
         return hadPermit
-                ? routeQueue.limiter.onResult(signal, startedNanos, routeQueue.running)
+                ? routeQueue.limiter.onResult(
+                        routeQueue.types.record(task, signal, failedCall, routeQueue.limiter.isClosed()),
+                        startedNanos,
+                        routeQueue.running)
                 : RouteLimiter.BreakerChange.NONE;
     }
 

@@ -133,7 +133,7 @@ final class InFlightTasks {
             routeQueue.held++;
             if (inFlight.skipIfNotRunnable(!isAccepting() || routeQueue.isRemoved, tuning.crashesMax())) {
                 skipped.add(inFlight);
-            } else if (routeQueue.isBlocked()) {
+            } else if (routeQueue.isBlocked() || routeQueue.breakerWait(task).isPositive()) {
                 inFlight.markBlocked();
                 skipped.add(inFlight);
             } else if (inFlight.isCrashSuspect()) {

@@ -39,7 +39,7 @@ public final class LateResultHandler implements LateResults {
         this.lease = lease;
         this.runtime = runtime;
         this.reporter = new OutcomeReporter(runtime, metrics);
-        this.orderedWaker = new OrderedTaskWaker(store, runtime, metrics);
+        this.orderedWaker = new OrderedTaskWaker(store, () -> {}, runtime, metrics);
     }
 
     void routes(Map<String, WorkRoute> byName) {

@@ -19,11 +19,13 @@ final class OrderedTaskWaker {
     private static final Logger log = LoggerFactory.getLogger(OrderedTaskWaker.class);
 
     private final WorkStore store;
+    private final Runnable onWoken;
     private final RuntimeContext runtime;
     private final WorkerMetrics metrics;
 
-    OrderedTaskWaker(WorkStore store, RuntimeContext runtime, WorkerMetrics metrics) {
+    OrderedTaskWaker(WorkStore store, Runnable onWoken, RuntimeContext runtime, WorkerMetrics metrics) {
         this.store = store;
+        this.onWoken = onWoken;
         this.runtime = runtime;
         this.metrics = metrics;
     }
@@ -46,7 +48,9 @@ final class OrderedTaskWaker {
         }
         try {
             if (ordering.isByPayment()) {
-                store.wakeRelated(task.lease().id());
+                if (store.wakeRelated(task.lease().id())) {
+                    onWoken.run();
+                }
             } else {
                 store.wakeNext(route.name(), bizId);
             }

@@ -61,7 +61,7 @@ final class OutcomeWriter {
         this.metrics = metrics;
         this.reporter = new OutcomeReporter(runtime, metrics);
         this.failureBackoff = new FailureBackoff(runtime.random());
-        this.orderedWaker = new OrderedTaskWaker(store, runtime, metrics);
+        this.orderedWaker = new OrderedTaskWaker(store, wakeUps.duePoller(), runtime, metrics);
     }
 
     void add(InFlightTask inFlight, TaskTransition transition) {

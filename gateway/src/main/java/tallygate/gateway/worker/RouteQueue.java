@@ -1,8 +1,11 @@
 package tallygate.gateway.worker;
 
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.function.LongSupplier;
+import tallygate.gateway.task.LeasedTask;
+import tallygate.gateway.worker.limit.EventTypeHistory;
 import tallygate.gateway.worker.limit.RouteLimiter;
 import tallygate.gateway.worker.policy.WorkRoute;
 
@@ -10,6 +13,7 @@ import tallygate.gateway.worker.policy.WorkRoute;
 final class RouteQueue {
     WorkRoute route;
     RouteLimiter limiter;
+    final EventTypeHistory types = new EventTypeHistory();
     /** The lane, or this node's handler version, is paused. */
     boolean isPaused;
     /** Removed from the configuration: in-flight tasks finish and no new ones are accepted. */
@@ -46,6 +50,11 @@ final class RouteQueue {
     /** True while no call may start, so no leases should be held either. */
     boolean isBlocked() {
         return isPaused || limiter.isBlocked();
+    }
+
+    /** How long the breaker keeps the task waiting. Probes that the receiver would refuse anyway could keep it open for good. */
+    Duration breakerWait(LeasedTask task) {
+        return limiter.choosesProbes() ? types.probeDelay(task) : limiter.openFor();
     }
 
     /** Number of further tasks that may be leased. */

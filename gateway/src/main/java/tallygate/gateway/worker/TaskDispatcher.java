@@ -9,6 +9,8 @@ import tallygate.callback.FailedCall;
 import tallygate.callback.Outcome;
 import tallygate.gateway.runtime.RuntimeContext;
 import tallygate.gateway.task.LeasedHandler;
+import tallygate.gateway.task.LeasedTask;
+import tallygate.gateway.task.PaymentInfo;
 import tallygate.gateway.task.TaskTransition;
 import tallygate.gateway.worker.limit.ReceiverSignal;
 import tallygate.gateway.worker.policy.WorkRoute;
@@ -127,7 +129,7 @@ final class TaskDispatcher {
         }
         CallEnd ended = inFlightTasks.finishCall(inFlight, ReceiverSignal.of(outcome));
         breakers.onChange(route, ended.breakerChange());
-        if (badHandlerDetector.recordOutcome(inFlight.route(), outcome)) {
+        if (!isUnwanted(inFlight, outcome) && badHandlerDetector.recordOutcome(inFlight.route(), outcome)) {
             pauseHandlerVersion(inFlight.route());
         }
         switch (ended.disposition()) {
@@ -147,6 +149,15 @@ final class TaskDispatcher {
         dispatch();
     }
 
+    /** A receiver that rejects a type without money, which it never took, is no bad release. Pausing it would stop the payments. */
+    private boolean isUnwanted(InFlightTask inFlight, Outcome outcome) {
+        LeasedTask task = inFlight.task();
+        return outcome instanceof Outcome.Permanent
+                && task.payment().has(PaymentInfo.Flag.TRACKED)
+                && task.effect().isEmpty()
+                && inFlightTasks.inspect(task.route(), queue -> queue.types.acceptsOnlyOthers(task.eventType()), false);
+    }
+
     /** Pauses locally at once. Other nodes with this version follow when the pause is stored. */
     private void pauseHandlerVersion(WorkRoute route) {
         log.error(
@@ -163,7 +174,7 @@ final class TaskDispatcher {
         return TransitionPolicy.unstarted(
                 inFlight,
                 inFlightTasks.inspect(
-                        inFlight.route().name(), routeQueue -> routeQueue.limiter.openFor(), Duration.ZERO),
+                        inFlight.route().name(), routeQueue -> routeQueue.breakerWait(inFlight.task()), Duration.ZERO),
                 runtime.random());
     }
 

@@ -159,6 +159,18 @@ class ListedEventFlowTest {
         send(newest);
 
         assertThat(plugin()).containsExactly("active", "canceled", "past_due", "canceled");
+        assertThat(open()).singleElement().asString().startsWith("out-of-order");
+    }
+
+    @Test
+    void aLostCreationThatAnUpdateHasReplacedIsReported() throws Exception {
+        webhookLeadsTo("pay.example", "null");
+        happen("created", "customer.subscription.created", "{\"id\":\"sub_1\"}");
+        send(subscription("active"));
+        gateway.advance(NEXT_CHECK);
+
+        assertThat(plugin()).containsExactly("active");
+        assertThat(open()).containsExactly("webhook-missing created");
     }
 
     @Test

@@ -14,10 +14,11 @@ import tallygate.config.GatewayConfig;
 import tallygate.config.HttpHandlerConfig;
 import tallygate.config.ResignConfig;
 import tallygate.config.RouteConfig;
-import tallygate.gateway.discrepancy.DiscrepancyStore;
 import tallygate.gateway.ingest.endpoint.Endpoint;
+import tallygate.gateway.mysql.MySqlStores;
 import tallygate.gateway.runtime.RuntimeContext;
 import tallygate.gateway.worker.ForwardingHandler;
+import tallygate.gateway.worker.LateStateHandler;
 import tallygate.gateway.worker.RefusalWatch;
 import tallygate.gateway.worker.policy.WorkRoute;
 import tallygate.signature.SigningKey;
@@ -32,7 +33,7 @@ public final class ForwardingFactory {
             List<WorkRoute> routes,
             GatewayConfig config,
             Function<String, Optional<Endpoint>> endpoints,
-            DiscrepancyStore discrepancies,
+            MySqlStores stores,
             RuntimeContext runtime) {
         Function<String, Optional<ForwardingHandler.Source>> sources = name -> endpoints
                 .apply(name)
@@ -55,8 +56,14 @@ public final class ForwardingFactory {
                                     runtime.clock())
                             : route.handler();
                     var handler = new ForwardingHandler(
-                            sender, signing(http.resign()), sources, discrepancies, runtime.alerts(), runtime.clock());
-                    return route.withHandler(handler);
+                            sender,
+                            signing(http.resign()),
+                            sources,
+                            stores.discrepancies(),
+                            runtime.alerts(),
+                            runtime.clock());
+                    return route.withHandler(
+                            new LateStateHandler(handler, stores.lateStates(), stores.admin(), stores.discrepancies()));
                 })
                 .toList();
     }

@@ -160,7 +160,7 @@ final class StarterConfig {
         routes.append(delivery(shop, keys.provider().equals("stripe"))).append("      format: original\n");
     }
 
-    private static String delivery(URI receiver, boolean needs200) {
+    private static String delivery(URI receiver, boolean excludes204) {
         return """
                 # %s
                 retry: { schedule: %s }
@@ -175,7 +175,7 @@ final class StarterConfig {
                         RETRY_SCHEDULE,
                         ConfigFiles.scalar(receiver),
                         text("init.comment.html-page"),
-                        needs200 ? "        status: 200  # " + text("init.comment.success") + "\n" : "");
+                        excludes204 ? "        status: [200, 201, 202]  # " + text("init.comment.success") + "\n" : "");
     }
 
     boolean isNew() {

@@ -77,23 +77,13 @@ public final class InsertConflictResolver {
         boolean outranks = stored.isCopy()
                 && !task.request().remoteAddress().startsWith(RecoveredRequests.MARK)
                 && !task.payment().isIgnored()
-                && (stored.fallsShortOf(task) || isOvertaken(stored, task));
+                && stored.fallsShortOf(task);
         if (!outranks) {
             return duplicateOrConflict(task, stored);
         }
         var key = new DedupKey(
                 task.source(), RecoveredRequests.idAfterCopy(task.event().eventId()));
         return resolve(List.of(row.with(task.withKey(key), row.id()))).getFirst();
-    }
-
-    /** An older webhook has followed the copy to a plugin, which only this one can bring forward again. */
-    private boolean isOvertaken(StoredRow copy, NewTask webhook) throws SQLException {
-        return webhook.payment().forwardsOriginal()
-                && RelatedTasks.of(session, webhook.source(), webhook.event(), webhook.payment()).stream()
-                        .anyMatch(other -> other.task().value() > copy.id().value()
-                                && webhook.occurredAt()
-                                        .filter(other.time()::isBefore)
-                                        .isPresent());
     }
 
     /** Distinguishes duplicates from conflicts, and records each distinct conflicting content once. */

@@ -8,14 +8,14 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import tallygate.gateway.mysql.ingest.MySqlOpenings;
-import tallygate.gateway.mysql.ingest.RelatedTasks;
 import tallygate.gateway.mysql.jdbc.IdColumns;
 import tallygate.gateway.mysql.jdbc.MultiRowSql;
 import tallygate.gateway.mysql.jdbc.Transactor;
+import tallygate.gateway.mysql.task.RelatedTasks;
 import tallygate.gateway.reconcile.recovery.GapStore;
 import tallygate.gateway.task.EventRouting;
 import tallygate.gateway.task.RecoveredRequests;
-import tallygate.gateway.task.RelatedEvent;
+import tallygate.gateway.task.RelatedTask;
 
 /** Stores the checkpoints of gap checks. */
 public final class MySqlGapStore implements GapStore {
@@ -123,10 +123,15 @@ public final class MySqlGapStore implements GapStore {
     }
 
     @Override
-    public List<RelatedEvent> related(EventRouting.Routed task) {
+    public List<RelatedTask> related(EventRouting.Routed task) {
         return transactor.read(
                 "find related events",
-                session -> RelatedTasks.of(session, task.source(), task.event(), task.payment()));
+                session -> RelatedTasks.of(
+                        session,
+                        task.source(),
+                        task.event().bizId(),
+                        task.event().providerTxnId(),
+                        task.payment()));
     }
 
     @Override

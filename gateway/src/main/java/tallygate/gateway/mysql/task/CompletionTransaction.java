@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import tallygate.callback.FailedCall;
 import tallygate.gateway.mysql.encryption.AttemptResponses;
 import tallygate.gateway.mysql.jdbc.Batches;
 import tallygate.gateway.mysql.jdbc.DedicatedConnection;
@@ -158,7 +159,12 @@ public final class CompletionTransaction {
                     values.name(),
                     values.waitReason(),
                     Math.max(0, values.outcome()),
-                    values.error() == null ? "" : values.error());
+                    values.error() == null ? "" : values.error(),
+                    transition
+                            .call()
+                            .filter(FailedCall::isRefusal)
+                            .map(FailedCall::status)
+                            .orElse(0));
             responses.bind(to, transition);
         });
     }
@@ -172,14 +178,14 @@ public final class CompletionTransaction {
     }
 
     /** Each update waits for a claim that is parking its row, so that no wake-up is lost. */
-    void wakeRelated(TaskId ended) {
-        connection.autocommit("wake related", session -> {
+    boolean wakeRelated(TaskId ended) {
+        return connection.autocommit("wake related", session -> {
             List<TaskId> waiting = session.prepare(TaskOrderingSql.PENDING_RELATED, TaskOrderingSql.related(ended))
                     .list(row -> row.taskId("id"));
             for (TaskId task : waiting) {
                 session.update(TaskOrderingSql.WAKE, task);
             }
-            return waiting.size();
+            return !waiting.isEmpty();
         });
     }
 

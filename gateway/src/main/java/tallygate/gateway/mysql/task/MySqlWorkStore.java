@@ -48,8 +48,8 @@ public final class MySqlWorkStore implements WorkStore {
     }
 
     @Override
-    public void wakeRelated(TaskId ended) {
-        completions.wakeRelated(ended);
+    public boolean wakeRelated(TaskId ended) {
+        return completions.wakeRelated(ended);
     }
 
     @Override

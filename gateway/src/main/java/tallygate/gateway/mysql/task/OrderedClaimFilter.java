@@ -2,14 +2,22 @@ package tallygate.gateway.mysql.task;
 
 import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
 import tallygate.gateway.mysql.jdbc.Batches;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
 import tallygate.gateway.mysql.jdbc.MultiRowSql;
 import tallygate.gateway.mysql.jdbc.Row;
 import tallygate.gateway.task.Ordering;
+import tallygate.gateway.task.RefusalOrder;
+import tallygate.gateway.task.TaskId;
 import tallygate.gateway.task.TaskStatus;
 
 /**
@@ -27,10 +35,11 @@ final class OrderedClaimFilter {
 
     static List<LeasedRows.Claimed> heads(JdbcSession session, List<LeasedRows.Claimed> locked, Ordering ordering)
             throws SQLException {
-        Map<Long, Position> positions = positions(session, locked, ordering);
+        MultiRowSql query = ordering.isByPayment() ? TaskOrderingSql.POSITION_BY_PAYMENT : TaskOrderingSql.POSITION;
+        Map<Long, Position> positions = positions(session, query, locked, ordering);
         List<LeasedRows.Claimed> heads = new ArrayList<>();
         List<Long> young = new ArrayList<>();
-        List<Long> behind = new ArrayList<>();
+        List<LeasedRows.Claimed> behind = new ArrayList<>();
         long settle = ordering.settle().toMillis() * 1000;
         for (LeasedRows.Claimed row : locked) {
             long id = row.task().lease().id().value();
@@ -41,19 +50,58 @@ final class OrderedClaimFilter {
             if (row.task().bizId().isEmpty() && !ordering.isByPayment()) {
                 heads.add(row);
             } else if (position.hasOlder()) {
-                behind.add(id);
+                behind.add(row);
             } else if (settle > 0 && position.age() < settle) {
                 young.add(id);
             } else {
                 heads.add(row);
             }
         }
+        Set<TaskId> attemptFirst = ordering.passesRefused() ? passRefused(session, behind, heads, ordering) : Set.of();
         park(session, TaskOrderingSql.LET_SETTLE, settle, young);
-        park(session, TaskOrderingSql.PARK, RECHECK_MICROS, behind);
+        park(
+                session,
+                TaskOrderingSql.PARK,
+                RECHECK_MICROS,
+                behind.stream().map(row -> id(row).value()).toList());
+        RefusedTasks.makeDue(session, attemptFirst);
         return heads;
     }
 
-    private static Map<Long, Position> positions(JdbcSession session, List<LeasedRows.Claimed> rows, Ordering ordering)
+    /**
+     * Moves to the heads what is behind only refused tasks and may pass them.
+     *
+     * @return the refused tasks that must be attempted again first
+     */
+    private static Set<TaskId> passRefused(
+            JdbcSession session, List<LeasedRows.Claimed> behind, List<LeasedRows.Claimed> heads, Ordering ordering)
+            throws SQLException {
+        Map<Long, Position> positions = positions(session, TaskOrderingSql.POSITION_WITHOUT_REFUSED, behind, ordering);
+        Set<TaskId> starting =
+                heads.stream().map(OrderedClaimFilter::id).collect(Collectors.toCollection(HashSet::new));
+        Set<TaskId> attemptFirst = new TreeSet<>();
+        behind.sort(Comparator.comparing((LeasedRows.Claimed row) -> row.task().createdAt())
+                .thenComparing(OrderedClaimFilter::id));
+        for (LeasedRows.Claimed row : behind) {
+            if (!Objects.requireNonNull(positions.get(id(row).value())).hasOlder()) {
+                RefusalOrder.Decision decision = RefusedTasks.decide(session, row, starting);
+                attemptFirst.addAll(decision.attemptFirst());
+                if (decision.passes()) {
+                    starting.add(id(row));
+                    heads.add(row);
+                }
+            }
+        }
+        behind.removeIf(row -> starting.contains(id(row)));
+        return attemptFirst;
+    }
+
+    private static TaskId id(LeasedRows.Claimed row) {
+        return row.task().lease().id();
+    }
+
+    private static Map<Long, Position> positions(
+            JdbcSession session, MultiRowSql query, List<LeasedRows.Claimed> rows, Ordering ordering)
             throws SQLException {
         List<Long> ids = rows.stream()
                 .map(row -> row.task().lease().id().value())
@@ -63,7 +111,6 @@ final class OrderedClaimFilter {
         Map<Long, Position> positions = new HashMap<>();
         Row.Handler collect = row ->
                 positions.put(row.getLong("id"), new Position(row.getLong("age_micros"), row.getBoolean("has_older")));
-        MultiRowSql query = ordering.isByPayment() ? TaskOrderingSql.POSITION_BY_PAYMENT : TaskOrderingSql.POSITION;
         Batches.forEach(session, query, ids, collect, blocking.code());
         return positions;
     }

@@ -27,7 +27,7 @@ public final class TaskOrderingSql {
         """, "?");
 
     /** The tasks {@code o} of the same route that share the order or a payment id with task {@code c}, by one index each. */
-    private static final List<String> RELATIONS = List.of(
+    static final List<String> RELATIONS = List.of(
             "FORCE INDEX (k_biz) WHERE o.biz_id = c.biz_id AND c.biz_id <> ''",
             "FORCE INDEX (k_txn) WHERE o.provider_txn_id = c.provider_txn_id AND c.provider_txn_id <> ''",
             "FORCE INDEX (k_txn) WHERE o.provider_txn_id = c.payment_ref AND c.payment_ref <> ''",
@@ -39,7 +39,7 @@ public final class TaskOrderingSql {
      * released. Nor does a refund or dispute that the receiver has turned down block the payment that it may be waiting for,
      * or a released copy that a plugin cannot read block its webhook.
      */
-    private static final String BLOCKS = """
+    static final String BLOCKS = """
         AND o.route = c.route AND o.id <> c.id
         AND (o.status = {task.processing}
              OR (o.status IN ({task.pending}, p.blocking)
@@ -50,22 +50,23 @@ public final class TaskOrderingSql {
                  AND (o.created_at < c.created_at OR (o.created_at = c.created_at AND o.id < c.id))))
         """;
 
+    /** Whether the receiver refused the latest attempt of task {@code o}. */
+    static final String IS_REFUSED =
+            "EXISTS (SELECT 1 FROM task_attempt a WHERE a.task_id = o.id AND a.lease_epoch = o.lease_epoch AND"
+                    + " a.refusal_status > 0)";
+
     /** As {@link #POSITION}, for a lane that is ordered by payment. */
-    static final MultiRowSql POSITION_BY_PAYMENT = MultiRowSql.of(
-            """
-            SELECT c.id, TIMESTAMPDIFF(MICROSECOND, c.created_at, UTC_TIMESTAMP(3)) AS age_micros, %s AS has_older
-              FROM (SELECT ? AS blocking) p, async_task c FORCE INDEX (PRIMARY)
-             WHERE c.id IN ((…))
-            """.formatted(RELATIONS.stream()
-                    .map(relation -> "EXISTS (SELECT 1 FROM async_task o " + relation + " " + BLOCKS + ")")
-                    .collect(Collectors.joining(" OR ", "(", ")"))),
-            "?");
+    static final MultiRowSql POSITION_BY_PAYMENT = positionByPayment(BLOCKS);
+
+    /** The same, if refused tasks block nothing. */
+    static final MultiRowSql POSITION_WITHOUT_REFUSED = positionByPayment(BLOCKS + " AND NOT " + IS_REFUSED);
 
     /** The oldest waiting tasks of each relation. Its parameters are {@link #related}. */
     static final String PENDING_RELATED = RELATIONS.stream()
             .map(relation -> "(SELECT o.id FROM async_task c STRAIGHT_JOIN async_task o " + relation
-                    + " AND c.id = ? AND o.route = c.route AND o.status = {task.pending}"
-                    + " AND o.wait_reason IN ({wait.none}, {wait.order}) ORDER BY o.id LIMIT 16)")
+                    + " AND c.id = ? AND o.route = c.route AND o.status = {task.pending} AND (o.wait_reason ="
+                    + " {wait.order} OR (o.wait_reason = {wait.none} AND o.next_retry_time <= UTC_TIMESTAMP(3))) ORDER"
+                    + " BY o.id LIMIT 16)")
             .collect(Collectors.joining(" UNION ", "", " ORDER BY id"));
 
     public static final MultiRowSql LET_SETTLE = MultiRowSql.of("""
@@ -100,6 +101,18 @@ public final class TaskOrderingSql {
         """;
 
     private TaskOrderingSql() {}
+
+    private static MultiRowSql positionByPayment(String blocks) {
+        return MultiRowSql.of(
+                """
+                SELECT c.id, TIMESTAMPDIFF(MICROSECOND, c.created_at, UTC_TIMESTAMP(3)) AS age_micros, %s AS has_older
+                  FROM (SELECT ? AS blocking) p, async_task c FORCE INDEX (PRIMARY)
+                 WHERE c.id IN ((…))
+                """.formatted(RELATIONS.stream()
+                        .map(relation -> "EXISTS (SELECT 1 FROM async_task o " + relation + " " + blocks + ")")
+                        .collect(Collectors.joining(" OR ", "(", ")"))),
+                "?");
+    }
 
     static Object[] related(TaskId task) {
         return Collections.nCopies(RELATIONS.size(), task).toArray();

@@ -158,10 +158,10 @@ public final class WorkSql {
 
     /** Records each attempt other than a first-attempt success. Idempotent. */
     static final MultiRowSql ATTEMPT = MultiRowSql.of("""
-        INSERT INTO task_attempt (task_id, lease_epoch, outcome, wait_reason, last_outcome, error, response, payload_key)
+        INSERT INTO task_attempt (task_id, lease_epoch, outcome, wait_reason, last_outcome, error, refusal_status, response, payload_key)
         VALUES (…)
             ON DUPLICATE KEY UPDATE task_id = task_id
-        """, "(?, ?, ?, ?, ?, ?, ?, ?)");
+        """, "(?, ?, ?, ?, ?, ?, ?, ?, ?)");
 
     private WorkSql() {}
 

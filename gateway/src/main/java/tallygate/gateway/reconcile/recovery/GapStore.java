@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.Set;
 import tallygate.gateway.task.AccountOpenings;
 import tallygate.gateway.task.EventRouting;
-import tallygate.gateway.task.RelatedEvent;
+import tallygate.gateway.task.RelatedTask;
 
 /** Checkpoints of the comparison between providers' event lists and stored events. */
 public interface GapStore extends AccountOpenings {
@@ -37,7 +37,7 @@ public interface GapStore extends AccountOpenings {
     void moveOpening(String source, Instant to);
 
     /** What the task's route has about the same object, payment or order. */
-    List<RelatedEvent> related(EventRouting.Routed task);
+    List<RelatedTask> related(EventRouting.Routed task);
 
     /** Ends the lease, whoever holds it. */
     void release(String source);

@@ -19,6 +19,7 @@ import tallygate.gateway.task.EffectKeys;
 import tallygate.gateway.task.EventRouting;
 import tallygate.gateway.task.OpeningFacts;
 import tallygate.gateway.task.RelatedEvent;
+import tallygate.gateway.task.RelatedTask;
 
 /**
  * Decides which routes get an event from the provider's list. None gets a state that a later event has replaced, and a plugin gets only
@@ -30,6 +31,7 @@ record ListedEventRecovery(GapStore store, Recovery recovery, DiscrepancyStore d
     /** @return whether the event is new and counts as a lost webhook */
     boolean recover(String source, Account.Target target, GapCheck.Missing missing) {
         PaymentEvent event = missing.event();
+        RelatedEvent copy = RelatedEvent.copyOf(event);
         Set<String> withheld = new HashSet<>();
         Optional<String> cause = Optional.empty();
         for (EventRouting.Routed task : target.routing().route(source, event, EventRouting.Origin.SINGLE)) {
@@ -39,7 +41,9 @@ record ListedEventRecovery(GapStore store, Recovery recovery, DiscrepancyStore d
                 continue;
             }
             List<RelatedEvent> later = store.related(task).stream()
-                    .filter(other -> other.replaces(event))
+                    .filter(other -> !(isOriginal && other.isRefused()))
+                    .map(RelatedTask::event)
+                    .filter(other -> other.replaces(copy))
                     .toList();
             boolean lacksForm = isOriginal && !(missing.isSubscribed() && missing.canBeForwarded());
             if (lacksForm || !later.isEmpty()) {
@@ -49,8 +53,8 @@ record ListedEventRecovery(GapStore store, Recovery recovery, DiscrepancyStore d
             if (later.isEmpty() && lacksForm) {
                 cause = Optional.of("webhook.not-forwardable");
             } else if (!later.isEmpty()
-                    && (later.stream().allMatch(other -> other.mayPrecede(event))
-                            || (isOriginal && RelatedEvent.isOfMoney(event)))) {
+                    && (later.stream().allMatch(other -> other.mayPrecede(copy))
+                            || (isOriginal && isNeededDespite(later, copy)))) {
                 cause = Optional.of("webhook.replaced");
             }
         }
@@ -80,6 +84,11 @@ record ListedEventRecovery(GapStore store, Recovery recovery, DiscrepancyStore d
         }
         return missing.isSubscribed()
                 || (event.effect().isPresent() && !target.routing().forwardsOriginals());
+    }
+
+    /** A plugin needs each event of money, and may have ignored the later states of an object that it never saw created. */
+    private static boolean isNeededDespite(List<RelatedEvent> later, RelatedEvent copy) {
+        return copy.isOfMoney() || (copy.isCreation() && later.stream().noneMatch(RelatedEvent::isOfMoney));
     }
 
     private void report(String source, PaymentEvent event, Sentence why) {

@@ -5,6 +5,7 @@ import io.github.resilience4j.circuitbreaker.CircuitBreaker.State;
 import io.github.resilience4j.circuitbreaker.CircuitBreakerConfig;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import tallygate.config.BreakerConfig;
@@ -17,6 +18,9 @@ import tallygate.gateway.worker.policy.WorkRoute;
  * lock of {@code InFlightTasks}.
  */
 public final class RouteLimiter {
+    /** How long each round of probes looks for promising tasks. */
+    static final Duration PROBE_CHOICE = Duration.ofSeconds(1);
+
     private final BreakerConfig rules;
     private final Optional<CircuitBreaker> breaker;
     private final AimdLimit limit;
@@ -25,6 +29,7 @@ public final class RouteLimiter {
     private final LongSupplier nanos;
     private int trips;
     private long openUntilNanos;
+    private OptionalLong choiceEndsNanos = OptionalLong.empty();
 
     /** The breaker counts throwables. */
     private static final class Failed extends Exception {
@@ -80,7 +85,18 @@ public final class RouteLimiter {
     public void probeNow() {
         if (state() == State.OPEN) {
             breaker.ifPresent(CircuitBreaker::transitionToHalfOpenState);
+            choiceEndsNanos = OptionalLong.of(nanos.getAsLong());
         }
+    }
+
+    /** True for {@link #PROBE_CHOICE}, from the first call after an open period. */
+    public boolean choosesProbes() {
+        if (isClosed() || isBlocked()) {
+            return false;
+        }
+        long now = nanos.getAsLong();
+        choiceEndsNanos = OptionalLong.of(choiceEndsNanos.orElse(now + PROBE_CHOICE.toNanos()));
+        return now - choiceEndsNanos.getAsLong() < 0;
     }
 
     public boolean isClosed() {
@@ -142,6 +158,7 @@ public final class RouteLimiter {
         if (after == State.OPEN) {
             trips = before == State.CLOSED ? 1 : trips + 1;
             openUntilNanos = now + rules.openFor(trips).toNanos();
+            choiceEndsNanos = OptionalLong.empty();
             ramp.end();
             return before == State.CLOSED ? BreakerChange.OPENED : BreakerChange.NONE;
         }

@@ -15,6 +15,7 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import tallygate.gateway.cli.TestCommands;
 import tallygate.gateway.stepped.SteppedGateway;
@@ -26,6 +27,7 @@ import tallygate.gateway.stepped.direct.ProviderHistory.Sender;
  * {@code -Dshop.seed=N} sets the first seed, and {@code -Dshop.seeds} their number.
  */
 class NeverWorseSimulationTest {
+    private static final Logger log = LoggerFactory.getLogger(NeverWorseSimulationTest.class);
     private static final long FIRST_SEED = Long.getLong("shop.seed", 0);
     private static final int SEEDS = Integer.getInteger("shop.seeds", Integer.getInteger("sim.histories", 1_200) / 15);
 
@@ -49,18 +51,17 @@ class NeverWorseSimulationTest {
                     .mapToObj(ProviderHistory::of)
                     .toList()));
         }
-        LoggerFactory.getLogger(getClass())
-                .info(
-                        "orders={} rightDirectly={} right={} wrongAndReported={} rightAndReported={}",
-                        verdicts.size(),
-                        verdicts.stream().filter(Verdict::isRightDirectly).count(),
-                        verdicts.stream().filter(Verdict::isRight).count(),
-                        verdicts.stream()
-                                .filter(order -> !order.isRight() && order.isReported())
-                                .count(),
-                        verdicts.stream()
-                                .filter(order -> order.isRight() && order.isReported())
-                                .count());
+        log.warn(
+                "orders={} rightDirectly={} right={} wrongAndReported={} rightAndReported={}",
+                verdicts.size(),
+                verdicts.stream().filter(Verdict::isRightDirectly).count(),
+                verdicts.stream().filter(Verdict::isRight).count(),
+                verdicts.stream()
+                        .filter(order -> !order.isRight() && order.isReported())
+                        .count(),
+                verdicts.stream()
+                        .filter(order -> order.isRight() && order.isReported())
+                        .count());
         assertThat(verdicts.stream().flatMap(order -> order.faults().stream()).collect(Collectors.joining("\n")))
                 .isEmpty();
     }
@@ -108,6 +109,8 @@ class NeverWorseSimulationTest {
             for (SimulatedAccount account : accounts) {
                 verdicts.addAll(account.verdicts());
             }
+            // A long run shows its faults as it goes.
+            verdicts.forEach(order -> order.faults().forEach(log::error));
             return verdicts;
         }
     }

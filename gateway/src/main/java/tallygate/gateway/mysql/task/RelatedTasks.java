@@ -1,0 +1,95 @@
+package tallygate.gateway.mysql.task;
+
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import tallygate.gateway.mysql.encryption.PaymentColumns;
+import tallygate.gateway.mysql.jdbc.IdColumns;
+import tallygate.gateway.mysql.jdbc.JdbcSession;
+import tallygate.gateway.mysql.jdbc.Row;
+import tallygate.gateway.task.LateState;
+import tallygate.gateway.task.PaymentInfo;
+import tallygate.gateway.task.RelatedEvent;
+import tallygate.gateway.task.RelatedTask;
+import tallygate.gateway.task.TaskId;
+
+/** Finds the events that a route gets about the same object, payment or order as a given one. */
+public final class RelatedTasks {
+    private static final String SELECT = """
+        SELECT id, source, biz_id, event_type, provider_txn_id, occurred_at, created_at, payment_flags, payment_facts,
+               LEFT(remote_address, 10) = 'recovered:' AS is_copy, amount_minor IS NOT NULL AS has_amount,
+               status = {task.success} AND attempts > 0 AS is_delivered, %s AS is_refused
+          FROM async_task o
+        """.formatted(TaskOrderingSql.IS_REFUSED);
+
+    private static final String BY_ID = SELECT + " WHERE id = ? AND occurred_at IS NOT NULL";
+
+    /** The latest ones are enough, and a customer that stands in for an order can have very many. */
+    private static final String FIND = SELECT + """
+        FORCE INDEX (%s)
+        WHERE %s = ? AND source = ? AND occurred_at IS NOT NULL AND payment_flags & {flag.ignored} = 0
+          AND NOT (status = {task.pending} AND wait_reason = {wait.held})
+        ORDER BY id DESC LIMIT 100
+        """;
+
+    private static final String BY_ORDER = FIND.formatted("k_biz", "biz_id");
+    private static final String BY_OBJECT = FIND.formatted("k_txn", "provider_txn_id");
+    private static final String BY_PAYMENT = FIND.formatted("k_payment", "payment_ref");
+
+    private RelatedTasks() {}
+
+    /** @param source the route's scope of event ids */
+    public static List<RelatedTask> of(
+            JdbcSession session, String source, String order, String object, PaymentInfo payment) throws SQLException {
+        List<RelatedTask> related = new ArrayList<>(find(session, BY_ORDER, order, source));
+        for (String id : Stream.concat(Stream.of(object), payment.ids().stream())
+                .distinct()
+                .toList()) {
+            related.addAll(find(session, BY_OBJECT, id, source));
+            related.addAll(find(session, BY_PAYMENT, id, source));
+        }
+        return related;
+    }
+
+    /** Present if the route has had an event that is newer than this task's. */
+    public static Optional<LateState> lateState(JdbcSession session, TaskId task) throws SQLException {
+        return session.prepare(BY_ID, task)
+                .first(row -> LateState.of(
+                        read(row),
+                        of(
+                                session,
+                                row.text("source"),
+                                row.text("biz_id"),
+                                row.text("provider_txn_id"),
+                                PaymentColumns.read(row))))
+                .flatMap(late -> late);
+    }
+
+    private static List<RelatedTask> find(JdbcSession session, String sql, String key, String source)
+            throws SQLException {
+        return key.isEmpty()
+                ? List.of()
+                : session.prepare(sql, IdColumns.column(key), IdColumns.column(source))
+                        .list(RelatedTasks::read);
+    }
+
+    private static RelatedTask read(Row row) throws SQLException {
+        PaymentInfo.Ledger ledger = PaymentColumns.read(row).ledger();
+        var event = new RelatedEvent(
+                row.getString("event_type"),
+                row.text("provider_txn_id"),
+                row.instant("occurred_at"),
+                ledger.effect(),
+                ledger.announcement().direction(),
+                row.getBoolean("is_copy"));
+        return new RelatedTask(
+                row.taskId("id"),
+                event,
+                row.instant("created_at"),
+                row.getBoolean("has_amount"),
+                row.getBoolean("is_delivered"),
+                row.getBoolean("is_refused"));
+    }
+}

@@ -1,0 +1,94 @@
+package tallygate.gateway.task;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Decides whether an event may pass older ones of its payment that the shop has refused. A broken shop sends the same responses as one
+ * that does not want an event, and after an outage the order must hold. So unless the shop is known to work, an event goes only right
+ * after the older ones were refused once more. If the shop has recovered, it takes those first.
+ */
+public final class RefusalOrder {
+    /** From the commit of an attempt until it has woken the tasks behind it. */
+    private static final Duration WAKE_UP = Duration.ofSeconds(1);
+
+    /** A server error is often a deadlock or a timeout, so early retries are awaited. */
+    private static final int SERVER_ERROR_ATTEMPTS = 3;
+
+    private static final Duration SERVER_ERROR_WAIT = Duration.ofSeconds(5);
+
+    /** An outage can end between two attempts, so while nothing succeeds, an event seldom tries to pass. */
+    private static final Duration OUTAGE_INTERVAL = Duration.ofMinutes(1);
+
+    /**
+     * A pending task whose latest attempt was refused.
+     *
+     * @param firstSuccess the route's first success since the task's first refusal
+     * @param isByWorkingShop the route had a success well between the task's first refusal and its latest
+     * @param isRequested its next attempt was brought forward
+     */
+    public record Refused(
+            TaskId task,
+            int status,
+            int attempts,
+            Instant at,
+            Instant due,
+            Optional<Instant> firstSuccess,
+            boolean isByWorkingShop,
+            boolean isRequested) {}
+
+    /** @param attemptFirst tasks to make due now */
+    public record Decision(boolean passes, List<TaskId> attemptFirst) {
+        public static final Decision PASS = new Decision(true, List.of());
+        public static final Decision WAIT = new Decision(false, List.of());
+    }
+
+    private RefusalOrder() {}
+
+    /**
+     * @param due since when the task is due
+     * @param own its own refusal, if it has one
+     * @param older the refused tasks before it, oldest first
+     */
+    public static Decision decide(Instant due, Optional<Refused> own, List<Refused> older, Instant now) {
+        List<Refused> inDoubt =
+                older.stream().filter(task -> !task.isByWorkingShop()).toList();
+        if (inDoubt.isEmpty()) {
+            return Decision.PASS;
+        }
+        if (isBriefError(inDoubt.getFirst(), now)
+                || own.filter(task -> awaitsSuccess(task, now)).isPresent()) {
+            return Decision.WAIT;
+        }
+        // The last one has passed the others by this same rule.
+        if (isCurrent(inDoubt.getLast(), due)) {
+            return Decision.PASS;
+        }
+        return new Decision(
+                false,
+                inDoubt.stream()
+                        .filter(task -> !task.isRequested())
+                        .map(Refused::task)
+                        .toList());
+    }
+
+    private static boolean isBriefError(Refused task, Instant now) {
+        return task.status() >= 500
+                && task.attempts() < SERVER_ERROR_ATTEMPTS
+                && task.due().isBefore(now.plus(SERVER_ERROR_WAIT));
+    }
+
+    private static boolean awaitsSuccess(Refused task, Instant now) {
+        return task.firstSuccess().isEmpty()
+                && !task.isRequested()
+                && now.isBefore(task.at().plus(OUTAGE_INTERVAL));
+    }
+
+    /** A first success after the refusal may be the end of an outage. */
+    private static boolean isCurrent(Refused task, Instant due) {
+        return task.at().plus(WAKE_UP).isAfter(due)
+                && task.firstSuccess().filter(task.at()::isBefore).isEmpty();
+    }
+}

@@ -1,0 +1,179 @@
+package tallygate.gateway.stepped;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import tallygate.gateway.stepped.StubReceiver.Reply;
+
+/** A receiver that refuses some events, and one that is broken and responds the same to all. */
+@Tag("mysql")
+class RefusalFlowTest {
+    private static final String CONFIG = """
+        endpoints:
+          - { name: plugin, provider: stripe, secrets: [SECRET], route: plugin }
+          - { name: strict, provider: stripe, secrets: [SECRET], route: strict }
+          - { name: books, provider: stripe, secrets: [SECRET], route: books }
+        routes:
+          plugin:
+            handler: { kind: http, url: RECEIVER, format: original }
+            retry: { schedule: [1s, 4s, 16s, 1m, 1m, 1m, 12h] }
+            breaker: { calls: 5 }
+          strict: { handler: { kind: http, url: RECEIVER, format: original }, order: { by: payment } }
+          books: { handler: { kind: http, url: RECEIVER }, breaker: { calls: 5 }, poison: 3 }
+        """;
+    private static final Duration SOON = Duration.ofSeconds(10);
+
+    private final List<String> accepted = new CopyOnWriteArrayList<>();
+    private SteppedGateway gateway;
+
+    @BeforeEach
+    void start(@TempDir Path folder) throws Exception {
+        gateway = new SteppedGateway(folder, CONFIG);
+    }
+
+    @AfterEach
+    void stop() throws Exception {
+        gateway.close();
+    }
+
+    private void shopRefuses(int status, Predicate<String> events) {
+        gateway.receiver().respond("/", request -> {
+            String id = request.json()
+                    .path(request.json().has("eventId") ? "eventId" : "id")
+                    .asText();
+            if (events.test(id)) {
+                return Reply.of(status);
+            }
+            accepted.add(id);
+            return Reply.of(200);
+        });
+    }
+
+    private String event(String type, int customer) {
+        return """
+            {"id":"%1$s%2$d","type":"customer.subscription.%1$s","created":%3$d,"data":{"object":{"id":"sub_%2$d"}}}\
+            """.formatted(type, customer, gateway.now().getEpochSecond());
+    }
+
+    private void send(String endpoint, String... events) throws Exception {
+        for (String event : events) {
+            assertThat(gateway.stripe(endpoint, event)).isEqualTo(200);
+        }
+        gateway.advance(SOON);
+    }
+
+    private String[] crowd(String type) {
+        return IntStream.range(10, 40)
+                .mapToObj(customer -> event(type, customer))
+                .toArray(String[]::new);
+    }
+
+    private List<String> discrepancies() throws Exception {
+        return gateway.column("SELECT kind FROM discrepancy");
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {400, 404, 500})
+    void aRefusedTypeHoldsBackNeitherItsSubscriptionNorTheRoute(int status) throws Exception {
+        shopRefuses(status, id -> id.startsWith("trial") || id.startsWith("paused"));
+        send("plugin", crowd("trial_will_end"));
+        send("plugin", event("trial_will_end", 1), event("paused", 1), event("updated", 1));
+        assertThat(accepted).containsExactly("updated1");
+        assertThat(gateway.get("/api/v1/alerts").body()).doesNotContain("receiver-away");
+
+        gateway.advance(Duration.ofHours(1));
+        send("plugin", event("deleted", 1));
+        assertThat(accepted).containsExactly("updated1", "deleted1");
+        assertThat(discrepancies()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {400, 500})
+    void anOutageThatRefusesEverythingEndsInOrder(int status) throws Exception {
+        shopRefuses(status, _ -> true);
+        send("plugin", event("created", 1));
+        gateway.advance(Duration.ofHours(1));
+        send("plugin", event("updated", 1), event("paused", 1));
+        gateway.restart();
+
+        // The first event is not due for hours, and the later ones within seconds.
+        shopRefuses(status, _ -> false);
+        send("plugin", event("deleted", 1));
+
+        assertThat(accepted).containsExactly("created1", "updated1", "paused1", "deleted1");
+        assertThat(discrepancies()).isEmpty();
+    }
+
+    @Test
+    void aBriefServerErrorKeepsTheOrder() throws Exception {
+        shopRefuses(500, _ -> gateway.receiver().requests("/").size() < 2);
+        send("plugin", event("created", 1), event("updated", 1));
+        assertThat(accepted).containsExactly("created1", "updated1");
+    }
+
+    @Test
+    void serverErrorsForAnAcceptedTypeStillOpenTheBreaker() throws Exception {
+        shopRefuses(500, id -> !id.equals("updated1"));
+        send("plugin", event("updated", 1));
+        send("plugin", crowd("updated"));
+        assertThat(gateway.get("/api/v1/alerts").body()).contains("receiver-away");
+    }
+
+    @Test
+    void anUpdateThatNeedsItsCreationLetsItPass() throws Exception {
+        shopRefuses(500, id -> id.equals("updated1") && accepted.isEmpty());
+        send("plugin", event("updated", 1), event("created", 1));
+        gateway.advance(Duration.ofMinutes(1));
+        assertThat(accepted).containsExactly("created1", "updated1");
+        assertThat(discrepancies()).isEmpty();
+    }
+
+    @Test
+    void anEventThatIsAcceptedAfterItWasPassedIsFollowedByTheNewestAndReported() throws Exception {
+        shopRefuses(400, id -> id.equals("updated1") && accepted.isEmpty());
+        send("plugin", event("updated", 1), event("deleted", 1));
+        assertThat(accepted).containsExactly("deleted1", "updated1", "deleted1");
+        assertThat(discrepancies()).containsExactly("out-of-order");
+    }
+
+    @Test
+    void anOrderThatTheUserWroteHolds() throws Exception {
+        shopRefuses(400, "paused1"::equals);
+        send("strict", event("paused", 1), event("deleted", 1), event("created", 2));
+        gateway.advance(Duration.ofMinutes(1));
+        assertThat(accepted).containsExactly("created2");
+    }
+
+    @Test
+    void refusedEnvelopesLeaveTheBreakersProbesToAPayment() throws Exception {
+        shopRefuses(500, id -> id.startsWith("trial"));
+        send("books", crowd("trial_will_end"));
+        assertThat(gateway.get("/api/v1/alerts").body()).contains("receiver-away");
+
+        send("books", gateway.payment("A", 900));
+        gateway.advance(SOON);
+
+        assertThat(gateway.receiver().orders("/")).containsEntry("A", 900L);
+    }
+
+    @Test
+    void rejectedEnvelopesWithoutMoneyDoNotPauseAWorkingRoute() throws Exception {
+        shopRefuses(400, id -> id.startsWith("trial"));
+        send("books", gateway.payment("A", 900));
+        send("books", crowd("trial_will_end"));
+        send("books", gateway.payment("B", 700));
+        assertThat(accepted).containsExactly("evt_A", "evt_B");
+    }
+}

@@ -1,0 +1,60 @@
+package tallygate.gateway.task;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import tallygate.callback.Announcement.Direction;
+
+class LateStateTest {
+    /** Each event is its type, the second at which it happened and that at which it arrived. The last one is delivered now. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        created 0 900, updated 5 901                 | in order
+        created 0 900, updated 0 901                 | in order
+        updated 0 900, deleted 0 901                 | in order
+        deleted 5 6, updated 0 900                   | deleted repeated reported
+        updated 1 2, created 0 3                     | updated repeated
+        updated 0 2, created 0 3                     | updated repeated
+        deleted 9 10, paused 5 11, updated 0 900     | deleted repeated reported
+        deleted 5 6, updated 0 1                     | deleted repeated reported
+        created 0 1, deleted 5 6, updated 0 900      | deleted repeated reported
+        paid:p 5 6, failed 0 900                     | paid:p reported
+        created 0 1, paid:p 5 6, failed 0 900        | paid:p reported
+        refunded:r 5 6, paid:p 0 900                 | refunded:r reported
+        invoice 5 6, updated 0 900                   | invoice reported
+        updated 5 6, paid:p 0 900                    | in order
+        paid:p 0 1, refunded:r 5 6, paid:p 0 7776000 | in order
+        """)
+    void repeatsOnlyAStateAndReportsWhatADirectShopMightNotHaveSeen(String history, String expected) {
+        List<RelatedTask> tasks = new ArrayList<>();
+        for (String step : history.split(", ")) {
+            String[] words = step.split(" ");
+            long arrival = Long.parseLong(words[2]);
+            var event = new RelatedEvent(
+                    words[0],
+                    "object",
+                    Instant.ofEpochSecond(Long.parseLong(words[1])),
+                    words[0].contains(":") ? words[0] : "",
+                    Direction.NOTHING,
+                    false);
+            tasks.add(new RelatedTask(
+                    new TaskId(arrival),
+                    event,
+                    Instant.ofEpochSecond(arrival),
+                    words[0].equals("invoice"),
+                    true,
+                    false));
+        }
+
+        assertThat(LateState.of(tasks.getLast(), tasks)
+                        .map(late -> late.newest().event().type()
+                                + (late.canRepeatNewest() ? " repeated" : "")
+                                + (late.needsReport() ? " reported" : ""))
+                        .orElse("in order"))
+                .isEqualTo(expected);
+    }
+}
