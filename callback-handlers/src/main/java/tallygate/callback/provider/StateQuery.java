@@ -18,6 +18,16 @@ public interface StateQuery {
     }
 
     /**
+     * Whether a stored or queried event says that the payment is unpaid after a failure, cancellation or expiry. A provider
+     * whose webhooks have the types of its queried states, and whose failures are final, need not implement this.
+     *
+     * @param content empty if it is no longer available
+     */
+    default boolean reportsFailure(String eventType, byte[] content) {
+        return false;
+    }
+
+    /**
      * What to query. Each provider uses the identifiers that it supports.
      *
      * @param transactionId the provider's id of the payment or refund; empty if unknown

@@ -334,7 +334,7 @@ public final class MySqlStores implements AutoCloseable {
     }
 
     public InquiryStore inquiries() {
-        return new MySqlInquiryStore(pool);
+        return new MySqlInquiryStore(pool, cipher);
     }
 
     public TaskImport taskImport() {

@@ -89,6 +89,11 @@ public final class ProviderClient {
             }
 
             @Override
+            public boolean reportsFailure(String eventType, byte[] content) {
+                return query.reportsFailure(eventType, content);
+            }
+
+            @Override
             public Set<String> openTypes() {
                 return query.openTypes();
             }

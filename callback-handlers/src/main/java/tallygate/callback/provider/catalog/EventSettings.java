@@ -51,6 +51,11 @@ record EventSettings(List<OrderField> orderFields, EndpointOptions.Environment e
             }
 
             @Override
+            public boolean reportsFailure(String eventType, byte[] content) {
+                return query.reportsFailure(eventType, content);
+            }
+
+            @Override
             public Set<String> openTypes() {
                 return query.openTypes();
             }

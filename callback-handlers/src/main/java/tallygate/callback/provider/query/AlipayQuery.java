@@ -1,5 +1,6 @@
 package tallygate.callback.provider.query;
 
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -22,6 +23,11 @@ record AlipayQuery(AlipayApi alipay) implements StateQuery {
 
     /** The code of a call that succeeded, whatever the state of the trade or refund. */
     private static final String CALL_SUCCEEDED = "10000";
+
+    @Override
+    public boolean reportsFailure(String eventType, byte[] content) {
+        return ("&" + new String(content, StandardCharsets.UTF_8) + "&").contains("&trade_status=TRADE_CLOSED&");
+    }
 
     @Override
     public Set<String> openTypes() {

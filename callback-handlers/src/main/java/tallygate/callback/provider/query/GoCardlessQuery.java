@@ -49,6 +49,11 @@ record GoCardlessQuery(Api api) implements StateQuery, EventList {
     }
 
     @Override
+    public boolean reportsFailure(String eventType, byte[] content) {
+        return ENDED.stream().anyMatch(status -> eventType.equals("payments." + status));
+    }
+
+    @Override
     public Set<String> openTypes() {
         return Set.of("payments.created", "payments.submitted", "payments.pending_submission");
     }

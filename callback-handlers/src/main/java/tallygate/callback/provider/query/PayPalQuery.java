@@ -91,6 +91,11 @@ record PayPalQuery(Api api, AccessTokenCache tokens) implements StateQuery, Even
     }
 
     @Override
+    public boolean reportsFailure(String eventType, byte[] content) {
+        return eventType.equals("PAYMENT.CAPTURE.DENIED") || eventType.equals("PAYMENT.CAPTURE.DECLINED");
+    }
+
+    @Override
     public Set<String> openTypes() {
         return Set.of("PAYMENT.CAPTURE.PENDING", "capture.PENDING");
     }

@@ -16,6 +16,7 @@ import tallygate.callback.provider.Webhooks;
 import tallygate.callback.provider.read.AmountUnit;
 import tallygate.callback.provider.read.Amounts;
 import tallygate.callback.provider.read.EventDraft;
+import tallygate.callback.provider.read.JsonReader;
 import tallygate.callback.provider.read.JsonValue;
 import tallygate.callback.provider.read.JsonWriter;
 import tallygate.callback.provider.read.Moments;
@@ -52,6 +53,16 @@ record SquareQuery(Api api, List<String> merchantIds) implements StateQuery, Eve
     @Override
     public Duration retention() {
         return Duration.ofDays(28);
+    }
+
+    @Override
+    public boolean reportsFailure(String eventType, byte[] content) {
+        try {
+            String status = JsonReader.read(content).scalarAt("/data/object/payment/status");
+            return STANDINGS.get(status) == Standing.ENDED_UNPAID;
+        } catch (UnreadableException _) {
+            return false;
+        }
     }
 
     @Override

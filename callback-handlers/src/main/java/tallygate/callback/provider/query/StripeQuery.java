@@ -103,6 +103,12 @@ record StripeQuery(Api api, Set<String> assumedTypes, Set<String> eventTypes) im
     }
 
     @Override
+    public boolean reportsFailure(String eventType, byte[] content) {
+        // The state after a failed attempt. A stored payment_failed must not stand in for a later cancellation.
+        return eventType.equals("payment_intent.requires_payment_method");
+    }
+
+    @Override
     public Set<String> openTypes() {
         return Set.of("payment_intent.processing");
     }

@@ -256,6 +256,18 @@ class SignedQueriesTest {
     }
 
     @Test
+    void recognisesTheNotificationOfAClosedAlipayTrade() {
+        var query = alipay().stateQuery().orElseThrow();
+        assertThat(query.reportsFailure(
+                        "trade_status_sync", "trade_no=1&trade_status=TRADE_CLOSED".getBytes(StandardCharsets.UTF_8)))
+                .isTrue();
+        assertThat(query.reportsFailure(
+                        "trade_status_sync",
+                        "subject=TRADE_CLOSED&trade_status=WAIT_BUYER_PAY".getBytes(StandardCharsets.UTF_8)))
+                .isFalse();
+    }
+
+    @Test
     void queriesAlipayTradeStatus() throws InterruptedException {
         String paidAt = ",\"send_pay_date\":\"2026-11-30 10:00:00\"";
         Found.Known paid = (Found.Known) askAlipay(trade("TRADE_SUCCESS", paidAt));

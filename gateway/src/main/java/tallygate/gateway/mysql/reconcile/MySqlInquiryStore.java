@@ -2,10 +2,12 @@ package tallygate.gateway.mysql.reconcile;
 
 import java.sql.SQLException;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import tallygate.gateway.mysql.encryption.PayloadCipher;
 import tallygate.gateway.mysql.jdbc.Batches;
 import tallygate.gateway.mysql.jdbc.Codes;
 import tallygate.gateway.mysql.jdbc.IdColumns;
@@ -15,9 +17,13 @@ import tallygate.gateway.mysql.jdbc.MultiRowSql;
 import tallygate.gateway.mysql.jdbc.Row;
 import tallygate.gateway.mysql.jdbc.TextColumns;
 import tallygate.gateway.mysql.jdbc.Transactor;
+import tallygate.gateway.mysql.operations.MySqlAdminStore;
 import tallygate.gateway.mysql.task.LongIds;
 import tallygate.gateway.reconcile.recovery.Inquiry;
 import tallygate.gateway.reconcile.recovery.InquiryStore;
+import tallygate.gateway.task.StoreException;
+import tallygate.gateway.task.TaskContent;
+import tallygate.gateway.task.TaskId;
 
 /** Stores provider inquiries. Each is leased to one node at a time. */
 public final class MySqlInquiryStore implements InquiryStore {
@@ -27,16 +33,27 @@ public final class MySqlInquiryStore implements InquiryStore {
             "id, source, reason, reference, endpoint, txn, order_no, amount_minor, currency,"
                     + " task_id, asked, next_ask_time, status, answer, detail, ends_at <= UTC_TIMESTAMP(3) AS is_last";
 
-    /** Reopens an abandoned inquiry but not an answered one. */
+    private static final String IS_NEW_ATTEMPT =
+            "reason = 'unfinished' AND answer IN ('ended-unpaid', 'attempt-failed') AND VALUES(task_id) > task_id";
+
+    /** Reopens an abandoned inquiry, and an answered one only if a failed payment is tried again. */
     private static final String OPEN = """
         INSERT INTO provider_question (source, reason, reference, endpoint, txn, order_no, amount_minor, currency, task_id,
                                        next_ask_time, ends_at)
         VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, UTC_TIMESTAMP(3) + INTERVAL ? MICROSECOND,
                 UTC_TIMESTAMP(3) + INTERVAL ? MICROSECOND)
             ON DUPLICATE KEY UPDATE
-               next_ask_time = IF(status = {inquiry.given_up}, VALUES(next_ask_time), next_ask_time),
-               ends_at = IF(status = {inquiry.given_up}, VALUES(ends_at), ends_at),
-               status = IF(status = {inquiry.given_up}, {inquiry.open}, status)
+               next_ask_time = IF(status = {inquiry.given_up} OR %1$s, VALUES(next_ask_time), next_ask_time),
+               ends_at = IF(status = {inquiry.given_up} OR %1$s, VALUES(ends_at), ends_at),
+               status = IF(status = {inquiry.given_up} OR %1$s, {inquiry.open}, status),
+               task_id = IF(%1$s, VALUES(task_id), task_id)
+        """.formatted(IS_NEW_ATTEMPT);
+
+    private static final String EVENTS = """
+        SELECT id, event_type, occurred_at
+          FROM async_task FORCE INDEX (k_txn)
+         WHERE provider_txn_id = ? AND source = ?
+         ORDER BY id DESC LIMIT 20
         """;
 
     private static final String DUE = "SELECT " + COLUMNS + " FROM provider_question"
@@ -102,9 +119,11 @@ public final class MySqlInquiryStore implements InquiryStore {
                     + " AND (? = 0 OR status = {inquiry.open}) ORDER BY id DESC LIMIT ?";
 
     private final Transactor transactor;
+    private final PayloadCipher cipher;
 
-    public MySqlInquiryStore(Transactor transactor) {
+    public MySqlInquiryStore(Transactor transactor, PayloadCipher cipher) {
         this.transactor = transactor;
+        this.cipher = cipher;
     }
 
     @Override
@@ -214,6 +233,36 @@ public final class MySqlInquiryStore implements InquiryStore {
     @Override
     public void advanceCursor(Scan walk) {
         transactor.update("advance task cursor", ADVANCE_CURSOR, walk.to());
+    }
+
+    @Override
+    public List<StoredEvent> events(Inquiry inquiry) {
+        if (inquiry.transaction().isEmpty()) {
+            return List.of();
+        }
+        record Head(TaskId id, String type, Optional<Instant> occurredAt) {}
+        return transactor.read("events of an inquiry", session -> {
+            List<Head> heads = session.prepare(
+                            EVENTS, IdColumns.column(inquiry.transaction()), IdColumns.column(inquiry.source()))
+                    .list(row -> new Head(
+                            row.taskId("id"), row.getString("event_type"), row.optionalInstant("occurred_at")));
+            List<StoredEvent> events = new ArrayList<>();
+            for (Head head : heads) {
+                events.add(new StoredEvent(head.type(), head.occurredAt(), content(session, head.id())));
+            }
+            return events;
+        });
+    }
+
+    private byte[] content(JdbcSession session, TaskId task) throws SQLException {
+        try {
+            return MySqlAdminStore.content(session, task, cipher)
+                    .map(TaskContent::content)
+                    .orElse(new byte[0]);
+        } catch (StoreException _) {
+            // A lost payload key must not stop the inquiry.
+            return new byte[0];
+        }
     }
 
     @Override

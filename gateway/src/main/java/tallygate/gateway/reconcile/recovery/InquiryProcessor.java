@@ -18,6 +18,7 @@ import tallygate.callback.provider.StateQuery.Standing;
 import tallygate.gateway.discrepancy.DiscrepancyFinding;
 import tallygate.gateway.discrepancy.DiscrepancyKind;
 import tallygate.gateway.discrepancy.DiscrepancyStore;
+import tallygate.gateway.discrepancy.Sentence;
 import tallygate.gateway.reconcile.Account;
 import tallygate.gateway.reconcile.LocalPayment;
 import tallygate.gateway.reconcile.StatementStore;
@@ -93,10 +94,13 @@ public record InquiryProcessor(
                     leased, "no-credentials", "endpoint " + inquiry.endpoint() + " has no keys for its provider's API");
             return;
         }
+        // Read first, so that the provider's response is newer than all of them.
+        var history = new PaymentHistory(query.get(), stores.inquiries().events(inquiry));
         Found found =
                 query.get().ask(StateQuery.Subject.of(inquiry.transaction(), inquiry.order()), providerClients.tools());
         switch (found) {
-            case Found.Known(Standing standing, List<PaymentEvent> events) -> handleStatus(leased, standing, events);
+            case Found.Known(Standing standing, List<PaymentEvent> events) ->
+                handleStatus(leased, standing, events, history);
             case Found.NoSuch(String detail) -> retryLater(leased, "no-such", detail);
             case Found.NotAskable(String detail) -> {
                 stores.inquiries().end(leased, Outcome.GIVEN_UP, "not-askable", detail);
@@ -113,7 +117,7 @@ public record InquiryProcessor(
                 && stores.discrepancies().isAccepted(inquiry.source(), inquiry.reference(), inquiry.kind());
     }
 
-    private void handleStatus(Leased leased, Standing standing, List<PaymentEvent> events) {
+    private void handleStatus(Leased leased, Standing standing, List<PaymentEvent> events, PaymentHistory history) {
         Inquiry inquiry = leased.inquiry();
         switch (standing) {
             case PAID, PAID_THEN_REFUNDED -> {
@@ -126,7 +130,8 @@ public record InquiryProcessor(
                     retryLater(leased, code(standing), "the provider does not report the refund as completed");
                     return;
                 }
-                int recovered = recover(inquiry, events);
+                int recovered = recover(
+                        inquiry, events.stream().map(history::afterFailures).toList());
                 answered(leased, code(standing), recovered + " recovered");
                 if (inquiry.reason() == Inquiry.Reason.CALLBACK_MISSING && recovered > 0) {
                     explain(inquiry, "the provider reports: " + code(standing));
@@ -139,11 +144,69 @@ public record InquiryProcessor(
                         reportUnpaid(inquiry, "the provider's API says that it ended unpaid");
                     }
                     case CALLBACK_MISSING -> contradict(leased, "that it ended unpaid");
-                    case UNFINISHED, HELD -> answered(leased, code(standing), recover(inquiry, events) + " recovered");
+                    case UNFINISHED, HELD -> {
+                        recoverFailure(inquiry, events, history);
+                        answered(leased, code(standing), "the payment has ended unpaid");
+                    }
                 }
             }
-            case OPEN, IN_PROGRESS -> retryLater(leased, code(standing), "not final yet");
+            case OPEN, IN_PROGRESS -> {
+                if (inquiry.reason() == Inquiry.Reason.UNFINISHED
+                        && events.stream().anyMatch(history::isFailure)) {
+                    awaitNextAttempt(leased);
+                } else {
+                    retryLater(leased, code(standing), "not final yet");
+                }
+            }
         }
+    }
+
+    /** The outcome is known, so nothing is reported. The queries go on, because the customer can still pay. */
+    private void awaitNextAttempt(Leased leased) {
+        if (leased.isLast()) {
+            answered(leased, "attempt-failed", "the customer has not paid again");
+        } else {
+            retryLater(leased, "attempt-failed", "the customer can pay again");
+        }
+    }
+
+    private void recoverFailure(Inquiry inquiry, List<PaymentEvent> events, PaymentHistory history) {
+        if (events.stream().anyMatch(event -> event.effect().isPresent())) {
+            recover(inquiry, events);
+            return;
+        }
+        Optional<Account.Target> target = providerClients.target(inquiry.endpoint());
+        if (target.isEmpty() || history.hasFailure(events)) {
+            return;
+        }
+        // Where there is an event list, the gap check forwards or reports the lost webhook.
+        if (target.get().routing().forwardsOriginals()
+                && providerClients.events(inquiry.endpoint()).isEmpty()) {
+            reportLostFailure(inquiry);
+        }
+        for (PaymentEvent event : withOpeningFacts(inquiry, target.get(), events)) {
+            recovery.recoverState(inquiry.source(), target.get(), event);
+        }
+    }
+
+    private void reportLostFailure(Inquiry inquiry) {
+        Sentence why = Sentence.of(
+                "webhook.failure-missing", inquiry.order().isEmpty() ? inquiry.transaction() : inquiry.order());
+        stores.discrepancies()
+                .open(new DiscrepancyFinding(
+                        DiscrepancyKind.WEBHOOK_MISSING.code(),
+                        inquiry.source(),
+                        inquiry.reference(),
+                        "inquiry: " + inquiry.reason().code(),
+                        OptionalLong.empty(),
+                        inquiry.order(),
+                        OptionalLong.empty(),
+                        OptionalLong.empty(),
+                        "",
+                        why.english(),
+                        Optional.empty(),
+                        why,
+                        DiscrepancyFinding.Delivery.UNAVAILABLE));
     }
 
     /** The provider's amount for this effect, if it differs from the expected one. */

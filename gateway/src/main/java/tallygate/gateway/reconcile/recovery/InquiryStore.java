@@ -47,7 +47,8 @@ public interface InquiryStore {
             boolean isHeld) {}
 
     /**
-     * Opens an inquiry unless it exists, or reopens an abandoned one. Returns whether this call opened it.
+     * Opens an inquiry unless it exists, or reopens an abandoned one. A later pending event renews the inquiry of a failed
+     * payment. Returns whether this call opened it.
      *
      * @param first the delay until the first attempt
      * @param until the time until the last attempt
@@ -81,6 +82,13 @@ public interface InquiryStore {
 
     /** Advances the cursor once the step's candidates are handled. */
     void advanceCursor(Scan scan);
+
+    /** @param content empty if it has expired or cannot be decrypted */
+    @SuppressWarnings("ArrayRecordComponent") // never compared
+    record StoredEvent(String type, Optional<Instant> occurredAt, byte[] content) {}
+
+    /** The latest events about the inquiry's transaction. */
+    List<StoredEvent> events(Inquiry inquiry);
 
     long countOpen();
 

@@ -85,6 +85,17 @@ public record Recovery(
                 mayBeImported(source, missing.event()));
     }
 
+    /** Recovers a queried state without money for the routes that take envelopes. A plugin has no use for such a copy. */
+    synchronized void recoverState(String source, Account.Target target, PaymentEvent event) {
+        List<EventRouting.Routed> tasks =
+                target.routing().route(source, event, EventRouting.Origin.RECONSTRUCTED).stream()
+                        .filter(task -> !task.payment().forwardsOriginal())
+                        .toList();
+        if (!tasks.isEmpty()) {
+            insertAll(tasks, target, request(event.content(), target, RecoveredRequests.MARK + "query"), false);
+        }
+    }
+
     public boolean mayBeImported(String source, PaymentEvent event) {
         return event.effect().isPresent()
                 && !OpeningFacts.isOpeningFact(event.eventId())

@@ -93,6 +93,11 @@ final class MemoryInquiries implements InquiryStore {
     }
 
     @Override
+    public List<StoredEvent> events(Inquiry inquiry) {
+        return List.of();
+    }
+
+    @Override
     public long countOpen() {
         return rows.stream().filter(row -> row.status == 0).count();
     }

@@ -1,0 +1,57 @@
+package tallygate.gateway.reconcile.recovery;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import tallygate.callback.PaymentEvent;
+import tallygate.callback.PaymentFacts;
+import tallygate.callback.provider.StateQuery;
+
+/** Compares a provider's response with the failures that were stored for the payment before the query. */
+record PaymentHistory(StateQuery provider, List<InquiryStore.StoredEvent> stored) {
+    boolean isFailure(PaymentEvent event) {
+        return provider.reportsFailure(event.eventType(), event.content());
+    }
+
+    private boolean isFailure(InquiryStore.StoredEvent event) {
+        return provider.reportsFailure(event.type(), event.content());
+    }
+
+    /** Whether the failure that the queried events describe has already arrived. */
+    boolean hasFailure(List<PaymentEvent> queried) {
+        return stored.stream()
+                .anyMatch(event -> isFailure(event)
+                        || queried.stream().anyMatch(state -> state.eventType().equals(event.type())));
+    }
+
+    /**
+     * A queried direct debit has the time of its creation, so the ledger would let the failure of an earlier attempt reverse it. This
+     * dates it just after that failure.
+     */
+    PaymentEvent afterFailures(PaymentEvent event) {
+        Optional<Instant> time = stored.stream()
+                .filter(this::isFailure)
+                .flatMap(failure -> failure.occurredAt().stream())
+                .max(Instant::compareTo)
+                .map(failed -> failed.plusSeconds(1));
+        if (time.isEmpty() || event.facts().basis() != PaymentFacts.Basis.LATEST_STATE) {
+            return event;
+        }
+        return new PaymentEvent(
+                event.eventId(),
+                event.eventType(),
+                event.bizType(),
+                event.bizId(),
+                event.providerTxnId(),
+                event.amount(),
+                event.amountMinor(),
+                event.currency(),
+                event.status(),
+                time,
+                event.effect(),
+                event.digest(),
+                event.content(),
+                event.hold(),
+                event.facts());
+    }
+}
