@@ -33,6 +33,7 @@ public final class AlertRules {
     private final String node;
     private final Map<String, SlidingWindow> windows = new HashMap<>();
     private volatile Limits limits = new Limits(1, Duration.ofMinutes(5), Duration.ofMinutes(1));
+    private volatile Map<String, Long> failureCaps = Map.of();
     private long evaluatedNanos;
     private boolean hasEvaluated;
 
@@ -53,6 +54,11 @@ public final class AlertRules {
 
     public void limits(Limits next) {
         limits = next;
+    }
+
+    /** Caps the failures that count for these routes, because the metric includes refusals of unwanted event types. */
+    public void failureCaps(Map<String, Long> byRoute) {
+        failureCaps = Map.copyOf(byRoute);
     }
 
     /** Evaluates the rules if the interval has elapsed. */
@@ -76,6 +82,8 @@ public final class AlertRules {
         Map<String, Double> done = increases(meters.find("tallygate.work").tag("outcome", "done"), "route", now);
         Map<String, Double> failedByRoute =
                 increases(meters.find("tallygate.work").tag("outcome", "failed"), "route", now);
+        failureCaps.forEach((route, cap) ->
+                failedByRoute.computeIfPresent(route, (_, failed) -> Math.min(failed, cap.doubleValue())));
         done.keySet().forEach(route -> failedByRoute.putIfAbsent(route, 0.0));
         failedByRoute.forEach((route, failed) -> {
             double ended = failed + done.getOrDefault(route, 0.0);

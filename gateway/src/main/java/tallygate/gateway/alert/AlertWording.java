@@ -14,6 +14,14 @@ public record AlertWording(Language language) {
     /** The fact that holds the host which a route delivers to. */
     public static final String RECEIVER = "receiver";
 
+    public static final String EVENT_TYPE = "event_type";
+
+    /** The fact that holds a line for the route's configuration. */
+    public static final String SETTING = "setting";
+
+    /** The fact that is present if the event type moves money. */
+    public static final String MOVES_MONEY = "moves_money";
+
     private Messages messages() {
         return Messages.of("alerts", language);
     }
@@ -27,6 +35,10 @@ public record AlertWording(Language language) {
     public String describe(String kind, String subject, String summary, Map<String, String> facts) {
         Messages messages = messages();
         String text = messages.has("incident." + kind) ? messages.get("incident." + kind, subject, summary) : summary;
+        String setting = facts.get(SETTING);
+        text = setting == null
+                ? text
+                : messages.get(facts.containsKey(MOVES_MONEY) ? "leave-out.money" : "leave-out", text, setting);
         String receiver = facts.getOrDefault(RECEIVER, "");
         text = receiver.isEmpty() ? text : messages.get("receiver", receiver, text);
         String waiting = facts.getOrDefault(WAITING, "");
@@ -38,7 +50,8 @@ public record AlertWording(Language language) {
         return new TreeMap<>(facts)
                 .entrySet().stream()
                         .filter(fact -> !fact.getValue().isEmpty()
-                                && !List.of(WAITING, RECEIVER).contains(fact.getKey()))
+                                && !List.of(WAITING, RECEIVER, SETTING, MOVES_MONEY)
+                                        .contains(fact.getKey()))
                         .map(fact -> {
                             String key = "fact." + fact.getKey().replace(' ', '_');
                             return messages()

@@ -129,6 +129,13 @@ final class ChannelNotifier {
         }
     }
 
+    /** A refused type is sent once, and again if it turns out to move money. */
+    private boolean needsReminder(Alert alert, SentAlert before, long nowNanos) {
+        return nowNanos - before.atNanos() >= intervals.remind().toNanos()
+                && !(alert.kind().equals(AlertKind.EVENT_TYPE_REFUSED.code())
+                        && alert.summary().equals(before.alert().summary()));
+    }
+
     /** The task-failed alert stays open for days, so it is sent again when it names another task, within half the hourly limit. */
     private boolean namesAnotherTask(Alert alert, SentAlert before, long nowNanos) {
         return alert.kind().equals(Alerts.TASK_FAILED)
@@ -163,7 +170,7 @@ final class ChannelNotifier {
                 due.add(each);
                 isGroupDue |= nowNanos - each.getValue().sinceNanos()
                         >= intervals.gather().toNanos();
-            } else if (nowNanos - before.atNanos() >= intervals.remind().toNanos()
+            } else if (needsReminder(each.getValue().alert(), before, nowNanos)
                     || namesAnotherTask(each.getValue().alert(), before, nowNanos)) {
                 due.add(each);
                 isGroupDue = true;

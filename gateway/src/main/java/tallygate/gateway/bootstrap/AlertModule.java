@@ -3,6 +3,7 @@ package tallygate.gateway.bootstrap;
 import java.net.URI;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import tallygate.callback.outbound.HttpTarget;
@@ -29,6 +30,7 @@ import tallygate.gateway.node.DatabaseHealth;
 import tallygate.gateway.node.ProcessInfo;
 import tallygate.gateway.runtime.JobScheduler;
 import tallygate.gateway.runtime.RuntimeContext;
+import tallygate.gateway.worker.RefusedTypeAlerts;
 import tallygate.gateway.worker.TaskAlerts;
 
 /** Builds the alert manager, the metric rules and the notification channels. */
@@ -38,6 +40,7 @@ final class AlertModule implements AutoCloseable {
     private final RuntimeContext runtime;
     private final AlertManager alertManager;
     private final AlertRules rules;
+    private final RefusedTypeAlerts refusedTypes;
     private final Outbound outbound;
     private final JobScheduler jobs;
     private final DatabaseHealth database;
@@ -46,6 +49,7 @@ final class AlertModule implements AutoCloseable {
         this.runtime = runtime;
         this.alertManager = new AlertManager(runtime.alerts(), runtime.nanos(), runtime.meters());
         this.rules = new AlertRules(alertManager, runtime.meters(), runtime.nanos(), ProcessInfo.nodeName());
+        this.refusedTypes = new RefusedTypeAlerts(alertManager);
         this.outbound = runtime.outbound();
         configure(config);
         this.database = new DatabaseHealth(alertManager, runtime.nanos());
@@ -74,22 +78,28 @@ final class AlertModule implements AutoCloseable {
     /** Adds what needs the database: coordination with other nodes, and the alerts about tasks. */
     void open(MySqlStores stores, long incarnation) {
         alertManager.share(stores.alertLedger(incarnation));
-        var taskAlerts = new TaskAlerts(stores.taskHealth(), stores.admin(), alertManager);
+        var health = stores.taskHealth();
+        var taskAlerts = new TaskAlerts(health, stores.admin(), alertManager);
         var money = new WaitingMoney(stores.backoff(), stores.operations());
         jobs.schedule("task-alerts", TaskAlerts.INTERVAL, () -> {
             taskAlerts.update();
+            refusedTypes.update(health.refusedTypes(), taskAlerts.failing());
+            rules.failureCaps(health.recentFailures());
             money.addTo(alertManager);
         });
     }
 
     void configure(GatewayConfig gateway) {
         Map<String, String> receivers = new HashMap<>();
+        Map<String, List<String>> events = new HashMap<>();
         gateway.routes().forEach((name, route) -> {
+            events.put(name, route.events());
             if (route.handler() instanceof HttpHandlerConfig http) {
                 receivers.put(name, HttpTarget.of(http.url()).shown().split("/", -1)[2]);
             }
         });
         alertManager.receivers(receivers);
+        refusedTypes.events(events);
         AlertsConfig config = gateway.alerts();
         rules.limits(new AlertRules.Limits(config.failedPercent(), config.backlogAge(), config.delay()));
         AlertText text = new AlertText(

@@ -5,13 +5,22 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 
-/** Bounded queries for tasks that need an operator's attention. */
+/** Bounded queries for tasks that need an operator's attention. Refusals of a {@link RefusedType} count only if they concern money. */
 public interface TaskHealthStore {
     /** For each route with failed tasks, the one that failed last. */
     List<TaskRow> latestFailed();
 
     /** For each route whose attempts have only failed for at least the period, a task that is still being retried. */
     List<TaskRow> failingFor(Duration period);
+
+    /** As found by the last calls of {@link #latestFailed} and {@link #failingFor}, so that a healthy route costs no query. */
+    List<RefusedType> refusedTypes();
+
+    /** Likewise, for each route with a refused type, the failures of the last ten minutes that count. */
+    Map<String, Long> recentFailures();
+
+    /** Whether the task's latest attempt is a refusal that does not count. */
+    boolean isHarmless(TaskRow task);
 
     /** @param since by the database's clock */
     boolean hasSucceededSince(String route, Instant since);

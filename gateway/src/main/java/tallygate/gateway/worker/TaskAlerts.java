@@ -2,6 +2,7 @@ package tallygate.gateway.worker;
 
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
 import tallygate.gateway.alert.Alert;
@@ -58,6 +59,11 @@ public final class TaskAlerts {
         keepWhile(OutcomeProbeJob.KIND, this::isEffectInDoubt);
     }
 
+    /** A task of each route that the last update found failing. */
+    public List<TaskRow> failing() {
+        return List.copyOf(failingRoutes.values());
+    }
+
     private static Alert taskFailed(TaskRow task) {
         return new Alert(
                 Alerts.TASK_FAILED,
@@ -72,6 +78,7 @@ public final class TaskAlerts {
         failingRoutes
                 .values()
                 .removeIf(task -> health.hasSucceededSince(task.route(), task.updatedAt())
+                        || health.isHarmless(task)
                         || tasks.find(task.id()).filter(TaskAlerts::isUnsettled).isEmpty());
         health.failingFor(FAILING_PERIOD).forEach(task -> failingRoutes.put(task.route(), task));
         alerts.replace(

@@ -93,6 +93,29 @@ class TaskAlertsTest {
     }
 
     @Test
+    void aFailedPaymentIsFoundBehindThousandsOfUnwantedEvents() {
+        insert(1, TaskStatus.FAILED, 1, 90_000);
+        insert(2, TaskStatus.SUCCESS, 1, 600);
+        RIG.execute("""
+            INSERT INTO async_task (id, route, lane, event_id, event_type, status, payment_flags, next_retry_time)
+            WITH RECURSIVE n (i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n WHERE i < 75)
+            SELECT a.i * 100 + b.i, 'orders', 1, a.i * 100 + b.i, 'unwanted', 3, 1, UTC_TIMESTAMP(3) - INTERVAL a.i MINUTE FROM n a, n b
+            """);
+        RIG.execute("""
+            INSERT INTO task_attempt (task_id, lease_epoch, outcome, refusal_status, ended_at)
+            SELECT id, 1, 'failed', 400, next_retry_time FROM async_task WHERE status = 3
+            """);
+        RIG.execute(
+                "UPDATE async_task SET event_type = 'unwanted', payment_flags = 1, effect_key = 'shop:paid:1' WHERE id"
+                        + " = 1");
+        assertThat(alerts()).containsExactly("task-failed order-1");
+        assertThat(alerts()).as("remembered").containsExactly("task-failed order-1");
+
+        set(1, TaskStatus.COMPENSATED);
+        assertThat(alerts()).isEmpty();
+    }
+
+    @Test
     void aConflictAlertsUntilItIsResolved() {
         insert(1, TaskStatus.SUCCESS, 1, 0);
         RIG.execute(

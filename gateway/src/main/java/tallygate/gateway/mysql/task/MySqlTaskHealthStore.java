@@ -8,9 +8,12 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import tallygate.gateway.mysql.jdbc.IdColumns;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
 import tallygate.gateway.mysql.jdbc.Transactor;
+import tallygate.gateway.task.RefusedType;
 import tallygate.gateway.task.TaskHealthStore;
 import tallygate.gateway.task.TaskRow;
 
@@ -35,7 +38,6 @@ public final class MySqlTaskHealthStore implements TaskHealthStore {
          WHERE t.last_outcome <> {outcome.none} AND t.wait_reason IN ({wait.none}, {wait.breaker}) AND NOT a.outcome <=> 'failed'
            AND created_at < UTC_TIMESTAMP(3) - INTERVAL ? SECOND
          ORDER BY COALESCE(a.ended_at, updated_at) DESC
-         LIMIT 1
         """;
 
     /** For a finished task next_retry_time is when it finished. One without attempts never reached the receiver. */
@@ -54,7 +56,10 @@ public final class MySqlTaskHealthStore implements TaskHealthStore {
             "SELECT 1 FROM discrepancy WHERE source = ? AND reference = ? AND kind = ? AND status ="
                     + " {discrepancy.resolved}";
 
+    private record Retried(long id, Instant failingSince) {}
+
     private final Transactor transactor;
+    private final Map<String, RouteRefusals> refusals = new ConcurrentHashMap<>();
 
     public MySqlTaskHealthStore(Transactor transactor) {
         this.transactor = transactor;
@@ -65,8 +70,15 @@ public final class MySqlTaskHealthStore implements TaskHealthStore {
         return transactor.read("latest failed tasks", session -> {
             List<TaskRow> tasks = new ArrayList<>();
             for (LaneIds.Lane lane : LaneIds.all(session)) {
-                session.prepare(LATEST_FAILED, lane.number())
-                        .forEach(row -> find(session, row.getLong("id")).ifPresent(tasks::add));
+                Optional<Long> latest =
+                        session.prepare(LATEST_FAILED, lane.number()).first(row -> row.getLong("id"));
+                RouteRefusals route = refusals(session, lane, latest.isPresent());
+                if (latest.isPresent() && !route.types().isEmpty()) {
+                    latest = route.latestFailure(session);
+                }
+                if (latest.isPresent()) {
+                    find(session, latest.get()).ifPresent(tasks::add);
+                }
             }
             return tasks;
         });
@@ -78,15 +90,58 @@ public final class MySqlTaskHealthStore implements TaskHealthStore {
             List<TaskRow> tasks = new ArrayList<>();
             for (LaneIds.Lane lane : LaneIds.all(session)) {
                 long seconds = period.toSeconds();
-                session.prepare(LATEST_RETRIED, seconds, lane.number(), lane.number(), seconds)
-                        .forEach(row -> {
-                            if (!succeededSince(session, lane.route(), row.instant("failing_since"))) {
-                                find(session, row.getLong("id")).ifPresent(tasks::add);
-                            }
-                        });
+                List<Retried> retried = session.prepare(LATEST_RETRIED, seconds, lane.number(), lane.number(), seconds)
+                        .list(row -> new Retried(row.getLong("id"), row.instant("failing_since")));
+                Set<Long> harmless = refusals(session, lane, !retried.isEmpty())
+                        .harmless(session, retried.stream().map(Retried::id).toList());
+                Optional<Retried> latest = retried.stream()
+                        .filter(task -> !harmless.contains(task.id()))
+                        .findFirst();
+                if (latest.isPresent()
+                        && !succeededSince(session, lane.route(), latest.get().failingSince())) {
+                    find(session, latest.get().id()).ifPresent(tasks::add);
+                }
             }
             return tasks;
         });
+    }
+
+    private RouteRefusals refusals(JdbcSession session, LaneIds.Lane lane, boolean hasFailures) throws SQLException {
+        RouteRefusals route = refusals.computeIfAbsent(lane.route(), _ -> new RouteRefusals(lane));
+        if (hasFailures || !route.types().isEmpty()) {
+            route.survey(session);
+        }
+        return route;
+    }
+
+    @Override
+    public List<RefusedType> refusedTypes() {
+        return refusals.values().stream()
+                .flatMap(route -> route.types().stream())
+                .toList();
+    }
+
+    @Override
+    public Map<String, Long> recentFailures() {
+        Map<String, Long> counts = new HashMap<>();
+        refusals.forEach((name, route) -> {
+            if (!route.types().isEmpty()) {
+                counts.put(name, route.recentFailures());
+            }
+        });
+        return counts;
+    }
+
+    @Override
+    public boolean isHarmless(TaskRow task) {
+        RouteRefusals route = refusals.get(task.route());
+        return route != null
+                && !transactor
+                        .read(
+                                "harmless refusal",
+                                session -> route.harmless(
+                                        session, List.of(task.id().value())))
+                        .isEmpty();
     }
 
     @Override

@@ -1,0 +1,246 @@
+package tallygate.gateway.mysql.task;
+
+import java.sql.SQLException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import tallygate.gateway.mysql.encryption.PaymentColumns;
+import tallygate.gateway.mysql.jdbc.Batches;
+import tallygate.gateway.mysql.jdbc.JdbcSession;
+import tallygate.gateway.mysql.jdbc.MultiRowSql;
+import tallygate.gateway.mysql.jdbc.Row;
+import tallygate.gateway.task.EffectKeys;
+import tallygate.gateway.task.PaymentInfo;
+import tallygate.gateway.task.RefusedType;
+
+/**
+ * Finds the {@link RefusedType}s of one route. Their refusals are <em>expected</em> unless they concern money. No index has the event
+ * type, so it reads bounded windows of the due index and remembers the result. Thread-safe.
+ */
+final class RouteRefusals {
+    /** The longer a survey is, the longer its result is used. */
+    private static final Duration REST_PER_ROW = Duration.ofMillis(10);
+
+    /** Covers calls that overlap the end of an outage. */
+    private static final Duration OUTAGE_MARGIN = Duration.ofSeconds(10);
+
+    /** A task's time is set before its commit, so incremental reads overlap. */
+    private static final Duration COMMIT_MARGIN = Duration.ofSeconds(30);
+
+    private static final Duration RATIO_WINDOW = Duration.ofMinutes(10);
+    private static final int WINDOW = 5_000;
+
+    private static final String SELECT = """
+        SELECT id, event_type, biz_type, next_retry_time, payment_flags, payment_facts, status = {task.failed} AS is_failed,
+               effect_key IS NOT NULL OR effect_of IS NOT NULL AS has_effect,
+               wait_reason = {wait.order} AND attempts = 0 AND created_at < UTC_TIMESTAMP(3) - INTERVAL 1 MINUTE AS is_blocked,
+               (SELECT ended_at FROM task_attempt WHERE task_id = t.id AND refusal_status > 0 ORDER BY lease_epoch LIMIT 1) AS first_refused,
+               (SELECT ended_at FROM task_attempt WHERE task_id = t.id AND refusal_status > 0 ORDER BY lease_epoch DESC LIMIT 1) AS last_refused,
+               COALESCE((SELECT refusal_status > 0 FROM task_attempt WHERE task_id = t.id ORDER BY lease_epoch DESC LIMIT 1), 0) AS is_refused
+          FROM async_task t
+        """;
+
+    private static final MultiRowSql BY_ID = MultiRowSql.of(SELECT + "FORCE INDEX (PRIMARY) WHERE id IN ((…))", "?");
+
+    /** One statement, so that a task which changes its status is not missed. */
+    private static final String UNSETTLED = List.of("{task.pending}", "{task.processing}", "{task.failed}").stream()
+            .map(status -> "(" + SELECT + "FORCE INDEX (k_due) WHERE status = " + status
+                    + " AND lane = ? ORDER BY next_retry_time DESC LIMIT " + WINDOW + ")")
+            .collect(Collectors.joining(" UNION ALL "));
+
+    private static final String FAILED_PAGE = SELECT + """
+         FORCE INDEX (k_due)
+         WHERE status = {task.failed} AND lane = ? AND next_retry_time BETWEEN ? AND ? AND (next_retry_time < ? OR id < ?)
+         ORDER BY next_retry_time DESC, id DESC
+         LIMIT 200
+        """;
+
+    private static final String SUCCESS_BETWEEN = """
+        SELECT 1 FROM async_task FORCE INDEX (k_due)
+         WHERE status = {task.success} AND lane = ? AND next_retry_time > ? AND next_retry_time < ? AND attempts > 0
+         LIMIT 1
+        """;
+
+    private static final String ACCEPTED_TYPES = """
+        SELECT DISTINCT event_type
+          FROM (SELECT event_type, attempts FROM async_task FORCE INDEX (k_due)
+                 WHERE status = {task.success} AND lane = ? AND next_retry_time > ?
+                 ORDER BY next_retry_time DESC LIMIT 20000) t
+         WHERE attempts > 0
+        """;
+
+    /** @param isRefused its latest attempt was */
+    private record Delivery(
+            long id,
+            String type,
+            Instant time,
+            boolean isFailed,
+            boolean isBlocked,
+            boolean isRefused,
+            boolean movesMoney,
+            List<Instant> refusals) {}
+
+    private final LaneIds.Lane lane;
+    private final Set<String> accepted = new HashSet<>();
+    private Instant acceptedReadUntil = Instant.EPOCH;
+    private Instant nextSurvey = Instant.EPOCH;
+    private Set<RefusedType> types = Set.of();
+    private boolean hasBlocked;
+    private long recentFailures;
+    private Instant failedReadUntil = Instant.EPOCH;
+    private Optional<Delivery> latestFailure = Optional.empty();
+
+    RouteRefusals(LaneIds.Lane lane) {
+        this.lane = lane;
+    }
+
+    synchronized Set<RefusedType> types() {
+        return types;
+    }
+
+    /** The unexpected failures of the last ten minutes. */
+    synchronized long recentFailures() {
+        return recentFailures;
+    }
+
+    /** Brings {@link #types} up to date, if that is due. */
+    synchronized void survey(JdbcSession session) throws SQLException {
+        Instant now = now(session);
+        if (now.isBefore(nextSurvey)) {
+            return;
+        }
+        List<Delivery> unsettled = session.prepare(UNSETTLED, lane.number(), lane.number(), lane.number())
+                .list(RouteRefusals::read);
+        Set<RefusedType> found = new HashSet<>();
+        for (List<Delivery> ofType : unsettled.stream()
+                .collect(Collectors.groupingBy(Delivery::type))
+                .values()) {
+            String type = ofType.getFirst().type();
+            if (!type.isEmpty() && !accepted.contains(type) && isRefusedByWorkingReceiver(session, ofType)) {
+                found.add(new RefusedType(lane.route(), type, ofType.stream().anyMatch(Delivery::movesMoney)));
+            }
+        }
+        if (!found.isEmpty()) {
+            accepted.addAll(session.prepare(ACCEPTED_TYPES, lane.number(), acceptedReadUntil)
+                    .list(row -> row.getString("event_type")));
+            acceptedReadUntil = now.minus(COMMIT_MARGIN);
+            found.removeIf(refused -> accepted.contains(refused.type()));
+        }
+        if (!found.equals(types)) {
+            types = Set.copyOf(found);
+            forgetFailures();
+        }
+        hasBlocked = unsettled.stream().anyMatch(Delivery::isBlocked);
+        recentFailures = unsettled.stream()
+                .filter(task ->
+                        task.isFailed() && !isExpected(task) && task.time().isAfter(now.minus(RATIO_WINDOW)))
+                .count();
+        nextSurvey = now.plus(REST_PER_ROW.multipliedBy(unsettled.size()));
+    }
+
+    /** A broken receiver sends the same responses, so it takes a success between two refusals. */
+    private boolean isRefusedByWorkingReceiver(JdbcSession session, List<Delivery> ofType) throws SQLException {
+        List<Instant> refusals =
+                ofType.stream().flatMap(task -> task.refusals().stream()).toList();
+        return !refusals.isEmpty()
+                && (isKnown(ofType.getFirst().type())
+                        || session.prepare(
+                                        SUCCESS_BETWEEN,
+                                        lane.number(),
+                                        Collections.min(refusals),
+                                        Collections.max(refusals).minus(OUTAGE_MARGIN))
+                                .exists());
+    }
+
+    /** Those of the tasks that say nothing about the route's health. Empty while deliveries wait for their turn behind others. */
+    synchronized Set<Long> harmless(JdbcSession session, List<Long> ids) throws SQLException {
+        if (types.isEmpty() || hasBlocked) {
+            return Set.of();
+        }
+        return Batches.list(session, BY_ID, ids, RouteRefusals::read).stream()
+                .filter(this::isExpected)
+                .map(Delivery::id)
+                .collect(Collectors.toSet());
+    }
+
+    /** The latest unexpected failure, however many expected ones follow it. Those are not read again. */
+    synchronized Optional<Long> latestFailure(JdbcSession session) throws SQLException {
+        List<Delivery> known = latestFailure.stream().toList();
+        if (!known.equals(
+                Batches.list(session, BY_ID, known.stream().map(Delivery::id).toList(), RouteRefusals::read))) {
+            forgetFailures();
+        }
+        Instant now = now(session);
+        List<Delivery> page = failedBefore(session, now, Long.MAX_VALUE);
+        while (!page.isEmpty() && page.stream().allMatch(this::isExpected)) {
+            page = failedBefore(session, page.getLast().time(), page.getLast().id());
+        }
+        latestFailure =
+                page.stream().filter(task -> !isExpected(task)).findFirst().or(() -> latestFailure);
+        failedReadUntil = now.minus(COMMIT_MARGIN);
+        return latestFailure.map(Delivery::id);
+    }
+
+    private List<Delivery> failedBefore(JdbcSession session, Instant time, long id) throws SQLException {
+        return session.prepare(FAILED_PAGE, lane.number(), failedReadUntil, time, time, id)
+                .list(RouteRefusals::read);
+    }
+
+    private void forgetFailures() {
+        failedReadUntil = Instant.EPOCH;
+        latestFailure = Optional.empty();
+    }
+
+    private boolean isKnown(String type) {
+        return types.stream().anyMatch(refused -> refused.type().equals(type));
+    }
+
+    private boolean isExpected(Delivery task) {
+        return task.isRefused() && !task.movesMoney() && isKnown(task.type());
+    }
+
+    private static Instant now(JdbcSession session) throws SQLException {
+        return session.prepare("SELECT UTC_TIMESTAMP(3) AS now").one(row -> row.instant("now"));
+    }
+
+    private static Delivery read(Row row) throws SQLException {
+        PaymentInfo payment = payment(row);
+        boolean movesMoney = !payment.isTracked()
+                || payment.announcesMoney()
+                || payment.isFollowUp()
+                || row.getString("biz_type").equals("dispute")
+                || EffectKeys.kind(":" + payment.ledger().effect())
+                        .map(kind -> kind.sign() != 0)
+                        .orElse(row.getBoolean("has_effect"));
+        List<Instant> refusals = new ArrayList<>();
+        // A route's events setting does not apply to the tasks that a shop inserts.
+        if (payment.isTracked()) {
+            row.optionalInstant("first_refused").ifPresent(refusals::add);
+            row.optionalInstant("last_refused").ifPresent(refusals::add);
+        }
+        return new Delivery(
+                row.getLong("id"),
+                row.getString("event_type"),
+                row.instant("next_retry_time"),
+                row.getBoolean("is_failed"),
+                row.getBoolean("is_blocked"),
+                row.getBoolean("is_refused"),
+                movesMoney,
+                refusals);
+    }
+
+    /** A damaged row must not stop the alerts. It counts as untracked, so its failure is never expected. */
+    private static PaymentInfo payment(Row row) throws SQLException {
+        try {
+            return PaymentColumns.read(row);
+        } catch (IllegalArgumentException _) {
+            return PaymentInfo.NONE;
+        }
+    }
+}
