@@ -19,6 +19,7 @@ import tallygate.config.source.Origin;
 import tallygate.config.source.Placeholders;
 import tallygate.config.source.Problems;
 import tallygate.config.source.YamlReader;
+import tallygate.config.value.Secret;
 
 /** Reads the file, applies environment overrides, resolves placeholders and builds the records. */
 final class ConfigLoader {
@@ -30,7 +31,7 @@ final class ConfigLoader {
 
     Loading load(Path file) {
         var problems = new Problems();
-        return build(read(file, problems), problems);
+        return build(read(file, problems), folderOf(file), problems);
     }
 
     Loading loadWithoutSecrets(Path file, Problems unavailable) {
@@ -40,12 +41,12 @@ final class ConfigLoader {
         var problems = new Problems();
         found.inOrder()
                 .forEach(problem -> (standIns.hasReplaced(problem.path()) ? unavailable : problems).add(problem));
-        return build(tree, problems);
+        return build(tree, folderOf(file), problems);
     }
 
     Loading parse(String yaml, Path folder) {
         var problems = new Problems();
-        return build(resolve(yaml.getBytes(StandardCharsets.UTF_8), folder, problems), problems);
+        return build(resolve(yaml.getBytes(StandardCharsets.UTF_8), folder, problems), folder, problems);
     }
 
     Optional<GatewayLocation> locate(Path file, Problems relevant) {
@@ -73,8 +74,7 @@ final class ConfigLoader {
     private Node read(Path file, Problems problems) {
         String reason;
         try (InputStream in = Files.newInputStream(file)) {
-            Path folder = file.toAbsolutePath().getParent();
-            return resolve(in.readNBytes(YamlReader.BYTES_MAX + 1), folder == null ? Path.of("/") : folder, problems);
+            return resolve(in.readNBytes(YamlReader.BYTES_MAX + 1), folderOf(file), problems);
         } catch (NoSuchFileException e) {
             reason = "does not exist";
         } catch (AccessDeniedException e) {
@@ -95,7 +95,29 @@ final class ConfigLoader {
         return new Placeholders(folder, environment, problems).fill(overridden);
     }
 
-    private static Loading build(Node filled, Problems problems) {
+    private static Path folderOf(Path file) {
+        Path folder = file.toAbsolutePath().getParent();
+        return folder == null ? Path.of("/") : folder;
+    }
+
+    /** Does not read the configuration file again, which may have been edited since. */
+    private Optional<Secret> rereadDatabasePassword(Node root, Path folder) {
+        Optional<Node> password = member(root, "database").flatMap(database -> member(database, "password"));
+        if (!(password.orElse(null) instanceof Node.Scalar scalar) || scalar.isNothing()) {
+            return Optional.empty();
+        }
+        Node filled = new Placeholders(folder, environment, new Problems())
+                .fill(Node.Scalar.of(scalar.written(), scalar.origin()));
+        return filled instanceof Node.Scalar value ? Optional.of(new Secret(value.text())) : Optional.empty();
+    }
+
+    private static Optional<Node> member(Node node, String key) {
+        return node instanceof Node.Mapping mapping
+                ? Optional.ofNullable(mapping.members().get(key)).map(Node.Member::value)
+                : Optional.empty();
+    }
+
+    private Loading build(Node filled, Path folder, Problems problems) {
         if (filled instanceof Node.Broken) {
             return new Loading.Broken(problems.inOrder(), List.of());
         }
@@ -104,7 +126,7 @@ final class ConfigLoader {
         if (problems.isEmpty()) {
             return new Loading.Loaded(
                     config,
-                    new EffectiveConfig(reading.settings()),
+                    new EffectiveConfig(reading.settings(), () -> rereadDatabasePassword(filled, folder)),
                     reading.warnings().inOrder());
         }
         return new Loading.Broken(problems.inOrder(), intact(config, problems));

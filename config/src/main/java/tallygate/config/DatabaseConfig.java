@@ -41,8 +41,10 @@ public record DatabaseConfig(
             Key.optional("database.url", JdbcUrl.KIND).atRestart();
     private static final Key<String> USERNAME =
             Key.optional("database.username", Kinds.line(128)).atRestart();
+    /** Not compared between nodes, since each follows a rotation in its own time. */
     private static final Key<Secret> PASSWORD =
-            Key.optional("database.password", Kinds.secretOrEmpty()).atRestart();
+            Key.optional("database.password", Kinds.secretOrEmpty()).ofNode();
+
     private static final Key<Integer> POOL_SIZE =
             Key.of("database.pool-size", Kinds.integer(2, 500)).or("10").atRestart();
     private static final Key<Integer> WRITERS =
@@ -91,6 +93,21 @@ public record DatabaseConfig(
 
     public boolean isEmbedded() {
         return location instanceof Location.Embedded;
+    }
+
+    /** Takes the password of {@code next}, unless it is that of another user or server. */
+    DatabaseConfig withLivePartsOf(DatabaseConfig next) {
+        return hasAccountOf(next)
+                ? new DatabaseConfig(
+                        next.location, poolSize, writers, connectTimeout, statementTimeout, acceptedFindings)
+                : this;
+    }
+
+    boolean hasAccountOf(DatabaseConfig other) {
+        return location instanceof Location.External own
+                && other.location instanceof Location.External theirs
+                && own.url().equals(theirs.url())
+                && own.username().equals(theirs.username());
     }
 
     static DatabaseConfig from(Section section) {

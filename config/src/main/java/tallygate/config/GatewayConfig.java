@@ -118,7 +118,7 @@ public record GatewayConfig(
                 reloaded.limits().withAnswerDeadlineOf(server.callbacks().limits()));
         return new GatewayConfig(
                 new ServerConfig(callbacks, server.management(), next.server.drain(), server.warmUp()),
-                database,
+                database.withLivePartsOf(next.database),
                 dataDir,
                 mode,
                 next.endpoints,

@@ -31,11 +31,19 @@ public sealed interface Reloading {
         if (!problems.isEmpty()) {
             return new Refused(problems);
         }
+        // The password of another user or server waits for the restart with them.
+        EffectiveConfig applied =
+                running.config().database().hasAccountOf(next.config().database())
+                        ? next.effective()
+                        : next.effective().withDatabasePasswordOf(running.effective());
+        ReloadPlan plan = running.effective().planTo(applied);
+        List<ReloadPlan.Change> restart = new ArrayList<>(plan.restart());
+        restart.addAll(applied.planTo(next.effective()).live());
         var mixed = new Loading.Loaded(
                 running.config().withLivePartsOf(next.config()),
-                running.effective().reloaded(next.effective()),
+                running.effective().reloaded(applied),
                 next.warnings());
-        return new Ready(mixed, running.effective().planTo(next.effective()));
+        return new Ready(mixed, new ReloadPlan(plan.live(), restart));
     }
 
     private static Problem needsRestart(String path, String text) {

@@ -29,6 +29,7 @@ enum Fault {
     CUT_BEFORE_COMMIT(Part.NETWORK),
     CUT_AFTER_COMMIT(Part.NETWORK),
     SILENT_COMMIT(Part.NETWORK),
+    ORPHANED_BOOKING(Part.NETWORK),
     SLOW_NETWORK(Part.NETWORK),
     LOSING_NETWORK(Part.NETWORK),
     HALF_OPEN_NETWORK(Part.NETWORK),
@@ -135,6 +136,10 @@ enum Fault {
             case CUT_BEFORE_COMMIT -> cut(world, Cut.BEFORE);
             case CUT_AFTER_COMMIT -> cut(world, Cut.AFTER);
             case SILENT_COMMIT -> cut(world, Cut.SILENT);
+            case ORPHANED_BOOKING -> {
+                world.proxy.vanishBeforeCommitOf("pi_");
+                yield world.proxy::heal;
+            }
             case SLOW_NETWORK -> network(world, State.SLOW);
             case LOSING_NETWORK -> network(world, State.LOSING);
             case HALF_OPEN_NETWORK -> network(world, State.HANGING);

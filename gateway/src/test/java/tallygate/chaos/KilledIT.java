@@ -109,6 +109,21 @@ class KilledIT {
     }
 
     @Test
+    void deliversThePaymentOfANodeThatVanishedWhileBookingIt() throws Exception {
+        String event = Sender.newId();
+        proxy.vanishBeforeCommitOf("pi_");
+        assertThat(sender.send(gateway, event).status()).isEqualTo(200);
+        await().atMost(SOON).until(proxy::hasBroken);
+        gateway.kill(Kill.JVM);
+        assertThat(rows(event, " AND attempts = 0 FOR UPDATE SKIP LOCKED"))
+                .as("the server still holds the lock")
+                .isZero();
+        gateway.startAgain();
+        await().atMost(Duration.ofMinutes(1)).until(() -> rows(event, " AND status = 2") == 1);
+        assertThat(applied(event)).isOne();
+    }
+
+    @Test
     @Tag("F-41")
     void failsAPoisonTaskAndCompletesTheOthers() throws Exception {
         business.be(Business.Manner.HANGS);

@@ -31,6 +31,7 @@ import tallygate.gateway.admin.Management.Reload;
 import tallygate.gateway.bootstrap.factory.ClientOptionsLoader;
 import tallygate.gateway.bootstrap.factory.ConfiguredAccounts;
 import tallygate.gateway.bootstrap.factory.ConfiguredBookingContext;
+import tallygate.gateway.bootstrap.factory.DatabaseSource;
 import tallygate.gateway.bootstrap.factory.EndpointBindings;
 import tallygate.gateway.bootstrap.factory.EndpointFactory;
 import tallygate.gateway.bootstrap.factory.ForwardingFactory;
@@ -137,6 +138,7 @@ public final class Gateway {
     /** Starts listening. Callbacks get a retry response until {@link #open()} has leased a node number. */
     public static Gateway listen(
             Loading.Loaded loaded, EndpointBindings bindings, MySqlStores stores, RuntimeContext runtime) {
+        DatabaseSource.followPassword(loaded, stores);
         Gateway gateway = new Gateway(loaded, bindings, stores, runtime);
         gateway.start();
         return gateway;
@@ -284,11 +286,16 @@ public final class Gateway {
         if (!fileProblems.isEmpty()) {
             return rejectReload(fileProblems);
         }
+        Reloading reloading = loaded.reload(valid);
+        if (reloading instanceof Reloading.Ready ready) {
+            // First, because the next check needs the database, which may already refuse the old password.
+            DatabaseSource.followPassword(ready.running(), stores);
+        }
         List<String> changed = SagaDefinitionFactory.changedAtReload(stores, valid.config());
         if (!changed.isEmpty()) {
             return rejectReload(changed);
         }
-        return switch (loaded.reload(valid)) {
+        return switch (reloading) {
             case Reloading.Refused(var problems) -> rejectReload(problems);
             case Reloading.Ready(var running, var plan) -> applyReload(running, plan, bindings);
         };

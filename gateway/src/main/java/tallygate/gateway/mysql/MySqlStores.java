@@ -169,6 +169,11 @@ public final class MySqlStores implements AutoCloseable {
         return new MySqlStores(settings, wrapping, nanos);
     }
 
+    /** See {@link ConnectionFactory#usePassword}. */
+    public void usePassword(String configured, Supplier<Optional<String>> reread) {
+        connector.usePassword(configured, reread);
+    }
+
     public PayloadVault vault() {
         return new MySqlPayloadVault(pool, keys, cipher);
     }
@@ -196,14 +201,14 @@ public final class MySqlStores implements AutoCloseable {
                 openDedicated(writer, settings.writerTimeout()), lanes, newIds, cipher, liveAccounts);
     }
 
-    /** The same, but it also books those events before it returns. */
-    public IntakeStore intake(String writer, Supplier<TaskId> newIds, BookingContext context) {
-        return new BookingIntakeStore(webhookIntake(writer, newIds), payments(context, newIds));
+    /** The same, but it also books those events before it returns, for routes with default settings. */
+    public IntakeStore intake(String writer, Supplier<TaskId> newIds) {
+        return new BookingIntakeStore(webhookIntake(writer, newIds), payments(BookingContext.NONE, newIds));
     }
 
-    /** The same for routes with default settings. */
-    public IntakeStore intake(String writer, Supplier<TaskId> newIds) {
-        return intake(writer, newIds, BookingContext.NONE);
+    /** An intake store on the pool, which books recovered events before it returns. */
+    public IntakeStore recoveryIntake(Supplier<TaskId> newIds, BookingContext context) {
+        return new BookingIntakeStore(shopIntake(newIds), payments(context, newIds));
     }
 
     /** A work store with two dedicated connections. */
@@ -447,6 +452,11 @@ public final class MySqlStores implements AutoCloseable {
 
     public MySqlAccounts accounts() {
         return new MySqlAccounts(pool);
+    }
+
+    /** Connections that are kept outside the pool. */
+    public int dedicatedConnections() {
+        return dedicated.size();
     }
 
     /** Connections of the pool that are in use now. */

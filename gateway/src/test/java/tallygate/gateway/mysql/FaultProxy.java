@@ -9,6 +9,7 @@ import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 
 /**
@@ -23,6 +24,10 @@ public final class FaultProxy implements AutoCloseable {
         AFTER,
         SILENT,
         UNANSWERED,
+        /** The server gets half of the request, and then silence. */
+        MID_REQUEST,
+        /** Nobody reads the result, so a large one blocks the server. */
+        MID_RESULT,
         DEADLOCK,
         LOCK_WAIT
     }
@@ -30,11 +35,12 @@ public final class FaultProxy implements AutoCloseable {
     /** COM_QUERY with this text. */
     private static final byte[] ROLLBACK = "\011\0\0\0\003ROLLBACK".getBytes(StandardCharsets.US_ASCII);
 
-    private record Plan(Cut cut, String text, int times) {
-        static final Plan NOTHING = new Plan(Cut.NOWHERE, "", 0);
+    /** @param after what the same transaction must have sent before */
+    private record Plan(Cut cut, String text, int times, String after) {
+        static final Plan NOTHING = new Plan(Cut.NOWHERE, "", 0, "");
 
         Plan next() {
-            return times == 1 ? NOTHING : new Plan(cut, text, times - 1);
+            return times == 1 ? NOTHING : new Plan(cut, text, times - 1, after);
         }
     }
 
@@ -60,7 +66,12 @@ public final class FaultProxy implements AutoCloseable {
     }
 
     public void breakAt(Cut cut, String text, int times) {
-        plan.set(new Plan(cut, text, times));
+        plan.set(new Plan(cut, text, times, ""));
+    }
+
+    /** Goes silent at the commit of the next transaction that sends the text. The server is not told, and keeps its locks. */
+    public void vanishBeforeCommitOf(String text) {
+        plan.set(new Plan(Cut.SILENT, "COMMIT", 1, text));
     }
 
     public void heal() {
@@ -100,13 +111,18 @@ public final class FaultProxy implements AutoCloseable {
         try {
             InputStream in = client.getInputStream();
             OutputStream out = server.getOutputStream();
+            var isMarked = new AtomicBoolean();
             for (int n = in.read(buffer); n >= 0; n = in.read(buffer)) {
-                Cut cut = cutOf(buffer, n);
+                Cut cut = cutOf(buffer, n, isMarked);
                 if (cut == Cut.BEFORE) {
                     break;
                 }
                 if (cut != Cut.NOWHERE) {
                     broken.set(cut);
+                }
+                if (cut == Cut.MID_REQUEST || cut == Cut.MID_RESULT) {
+                    out.write(buffer, 0, cut == Cut.MID_REQUEST ? n / 2 : n);
+                    return;
                 }
                 if (isRollback(broken.get())) {
                     out.write(ROLLBACK);
@@ -130,7 +146,7 @@ public final class FaultProxy implements AutoCloseable {
             OutputStream out = client.getOutputStream();
             for (int n = in.read(buffer); n >= 0; n = in.read(buffer)) {
                 Cut cut = broken.get();
-                if (cut == Cut.AFTER) {
+                if (cut == Cut.AFTER || cut == Cut.MID_RESULT) {
                     break;
                 }
                 if (isRollback(cut)) {
@@ -143,7 +159,9 @@ public final class FaultProxy implements AutoCloseable {
         } catch (IOException _) {
             // The other side is gone too.
         } finally {
-            close(client, server);
+            if (broken.get() != Cut.MID_RESULT) {
+                close(client, server);
+            }
         }
     }
 
@@ -164,11 +182,16 @@ public final class FaultProxy implements AutoCloseable {
         return packet;
     }
 
-    private Cut cutOf(byte[] buffer, int length) {
+    private Cut cutOf(byte[] buffer, int length, AtomicBoolean isMarked) {
         Plan now = plan.get();
         // The session's isolation level contains "COMMIT" too.
         String text = new String(buffer, 0, length, StandardCharsets.ISO_8859_1).replace("READ COMMITTED", "");
-        if (now.cut() == Cut.NOWHERE || !text.contains(now.text()) || !plan.compareAndSet(now, now.next())) {
+        boolean applies = isMarked.get() || text.contains(now.after());
+        isMarked.set(applies && !now.after().isEmpty() && !text.contains("COMMIT"));
+        if (now.cut() == Cut.NOWHERE
+                || !applies
+                || !text.contains(now.text())
+                || !plan.compareAndSet(now, now.next())) {
             return Cut.NOWHERE;
         }
         return now.cut();

@@ -7,10 +7,13 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import tallygate.config.DatabaseConfig;
 import tallygate.config.GatewayConfig;
+import tallygate.config.Loading;
+import tallygate.config.value.Secret;
 import tallygate.gateway.embedded.DataDirLock;
 import tallygate.gateway.embedded.EmbeddedDatabase;
 import tallygate.gateway.embedded.EmbeddedSettings;
 import tallygate.gateway.embedded.Progress;
+import tallygate.gateway.mysql.MySqlStores;
 import tallygate.gateway.mysql.jdbc.DatabaseSettings;
 
 /** The database to use: an external server, or an embedded one that starts and stops with this process. */
@@ -56,6 +59,14 @@ public final class DatabaseSource implements AutoCloseable {
                         external.password().reveal()));
             case DatabaseConfig.Location.Embedded _ -> Optional.empty();
         };
+    }
+
+    /** Has new connections use this configuration's password, and read its file again when the server refuses it. */
+    public static void followPassword(Loading.Loaded loaded, MySqlStores stores) {
+        external(loaded.config())
+                .ifPresent(settings -> stores.usePassword(
+                        settings.password(),
+                        () -> loaded.effective().rereadDatabasePassword().map(Secret::reveal)));
     }
 
     private static DatabaseSettings settings(GatewayConfig config, String url, String username, String password) {

@@ -59,8 +59,7 @@ public final class ReconciliationFactory {
                 runtime.clock());
     }
 
-    /** @param writer names the connection that stores recovered events */
-    public Reconciliation reconciliation(String writer) {
+    public Reconciliation reconciliation() {
         var notifier = new ReconciliationNotifier(
                 stores.inquiries(),
                 runtime.alerts(),
@@ -69,17 +68,17 @@ public final class ReconciliationFactory {
         return new Reconciliation(
                 stores.reconciliation(),
                 stores.payments(ConfiguredBookingContext.of(config, bindings), newIds),
-                recovery(writer),
+                recovery(),
                 providerClients(),
                 notifier);
     }
 
-    public StatementFetcher fetcher(String writer) {
+    public StatementFetcher fetcher() {
         return new StatementFetcher(
                 stores.fetches(),
                 stores.statements(),
                 importer(),
-                reconciliation(writer),
+                reconciliation(),
                 runtime.queryTools(),
                 runtime.alerts(),
                 config.get().dataDir().resolve("statements"));
@@ -87,18 +86,11 @@ public final class ReconciliationFactory {
 
     public StatementService statementService() {
         return new LocalStatementService(
-                accounts,
-                importer(),
-                reconciliation("reconcile-api"),
-                fetcher("fetch-api"),
-                stores,
-                uploadFolder(config.get()),
-                runtime);
+                accounts, importer(), reconciliation(), fetcher(), stores, uploadFolder(config.get()), runtime);
     }
 
     public GapCheck gapCheck() {
-        return new GapCheck(
-                stores.gaps(), recovery("gap-check"), stores.discrepancies(), providerClients(), runtime.clock());
+        return new GapCheck(stores.gaps(), recovery(), stores.discrepancies(), providerClients(), runtime.clock());
     }
 
     public StuckEntriesJob stuckEntries() {
@@ -119,7 +111,7 @@ public final class ReconciliationFactory {
         return new InquiryProcessor(
                 new InquiryProcessor.Stores(
                         stores.inquiries(), stores.statements(), stores.discrepancies(), stores.gaps()),
-                recovery("questioner"),
+                recovery(),
                 providerClients(),
                 this::schedule,
                 this::enqueueDownload);
@@ -141,9 +133,9 @@ public final class ReconciliationFactory {
                                 report.transaction())));
     }
 
-    private Recovery recovery(String writer) {
+    private Recovery recovery() {
         return new Recovery(
-                stores.intake(writer, newIds, ConfiguredBookingContext.of(config, bindings)),
+                stores.recoveryIntake(newIds, ConfiguredBookingContext.of(config, bindings)),
                 newIds,
                 config.get().dedup().memory(),
                 runtime.clock(),

@@ -141,7 +141,7 @@ public final class MaintenanceJobs implements AutoCloseable {
                 CoverageJob.INTERVAL,
                 () -> isLoadingHistory.getAsBoolean() ? NextRun.after(CoverageJob.INTERVAL) : coverage.run());
         var folders = new StatementFolderJob(
-                config, accounts::account, factory.importer(), factory.reconciliation("reconcile"), stores, runtime);
+                config, accounts::account, factory.importer(), factory.reconciliation(), stores, runtime);
         startLong("statement-folders", POLL_INTERVAL, () -> {
             folders.round();
             return NextRun.after(POLL_INTERVAL);
@@ -149,16 +149,16 @@ public final class MaintenanceJobs implements AutoCloseable {
         startLong(
                 "statement-download",
                 StatementDownloadJob.INTERVAL,
-                new StatementDownloadJob(accounts, factory.fetcher("fetch"), runtime.alerts())::run);
+                new StatementDownloadJob(accounts, factory.fetcher(), runtime.alerts())::run);
         startLong(
                 "payment-inquiry",
                 InquiryJob.INTERVAL,
                 new InquiryJob(factory.inquiryProcessor(), stores.inquiries(), runtime.meters())::run);
         var deliveries = new ApprovedDeliveriesJob(
-                stores.reconciliation().reports(), accounts::account, factory.reconciliation("approved-deliveries"));
+                stores.reconciliation().reports(), accounts::account, factory.reconciliation());
         startLong("approved-deliveries", ApprovedDeliveriesJob.INTERVAL, deliveries::run);
         var days = new WaitingDaysJob(
-                stores.reconciliation(), accounts::account, factory.reconciliation("waiting-days"), runtime.clock());
+                stores.reconciliation(), accounts::account, factory.reconciliation(), runtime.clock());
         startLong("waiting-days", WaitingDaysJob.INTERVAL, days::run);
         var discrepancies = new OpenDiscrepanciesJob(stores.discrepancies(), runtime.alerts(), runtime.meters());
         jobs.schedule("open-discrepancies", OpenDiscrepanciesJob.INTERVAL, discrepancies::run);

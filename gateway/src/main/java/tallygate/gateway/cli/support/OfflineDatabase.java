@@ -93,6 +93,7 @@ public final class OfflineDatabase implements AutoCloseable {
         EndpointBindings bindings = EndpointBindings.of(complete, own.providers());
         OfflineDatabase database = connect(loaded.config(), bindings, progress);
         database.unavailable = unavailable;
+        DatabaseSource.followPassword(loaded, database.stores);
         try {
             database.stores.migrate();
             Optional<String> fault = database.stores.vault().prepare();

@@ -8,7 +8,10 @@ import java.sql.Statement;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Properties;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -26,10 +29,12 @@ public final class ConnectionFactory {
 
     private final DatabaseSettings settings;
     private final List<String> urls;
+    private final RotatingPassword password;
     private volatile int currentHost;
 
     public ConnectionFactory(DatabaseSettings settings) {
         this.settings = settings;
+        this.password = new RotatingPassword(settings.password());
         Matcher list = HOST_LIST.matcher(settings.url());
         this.urls = list.matches()
                 ? Stream.of(list.group(1).split(","))
@@ -38,14 +43,35 @@ public final class ConnectionFactory {
                 : List.of(settings.url());
     }
 
-    /** Tries the last writable host first, so that a former primary that restarts writable does not win the traffic back. */
+    /**
+     * Sets the password of new connections.
+     *
+     * @param reread called after a refused login; empty if the password cannot be read now
+     */
+    public void usePassword(String configured, Supplier<Optional<String>> reread) {
+        password.replace(configured, reread);
+    }
+
+    /** Opens a connection, and keeps it alive until it is closed. */
     public Connection connect(Duration socketTimeout) throws SQLException {
+        return connect(socketTimeout, () -> false);
+    }
+
+    /** @param wasUsed see {@link KeepAlive} */
+    Connection connect(Duration socketTimeout, BooleanSupplier wasUsed) throws SQLException {
+        Connection connection = connectToWritableHost(socketTimeout);
+        new KeepAlive(connection, KeepAlive.INTERVAL, socketTimeout, wasUsed).schedule();
+        return connection;
+    }
+
+    /** Tries the last writable host first, so that a former primary that restarts writable does not win the traffic back. */
+    private Connection connectToWritableHost(Duration socketTimeout) throws SQLException {
         int first = currentHost;
         List<SQLException> failures = new ArrayList<>();
         for (int i = 0; i < urls.size(); i++) {
             int host = (first + i) % urls.size();
             try {
-                Connection connection = connect(urls.get(host), socketTimeout);
+                Connection connection = connectTo(urls.get(host), socketTimeout);
                 if (host != first) {
                     currentHost = host;
                     log.warn("Switched to host {} of {} in database.url", host + 1, urls.size());
@@ -64,8 +90,12 @@ public final class ConnectionFactory {
         return currentHost;
     }
 
-    private Connection connect(String url, Duration socketTimeout) throws SQLException {
-        Connection connection = DriverManager.getConnection(url, properties(socketTimeout));
+    private Connection connectTo(String url, Duration socketTimeout) throws SQLException {
+        Connection connection = password.logIn(candidate -> {
+            Properties properties = properties(socketTimeout);
+            properties.setProperty("password", candidate);
+            return DriverManager.getConnection(url, properties);
+        });
         try {
             SessionSettings.apply(connection);
             if (urls.size() > 1) {
@@ -102,7 +132,6 @@ public final class ConnectionFactory {
     Properties properties(Duration socketTimeout) {
         Properties properties = new Properties();
         properties.setProperty("user", settings.username());
-        properties.setProperty("password", settings.password());
         String[] fixed = {
             "useServerPrepStmts=true",
             "cachePrepStmts=true",

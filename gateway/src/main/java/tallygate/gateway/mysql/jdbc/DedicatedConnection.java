@@ -3,6 +3,7 @@ package tallygate.gateway.mysql.jdbc;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
@@ -24,6 +25,7 @@ public final class DedicatedConnection implements Transactor, AutoCloseable {
     private final LongSupplier nanos;
     private final Runnable onLost;
     private final ReentrantLock lock = new ReentrantLock();
+    private final AtomicBoolean wasUsed = new AtomicBoolean();
     private @Nullable Connection connection;
     private @Nullable JdbcSession session;
     private long generation;
@@ -63,6 +65,7 @@ public final class DedicatedConnection implements Transactor, AutoCloseable {
             JdbcSession open = open(what);
             try {
                 T result = Transactor.inside(open, what, mode, work);
+                wasUsed.set(true);
                 if (open.isBroken()) {
                     drop();
                 }
@@ -96,6 +99,11 @@ public final class DedicatedConnection implements Transactor, AutoCloseable {
         if (isClosed) {
             throw new StoreException(StoreException.Kind.UNAVAILABLE, what + ": the store is closed");
         }
+        if (hasFailedPing()) {
+            log.warn("connection={} lost while idle; reconnecting", name);
+            drop();
+            onLost.run();
+        }
         if (session != null) {
             return session;
         }
@@ -103,7 +111,7 @@ public final class DedicatedConnection implements Transactor, AutoCloseable {
             throw lastConnectFailure;
         }
         try {
-            Connection opened = connector.connect(socketTimeout);
+            Connection opened = connector.connect(socketTimeout, () -> wasUsed.getAndSet(false));
             connection = opened;
             JdbcSession fresh = new JdbcSession(opened, isTransactional);
             session = fresh;
@@ -115,6 +123,15 @@ public final class DedicatedConnection implements Transactor, AutoCloseable {
             connectFailedAt = nanos.getAsLong();
             lastConnectFailure = SqlErrorClassifier.of(what, e, false);
             throw lastConnectFailure;
+        }
+    }
+
+    /** Costs no round trip. */
+    private boolean hasFailedPing() {
+        try {
+            return connection != null && connection.isClosed();
+        } catch (SQLException _) {
+            return true;
         }
     }
 

@@ -19,6 +19,18 @@ import org.jspecify.annotations.Nullable;
 final class SessionSettings {
     static final String SQL_MODE = "STRICT_TRANS_TABLES,ERROR_FOR_DIVISION_BY_ZERO,NO_ENGINE_SUBSTITUTION";
 
+    /** The server ends a session that is silent for this long, which frees the locks of a vanished node. See {@link KeepAlive}. */
+    static final Duration SILENCE_LIMIT = Duration.ofSeconds(20);
+
+    /**
+     * Covers silence between statements, within a request and within a result. MariaDB's own limits would replace {@code wait_timeout}
+     * in a transaction. These are not read back, because a proxy that pools sessions may keep them to itself.
+     */
+    private static final String TIMEOUTS = """
+        wait_timeout = %1$s, net_read_timeout = %1$s, net_write_timeout = %1$s \
+        /*M! , idle_transaction_timeout = 0, idle_write_transaction_timeout = 0, idle_readonly_transaction_timeout = 0 */\
+        """.formatted(SILENCE_LIMIT.toSeconds());
+
     /** Values are spelled as {@code SELECT @@name} returns them. */
     private static final Map<String, String> VARIABLES = new TreeMap<>(Map.ofEntries(
             Map.entry("autocommit", "1"),
@@ -39,7 +51,7 @@ final class SessionSettings {
 
     private static final String SET = VARIABLES.entrySet().stream()
             .map(variable -> variable.getKey() + " = " + literal(variable.getValue()))
-            .collect(Collectors.joining(", ", "SET SESSION ", ""));
+            .collect(Collectors.joining(", ", "SET SESSION ", ", " + TIMEOUTS));
 
     private static final String READ_BACK = VARIABLES.keySet().stream()
             .map(name -> "@@session." + name + " AS " + name)

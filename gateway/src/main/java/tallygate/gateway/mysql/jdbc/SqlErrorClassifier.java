@@ -3,11 +3,15 @@ package tallygate.gateway.mysql.jdbc;
 import java.sql.SQLException;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import tallygate.gateway.task.StoreException;
 import tallygate.gateway.task.StoreException.Kind;
 
 /** Classifies database errors by vendor code and SQLState, never by message. */
 public final class SqlErrorClassifier {
+    private static final Logger log = LoggerFactory.getLogger(SqlErrorClassifier.class);
+
     /** Deadlock or certification conflict, lock wait, record changed since the snapshot: all rolled back (the second by us). */
     private static final Set<Integer> TRANSIENT = Set.of(1213, 1205, 1020);
 
@@ -26,6 +30,7 @@ public final class SqlErrorClassifier {
     /** The server closed the session, so a commit in progress has an unknown outcome. */
     private static final Set<Integer> SESSION_ENDED = Set.of(1053, 1077, 1079, 1927, 4031, 1158, 1159, 1160, 1161);
 
+    private static final int LOCK_WAIT_TIMEOUT = 1205;
     private static final int DUPLICATE_KEY = 1062;
     private static final int QUERY_INTERRUPTED = 1317;
     private static final int NO_SUCH_KEY = 1176;
@@ -37,6 +42,10 @@ public final class SqlErrorClassifier {
      * @param mayBeCommitted a statement that commits was under way
      */
     static StoreException of(String what, SQLException error, boolean mayBeCommitted) {
+        if (error.getErrorCode() == LOCK_WAIT_TIMEOUT) {
+            // Logged here, since most callers retry in silence. The wait itself limits the rate.
+            log.warn("call=\"{}\" lock wait timed out; to find the holder, see runbooks/database.md#lock-waits", what);
+        }
         Kind kind = kind(error, mayBeCommitted);
         String message = "%s: %s (error %d, SQLState %s)"
                 .formatted(what, conclusion(kind), error.getErrorCode(), error.getSQLState());

@@ -83,7 +83,7 @@ class StatementFolderJobTest {
                         loaded::config,
                         accounts::account,
                         factory.importer(),
-                        factory.reconciliation("reconcile"),
+                        factory.reconciliation(),
                         stores,
                         runtime)
                 .round();

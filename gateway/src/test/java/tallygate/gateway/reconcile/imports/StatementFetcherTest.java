@@ -153,7 +153,7 @@ class StatementFetcherTest {
     }
 
     private boolean round() throws Exception {
-        return factory().fetcher("reconcile").round(accounts().feeds());
+        return factory().fetcher().round(accounts().feeds());
     }
 
     private void due() {
@@ -278,7 +278,7 @@ class StatementFetcherTest {
         var feed = new StatementFetcher.Feed(accounts().account("shop").orElseThrow(), bills, Duration.ZERO, 2);
 
         for (int download = 0; download < 4; download++) {
-            factory().fetcher("reconcile").round(List.of(feed));
+            factory().fetcher().round(List.of(feed));
         }
 
         for (LocalDate day : List.of(DAY.minusDays(1), DAY)) {
@@ -337,7 +337,7 @@ class StatementFetcherTest {
                         this::config,
                         accounts()::account,
                         factory().importer(),
-                        factory().reconciliation("reconcile"),
+                        factory().reconciliation(),
                         stores,
                         related())
                 .round();

@@ -1,0 +1,28 @@
+package tallygate.gateway.mysql.schema;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import tallygate.gateway.mysql.TestDatabases;
+import tallygate.gateway.mysql.jdbc.JdbcSession;
+
+@Tag("ci")
+@Tag("mysql")
+class SlowMigrationTest {
+    @Test
+    void aStatementMayOutlastTheLimitOnSilentSessions() throws SQLException {
+        var script = MigrationScript.parse(
+                "V999__slow.sql", "INSERT INTO lane (lane, route) VALUES (7 + SLEEP(@@wait_timeout + 2), 'slow');");
+        try (Connection connection = TestDatabases.embedded().connect();
+                var session = new JdbcSession(connection)) {
+            assertThat(new Migrations(session).apply(List.of(script))).isOne();
+            assertThat(session.prepare("SELECT lane FROM lane WHERE route = 'slow'")
+                            .number())
+                    .isEqualTo(7);
+        }
+    }
+}
