@@ -2,7 +2,6 @@
 """Measures webhooks acknowledged, delivered and marked done per second. docs/contributing/benchmarks.md has the method, docs/en/capacity.md the results."""
 import argparse
 import itertools
-import json
 import os
 import signal
 import statistics
@@ -10,21 +9,21 @@ import subprocess
 import sys
 import tempfile
 import time
-from collections.abc import Callable, Iterable
+from collections.abc import Iterable
 from contextlib import ExitStack, chdir
 from pathlib import Path
 from secrets import token_hex
 from typing import NamedTuple
-from urllib.request import Request, urlopen
 
 import aging
+import fixed_rate
 import webhooks
-from servers import HERE, Servers, Service, java, unused_port
+from servers import DRAIN_TIMEOUT_SECONDS, HERE, Servers, Service, wait_until
 
-DRAIN_TIMEOUT_SECONDS = 120
 RESENDS_MAX = 3
 WARM_UP_ROUNDS_MAX = 15
 WARM_GAIN = 0.95  # a round that costs less CPU than this share of the best one before it shows that a JVM is still compiling
+FIXED_RATE = {'latency': fixed_rate.latency, 'slow-receiver': fixed_rate.slow_receiver}
 RIVALS = {'node': 'Node', 'spring': 'Spring with db-scheduler', 'init': 'the route that init writes', 'aged': 'the aged database'}
 
 
@@ -49,26 +48,18 @@ def write_requests(lifecycles: Iterable[webhooks.Lifecycle], count: int) -> dict
     return amounts
 
 
-def send(service: Service, seconds: float, requests_max: int) -> tuple[int, int, float]:
+def send(service: Service, connections: int, seconds: float, requests_max: int) -> tuple[int, int, float]:
     """Returns the number of requests sent, the number acknowledged, and the p99 in milliseconds."""
-    report = subprocess.check_output(['wrk', '--threads=1', '--connections=64', f'--duration={int(seconds) + 15}', '--timeout=15',
+    report = subprocess.check_output(['wrk', '--threads=1', f'--connections={connections}', f'--duration={int(seconds) + 15}', '--timeout=15',
                                       f'--script={HERE}/send.lua', f'http://127.0.0.1:{service.port}', '--', str(seconds), str(requests_max)])
     sent, acknowledged, p99 = report.split()[-3:]
     return int(sent), int(acknowledged), float(p99)
 
 
-def wait_until(condition: Callable[[], bool], failure: Callable[[], str]) -> None:
-    deadline = time.monotonic() + DRAIN_TIMEOUT_SECONDS
-    while not condition():
-        if time.monotonic() > deadline:
-            sys.exit(failure())
-        time.sleep(0.1)
-
-
 def measure(servers: Servers, service: Service, label: str, amounts: dict[int, int], seconds: float, repeat: int = 0) -> Round:
     """Sends the requests, or repeats the first so many, and waits until all is done. Exits unless the receiver has the amount sent."""
     cpu, database_cpu, start = service.cpu_seconds(), servers.database.cpu_seconds(), time.monotonic()
-    sent, acknowledged, p99 = send(service, seconds, repeat or max(amounts))
+    sent, acknowledged, p99 = send(service, servers.connections, seconds, repeat or max(amounts))
     sending = time.monotonic() - start
     for resends in itertools.count():
         if acknowledged == sent:
@@ -76,7 +67,7 @@ def measure(servers: Servers, service: Service, label: str, amounts: dict[int, i
         if resends == RESENDS_MAX:
             sys.exit(f'{service.name} keeps refusing requests:\n{Path(service.name + ".log").read_text()[-2000:]}')
         print(f'{service.name} acknowledged {acknowledged} of {sent} requests; sending them again', flush=True)
-        acknowledged = send(service, DRAIN_TIMEOUT_SECONDS, sent)[1]
+        acknowledged = send(service, servers.connections, DRAIN_TIMEOUT_SECONDS, sent)[1]
     wait_until(lambda: not servers.is_busy(service), lambda: f'{service.name} did not finish its tasks')
     elapsed, cpu, database_cpu = time.monotonic() - start, service.cpu_seconds() - cpu, servers.database.cpu_seconds() - database_cpu
     service.amount_sent += 0 if repeat else amounts[sent]
@@ -176,41 +167,13 @@ def after_restart(servers: Servers, gateway: Service, amounts: dict[int, int], s
           f'{repeated.acks_per_second / new.acks_per_second:.2f} x new events acknowledged')
 
 
-def slow_receiver(servers: Servers, options: argparse.Namespace) -> None:
-    """Offers 1,000 payments per second to a gateway sized for 512 MB, while the receiver takes no time or two seconds in turn."""
-    # The options keep the tools' own compilers and collectors from adding to the latency.
-    tools = [java(), '-XX:TieredStopAtLevel=1', '-XX:+UseSerialGC', '-Xmn400m', '-cp', f'{servers.home}/lib/loadtest/*', 'tallygate.loadtest.Main']
-    port = unused_port()
-    servers.receiver = servers.start(Service('downstream', port, [*tools, 'downstream', '--port', port]))
-    os.environ['TALLYGATE_JAVA_OPTS'] = '-XX:MaxRAM=512m -XX:MaxRAMPercentage=60 ' + os.environ.get('TALLYGATE_JAVA_OPTS', '')
-    servers.empty_schema('tallygate')
-    gateway = servers.gateway('tallygate', webhooks.STRIPE_ENDPOINT, servers.default_route('tallygate', concurrency=2000))
-    p99s: dict[str, list[float]] = {}
-    for seed, behaviour in enumerate(['late:2s'] + ['ok', 'late:2s'] * options.rounds):
-        urlopen(Request(f'http://127.0.0.1:{port}/behaviour?answer={behaviour}', method='PUT')).close()
-        report = json.loads(subprocess.check_output([
-            *tools, 'drive', '--url', f'http://127.0.0.1:{gateway.port}/callbacks/shop', '--secret', webhooks.STRIPE_SECRET,
-            '--seed', str(seed + 1), '--rate', '1000', '--warmup', f'{min(6, options.seconds)}s', '--duration', f'{options.seconds}s']))
-        servers.sql.execute('SELECT COUNT(*) FROM tallygate.async_task WHERE status = 2'
-                            ' AND updated_at + INTERVAL 1 SECOND BETWEEN UTC_TIMESTAMP(3) - INTERVAL %s SECOND AND UTC_TIMESTAMP(3)', options.seconds)
-        done, p99 = servers.sql.fetchone()[0], report['window']['latencyMicros']['p99'] / 1000
-        gateway.amount_sent += report['amountMinor']
-        wait_until(lambda: not servers.is_busy(gateway), lambda: 'the gateway did not finish its tasks')
-        if (received := json.load(urlopen(f'http://127.0.0.1:{port}/sums'))['amountMinor']) != gateway.amount_sent:
-            sys.exit(f"the amount acknowledged is {gateway.amount_sent}, but the receiver has {received}: {report['whole']}")
-        if seed:
-            p99s.setdefault(behaviour, []).append(p99)
-        print(f"{'warm' if seed else 'cold'}  receiver {behaviour:8}{done / options.seconds:6.0f} done/s  ACK p99 {p99:.1f} ms  sum {received} ok", flush=True)
-    slow, fast = statistics.median(p99s['late:2s']), statistics.median(p99s['ok'])
-    peak = Path(f'/proc/{gateway.pid}/status').read_text().partition('VmHWM:')[2].split()[0]
-    print(f'Median ACK p99: {slow:.1f} ms = {slow / fast:.2f} x that with a fast receiver. Peak resident memory: {int(peak) // 1024} MiB')
-
-
 def parse_options() -> argparse.Namespace:
     parser = argparse.ArgumentParser(description=__doc__)
-    parser.add_argument('scenario', choices=[*webhooks.SCENARIOS, 'slow-receiver'])
+    parser.add_argument('scenario', choices=[*webhooks.SCENARIOS, *FIXED_RATE])
     parser.add_argument('--against', nargs='*', choices=list(RIVALS), help='what takes turns with the gateway; for Stripe, node by default')
     parser.add_argument('--restart', action='store_true', help='finally compare duplicates with new events, each after a restart')
+    parser.add_argument('--distant', action='store_true', help='add 1 ms to each database round trip and 3 ms to each disk sync')
+    parser.add_argument('--connections', type=int, default=64, help='webhooks in flight')
     parser.add_argument('--seconds', type=int, default=10, help='length of a round')
     parser.add_argument('--rounds', type=int, default=3, help='measured rounds; 0 only prepares the aged database')
     parser.add_argument('--warm-up', type=int, default=2, help='a service is warm after so many rounds in a row without a gain; 0 skips the warm-up')
@@ -238,7 +201,7 @@ def main() -> None:
     home = options.home.resolve()
     signal.signal(signal.SIGTERM, lambda *_: sys.exit('stopped'))
     with tempfile.TemporaryDirectory() as folder, chdir(folder), ExitStack() as cleanup:
-        (slow_receiver if options.scenario == 'slow-receiver' else throughput)(Servers(cleanup, home, options.data), options)
+        FIXED_RATE.get(options.scenario, throughput)(Servers(cleanup, home, options.data, options.distant, options.connections), options)
 
 
 if __name__ == '__main__':

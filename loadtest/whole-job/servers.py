@@ -8,6 +8,7 @@ import socket
 import subprocess
 import sys
 import time
+from collections.abc import Callable
 from contextlib import ExitStack
 from dataclasses import dataclass
 from pathlib import Path
@@ -21,6 +22,7 @@ from pymysql.cursors import Cursor
 HERE = Path(__file__).resolve().parent
 SPRING = HERE.parent / 'baselines/target'
 START_TIMEOUT_SECONDS = 300
+DRAIN_TIMEOUT_SECONDS = 120
 
 
 @dataclass
@@ -68,20 +70,36 @@ def unused_port() -> int:
         return int(server.getsockname()[1])
 
 
+def wait_until(condition: Callable[[], bool], failure: Callable[[], str]) -> None:
+    deadline = time.monotonic() + DRAIN_TIMEOUT_SECONDS
+    while not condition():
+        if time.monotonic() > deadline:
+            sys.exit(failure())
+        time.sleep(0.1)
+
+
 def java() -> str:
     return os.environ['JAVA_HOME'] + '/bin/java' if 'JAVA_HOME' in os.environ else 'java'
+
+
+def distant() -> list[str]:
+    """The words before a database's command that delay its round trips and disk syncs."""
+    subprocess.check_call(['cc', '-O2', '-shared', '-fPIC', '-o', 'distant.so', HERE / 'distant.c'])
+    return ['env', f'LD_PRELOAD={Path.cwd()}/distant.so']
 
 
 class Servers:
     """Private servers in the current folder. They are stopped when the ExitStack closes."""
 
-    def __init__(self, cleanup: ExitStack, home: Path, kept_data: Path | None) -> None:
+    def __init__(self, cleanup: ExitStack, home: Path, kept_data: Path | None, is_distant: bool, connections: int) -> None:
+        self.connections = connections  # over which each service gets its webhooks
         self.cleanup, self.home, self.books = cleanup, home, receiver.Books()
         data, port = kept_data or Path.cwd() / 'db', unused_port()
         options = ['--no-defaults', f'--user={getpass.getuser()}', f'--datadir={data}', f'--tmpdir={Path.cwd()}']
         if not (data / 'mysql').exists():
             subprocess.check_output(['mariadb-install-db', *options, '--skip-test-db', '--auth-root-authentication-method=normal'])
         self.database = self.start(Service('database', port, [
+            *(distant() if is_distant else []),
             'mariadbd', *options, '--bind-address=127.0.0.1', f'--port={port}', f'--socket={Path.cwd()}/socket', '--max-connections=500',
             '--character-set-server=utf8mb4', '--innodb-flush-log-at-trx-commit=1', '--innodb-buffer-pool-size=4G',
             '--innodb-buffer-pool-load-at-startup=0', '--innodb-log-file-size=2G']))
