@@ -5,7 +5,10 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 
-/** Bounded queries for tasks that need an operator's attention. Refusals of a {@link RefusedType} count only if they concern money. */
+/**
+ * Bounded queries for tasks that need an operator's attention. A {@link RefusedType} never makes its route fail, and its
+ * failed tasks count only if they concern money.
+ */
 public interface TaskHealthStore {
     /** For each route with failed tasks, the one that failed last. */
     List<TaskRow> latestFailed();

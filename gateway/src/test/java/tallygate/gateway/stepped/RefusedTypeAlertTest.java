@@ -161,10 +161,10 @@ class RefusedTypeAlertTest {
 
     @Test
     @Tag("ci")
-    void refusedMoneyKeepsItsAlertsAndGetsAWarning() throws Exception {
+    void refusedMoneyGetsAWarningAndIsReportedAgainWhenItFails() throws Exception {
         refuse(PAID, 400);
         send(PAID, TRIAL);
-        assertThat(open()).contains("route-failing", "event-type-refused", "move money");
+        assertThat(open()).contains("event-type-refused", "move money").doesNotContain("route-failing");
         assertThat(sent("alerts", "text")).anyMatch(text -> text.contains("涉及资金"));
         useUpRetries();
         assertThat(open()).contains("task-failed");

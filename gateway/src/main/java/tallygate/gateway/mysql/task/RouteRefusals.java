@@ -164,7 +164,7 @@ final class RouteRefusals {
             return Set.of();
         }
         return Batches.list(session, BY_ID, ids, RouteRefusals::read).stream()
-                .filter(this::isExpected)
+                .filter(task -> task.isRefused() && isKnown(task.type()))
                 .map(Delivery::id)
                 .collect(Collectors.toSet());
     }
