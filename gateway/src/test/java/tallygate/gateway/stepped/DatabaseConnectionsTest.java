@@ -27,6 +27,14 @@ class DatabaseConnectionsTest {
           orders: { handler: { kind: http, url: "RECEIVER/orders" } }
         """;
 
+    private static final String SAGA = """
+        sagas:
+          participants:
+            stock: { url: "RECEIVER/saga", secret: "SECRET" }
+          definitions:
+            order: { version: 1, steps: [ { name: stock, participant: stock, action: /freeze, compensation: /unfreeze } ] }
+        """;
+
     @TempDir
     private Path folder;
 
@@ -90,14 +98,21 @@ class DatabaseConnectionsTest {
         String rotate = "ALTER USER " + account + " IDENTIFIED BY '%s'";
         RootSql.execute(database, "CREATE USER " + account + " IDENTIFIED BY 'pw-1'", "GRANT ALL ON * TO " + account);
         var own = new DatabaseSettings(shared.url(), user, "pw-1", shared.timeouts(), shared.poolSize());
-        try (var gateway = new SteppedGateway(folder, CONFIG, new TestDatabase(own, database.root()))) {
+        try (var gateway = new SteppedGateway(folder, CONFIG + SAGA, new TestDatabase(own, database.root()))) {
             reload(gateway, "pw-1", "pw-2");
             assertLogsIn(gateway, "reloaded before the server has changed");
             RootSql.execute(database, rotate.formatted("pw-2"));
             assertLogsIn(gateway, "reloaded");
 
-            Path file = Files.writeString(folder.resolve("password"), "pw-2\n");
-            assertThat(reload(gateway, "pw-2", "${file:password}")).doesNotContain("restart");
+            // Checking the saga needs the database, and the pool trusts a connection that it has just used.
+            RootSql.execute(database, rotate.formatted("pw-late"));
+            database.killConnections();
+            edit(gateway, "pw-2", "pw-late");
+            await().until(() -> gateway.node().reload() instanceof Management.Reload.Applied);
+            assertLogsIn(gateway, "reloaded while locked out");
+
+            Path file = Files.writeString(folder.resolve("password"), "pw-late\n");
+            assertThat(reload(gateway, "pw-late", "${file:password}")).doesNotContain("restart");
             Files.writeString(file, "pw-3\n");
             RootSql.execute(database, rotate.formatted("pw-3"));
             assertLogsIn(gateway, "only the file has changed");
@@ -116,9 +131,13 @@ class DatabaseConnectionsTest {
         }
     }
 
-    private static String reload(SteppedGateway gateway, String before, String after) throws Exception {
+    private static void edit(SteppedGateway gateway, String before, String after) throws Exception {
         Files.writeString(
                 gateway.configFile(), Files.readString(gateway.configFile()).replace(before, after));
+    }
+
+    private static String reload(SteppedGateway gateway, String before, String after) throws Exception {
+        edit(gateway, before, after);
         Management.Reload result = gateway.node().reload();
         assertThat(result).isInstanceOf(Management.Reload.Applied.class);
         return result.toString();
