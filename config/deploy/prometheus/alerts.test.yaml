@@ -86,6 +86,20 @@ tests:
               summary_zh: "a:8081 无法访问。"
               runbook_url: "config/docs/en/runbooks/nodes.md#node-down"
               runbook_url_zh: "config/docs/zh/runbooks/nodes.md#node-down"
+  - name: TallygateDown when the last pod is gone
+    interval: 1m
+    input_series:
+      - { series: 'up{job="tallygate",instance="a:8081"}', values: '1 stale' }
+    alert_rule_test:
+      - eval_time: 3m
+        alertname: TallygateDown
+        exp_alerts:
+          - exp_labels: { job: 'tallygate', severity: 'critical' }
+            exp_annotations:
+              summary: "Every node is unreachable."
+              summary_zh: "所有节点均无法访问。"
+              runbook_url: "config/docs/en/runbooks/nodes.md#node-down"
+              runbook_url_zh: "config/docs/zh/runbooks/nodes.md#node-down"
   - name: TallygateNotReady
     interval: 1m
     input_series:

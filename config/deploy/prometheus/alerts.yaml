@@ -4,12 +4,12 @@ groups:
   - name: tallygate
     rules:
       - alert: TallygateDown
-        expr: 'up{job="tallygate"} == 0'
+        expr: 'up{job="tallygate"} == 0 or absent(up{job="tallygate"})'
         for: 1m
         labels: { severity: critical }
         annotations:
-          summary: "{{ $labels.instance }} is unreachable."
-          summary_zh: "{{ $labels.instance }} 无法访问。"
+          summary: '{{ or $labels.instance "Every node" }} is unreachable.'
+          summary_zh: '{{ with $labels.instance }}{{ . }} {{ else }}所有节点均{{ end }}无法访问。'
           runbook_url: config/docs/en/runbooks/nodes.md#node-down
           runbook_url_zh: config/docs/zh/runbooks/nodes.md#node-down
       - alert: TallygateNotReady

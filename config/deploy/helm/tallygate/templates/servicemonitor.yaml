@@ -10,6 +10,8 @@ metadata:
     {{- include "tallygate.labels" . | nindent 4 }}
     {{- with .Values.serviceMonitor.labels }}{{ toYaml . | nindent 4 }}{{ end }}
 spec:
+  # TallygateDown selects job="tallygate".
+  jobLabel: app.kubernetes.io/name
   selector:
     matchLabels:
       {{- include "tallygate.selector" . | nindent 6 }}
@@ -18,6 +20,8 @@ spec:
     - port: management
       path: /metrics
       interval: 15s
+      # Otherwise the port's name replaces the "endpoint" label, by which rules and dashboards group.
+      honorLabels: true
       {{- if dig "server" "management" "tls" "" .Values.config }}
       scheme: https
       tlsConfig: {{ .Values.serviceMonitor.tlsConfig | toJson }}

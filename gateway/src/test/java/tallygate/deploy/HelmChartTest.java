@@ -3,6 +3,7 @@ package tallygate.deploy;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.marcnuri.helm.Helm;
 import com.marcnuri.helm.TemplateCommand;
@@ -101,6 +102,30 @@ class HelmChartTest {
                         .hasSize(1);
             default -> throw new AssertionError("no type for " + object.get("kind"));
         }
+    }
+
+    /** The Prometheus operator names the job after the Service unless jobLabel is set, and puts the port's name in "endpoint". */
+    @Test
+    void everyAlertRuleFiresThroughTheServiceMonitor() throws IOException {
+        JsonNode objects = new ObjectMapper().valueToTree(everything);
+        JsonNode monitor = objects.required("ServiceMonitor/pay-tallygate").path("spec");
+        JsonNode service = objects.required("Service/pay-tallygate-management").path("metadata");
+        String name = service.path("name").asText();
+        Map<String, String> labels = Map.of(
+                "job",
+                service.path("labels").path(monitor.path("jobLabel").asText()).asText(name),
+                "endpoint",
+                monitor.at("/endpoints/0/port").asText(),
+                "service",
+                name,
+                "namespace",
+                "money",
+                "pod",
+                "pay-tallygate-1",
+                "container",
+                "tallygate");
+
+        new ScrapeTarget(labels, monitor.at("/endpoints/0/honorLabels").asBoolean()).assertEveryRuleFires(folder);
     }
 
     @Test

@@ -71,6 +71,20 @@ class MonitoringFilesTest {
         assertThat(seenSilent).isEqualTo(all);
     }
 
+    @Test
+    void everyAlertRuleFiresUnderCompose() throws IOException {
+        JsonNode job = JSON.valueToTree(Deployment.yaml(Deployment.text("prometheus/prometheus.yml")))
+                .at("/scrape_configs/0");
+        assertThat(job.at("/static_configs/0/targets"))
+                .extracting(JsonNode::asText)
+                .containsExactly("gateway-1:8081", "gateway-2:8081");
+
+        new ScrapeTarget(
+                        Map.of("job", job.path("job_name").asText()),
+                        job.path("honor_labels").asBoolean())
+                .assertEveryRuleFires(folder);
+    }
+
     private static List<?> cases(String file) {
         return Deployment.list(Deployment.at(Deployment.yaml(Deployment.text(file)), "tests"));
     }

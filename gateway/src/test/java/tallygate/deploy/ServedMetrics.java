@@ -25,13 +25,11 @@ public final class ServedMetrics {
             "tallygate_http_certificate_expiry_timestamp_seconds",
             "tallygate_key_expires_seconds",
             "tallygate_confirmations_total",
-            "tallygate_early_overdue_total",
             "tallygate_route_alarm",
             "tallygate_probe_total",
             "tallygate_queue_depth",
             "tallygate_queue_unknown_route",
             "tallygate_verify_failures_total",
-            "tallygate_work_store_failures_total",
             "tallygate_gap_found_total",
             "up");
 
@@ -60,6 +58,7 @@ public final class ServedMetrics {
                 .add(Deployment.file("prometheus/alerts.yaml").toString());
         ObjectNode test = file.putArray("tests").addObject().put("interval", "1m");
         ArrayNode series = test.putArray("input_series");
+        series.addObject().put("series", "up{job='tallygate'}").put("values", "1x3");
         page.lines().filter(line -> line.startsWith("tallygate_")).forEach(line -> {
             int space = line.lastIndexOf(' ');
             series.addObject()

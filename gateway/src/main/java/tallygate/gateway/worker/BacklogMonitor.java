@@ -57,7 +57,7 @@ final class BacklogMonitor {
         try {
             export(counts.get());
         } catch (StoreException e) {
-            metrics.storeFailed("backlog", e.kind());
+            metrics.storeFailed(WorkerMetrics.Loop.BACKLOG, e.kind());
             return NextRun.afterFailure(INTERVAL);
         }
         return NextRun.notBefore(INTERVAL);

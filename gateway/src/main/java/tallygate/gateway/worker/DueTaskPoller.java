@@ -79,7 +79,7 @@ final class DueTaskPoller {
             }
             return isMore ? NextRun.NOW : nextPoll(began);
         } catch (StoreException e) {
-            metrics.storeFailed("claimer", e.kind());
+            metrics.storeFailed(WorkerMetrics.Loop.CLAIMER, e.kind());
             if (!failureBackoff.isActive()) {
                 log.warn("loop=claimer kind={} claim failed: {}; trying again soon", e.kind(), e.getMessage());
             }

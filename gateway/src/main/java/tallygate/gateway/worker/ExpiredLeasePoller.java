@@ -52,7 +52,7 @@ final class ExpiredLeasePoller {
             failureBackoff.reset();
             return NextRun.notBefore(isMore ? BACKLOG_INTERVAL : jitteredInterval());
         } catch (StoreException e) {
-            metrics.storeFailed("patrol", e.kind());
+            metrics.storeFailed(WorkerMetrics.Loop.PATROL, e.kind());
             log.debug(
                     "loop=patrol kind={} scan for expired leases failed: {}; trying again soon",
                     e.kind(),

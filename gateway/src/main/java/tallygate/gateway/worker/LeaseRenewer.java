@@ -54,7 +54,7 @@ final class LeaseRenewer {
             }
             hasFailed &= due.isEmpty();
         } catch (StoreException e) {
-            metrics.storeFailed("keeper", e.kind());
+            metrics.storeFailed(WorkerMetrics.Loop.KEEPER, e.kind());
             log.atLevel(hasFailed ? Level.DEBUG : Level.WARN)
                     .log(
                             "leases={} kind={} renewal failed: {}; retrying until they expire",

@@ -55,7 +55,7 @@ final class OrderedTaskWaker {
                 store.wakeNext(route.name(), bizId);
             }
         } catch (StoreException e) {
-            metrics.storeFailed("turns", e.kind());
+            metrics.storeFailed(WorkerMetrics.Loop.TURNS, e.kind());
             log.debug(
                     "route={} kind={} could not wake the next ordered task; it will be rechecked later",
                     route.name(),

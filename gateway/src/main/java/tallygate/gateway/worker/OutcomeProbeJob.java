@@ -1,5 +1,6 @@
 package tallygate.gateway.worker;
 
+import io.micrometer.core.instrument.Counter;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
@@ -65,6 +66,8 @@ final class OutcomeProbeJob {
     void routes(Collection<WorkRoute> routes) {
         var next = new java.util.HashMap<String, ProbeRule>();
         routes.forEach(route -> route.rules().probe().ifPresent(rule -> next.put(route.name(), rule)));
+        // Prometheus cannot see an increase from nothing.
+        next.keySet().forEach(route -> counter(route, OutcomeProbe.Answer.NOT_APPLIED));
         var retired = new java.util.ArrayList<>(rules.values());
         retired.removeIf(rule -> next.values().stream().anyMatch(kept -> kept.probe() == rule.probe()));
         rules = Map.copyOf(next);
@@ -78,7 +81,7 @@ final class OutcomeProbeJob {
             try {
                 isMore |= probeRoute(rule.getKey(), rule.getValue());
             } catch (StoreException e) {
-                metrics.storeFailed("probe", e.kind());
+                metrics.storeFailed(WorkerMetrics.Loop.PROBE, e.kind());
                 log.debug("loop=probe kind={} outcome probe failed: {}; will retry", e.kind(), e.getMessage());
             } catch (InterruptedException _) {
                 Thread.currentThread().interrupt();
@@ -97,14 +100,7 @@ final class OutcomeProbeJob {
                 rule.probe().ask(due.stream().map(OutcomeProbeJob::question).toList());
         for (ProbeStore.Probe probe : due) {
             OutcomeProbe.Answer answer = answers.getOrDefault(probe.task().id().value(), OutcomeProbe.Answer.UNKNOWN);
-            metrics.registry()
-                    .counter(
-                            "tallygate.probe",
-                            "route",
-                            route,
-                            "answer",
-                            answer.name().toLowerCase(Locale.ROOT).replace('_', '-'))
-                    .increment();
+            counter(route, answer).increment();
             switch (answer) {
                 case APPLIED -> probes.settle(probe.task().id(), ProbeStore.Answer.APPLIED, "", false);
                 case NOT_APPLIED -> handleMissingEffect(probe, rule);
@@ -112,6 +108,11 @@ final class OutcomeProbeJob {
             }
         }
         return due.size() == rule.batch() && !answers.isEmpty();
+    }
+
+    private Counter counter(String route, OutcomeProbe.Answer answer) {
+        String label = answer.name().toLowerCase(Locale.ROOT).replace('_', '-');
+        return metrics.registry().counter("tallygate.probe", "route", route, "answer", label);
     }
 
     private static OutcomeProbe.Question question(ProbeStore.Probe probe) {

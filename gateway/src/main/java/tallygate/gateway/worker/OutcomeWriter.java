@@ -112,7 +112,7 @@ final class OutcomeWriter {
     }
 
     private NextRun handleStoreFailure(StoreException e) {
-        metrics.storeFailed("completer", e.kind());
+        metrics.storeFailed(WorkerMetrics.Loop.COMPLETER, e.kind());
         return switch (e.kind()) {
             case TRANSIENT, UNAVAILABLE -> {
                 log.warn("outcomes={} kind={} not written: {}; will retry", batch.size(), e.kind(), e.getMessage());

@@ -61,7 +61,7 @@ final class PausedLaneMonitor {
             badHandlerDetector.toPause().forEach(this::storeVersionPause);
             applyLaneStates(store.lanes());
         } catch (StoreException e) {
-            metrics.storeFailed("lanes", e.kind());
+            metrics.storeFailed(WorkerMetrics.Loop.LANES, e.kind());
             log.debug(
                     "loop=lanes kind={} could not read lanes: {}; keeping the last known state",
                     e.kind(),

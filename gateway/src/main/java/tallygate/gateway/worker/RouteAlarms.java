@@ -50,9 +50,7 @@ final class RouteAlarms {
 
     /** The order for an early callback did not appear by the deadline, so further attempts use up retries. */
     void waitedTooLong(LeasedTask task) {
-        metrics.registry()
-                .counter("tallygate.early.overdue", "route", task.route())
-                .increment();
+        metrics.of(task.route()).earlyOverdue().increment();
         runtime.alerts()
                 .raise(new Alert(
                         EARLY_OVERDUE,

@@ -85,7 +85,7 @@ record WorkerEngine(
         probe.ifPresent(probeJob -> probeJob.routes(routes));
         readings.handlers(routes.stream().collect(Collectors.toMap(WorkRoute::name, WorkRoute::handler)));
         results.routes(routes.stream().collect(Collectors.toMap(WorkRoute::name, Function.identity())));
-        routes.forEach(route -> metrics.registerGauges(inFlightTasks, route.name()));
+        routes.forEach(route -> metrics.registerRoute(inFlightTasks, route.name()));
     }
 
     void pauseUntilLanesAreKnown() {

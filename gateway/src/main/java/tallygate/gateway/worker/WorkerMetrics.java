@@ -16,7 +16,7 @@ import tallygate.gateway.task.StoreException;
 
 /**
  * Worker metrics. Transitions are counted only after the commit confirms them, so the counters of all nodes add up to
- * the table.
+ * the table. Counters are exported at zero, since Prometheus cannot see an increase from nothing.
  */
 public record WorkerMetrics(
         MeterRegistry registry,
@@ -50,12 +50,25 @@ public record WorkerMetrics(
         }
     }
 
+    /** Values of the {@code loop} label. */
+    enum Loop {
+        BACKLOG,
+        CLAIMER,
+        COMPLETER,
+        KEEPER,
+        LANES,
+        PATROL,
+        PROBE,
+        TURNS
+    }
+
     /** The meters of one route. */
     record RouteMeters(
             Map<Result, Counter> results,
             Timer createdToDone,
             Timer calls,
             Counter abandoned,
+            Counter earlyOverdue,
             Counter alarms,
             Counter breakerOpened) {
         static RouteMeters in(MeterRegistry registry, String route) {
@@ -81,6 +94,8 @@ public record WorkerMetrics(
                             .register(registry),
                     meters.counter("tallygate.work.abandoned", "Calls abandoned after exceeding their run limit"),
                     meters.counter(
+                            "tallygate.early.overdue", "Callbacks whose order was still missing at the deadline"),
+                    meters.counter(
                             "tallygate.work.misconfigured",
                             "Responses 401, 403 and 404, which indicate a deployment error"),
                     meters.counter("tallygate.breaker.opened", "Times the circuit breaker of the route opened"));
@@ -89,6 +104,11 @@ public record WorkerMetrics(
 
     public static WorkerMetrics in(MeterRegistry registry) {
         Meters meters = Meters.in(registry);
+        for (Loop loop : Loop.values()) {
+            for (StoreException.Kind kind : StoreException.Kind.values()) {
+                storeFailures(registry, loop, kind);
+            }
+        }
         return new WorkerMetrics(
                 registry,
                 new ConcurrentHashMap<>(),
@@ -120,14 +140,15 @@ public record WorkerMetrics(
         }
     }
 
-    void storeFailed(String loop, StoreException.Kind kind) {
-        registry.counter(
-                        "tallygate.work.store.failures",
-                        "loop",
-                        loop,
-                        "kind",
-                        kind.name().toLowerCase(Locale.ROOT))
-                .increment();
+    void storeFailed(Loop loop, StoreException.Kind kind) {
+        storeFailures(registry, loop, kind).increment();
+    }
+
+    private static Counter storeFailures(MeterRegistry registry, Loop loop, StoreException.Kind kind) {
+        return Meters.in(registry)
+                .tag("loop", loop.name().toLowerCase(Locale.ROOT))
+                .tag("kind", kind.name().toLowerCase(Locale.ROOT))
+                .counter("tallygate.work.store.failures", "Failed database calls of the worker");
     }
 
     /** Registers the node-wide gauge. */
@@ -137,8 +158,9 @@ public record WorkerMetrics(
                 .register(registry);
     }
 
-    /** Registers a route's gauges once. */
-    void registerGauges(InFlightTasks inFlightTasks, String route) {
+    /** Registers a route's meters once. */
+    void registerRoute(InFlightTasks inFlightTasks, String route) {
+        of(route);
         if (registry.find("tallygate.workers.busy").tag("route", route).gauge() != null) {
             return;
         }
