@@ -7,22 +7,32 @@ import static tallygate.gateway.reconcile.statement.StatementFixtures.wechatMove
 import static tallygate.gateway.reconcile.statement.StatementFixtures.wechatPaid;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipOutputStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import tallygate.gateway.json.PlainJson;
 import tallygate.signature.HashAlgorithm;
 
@@ -76,13 +86,17 @@ class UploadFlowTest {
     }
 
     private HttpResponse<String> post(String path, String type, String body) throws Exception {
+        return post(path, type, body.getBytes(StandardCharsets.UTF_8));
+    }
+
+    private HttpResponse<String> post(String path, String type, byte[] body) throws Exception {
         try (HttpClient client =
                 HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build()) {
             var response = client.send(
                     HttpRequest.newBuilder(URI.create(gateway.node().managementUrl() + path))
                             .header("Authorization", "Bearer " + SteppedGateway.TOKEN)
                             .header("Content-Type", type)
-                            .POST(HttpRequest.BodyPublishers.ofString(body))
+                            .POST(HttpRequest.BodyPublishers.ofByteArray(body))
                             .build(),
                     HttpResponse.BodyHandlers.ofString());
             // An account's jobs run in order, so this one returns after the form's.
@@ -92,13 +106,41 @@ class UploadFlowTest {
     }
 
     private HttpResponse<String> upload(String... files) throws Exception {
-        String part = "--xXx\r\nContent-Disposition: form-data; name=%s\r\n\r\n%s\r\n";
-        return post(
+        return upload(
                 "/statements/upload",
-                "multipart/form-data; boundary=xXx",
-                IntStream.range(0, files.length)
-                        .mapToObj(i -> part.formatted("file; filename=bill" + i + ".csv", files[i]))
-                        .collect(Collectors.joining("", part.formatted("account", "shop"), "--xXx--\r\n")));
+                Stream.of(files)
+                        .map(file -> file.getBytes(StandardCharsets.UTF_8))
+                        .toList());
+    }
+
+    private HttpResponse<String> upload(String path, List<byte[]> files) throws Exception {
+        String part = "--xXx\r\nContent-Disposition: form-data; name=%s\r\n\r\n%s\r\n";
+        String form = IntStream.range(0, files.size())
+                .mapToObj(i -> part.formatted(
+                        "file; filename=bill" + i + ".csv", new String(files.get(i), StandardCharsets.ISO_8859_1)))
+                .collect(Collectors.joining("", part.formatted("account", "shop"), "--xXx--\r\n"));
+        return post(path, "multipart/form-data; boundary=xXx", form.getBytes(StandardCharsets.ISO_8859_1));
+    }
+
+    /** The preview or the refusal, whether or not the job ended before the response. */
+    private String preview(List<byte[]> files) throws Exception {
+        var response = upload("/statements/upload", files);
+        return response.headers()
+                .firstValue("Location")
+                .map(page -> gateway.get(page).body())
+                .orElse(response.body());
+    }
+
+    private static byte[] zip(String name, String bill, int emptyFiles) throws IOException {
+        var bytes = new ByteArrayOutputStream();
+        try (var zip = new ZipOutputStream(bytes)) {
+            zip.putNextEntry(new ZipEntry(name));
+            zip.write(bill.getBytes(StandardCharsets.UTF_8));
+            for (int i = 0; i < emptyFiles; i++) {
+                zip.putNextEntry(new ZipEntry(i + ".txt"));
+            }
+        }
+        return bytes.toByteArray();
     }
 
     private String previewTwoDays() throws Exception {
@@ -144,6 +186,54 @@ class UploadFlowTest {
     void oneRefusedFileRefusesAll() throws Exception {
         assertThat(upload(trade(2), "not a bill").body()).contains("statement-refused", "bill1.csv");
         assertThat(gateway.number("SELECT COUNT(*) FROM statement_file")).isZero();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"900000, 0, together unpack to more than 400 times", "0, 900, together hold more than 10000 files"})
+    void filesThatPassAloneAreRefusedTogether(int blankLines, int members, String reason) throws Exception {
+        byte[] file = zip("bill.csv", trade(2) + "\n".repeat(blankLines), members);
+        Files.write(folder.resolve("bill.csv"), file);
+        assertThat(upload("/api/v1/statements/shop?dryRun=true", List.of(file)).statusCode())
+                .isEqualTo(200);
+
+        assertThat(preview(Collections.nCopies(12, file))).contains(reason);
+        assertThat(reconcile("import --account shop" + " bill.csv".repeat(12), 65)
+                        .err())
+                .contains(reason);
+
+        assertThat(gateway.number("SELECT COUNT(*) FROM statement_file")).isZero();
+        assertThat(folder.resolve("data/statements/uploads")).isEmptyDirectory();
+    }
+
+    @Test
+    void aYearOfDailyZipsIsOneUpload() throws Exception {
+        List<byte[]> files = new ArrayList<>();
+        for (int day = 1; day <= 365; day++) {
+            files.add(zip(
+                    "bill.csv",
+                    trade(2).replace(
+                                    "2026-05-02", LocalDate.ofYearDay(2025, day).toString()),
+                    5));
+        }
+
+        assertThat(preview(files)).contains("365 files", "2025-12-31");
+    }
+
+    @Test
+    void aPreviewShortensLongText() throws Exception {
+        var response = upload("/api/v1/statements/shop?dryRun=true", List.of(zip("n".repeat(60_000), trade(2), 0)));
+
+        assertThat(response.body()).contains('"' + "n".repeat(255) + "…\"");
+    }
+
+    @Test
+    void theApiRefusesASecondFile() throws Exception {
+        var response = upload("/api/v1/statements/shop", List.of(zip("a.csv", trade(2), 0), zip("b.csv", trade(4), 0)));
+
+        assertThat(response.statusCode()).isEqualTo(400);
+        assertThat(response.body()).contains("has 2 files");
+        assertThat(gateway.number("SELECT COUNT(*) FROM statement_file")).isZero();
+        assertThat(folder.resolve("data/statements/uploads")).isEmptyDirectory();
     }
 
     private SteppedGateway.CommandResult reconcile(String line, int exit) throws Exception {

@@ -305,9 +305,13 @@ public record StatementsApi(
                 : accepted(job);
     }
 
-    /** Of a form, the API takes the first file. */
+    /** The response describes one file, so a form may hold no more. */
     private static Map<Path, String> oneFile(AdminRequest call, Path folder) throws IOException {
-        return Map.of(call.upload().content().saveIn(folder).keySet().iterator().next(), "");
+        Map<Path, String> files = call.upload().content().saveIn(folder);
+        if (files.size() > 1) {
+            throw ProblemException.badRequest("body", "error.several-files", files.size());
+        }
+        return Map.of(files.keySet().iterator().next(), "");
     }
 
     private AdminResponse remove(AdminRequest call) {

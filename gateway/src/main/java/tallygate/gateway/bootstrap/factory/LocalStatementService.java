@@ -26,6 +26,7 @@ import tallygate.gateway.reconcile.imports.StatementJob;
 import tallygate.gateway.reconcile.imports.StatementJobs;
 import tallygate.gateway.reconcile.imports.StatementService;
 import tallygate.gateway.reconcile.run.Reconciliation;
+import tallygate.gateway.reconcile.statement.Archives;
 import tallygate.gateway.reconcile.statement.BadStatementException;
 import tallygate.gateway.reconcile.statement.Period;
 import tallygate.gateway.runtime.RuntimeContext;
@@ -139,6 +140,10 @@ final class LocalStatementService implements StatementService {
         Optional<Period> requested = saved.upload().period();
         return jobs.start(account.source(), requested, job -> {
             try {
+                Archives.checkTogether(
+                        saved.files().keySet(),
+                        importer.reader().limits(),
+                        importer.reader().scratch());
                 for (StatementImport.Request request : saved.requests()) {
                     job.addImported(
                             importer.importFile(account, request, step == Step.VALIDATE || step == Step.PREVIEW, job));

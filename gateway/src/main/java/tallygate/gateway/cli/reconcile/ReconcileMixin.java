@@ -23,6 +23,7 @@ import tallygate.gateway.cli.support.OfflineDatabase;
 import tallygate.gateway.cli.support.Terminal;
 import tallygate.gateway.embedded.DataDirLock;
 import tallygate.gateway.embedded.EmbeddedException;
+import tallygate.gateway.reconcile.statement.BadStatementException;
 import tallygate.gateway.task.StoreException;
 
 /** Options, database access and error reporting for the commands that open the database themselves. */
@@ -96,6 +97,8 @@ public final class ReconcileMixin {
                             && e.response.exit() == Exit.DATA
                             && !e.response.body().path("type").asText().endsWith("statement-refused"));
             return fail(isRefused ? Exit.REFUSED : e.response.exit(), e.response.text());
+        } catch (BadStatementException e) {
+            return fail(Exit.DATA, e.reason().in(language()));
         } catch (IOException e) {
             return Terminal.failToRead(err(), e);
         } catch (ApiAccess.Unreachable e) {

@@ -2,6 +2,7 @@ package tallygate.gateway.cli.reconcile;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.LocalDate;
 import java.util.ArrayList;
@@ -14,7 +15,9 @@ import tallygate.gateway.admin.web.LocalUrls;
 import tallygate.gateway.cli.support.ApiAccess;
 import tallygate.gateway.json.PlainJson;
 import tallygate.gateway.reconcile.imports.StatementPreview;
+import tallygate.gateway.reconcile.statement.Archives;
 import tallygate.gateway.reconcile.statement.Period;
+import tallygate.gateway.reconcile.statement.StatementLimits;
 
 /** Imports the files of a command one after the other, and prints each result. */
 final class StatementFiles {
@@ -48,6 +51,11 @@ final class StatementFiles {
     }
 
     void upload(ReconcileApi api) throws ApiAccess.Unreachable, IOException {
+        // The gateway sees one file per request. A pipe is left out, because it can be read only once.
+        Archives.checkTogether(
+                files.stream().filter(Files::isRegularFile).toList(),
+                StatementLimits.standard(),
+                Path.of(System.getProperty("java.io.tmpdir")));
         try {
             for (Path file : files) {
                 String path = "/api/v1/statements/" + LocalUrls.encode(account)

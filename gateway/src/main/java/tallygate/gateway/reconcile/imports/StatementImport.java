@@ -53,6 +53,9 @@ public record StatementImport(Reconciliation.Stores stores, StatementReader read
     /** Bounds the memory for a file that is not sorted by time. */
     private static final int BUFFERED_MAX = 32 * BATCH_ROWS;
 
+    /** Bounds it for rows with very long cells. */
+    private static final int BUFFERED_CHARS_MAX = 4 << 20;
+
     /**
      * A file to import.
      *
@@ -233,6 +236,7 @@ public record StatementImport(Reconciliation.Stores stores, StatementReader read
         BiConsumer<StoredFile, List<StatementRow>> write = (part, rows) -> stores.statements()
                 .add(part, account.source(), rows, row -> file.coverage().belongsTo(part.day(), row));
         AtomicLong done = new AtomicLong();
+        AtomicLong characters = new AtomicLong();
         try (DigestInputStream in = open(request.file())) {
             reader.read(account.format(), in, file.expected(), row -> {
                 StoredFile part = stored.get(file.coverage().dayOf(row));
@@ -244,6 +248,13 @@ public record StatementImport(Reconciliation.Stores stores, StatementReader read
                 if (batch.size() == BATCH_ROWS) {
                     write.accept(part, batch);
                     batches.remove(part);
+                }
+                if (characters.addAndGet(
+                                (long) row.ids().order().length() + row.status().length())
+                        > BUFFERED_CHARS_MAX) {
+                    batches.forEach(write);
+                    batches.clear();
+                    characters.set(0);
                 }
                 if (done.incrementAndGet() % BATCH_ROWS == 0) {
                     progress.update(Progress.Phase.IMPORTING, done.get(), file.rows());

@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 import tallygate.gateway.discrepancy.Sentence;
 import tallygate.gateway.reconcile.Progress;
@@ -18,6 +19,9 @@ import tallygate.gateway.reconcile.statement.Period;
 public final class StatementJob implements Progress {
     public record Status(Phase phase, long rows, long totalRows) {}
 
+    static final long PREVIEW_BYTES_MAX = 16L << 20;
+
+    private final AtomicLong previewBytes = new AtomicLong();
     private final String id;
     private final String account;
     private final Optional<Period> requested;
@@ -83,8 +87,18 @@ public final class StatementJob implements Progress {
         status = new Status(phase, rows, totalRows);
     }
 
-    public void addImported(StatementImport.Imported result) {
+    /** @throws BadStatementException if a dry run's previews grow too large; an upload of several files always starts with one */
+    public void addImported(StatementImport.Imported result) throws BadStatementException {
+        long bytes = result.preview().estimatedBytes();
+        if (result.dryRun() && previewBytes() + bytes > PREVIEW_BYTES_MAX) {
+            throw new BadStatementException(Sentence.of("file.preview-too-large"));
+        }
+        previewBytes.addAndGet(bytes);
         imported.add(result);
+    }
+
+    long previewBytes() {
+        return previewBytes.get();
     }
 
     public void setReports(List<RunReport> result) {

@@ -20,6 +20,7 @@ import tallygate.gateway.reconcile.statement.Period;
 public final class StatementJobs {
     private static final Logger log = LoggerFactory.getLogger(StatementJobs.class);
     private static final int MAX_JOBS = 200;
+    private static final long KEPT_BYTES_MAX = 2 * StatementJob.PREVIEW_BYTES_MAX;
     /** Parsing does not block, so it must not occupy a carrier of the virtual threads that deliver tasks. */
     private static final Executor THREADS =
             task -> Thread.ofPlatform().daemon().name("statement-job").start(task);
@@ -60,9 +61,22 @@ public final class StatementJobs {
         return Optional.ofNullable(jobs.get(id));
     }
 
+    /** Forgets the oldest finished imports, so that repeated uploads cannot fill the heap. */
+    private synchronized void makeRoom() {
+        long kept = jobs.values().stream().mapToLong(StatementJob::previewBytes).sum();
+        for (var oldest = jobs.values().iterator(); kept > KEPT_BYTES_MAX && oldest.hasNext(); ) {
+            StatementJob job = oldest.next();
+            if (job.isFinished() && job.previewBytes() > 0) {
+                kept -= job.previewBytes();
+                oldest.remove();
+            }
+        }
+    }
+
     private void run(StatementJob job, Work work) {
         slots.acquireUninterruptibly();
         try {
+            makeRoom();
             work.run(job);
             job.finish(Optional.empty());
         } catch (BadStatementException e) {

@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import tallygate.gateway.discrepancy.Sentence;
 import tallygate.gateway.reconcile.Account;
 import tallygate.gateway.reconcile.Progress;
@@ -48,6 +49,8 @@ public record StatementPreview(
         long skippedOrders) {
     private static final int SAMPLE_ROWS = 10;
     private static final int RECORDS_MAX = 100_000;
+    private static final int TEXT_MAX = 255;
+    private static final int ENTRY_BYTES = 150;
 
     /** @param report empty if the file was not recognised */
     public record Member(String name, String report, long rows) {}
@@ -64,6 +67,22 @@ public record StatementPreview(
             String currency,
             String status,
             String occurredAt) {}
+
+    /** Roughly the heap that this preview occupies. */
+    long estimatedBytes() {
+        long entries = (long) files.size() + totals.size() + firstRows.size() + notUnderstood.size();
+        long characters = Stream.of(files, firstRows, notUnderstood)
+                .flatMap(List::stream)
+                .mapToLong(entry -> entry.toString().length())
+                .sum();
+        return entries * ENTRY_BYTES + characters * Character.BYTES;
+    }
+
+    private static String shorten(String text) {
+        return text.codePointCount(0, text.length()) <= TEXT_MAX
+                ? text
+                : text.substring(0, text.offsetByCodePoints(0, TEXT_MAX)) + "…";
+    }
 
     /** Builds a preview, and collects payouts and balances, in bounded memory. */
     static final class Builder implements RowSink {
@@ -92,7 +111,7 @@ public record StatementPreview(
 
         @Override
         public void startFile(String name, String report) {
-            files.add(new Member(name.isEmpty() ? uploadName : name, report, 0));
+            files.add(new Member(name.isEmpty() ? uploadName : shorten(name), report, 0));
         }
 
         @Override
@@ -175,11 +194,11 @@ public record StatementPreview(
                 samples.add(new SampleRow(
                         StatementRow.location(row.line()),
                         row.kind().label(),
-                        row.ids().transaction(),
-                        row.ids().order(),
+                        shorten(row.ids().transaction()),
+                        shorten(row.ids().order()),
                         row.grossMinor(),
                         row.currency(),
-                        row.status(),
+                        shorten(row.status()),
                         row.occurredAt().toString()));
             }
         }

@@ -8,6 +8,7 @@ import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.HexFormat;
@@ -25,6 +26,8 @@ import tallygate.gateway.discrepancy.Sentence;
 public final class Archives {
     private static final int BUFFER = 1 << 16;
     private static final int MAX_DEPTH = 3;
+    /** Room for a year of daily zips with two dozen files each. */
+    private static final int MAX_UPLOAD_MEMBERS = 10_000;
 
     private static final long RATIO_FREE_BYTES = 1 << 20;
     /** Worksheets are streamed, but shared strings and styles are held in memory. */
@@ -70,6 +73,55 @@ public final class Archives {
         }
     }
 
+    /**
+     * Applies the limits to several files as a whole, without parsing them. It stops at a file that cannot be unpacked, because the
+     * import stops there too, and says why.
+     */
+    public static void checkTogether(Collection<Path> files, StatementLimits limits, Path scratch)
+            throws BadStatementException {
+        if (files.size() < 2) {
+            return;
+        }
+        long packed = 0;
+        long unpacked = 0;
+        int members = 0;
+        for (Path file : files) {
+            try (InputStream in = Files.newInputStream(file)) {
+                Archives one = new Archives(limits, scratch, in, new IgnoringVisitor());
+                one.visit("", one.upload, 0);
+                packed += one.upload.count();
+                unpacked += one.unpackedBytes;
+                members += one.members;
+            } catch (IOException | RuntimeException _) {
+                return;
+            }
+            if (unpacked > limits.unpackedBytesMax()) {
+                throw new BadStatementException(Sentence.of("file.together-too-large", limits.unpackedBytesMax()));
+            }
+            if (isBomb(packed, unpacked, limits)) {
+                throw new BadStatementException(Sentence.of("file.together-bomb", limits.ratioMax()));
+            }
+            if (members > MAX_UPLOAD_MEMBERS) {
+                throw new BadStatementException(Sentence.of("file.together-too-many", MAX_UPLOAD_MEMBERS));
+            }
+        }
+    }
+
+    private static boolean isBomb(long packed, long unpacked, StatementLimits limits) {
+        return unpacked > RATIO_FREE_BYTES && unpacked / limits.ratioMax() > packed;
+    }
+
+    private static final class IgnoringVisitor implements Visitor {
+        @Override
+        public void text(String name, BufferedInputStream content) {}
+
+        @Override
+        public void sheet(String name, TableReader table) {}
+
+        @Override
+        public void unsupported(String name, Sentence type) {}
+    }
+
     /** The first four bytes in hex, without consuming them. */
     static String signature(BufferedInputStream in) throws IOException {
         in.mark(4);
@@ -102,7 +154,7 @@ public final class Archives {
             if (unpackedBytes > limits.unpackedBytesMax()) {
                 throw new BadStatementException(Sentence.of("file.too-large", limits.unpackedBytesMax()));
             }
-            if (unpackedBytes > RATIO_FREE_BYTES && unpackedBytes / limits.ratioMax() > upload.count()) {
+            if (isBomb(upload.count(), unpackedBytes, limits)) {
                 throw new BadStatementException(Sentence.of("file.bomb", limits.ratioMax()));
             }
         });
