@@ -71,6 +71,9 @@
                     <jvmArg>-Dload.home=${load.home}</jvmArg>
                     <jvmArg>-Dload.folder=${project.build.directory}</jvmArg>
                     <jvmArg>-Dfile.encoding=UTF-8</jvmArg>
+                    <!-- Gatling's update check has no switch. An invalid proxy port ends it before it connects; simulations ignore this proxy. -->
+                    <jvmArg>-Dhttps.proxyHost=localhost</jvmArg>
+                    <jvmArg>-Dhttps.proxyPort=65536</jvmArg>
                   </jvmArgs>
                 </configuration>
               </execution>

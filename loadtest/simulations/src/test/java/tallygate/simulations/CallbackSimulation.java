@@ -2,16 +2,17 @@ package tallygate.simulations;
 
 import static io.gatling.javaapi.core.CoreDsl.ByteArrayBody;
 import static io.gatling.javaapi.core.CoreDsl.asLongAs;
+import static io.gatling.javaapi.core.CoreDsl.atOnceUsers;
 import static io.gatling.javaapi.core.CoreDsl.doIf;
 import static io.gatling.javaapi.core.CoreDsl.exec;
-import static io.gatling.javaapi.core.CoreDsl.feed;
 import static io.gatling.javaapi.core.CoreDsl.pause;
 import static io.gatling.javaapi.core.CoreDsl.scenario;
 import static io.gatling.javaapi.http.HttpDsl.http;
 import static io.gatling.javaapi.http.HttpDsl.status;
 
 import io.gatling.javaapi.core.ChainBuilder;
-import io.gatling.javaapi.core.ScenarioBuilder;
+import io.gatling.javaapi.core.OpenInjectionStep;
+import io.gatling.javaapi.core.PopulationBuilder;
 import io.gatling.javaapi.core.Session;
 import io.gatling.javaapi.core.Simulation;
 import io.gatling.javaapi.http.HttpProtocolBuilder;
@@ -21,6 +22,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 import tallygate.loadtest.provider.ResendPlan;
+import tallygate.signature.RawRequest;
 
 /**
  * Each Gatling user is one event, retried on its provider's schedule until acknowledged. Arrivals do not depend on
@@ -29,6 +31,8 @@ import tallygate.loadtest.provider.ResendPlan;
 abstract class CallbackSimulation extends Simulation {
     private static final String ACKNOWLEDGED = "acknowledged";
     private static final String ATTEMPT = "attempt";
+    private static final String EVENT = "event";
+    private static final String SIGNED = "signed";
 
     final Load load = Load.asked();
     final Rig rig = Rig.start();
@@ -44,48 +48,58 @@ abstract class CallbackSimulation extends Simulation {
         return http.baseUrl(rig.base())
                 .shareConnections()
                 .maxConnectionsPerHost(256)
+                .disableWarmUp()
                 .disableCaching();
     }
 
     /** Sends valid events, each until it is acknowledged or runs out of retries. */
-    final ScenarioBuilder events(Shop.Provider provider, int count) {
-        Feed feed = signed(provider, count, 1);
+    final PopulationBuilder events(Shop.Provider provider, OpenInjectionStep... arrivals) {
+        Feed feed = new Feed(rig.shop(), provider, rig.base(), 1, run);
         ResendPlan plan = ResendPlan.of(provider.resendPlan).scaled(1 / load.hurry());
-        return scenario(provider.definition)
-                .exec(
-                        feed(feed.iterator()),
-                        exec(session -> session.set(ATTEMPT, 0).set(ACKNOWLEDGED, false)))
-                .exec(asLongAs(session -> goesOn(session, plan)).on(delivery(provider, feed), again(plan)))
+        ChainBuilder send = asLongAs(session -> goesOn(session, plan))
+                .on(delivery(provider, feed), again(plan))
                 .exec(givenUp(provider));
+        return wholePayments(provider.definition, feed, send, arrivals);
     }
 
     /** Sends several copies of each event, without retries. */
-    final ScenarioBuilder deliveries(Shop.Provider provider, int events, int copies) {
-        Feed feed = signed(provider, events, copies);
-        return scenario(provider.definition + " x" + copies)
-                .exec(
-                        feed(feed.iterator()),
-                        exec(session -> session.set(ATTEMPT, 0).set(ACKNOWLEDGED, false)))
-                .exec(delivery(provider, feed));
+    final PopulationBuilder deliveries(Shop.Provider provider, int copies, OpenInjectionStep... arrivals) {
+        Feed feed = new Feed(rig.shop(), provider, rig.base(), copies, run);
+        return wholePayments(provider.definition + " x" + copies, feed, delivery(provider, feed), arrivals);
     }
 
-    private Feed signed(Shop.Provider provider, int events, int copies) {
-        return Feed.of(rig.shop(), provider, rig.base(), events, copies, run, Instant.now());
+    /** Finishes the last payment after the arrivals have ended, so that no refund lacks its payment. */
+    private static PopulationBuilder wholePayments(
+            String name, Feed feed, ChainBuilder send, OpenInjectionStep... arrivals) {
+        ChainBuilder sendNext = exec(session -> session.set(EVENT, feed.next(Instant.now()))
+                        .set(ATTEMPT, 0)
+                        .set(ACKNOWLEDGED, false))
+                .exec(send);
+        return scenario(name)
+                .exec(sendNext)
+                .injectOpen(arrivals)
+                .andThen(scenario(name + " last payment")
+                        .exec(asLongAs(_ -> feed.isWithinPayment()).on(sendNext))
+                        .injectOpen(atOnceUsers(1)));
     }
 
     private ChainBuilder delivery(Shop.Provider provider, Feed feed) {
         HttpRequestActionBuilder request = http(provider.definition)
-                .post("#{path}")
-                .body(ByteArrayBody(session -> session.<byte[]>get("body")))
+                .post(session -> session.<RawRequest>get(SIGNED).target())
+                .body(ByteArrayBody(session -> session.<RawRequest>get(SIGNED).body()))
                 // Providers retry a 503; any other error status is a failure.
                 .check(status().in(200, 204, 503).saveAs("status"));
-        for (String name : feed.headerNames()) {
-            request = request.header(name, session -> session.getString(Feed.headerKey(name)));
+        for (String name : feed.headerNames(Instant.now())) {
+            request = request.header(
+                    name,
+                    session ->
+                            session.<RawRequest>get(SIGNED).headerValues(name).getFirst());
         }
-        return exec(request).exec(session -> {
+        ChainBuilder sign = exec(session -> session.set(SIGNED, feed.sign(session.get(EVENT), Instant.now())));
+        return sign.exec(request).exec(session -> {
             boolean acknowledged = !session.isFailed() && session.getInt("status") < 300;
             if (acknowledged) {
-                rig.acknowledged(session.getString("event"), session.<Feed.Movement>get("movement"));
+                rig.acknowledged(session.get(EVENT));
             }
             return session.set(ACKNOWLEDGED, acknowledged)
                     .set(ATTEMPT, session.getInt(ATTEMPT) + 1)

@@ -7,7 +7,7 @@ public final class DuplicateStormSimulation extends CallbackSimulation {
     private static final int COPIES = 5;
 
     {
-        setUp(deliveries(Shop.Provider.STRIPE, load.events(1), COPIES).injectOpen(load.rampedTo(COPIES)))
+        setUp(deliveries(Shop.Provider.STRIPE, COPIES, load.rampedTo(COPIES)))
                 .protocols(protocol())
                 .assertions(global().failedRequests().count().is(0L));
     }

@@ -1,15 +1,17 @@
 package tallygate.simulations;
 
 import java.time.Instant;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.Iterator;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Queue;
 import java.util.Random;
-import java.util.stream.IntStream;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
+import tallygate.callback.provider.BoundProvider;
 import tallygate.callback.provider.CallbackMaker;
 import tallygate.callback.provider.SampleEvent;
 import tallygate.callback.provider.offline.SampleLifecycle;
@@ -18,109 +20,102 @@ import tallygate.signature.Header;
 import tallygate.signature.RawRequest;
 
 /**
- * One provider's webhooks, signed in advance to keep signing out of the measurement. Each record has {@code path},
- * {@code body}, {@code event}, {@code movement} and one entry per header.
+ * One provider's test payments, made on demand so that a long run needs no more memory than a short one. Each payment's events are in
+ * random order, and every tenth has a refund.
  */
 final class Feed {
-    private static final String HEADER = "header ";
-
     private static final int REFUND_EVERY = 10;
 
     /**
-     * What an acknowledged event adds to the receiver's sum.
-     *
-     * @param effect shared by the events that report one movement; empty if the event moves no money
+     * @param isCounted shared by the copies of an event
+     * @param uncountedMinor what the first acknowledgement adds to the amount sent; shared by the events that report one movement
      */
-    record Movement(String effect, long deltaMinor) {}
+    record Event(SampleEvent sample, AtomicBoolean isCounted, AtomicLong uncountedMinor) {}
 
-    private record Event(SampleEvent sample, Movement movement) {}
+    private final Shop.Provider provider;
+    private final BoundProvider endpoint;
+    private final CallbackMaker maker;
+    private final SampleLifecycle lifecycle;
+    private final String url;
+    private final int copies;
+    private final String run;
+    private final Random random;
+    private final Queue<Event> pending = new ArrayDeque<>();
+    private long payments;
 
-    private final List<Map<String, Object>> records;
-    private final List<String> headerNames;
-
-    private Feed(List<Map<String, Object>> records, List<String> headerNames) {
-        this.records = records;
-        this.headerNames = headerNames;
+    /** @param copies consecutive deliveries of each event */
+    Feed(Shop shop, Shop.Provider provider, String base, int copies, String run) {
+        this.provider = provider;
+        this.endpoint = shop.endpoint(provider);
+        this.maker = shop.signer(provider);
+        this.lifecycle = Objects.requireNonNull(SampleLifecycle.all().get(provider.definition));
+        this.url = base + "/callbacks/" + provider.endpoint();
+        this.copies = copies;
+        this.run = run;
+        this.random = new Random(run.hashCode());
     }
 
-    /**
-     * Whole payments with at least so many events. Each payment's events are in random order, and every tenth has a refund.
-     *
-     * @param copies consecutive deliveries of each event
-     */
-    static Feed of(Shop shop, Shop.Provider provider, String base, int events, int copies, String run, Instant now) {
-        CallbackMaker maker = shop.bound(provider).maker().orElseThrow();
-        SampleLifecycle lifecycle = Objects.requireNonNull(SampleLifecycle.all().get(provider.definition));
-        String url = base + "/callbacks/" + provider.endpoint();
-        var random = new Random(run.hashCode());
-        List<Event> all = new ArrayList<>();
-        for (int number = 0; all.size() < events; number++) {
-            long amount = 1_000L + random.nextInt(9_000);
-            var payment = new SampleLifecycle.Payment(
-                    run + provider.ordinal() + "-" + number,
-                    amount,
-                    number % REFUND_EVERY == 0 ? amount / 4 : 0,
-                    "",
-                    Map.of());
-            List<Event> own = events(lifecycle, provider, payment, now);
-            Collections.shuffle(own, random);
-            all.addAll(own);
+    synchronized Event next(Instant now) {
+        if (pending.isEmpty()) {
+            for (Event event : payment(payments++, now)) {
+                for (int copy = 1; copy <= copies; copy++) {
+                    pending.add(
+                            new Event(event.sample().withDelivery(copy), event.isCounted(), event.uncountedMinor()));
+                }
+            }
         }
-        List<Map<String, Object>> records = all.parallelStream()
-                .flatMap(event -> IntStream.rangeClosed(1, copies)
-                        .mapToObj(copy -> record(maker.genuine(event.sample().withDelivery(copy), url, now), event)))
+        return pending.remove();
+    }
+
+    synchronized boolean isWithinPayment() {
+        return !pending.isEmpty();
+    }
+
+    /** Signs one attempt. A signature made in advance would leave the endpoint's replay window. */
+    RawRequest sign(Event event, Instant now) {
+        return endpoint.asSample(maker.genuine(event.sample(), url, now));
+    }
+
+    /** The headers of every request, except those that the HTTP client sets. */
+    List<String> headerNames(Instant now) {
+        return sign(payment(0, now).getFirst(), now).headers().stream()
+                .map(Header::name)
+                .filter(name -> !name.equalsIgnoreCase("Host") && !name.equalsIgnoreCase("Content-Length"))
                 .toList();
-        List<String> names = records.getFirst().keySet().stream()
-                .filter(key -> key.startsWith(HEADER))
-                .map(key -> key.substring(HEADER.length()))
-                .toList();
-        return new Feed(records, names);
     }
 
-    /** Does not wrap around, because a repeated event would be treated as a duplicate. */
-    Iterator<Map<String, Object>> iterator() {
-        return records.iterator();
-    }
-
-    List<String> headerNames() {
-        return headerNames;
-    }
-
-    static String headerKey(String name) {
-        return HEADER + name;
-    }
-
-    private static List<Event> events(
-            SampleLifecycle lifecycle, Shop.Provider provider, SampleLifecycle.Payment payment, Instant now) {
+    private List<Event> payment(long number, Instant now) {
+        long amount = 1_000L + random.nextInt(9_000);
+        long refund = number % REFUND_EVERY == 0 ? amount / 4 : 0;
+        var payment =
+                new SampleLifecycle.Payment(run + provider.ordinal() + "-" + number, amount, refund, "", Map.of());
+        var paid = new AtomicLong(amount);
         List<Event> events = new ArrayList<>();
         for (SampleEvent sample : lifecycle.events(Step.CHECKOUT, payment, now)) {
             boolean onlyAuthorises = provider == Shop.Provider.ADYEN && events.isEmpty();
-            events.add(new Event(
-                    sample,
-                    onlyAuthorises
-                            ? new Movement("", 0)
-                            : new Movement("paid " + payment.order(), payment.amountMinor())));
+            events.add(testEvent(sample, onlyAuthorises ? new AtomicLong() : paid));
         }
-        if (payment.refundMinor() > 0) {
+        if (refund > 0) {
             // Stripe's second event, charge.refunded, only repeats the first.
-            events.add(new Event(
-                    lifecycle.events(Step.REFUND, payment, now).getFirst(),
-                    new Movement("refunded " + payment.order(), -payment.refundMinor())));
+            events.add(testEvent(lifecycle.events(Step.REFUND, payment, now).getFirst(), new AtomicLong(-refund)));
         }
+        Collections.shuffle(events, random);
         return events;
     }
 
-    private static Map<String, Object> record(RawRequest request, Event event) {
-        var record = new LinkedHashMap<String, Object>();
-        record.put("path", request.target());
-        record.put("body", request.body());
-        record.put("event", event.sample().eventId());
-        record.put("movement", event.movement());
-        for (Header header : request.headers()) {
-            if (!header.name().equalsIgnoreCase("Host") && !header.name().equalsIgnoreCase("Content-Length")) {
-                record.put(HEADER + header.name(), header.value());
-            }
-        }
-        return record;
+    /** Sets Stripe's and Adyen's own test flags, for receivers that read the provider's payload. */
+    private static Event testEvent(SampleEvent live, AtomicLong minor) {
+        var test = new SampleEvent(
+                live.type(),
+                live.eventId(),
+                live.delivery(),
+                live.orderId(),
+                live.transactionId(),
+                live.amountMinor(),
+                live.currency(),
+                live.content()
+                        .replace("\"livemode\":true", "\"livemode\":false")
+                        .replace("\"live\":\"true\"", "\"live\":\"false\""));
+        return new Event(test, new AtomicBoolean(), minor);
     }
 }

@@ -5,7 +5,6 @@ import static io.gatling.javaapi.core.CoreDsl.rampUsersPerSec;
 
 import io.gatling.javaapi.core.OpenInjectionStep;
 import java.time.Duration;
-import java.util.List;
 
 /**
  * Load settings from system properties: {@code load.rate} (new events per second), {@code load.seconds}, and {@code
@@ -34,14 +33,11 @@ record Load(double perSecond, Duration time, double hurry) {
                 Double.parseDouble(System.getProperty("load.hurry", "60")));
     }
 
-    /** The number of events needed for a run at a multiple of the rate. */
-    int events(double times) {
-        return (int) Math.ceil(perSecond * times * (time.plus(RAMP.dividedBy(2)).toSeconds() + 2)) + 10;
-    }
-
     /** Ramps up to a multiple of the rate, then holds it. */
-    List<OpenInjectionStep> rampedTo(double times) {
-        return List.of(rampTo(times), constantUsersPerSec(perSecond * times).during(time));
+    OpenInjectionStep[] rampedTo(double times) {
+        return new OpenInjectionStep[] {
+            rampTo(times), constantUsersPerSec(perSecond * times).during(time)
+        };
     }
 
     OpenInjectionStep rampTo(double times) {

@@ -20,6 +20,6 @@ public final class MixedProvidersSimulation extends CallbackSimulation {
     }
 
     private PopulationBuilder part(Shop.Provider provider, double share) {
-        return events(provider, load.events(share)).injectOpen(load.rampedTo(share));
+        return events(provider, load.rampedTo(share));
     }
 }

@@ -9,15 +9,15 @@ import java.time.Duration;
 public final class RetryStormSimulation extends CallbackSimulation {
     {
         setUp(
-                        events(Shop.Provider.STRIPE, load.events(0.5))
-                                .injectOpen(constantUsersPerSec(load.perSecond() / 2)
-                                        .during(load.part(0.5))),
-                        events(Shop.Provider.WECHAT, load.events(0.3))
-                                .injectOpen(constantUsersPerSec(load.perSecond() * 0.3)
-                                        .during(load.part(0.5))),
-                        events(Shop.Provider.ALIPAY, load.events(0.2))
-                                .injectOpen(constantUsersPerSec(load.perSecond() * 0.2)
-                                        .during(load.part(0.5))))
+                        events(
+                                Shop.Provider.STRIPE,
+                                constantUsersPerSec(load.perSecond() / 2).during(load.part(0.5))),
+                        events(
+                                Shop.Provider.WECHAT,
+                                constantUsersPerSec(load.perSecond() * 0.3).during(load.part(0.5))),
+                        events(
+                                Shop.Provider.ALIPAY,
+                                constantUsersPerSec(load.perSecond() * 0.2).during(load.part(0.5))))
                 .protocols(protocol())
                 .assertions(global().failedRequests().count().is(0L));
     }

@@ -12,12 +12,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.LongAdder;
 import org.awaitility.core.ConditionTimeoutException;
 import tallygate.loadtest.downstream.Behaviour;
 import tallygate.loadtest.downstream.Downstream;
@@ -31,10 +29,11 @@ import tallygate.loadtest.http.FreePorts;
 final class Rig implements AutoCloseable {
     private static final Duration READY_MAX = Duration.ofSeconds(90);
     private static final Duration SETTLE_MAX = Duration.ofMinutes(3);
+    private static final Duration TIME_TO_CANCEL = Duration.ofSeconds(10);
     private static final Duration POLL = Duration.ofMillis(200);
 
-    private final Set<String> acknowledged = ConcurrentHashMap.newKeySet();
-    private final Map<String, Long> movements = new ConcurrentHashMap<>();
+    private final LongAdder acknowledged = new LongAdder();
+    private final LongAdder sentMinor = new LongAdder();
     private final String base;
     private final Shop shop;
     private final Own own;
@@ -52,17 +51,26 @@ final class Rig implements AutoCloseable {
         Path target = Path.of(System.getProperty("load.folder", "target")).toAbsolutePath();
         Shop shop = Shop.in(target.resolve("shop"), Instant.now());
         String elsewhere = System.getProperty("load.target", "");
-        if (!elsewhere.isEmpty()) {
-            return new Rig(elsewhere, shop, null);
-        }
         try {
-            return startHere(target, shop);
+            return elsewhere.isEmpty() ? startHere(target, shop) : warnAndUse(elsewhere, shop);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new IllegalStateException("interrupted while the gateway started", e);
         }
+    }
+
+    private static Rig warnAndUse(String base, Shop shop) throws InterruptedException {
+        String warning = """
+            WARNING: the database behind %s must be a throwaway.
+            This run's test payments are delivered to the route "load" and stay in the ledger for good.
+            Every node needs the endpoints in %s.
+            Sending starts in %d seconds. Press Ctrl-C to cancel.
+            """.formatted(base, shop.endpointsFile(), TIME_TO_CANCEL.toSeconds());
+        System.out.println(warning); // console
+        Thread.sleep(TIME_TO_CANCEL);
+        return new Rig(base, shop, null);
     }
 
     private static Rig startHere(Path target, Shop shop) throws IOException, InterruptedException {
@@ -108,13 +116,15 @@ final class Rig implements AutoCloseable {
         return shop;
     }
 
-    void acknowledged(String event, Feed.Movement movement) {
-        acknowledged.add(event);
-        movements.put(movement.effect(), movement.deltaMinor());
+    void acknowledged(Feed.Event event) {
+        if (!event.isCounted().getAndSet(true)) {
+            acknowledged.increment();
+        }
+        sentMinor.add(event.uncountedMinor().getAndSet(0));
     }
 
     private long amountSent() {
-        return movements.values().stream().mapToLong(Long::longValue).sum();
+        return sentMinor.sum();
     }
 
     /** Changes the receiver's behaviour. */
@@ -142,8 +152,8 @@ final class Rig implements AutoCloseable {
     public void close() {
         if (own == null) {
             System.out.println( // console
-                    "acknowledged=" + acknowledged.size() + " sent=" + amountSent()
-                            + " minor units; compare with the ledger of the gateway under load");
+                    "acknowledged=" + acknowledged.sum() + " sent=" + amountSent()
+                            + " minor units; compare with the net amount of: tallygate ledger totals --test");
             return;
         }
         try {
@@ -151,7 +161,7 @@ final class Rig implements AutoCloseable {
             awaitEffects();
             EffectBook.Sums sums = own.downstream().book().sums();
             System.out.println( // console
-                    "acknowledged=" + acknowledged.size() + " sent=" + amountSent() + " received=" + sums.amountMinor()
+                    "acknowledged=" + acknowledged.sum() + " sent=" + amountSent() + " received=" + sums.amountMinor()
                             + " repeats=" + sums.repeats() + " requests=" + sums.requests());
             if (sums.amountMinor() != amountSent() || sums.keyless() > 0 || sums.keyChanges() > 0) {
                 throw new IllegalStateException(

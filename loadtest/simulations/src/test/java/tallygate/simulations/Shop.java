@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import tallygate.callback.provider.Binding;
 import tallygate.callback.provider.BoundProvider;
+import tallygate.callback.provider.CallbackMaker;
 import tallygate.callback.provider.Credentials;
 import tallygate.callback.provider.catalog.Providers;
 
@@ -56,6 +57,7 @@ final class Shop {
         if (!Files.exists(folder.resolve("endpoints.yaml")) || !Files.exists(folder.resolve("adyen.secret"))) {
             shop.make(now);
         }
+        shop.writeEndpoints();
         return shop;
     }
 
@@ -64,27 +66,40 @@ final class Shop {
         return read("endpoints.yaml");
     }
 
-    /** Binds the provider to the keys that sign test webhooks. */
-    BoundProvider bound(Provider provider) {
-        var values = new TreeMap<String, Credentials.Value>();
+    Path endpointsFile() {
+        return folder.resolve("endpoints.yaml");
+    }
+
+    /** The endpoint as the gateway has it, without the provider's private key. */
+    BoundProvider endpoint(Provider provider) {
+        return bind(provider, Map.of());
+    }
+
+    CallbackMaker signer(Provider provider) {
+        Map<String, Credentials.Value> privateKey = switch (provider) {
+            case STRIPE, ADYEN -> Map.of();
+            case WECHAT -> Map.of("test-private-key", text("wechat.key"));
+            case ALIPAY -> Map.of("test-private-key", text("alipay.key"));
+            case WECHAT_SM -> Map.of("test-private-key", text("wechat-sm.key"));
+        };
+        return bind(provider, privateKey).maker().orElseThrow();
+    }
+
+    private BoundProvider bind(Provider provider, Map<String, Credentials.Value> privateKey) {
+        var values = new TreeMap<>(privateKey);
         switch (provider) {
             case STRIPE -> values.put("secrets", text("stripe.secret"));
             case ADYEN -> values.put("secrets", text("adyen.secret"));
             case WECHAT -> {
                 values.put("api-v3-key", text("wechat.apiv3"));
                 values.put("public-keys", new Credentials.Value.TextMap(Map.of("PUB_KEY_ID_LOAD", read("wechat.pub"))));
-                values.put("test-private-key", text("wechat.key"));
             }
-            case ALIPAY -> {
-                values.put("public-key", text("alipay.pub"));
-                values.put("test-private-key", text("alipay.key"));
-            }
+            case ALIPAY -> values.put("public-key", text("alipay.pub"));
             case WECHAT_SM -> {
                 values.put("api-v3-key", text("wechat-sm.apiv3"));
                 values.put(
                         "certificates",
                         new Credentials.Value.TextMap(Map.of(read("wechat-sm.serial"), read("wechat-sm.crt"))));
-                values.put("test-private-key", text("wechat-sm.key"));
             }
         }
         return switch (PROVIDERS.bind(provider.definition, provider.endpoint(), new Credentials(values))) {
@@ -112,23 +127,26 @@ final class Shop {
         write("wechat-sm.serial", serial);
         write("wechat-sm.crt", Keys.pem(certificate));
         write("wechat-sm.key", Keys.pkcs8(sm.getPrivate()));
+    }
+
+    private void writeEndpoints() {
         write("endpoints.yaml", """
-              - { name: load-stripe, provider: stripe, secrets: ["${file:%1$s/stripe.secret}"], route: load }
-              - { name: load-adyen, provider: adyen, secrets: ["${file:%1$s/adyen.secret}"], route: load }
+              - { name: load-stripe, provider: stripe, secrets: ["${file:%1$s/stripe.secret}"], environment: test, route: load }
+              - { name: load-adyen, provider: adyen, secrets: ["${file:%1$s/adyen.secret}"], environment: test, route: load }
               - name: load-wechatpay-v3
                 provider: wechatpay-v3
                 api-v3-key: ${file:%1$s/wechat.apiv3}
                 public-keys: { PUB_KEY_ID_LOAD: "${file:%1$s/wechat.pub}" }
-                replay-window: 2h
+                environment: test
                 route: load
-              - { name: load-alipay, provider: alipay, public-key: "${file:%1$s/alipay.pub}", route: load }
+              - { name: load-alipay, provider: alipay, public-key: "${file:%1$s/alipay.pub}", environment: test, route: load }
               - name: load-wechatpay-v3-sm
                 provider: wechatpay-v3-sm
                 api-v3-key: ${file:%1$s/wechat-sm.apiv3}
                 certificates: { "%2$s": "${file:%1$s/wechat-sm.crt}" }
-                replay-window: 2h
+                environment: test
                 route: load
-            """.formatted(folder.toAbsolutePath(), serial));
+            """.formatted(folder.toAbsolutePath(), read("wechat-sm.serial")));
     }
 
     private Credentials.Value text(String file) {

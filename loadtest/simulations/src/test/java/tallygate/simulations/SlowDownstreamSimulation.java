@@ -8,7 +8,7 @@ import tallygate.loadtest.downstream.Behaviour;
 /** The receiver takes two seconds per call, which must not delay acknowledgements. */
 public final class SlowDownstreamSimulation extends CallbackSimulation {
     {
-        setUp(events(Shop.Provider.STRIPE, load.events(1)).injectOpen(load.rampedTo(1)))
+        setUp(events(Shop.Provider.STRIPE, load.rampedTo(1)))
                 .protocols(protocol())
                 .assertions(
                         global().failedRequests().count().is(0L),

@@ -8,12 +8,12 @@ public final class SpikeSimulation extends CallbackSimulation {
     private static final int TIMES = 6;
 
     {
-        setUp(events(Shop.Provider.STRIPE, load.events(2))
-                        .injectOpen(
-                                load.rampTo(1),
-                                constantUsersPerSec(load.perSecond()).during(load.part(0.3)),
-                                constantUsersPerSec(TIMES * load.perSecond()).during(load.part(1.0 / TIMES)),
-                                constantUsersPerSec(load.perSecond()).during(load.part(0.5))))
+        setUp(events(
+                        Shop.Provider.STRIPE,
+                        load.rampTo(1),
+                        constantUsersPerSec(load.perSecond()).during(load.part(0.3)),
+                        constantUsersPerSec(TIMES * load.perSecond()).during(load.part(1.0 / TIMES)),
+                        constantUsersPerSec(load.perSecond()).during(load.part(0.5))))
                 .protocols(protocol())
                 .assertions(global().failedRequests().count().is(0L));
     }

@@ -5,7 +5,7 @@ import static io.gatling.javaapi.core.CoreDsl.global;
 /** One provider at a constant rate. */
 public final class SteadySimulation extends CallbackSimulation {
     {
-        setUp(events(Shop.Provider.STRIPE, load.events(1)).injectOpen(load.rampedTo(1)))
+        setUp(events(Shop.Provider.STRIPE, load.rampedTo(1)))
                 .protocols(protocol())
                 .assertions(
                         global().failedRequests().count().is(0L),
