@@ -149,6 +149,28 @@ class RefusalFlowTest {
     }
 
     @Test
+    void anEarlyRefundThatIsDueTogetherWithItsPaymentFollowsIt() throws Exception {
+        shopRefuses(502, _ -> true);
+        String payment = gateway.payment("A", 900);
+        send("plugin", """
+            {"id":"refund","type":"refund.created","data":{"object":{"id":"re_1","object":"refund","payment_intent":"pi_A",\
+            "amount":900,"currency":"usd","status":"succeeded"}}}\
+            """);
+        send("plugin", payment);
+
+        shopRefuses(502, _ -> false);
+        gateway.receiver().hold();
+        gateway.pass(Duration.ofMinutes(1));
+        gateway.runUntilIdle();
+        List<String> atOnce = List.copyOf(accepted);
+        gateway.receiver().release();
+        gateway.runUntilIdle();
+
+        assertThat(atOnce).containsExactly("evt_A");
+        assertThat(accepted).containsExactly("evt_A", "refund");
+    }
+
+    @Test
     void anOrderThatTheUserWroteHolds() throws Exception {
         shopRefuses(400, "paused1"::equals);
         send("strict", event("paused", 1), event("deleted", 1), event("created", 2));

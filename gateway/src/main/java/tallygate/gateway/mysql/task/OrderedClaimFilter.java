@@ -2,6 +2,7 @@ package tallygate.gateway.mysql.task;
 
 import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -15,6 +16,7 @@ import tallygate.gateway.mysql.jdbc.Batches;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
 import tallygate.gateway.mysql.jdbc.MultiRowSql;
 import tallygate.gateway.mysql.jdbc.Row;
+import tallygate.gateway.task.LeasedTask;
 import tallygate.gateway.task.Ordering;
 import tallygate.gateway.task.RefusalOrder;
 import tallygate.gateway.task.TaskId;
@@ -58,6 +60,13 @@ final class OrderedClaimFilter {
             }
         }
         Set<TaskId> attemptFirst = ordering.passesRefused() ? passRefused(session, behind, heads, ordering) : Set.of();
+        if (ordering.isByPayment()) {
+            List<LeasedRows.Claimed> early = heads.stream()
+                    .filter(row -> heads.stream().anyMatch(other -> takesBack(row.task(), other.task())))
+                    .toList();
+            heads.removeAll(early);
+            behind.addAll(early);
+        }
         park(session, TaskOrderingSql.LET_SETTLE, settle, young);
         park(
                 session,
@@ -94,6 +103,15 @@ final class OrderedClaimFilter {
         }
         behind.removeIf(row -> starting.contains(id(row)));
         return attemptFirst;
+    }
+
+    /** A payment passes a refund or dispute that came first and was turned down, so both can be heads. They must not run together. */
+    private static boolean takesBack(LeasedTask task, LeasedTask other) {
+        return (task.bizType().equals("refund") || task.bizType().equals("dispute"))
+                && other.bizType().equals("payment")
+                && ((!task.bizId().isEmpty() && task.bizId().equals(other.bizId()))
+                        || !Collections.disjoint(
+                                task.payment().ids(), other.payment().ids()));
     }
 
     private static TaskId id(LeasedRows.Claimed row) {
