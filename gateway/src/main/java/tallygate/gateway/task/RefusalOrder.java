@@ -52,7 +52,8 @@ public final class RefusalOrder {
      * @param own its own refusal, if it has one
      * @param older the refused tasks before it, oldest first
      */
-    public static Decision decide(Instant due, Optional<Refused> own, List<Refused> older, Instant now) {
+    public static Decision decide(
+            Instant arrived, Instant due, Optional<Refused> own, List<Refused> older, Instant now) {
         List<Refused> inDoubt =
                 older.stream().filter(task -> !task.isByWorkingShop()).toList();
         if (inDoubt.isEmpty()) {
@@ -63,7 +64,7 @@ public final class RefusalOrder {
             return Decision.WAIT;
         }
         // The last one has passed the others by this same rule.
-        if (isCurrent(inDoubt.getLast(), due)) {
+        if (isCurrent(inDoubt.getLast(), arrived, due)) {
             return Decision.PASS;
         }
         return new Decision(
@@ -87,8 +88,9 @@ public final class RefusalOrder {
     }
 
     /** A first success after the refusal may be the end of an outage. */
-    private static boolean isCurrent(Refused task, Instant due) {
-        return task.at().plus(WAKE_UP).isAfter(due)
+    private static boolean isCurrent(Refused task, Instant arrived, Instant due) {
+        return !task.at().isBefore(arrived)
+                && task.at().plus(WAKE_UP).isAfter(due)
                 && task.firstSuccess().filter(task.at()::isBefore).isEmpty();
     }
 }

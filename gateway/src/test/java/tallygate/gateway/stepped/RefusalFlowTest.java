@@ -117,6 +117,19 @@ class RefusalFlowTest {
     }
 
     @Test
+    void aRefusalFromJustBeforeAnEventArrivedDoesNotLetItPass() throws Exception {
+        shopRefuses(400, _ -> true);
+        gateway.stripe("plugin", event("updated", 1));
+        gateway.runUntilIdle();
+
+        shopRefuses(400, _ -> false);
+        gateway.stripe("plugin", event("deleted", 1));
+        gateway.runUntilIdle().advance(SOON);
+
+        assertThat(accepted).containsExactly("updated1", "deleted1");
+    }
+
+    @Test
     void aBriefServerErrorKeepsTheOrder() throws Exception {
         shopRefuses(500, _ -> gateway.receiver().requests("/").size() < 2);
         send("plugin", event("created", 1), event("updated", 1));

@@ -77,6 +77,7 @@ final class RefusedTasks {
         }
         // An event that happened before a refused one may be what the shop waits for.
         return RefusalOrder.decide(
+                candidate.task().createdAt(),
                 candidate.due(),
                 read(session, List.of(id)).stream().findFirst(),
                 older.stream()
