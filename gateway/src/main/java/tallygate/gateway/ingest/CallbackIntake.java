@@ -74,7 +74,7 @@ public final class CallbackIntake implements RequestHandler {
         duplicateCounter = new DuplicateCounter(duplicates, metrics.duplicatesDropped(), runtime.nanos());
         var breaker = new StoreBreaker(limits.responseTimeout());
         List<CommitThread> threads = new ArrayList<>();
-        for (int i = 0; i < limits.writers(); i++) {
+        for (int i = 0; i < Math.max(limits.writers(), CommitThreads.COUNT_MIN); i++) {
             var committer = new GroupCommitter(
                     stores.get(),
                     handOver,
@@ -89,7 +89,7 @@ public final class CallbackIntake implements RequestHandler {
                     limits);
             threads.add(new CommitThread(committer, "writer-" + i));
         }
-        writers = new CommitThreads(threads);
+        writers = new CommitThreads(threads, limits.writers());
         submitter = new EventSubmitter(writers, cache, duplicateCounter, limits, runtime.nanos());
         unsignedNotifications = new UnsignedNotifications(submitter, identity, runtime.nanos());
         rejections = new RejectionRecorder(rejected, rejectionLimits, metrics, runtime.nanos());

@@ -5,12 +5,25 @@ import java.util.List;
 import java.util.Optional;
 import tallygate.gateway.runtime.TimeLeft;
 
-/** The commit threads of a node, sharded by event id so that duplicates meet in one queue. */
+/**
+ * The commit threads of a node, sharded by event id so that duplicates usually meet in one queue. On a distant database a small commit
+ * mostly waits, so spare threads then share the load. Large commits mostly work, and splitting them would only cost CPU time.
+ */
 final class CommitThreads {
-    private final List<CommitThread> writers;
+    /** With the spare ones. */
+    static final int COUNT_MIN = 3;
 
-    CommitThreads(List<CommitThread> writers) {
+    private static final long DISTANT_NANOS = Duration.ofMillis(3).toNanos();
+    private static final int SMALL_ROWS = 96;
+    private static final long SMALL_BYTES = 1 << 20;
+
+    private final List<CommitThread> writers;
+    private final List<CommitThread> regular;
+
+    /** @param regular how many of the writers are always used */
+    CommitThreads(List<CommitThread> writers, int regular) {
         this.writers = List.copyOf(writers);
+        this.regular = List.copyOf(writers.subList(0, regular));
     }
 
     void start() {
@@ -18,7 +31,7 @@ final class CommitThreads {
     }
 
     Optional<ShedReason> offer(PendingEvent pending, long now) {
-        int count = writers.size();
+        int count = usesSpares() ? writers.size() : regular.size();
         if (count == 1) {
             return writers.getFirst().offer(pending, now);
         }
@@ -26,9 +39,21 @@ final class CommitThreads {
         return writers.get(Math.floorMod(hash >>> 16, count)).offer(pending, now);
     }
 
-    /** True while every queue is overloaded. */
+    private boolean usesSpares() {
+        int rows = 0;
+        long bytes = 0;
+        if (writers.getFirst().committer().fastestCommit() >= DISTANT_NANOS) {
+            for (int i = 0; i < writers.size(); i++) {
+                rows += writers.get(i).committer().queue().rows();
+                bytes += writers.get(i).committer().queue().bytes();
+            }
+        }
+        return rows > 0 && rows < SMALL_ROWS && bytes < SMALL_BYTES;
+    }
+
+    /** True while every regular queue is overloaded. */
     boolean areOverloaded() {
-        for (CommitThread writer : writers) {
+        for (CommitThread writer : regular) {
             if (!writer.committer().queue().isOverloaded()) {
                 return false;
             }
@@ -49,7 +74,7 @@ final class CommitThreads {
     }
 
     int bound() {
-        return writers.stream().mapToInt(w -> w.committer().queue().bound()).sum();
+        return regular.stream().mapToInt(w -> w.committer().queue().bound()).sum();
     }
 
     long bytes() {

@@ -47,6 +47,9 @@ final class GroupCommitter {
     private final InDoubtInsertReleaser inDoubt;
     private final ArrayDeque<Batch> batches = new ArrayDeque<>();
     private int consecutiveUnknown;
+
+    /** In nanoseconds; negative before the first commit. Read by event loops. */
+    private volatile long fastestCommit = -1;
     /** When the first store call since the last success was sent; read by event loops. */
     private volatile long busySince = NOT_BUSY;
 
@@ -151,6 +154,11 @@ final class GroupCommitter {
         return !batches.isEmpty();
     }
 
+    /** What the round trip and the disk sync alone take, in nanoseconds. */
+    long fastestCommit() {
+        return fastestCommit;
+    }
+
     IntakeQueue queue() {
         return queue;
     }
@@ -215,7 +223,11 @@ final class GroupCommitter {
         consecutiveUnknown = 0;
         breaker.succeeded();
         bound.committed(committed.size());
-        metrics.committed(committed, nanos.getAsLong() - now);
+        long took = nanos.getAsLong() - now;
+        if (fastestCommit < 0 || took < fastestCommit) {
+            fastestCommit = took;
+        }
+        metrics.committed(committed, took);
         postCommit.committed(batch, committed, generation);
     }
 

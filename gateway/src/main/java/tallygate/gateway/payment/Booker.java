@@ -52,6 +52,9 @@ public final class Booker {
     private long fullScanDueNanos;
     private int capacityPauses;
 
+    /** In the last batch. Several events often report one movement, and only its delivery needs the worker's capacity. */
+    private double eventsPerDelivery = 1;
+
     /** @param dedicated has a connection of its own, for {@link #bookNew} */
     public Booker(BookingStore dedicated, BookingStore shared, Delivery delivery, RuntimeContext runtime) {
         this.dedicated = dedicated;
@@ -81,7 +84,7 @@ public final class Booker {
         }
         // A route that stays full, as during its receiver's outage, is not waited for again.
         capacityPauses = capacity < HAND_OVER_MIN ? capacityPauses : 0;
-        int limit = capacity < HAND_OVER_MIN ? BATCH_SIZE : Math.min(capacity, BATCH_SIZE);
+        int limit = capacity < HAND_OVER_MIN ? BATCH_SIZE : (int) Math.min(capacity * eventsPerDelivery, BATCH_SIZE);
         List<NewTask> batch = queue.take(limit, false);
         if (!batch.isEmpty()) {
             book(batch);
@@ -129,6 +132,12 @@ public final class Booker {
         }
         if (!leased.isEmpty()) {
             delivery.worker().give(leased, Duration.ofNanos(runtime.nanos().getAsLong() - began));
+        }
+        long deliveries = booked.changes().stream()
+                .filter(change -> change.action() == Action.DELIVER)
+                .count();
+        if (deliveries > 0) {
+            eventsPerDelivery = Math.max(1, (double) batch.size() / deliveries);
         }
         committed(booked, leased.size());
     }

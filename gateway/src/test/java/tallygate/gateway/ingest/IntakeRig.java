@@ -62,8 +62,9 @@ public final class IntakeRig {
         clock = setup.clock;
         store = setup.store;
         identity = Optional.of(new NodeIdentity(new TaskIds(setup.node, 0, clock), 7_000 + setup.node));
+        IntakeStore wrapped = setup.around.apply(store);
         intake = new CallbackIntake(
-                () -> setup.around.apply(store),
+                () -> wrapped,
                 store,
                 DuplicateStore.NONE,
                 workers,

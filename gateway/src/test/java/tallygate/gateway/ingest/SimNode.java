@@ -55,9 +55,11 @@ final class SimNode implements HandOver {
         cache = SimMutants.cache(without);
         committers = committers(database, cache, without);
         var submitter = new EventSubmitter(
-                new CommitThreads(IntStream.range(0, committers.size())
-                        .mapToObj(i -> new CommitThread(committers.get(i), "sim-" + i))
-                        .toList()),
+                new CommitThreads(
+                        IntStream.range(0, committers.size())
+                                .mapToObj(i -> new CommitThread(committers.get(i), "sim-" + i))
+                                .toList(),
+                        (committers.size() + 1) / 2),
                 cache,
                 uncounted(shared.metrics),
                 LIMITS,

@@ -23,6 +23,7 @@ import tallygate.gateway.task.TaskId;
 class BookerTest {
     private final List<Integer> batches = new ArrayList<>();
     private int capacity;
+    private int eventsPerDelivery = 1;
 
     private final Booker booker = new Booker(
             new CountingStore(),
@@ -38,6 +39,17 @@ class BookerTest {
         bookTimes(3);
 
         assertThat(batches).containsExactly(100, 100, 50);
+    }
+
+    @Test
+    void countsOnlyDeliveriesAgainstTheCapacity() {
+        capacity = 75;
+        eventsPerDelivery = 3;
+        add(400);
+
+        bookTimes(3);
+
+        assertThat(batches).containsExactly(75, 225, 100);
     }
 
     @Test
@@ -121,7 +133,13 @@ class BookerTest {
         @Override
         public Booked bookNew(List<PaymentTask> tasks, Predicate<TaskChange> lease, long owner, Duration duration) {
             batches.add(tasks.size());
-            return Booked.NOTHING;
+            return new Booked(
+                    tasks.stream()
+                            .limit(tasks.size() / eventsPerDelivery)
+                            .map(task -> new TaskChange(
+                                    task, task.booking(), "orders", TaskChange.Action.DELIVER, Duration.ZERO, ""))
+                            .toList(),
+                    false);
         }
 
         @Override
