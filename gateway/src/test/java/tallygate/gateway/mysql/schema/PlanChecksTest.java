@@ -39,6 +39,13 @@ class PlanChecksTest {
                 .toList();
     }
 
+    /** The server estimates a table's size from a sample, so this one is far above the limit, and only ANALYZE counts it. */
+    private void fillBacklog() {
+        rig.execute("ALTER TABLE async_task STATS_AUTO_RECALC = 0");
+        var rows = new RowFactory(rig);
+        rows.fill(30_000, 0, rows.lane("orders"), Duration.ofMinutes(20), 1_000);
+    }
+
     @Test
     void anEmptyTableHasAllItsIndexes() {
         assertThat(plans(Level.OK)).hasSize(HotQuery.all().size());
@@ -68,8 +75,7 @@ class PlanChecksTest {
 
     @Test
     void noPlanPreventsAProductionStart() {
-        var rows = new RowFactory(rig);
-        rows.fill(12_000, 0, rows.lane("orders"), Duration.ofMinutes(20), 1_000);
+        fillBacklog();
         rig.execute("ALTER TABLE async_task DROP KEY k_txn, DROP KEY k_due, ADD KEY k_due (status, lane)");
         rig.execute("ANALYZE TABLE async_task");
         assertThat(rig.stores().check(Clock.systemUTC(), Language.ENGLISH))
@@ -137,8 +143,7 @@ class PlanChecksTest {
 
     @Test
     void warnsOfAClaimThatWouldSortALargeTable() {
-        var rows = new RowFactory(rig);
-        rows.fill(12_000, 0, rows.lane("orders"), Duration.ofMinutes(20), 1_000);
+        fillBacklog();
         rig.execute("ALTER TABLE async_task DROP KEY k_due, ADD KEY k_due (status, lane)");
         rig.execute("ANALYZE TABLE async_task");
         assertThat(plans(Level.WARNING))
