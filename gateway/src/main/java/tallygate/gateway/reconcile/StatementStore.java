@@ -105,7 +105,15 @@ public interface StatementStore {
             String result,
             Optional<TaskId> task,
             Optional<Money> booked,
-            Optional<LocalDate> bookedDay) {}
+            Optional<LocalDate> bookedDay) {
+        public boolean isChanged() {
+            return isCorrected
+                    || !result.equals(stored.result())
+                    || !task.equals(stored.task())
+                    || !booked.equals(stored.booked())
+                    || !bookedDay.equals(stored.bookedDay());
+        }
+    }
 
     /** Finds the file by content and day, or creates it. */
     StoredFile beginImport(NewFile file);
@@ -181,7 +189,7 @@ public interface StatementStore {
     /** One result per row, in the same order. */
     List<RelatedMovements> relatedMovements(String source, List<StoredStatementRow> rows);
 
-    /** Stores results in one transaction. */
+    /** Stores the results that have changed, in one transaction. */
     void saveResults(List<RowResult> results);
 
     /** Streams the day's entries that no statement row lists, in small batches. */

@@ -1,10 +1,12 @@
 package tallygate.gateway.mysql.reconcile;
 
+import java.sql.SQLException;
 import java.util.List;
 import java.util.Optional;
 import tallygate.gateway.audit.Actor;
 import tallygate.gateway.mysql.audit.AuditSql;
 import tallygate.gateway.mysql.jdbc.IdColumns;
+import tallygate.gateway.mysql.jdbc.JdbcSession;
 import tallygate.gateway.mysql.jdbc.TextColumns;
 import tallygate.gateway.mysql.jdbc.Transactor;
 import tallygate.gateway.reconcile.StatementStore.StoredFile;
@@ -19,9 +21,11 @@ record FileRemoval(Transactor transactor) {
             "UPDATE statement_file SET status = {file.importing}, is_summed = 0, lines_done = 0, rows_new = 0,"
                     + " rows_known = 0 WHERE id = ?";
 
-    private static final String DELETE_ROWS = "DELETE FROM statement_row WHERE file_id = ? ORDER BY line LIMIT 2000";
+    private static final String RANGE_END =
+            "SELECT line FROM %s FORCE INDEX (PRIMARY) WHERE file_id = ? AND line > ? ORDER BY line LIMIT 1 OFFSET"
+                    + " 1999";
 
-    private static final String DELETE_FUND_ROWS = "DELETE FROM fund_row WHERE file_id = ? ORDER BY line LIMIT 2000";
+    private static final String DELETE_ROWS = "DELETE FROM %s WHERE file_id = ? AND line > ? AND line <= ?";
 
     /** The digest is changed so that the same bytes can be imported again. */
     private static final String MARK_REPLACED =
@@ -135,11 +139,20 @@ record FileRemoval(Transactor transactor) {
             for (String sql : FORGET) {
                 session.update(sql, file.id());
             }
-            int deleted;
-            do {
-                deleted = session.update(file.isFund() ? DELETE_FUND_ROWS : DELETE_ROWS, file.id());
-            } while (deleted > 0);
+            deleteRows(session, file);
             return true;
         });
+    }
+
+    /** In ranges, because a DELETE from the file's start would pass again over all the rows that purge has not removed yet. */
+    private static void deleteRows(JdbcSession session, StoredFile file) throws SQLException {
+        String table = file.isFund() ? "fund_row" : "statement_row";
+        for (long after = -1; after < Long.MAX_VALUE; ) {
+            long last = session.prepare(RANGE_END.formatted(table), file.id(), after)
+                    .first(row -> row.getLong("line"))
+                    .orElse(Long.MAX_VALUE);
+            session.update(DELETE_ROWS.formatted(table), file.id(), after, last);
+            after = last;
+        }
     }
 }

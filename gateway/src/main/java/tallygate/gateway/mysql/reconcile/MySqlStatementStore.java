@@ -209,7 +209,8 @@ public final class MySqlStatementStore implements StatementStore {
     }
 
     @Override
-    public void saveResults(List<RowResult> results) {
+    public void saveResults(List<RowResult> all) {
+        List<RowResult> results = all.stream().filter(RowResult::isChanged).toList();
         if (results.isEmpty()) {
             return;
         }

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import tallygate.gateway.ledger.Money;
 import tallygate.gateway.mysql.jdbc.Codes;
 import tallygate.gateway.mysql.jdbc.IdColumns;
 import tallygate.gateway.mysql.jdbc.Params;
@@ -27,6 +28,9 @@ import tallygate.signature.HashAlgorithm;
 
 /** Binds and maps statement rows. */
 final class StatementRows {
+    /** The size of the usual result with its task id. Rows that grew when they are matched would split every full page. */
+    private static final int RESULT_BYTES = "matched".length() + Long.BYTES;
+
     private StatementRows() {}
 
     static void bind(Params to, String source, StoredStatementRow stored, byte[] key) throws SQLException {
@@ -61,7 +65,8 @@ final class StatementRows {
                         row.settlement().balanceMinor(),
                         stored.result(),
                         stored.task(),
-                        stored.bookedDay());
+                        stored.bookedDay(),
+                        new byte[stored.result().isEmpty() ? RESULT_BYTES : 0]);
     }
 
     /** Identifies a movement across files. The status is left out because it can change between exports. */
@@ -124,7 +129,16 @@ final class StatementRows {
                 read,
                 row.getString("verdict"),
                 row.optionalTaskId("task_id"),
+                booked(row, read),
                 optionalDay(row, "booked_day"));
+    }
+
+    /** NULL stands for the row's own amount, and an empty currency for nothing. */
+    private static Optional<Money> booked(Row row, StatementRow own) throws SQLException {
+        Money booked = row.has("booked_currency")
+                ? new Money(row.getLong("booked_minor"), row.getString("booked_currency"))
+                : new Money(own.grossMinor(), own.currency());
+        return Optional.of(booked).filter(money -> !money.currency().isEmpty());
     }
 
     static Optional<LocalDate> optionalDay(Row row, String column) throws SQLException {

@@ -46,16 +46,16 @@ public final class StatementSql {
     static final MultiRowSql ADD = MultiRowSql.of("""
                 INSERT INTO statement_row (file_id, line, source, bill_day, row_key, kind, txn, original, order_no, refund_no,
                                            effects, gross_minor, currency, fee, fee_currency, word, occurred_at, net, net_currency, payout, refunded_minor,
-                                   movement, disputed_minor, is_recurring, balance_minor, verdict, task_id, booked_day)
+                                   movement, disputed_minor, is_recurring, balance_minor, verdict, task_id, booked_day, padding)
         VALUES (…)
                 ON DUPLICATE KEY UPDATE line = line
-        """, "(?" + ", ?".repeat(27) + ")");
+        """, "(?" + ", ?".repeat(28) + ")");
 
     static final String ROW_COLUMNS = """
         SELECT r.file_id, r.line, r.bill_day, r.row_key, r.kind, r.txn, r.original, r.order_no, r.refund_no, r.effects, r.gross_minor,
                r.currency, r.fee, r.fee_currency, r.word, r.occurred_at, r.net, r.net_currency, r.payout, r.refunded_minor,
                r.movement, r.disputed_minor, r.is_recurring, r.balance_minor, r.verdict, r.task_id,
-               r.booked_day
+               r.booked_minor, r.booked_currency, r.booked_day
           FROM statement_row r
         """;
 
@@ -102,7 +102,7 @@ public final class StatementSql {
     /** For rows whose results differ only in their tasks. The three lists are their lines, their tasks and their lines again. */
     static final MultiRowSql SAVE_RESULTS = MultiRowSql.of("""
         UPDATE statement_row FORCE INDEX (PRIMARY)
-           SET verdict = ?, booked_minor = ?, booked_currency = ?, booked_day = ?, task_id = ELT(FIELD(line, (…)), (…))
+           SET padding = '', verdict = ?, booked_minor = ?, booked_currency = ?, booked_day = ?, task_id = ELT(FIELD(line, (…)), (…))
          WHERE file_id = ? AND line IN ((…))
         """, "?");
 
