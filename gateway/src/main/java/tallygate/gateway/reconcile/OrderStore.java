@@ -46,8 +46,8 @@ public interface OrderStore {
     /** Gives an unverified order to this account, so that no other reports it too. False if another was first. */
     boolean claim(String order, String source);
 
-    /** By order number. */
-    Map<String, ShopOrder> find(Collection<String> orders);
+    /** By order number. The account's days decide when a list ends. */
+    Map<String, ShopOrder> find(Account account, Collection<String> orders);
 
     /** The first payment of each order through any other account. */
     Map<String, Elsewhere> elsewhere(String source, Collection<String> orders);

@@ -1,6 +1,9 @@
 package tallygate.gateway.reconcile;
 
+import java.time.Instant;
+import java.util.List;
 import java.util.OptionalLong;
+import java.util.function.Predicate;
 
 /**
  * What the account's other statement rows say about a row. Amounts are minor units.
@@ -8,7 +11,7 @@ import java.util.OptionalLong;
  * @param otherAmount the amount of another row for the same movement
  * @param firstPayment the order's first payment that was not reversed, of the same billing period for a subscription; may be empty
  * @param paidMinor the amount of a refund's payment
- * @param refundedMinor all refunds of that payment, including this row
+ * @param refundedMinor all refunds of the row's payment, including this row
  */
 public record RelatedMovements(
         OptionalLong otherAmount, String firstPayment, OptionalLong paidMinor, long refundedMinor, Parts parts) {
@@ -16,8 +19,21 @@ public record RelatedMovements(
      * Other movements of the same payment or order.
      *
      * @param capturedMinor the sum of its partial captures, or 0
-     * @param orderMinor the order's payments in this currency that were not reversed
+     * @param orderPayments the order's payments in this currency that were not reversed
      * @param isUndone another row reverses this one
      */
-    public record Parts(long notCapturedMinor, long capturedMinor, long orderMinor, boolean isUndone) {}
+    public record Parts(long notCapturedMinor, long capturedMinor, List<Paid> orderPayments, boolean isUndone) {
+        public long orderMinor() {
+            return orderMinor(_ -> true);
+        }
+
+        public long orderMinor(Predicate<Instant> when) {
+            return orderPayments.stream()
+                    .filter(paid -> when.test(paid.time()))
+                    .mapToLong(Paid::minor)
+                    .sum();
+        }
+    }
+
+    public record Paid(Instant time, long minor) {}
 }

@@ -83,7 +83,7 @@ public interface ReportStore {
     /** The account's latest certificate of each endpoint and day. */
     List<StoredCertificate> certificates(String source, Period period);
 
-    /** The latest certificates of the last 100 days that are not complete. */
+    /** The latest certificates that are not complete, of the days that were reconciled within the last 100 days. */
     List<StoredCertificate> incompleteCertificates();
 
     /** The latest day whose certificates are complete, and that has no open discrepancy. */

@@ -3,10 +3,23 @@ package tallygate.gateway.reconcile;
 import java.time.Instant;
 import java.util.Locale;
 import java.util.Optional;
+import tallygate.gateway.reconcile.statement.Amounts;
 import tallygate.gateway.reconcile.statement.OrderRow;
 
-/** An order as reported by the shop. Times are by the shop's clock. */
-public record ShopOrder(State state, Optional<Instant> closedAt, Optional<Due> due) {
+/**
+ * An order as reported by the shop. Times are by the shop's clock.
+ *
+ * @param listedUntil the end of the last day of the stored list that has it; empty for a report through the API
+ */
+public record ShopOrder(
+        State state,
+        Optional<Instant> closedAt,
+        Optional<Due> due,
+        Optional<OrderRow.Total> totalWithoutCurrency,
+        Optional<Instant> listedUntil) {
+    public ShopOrder(State state, Optional<Instant> closedAt, Optional<Due> due) {
+        this(state, closedAt, due, Optional.empty(), Optional.empty());
+    }
 
     public static ShopOrder of(OrderRow row) {
         return new ShopOrder(
@@ -14,7 +27,22 @@ public record ShopOrder(State state, Optional<Instant> closedAt, Optional<Due> d
                 Optional.empty(),
                 row.totalMinor() < 1
                         ? Optional.empty()
-                        : Optional.of(new Due(row.totalMinor(), row.currency(), Optional.empty())));
+                        : Optional.of(new Due(row.totalMinor(), row.currency(), Optional.empty())),
+                row.totalWithoutCurrency(),
+                Optional.empty());
+    }
+
+    /** The total, unless it is in another currency. */
+    public Optional<Due> dueIn(String currency) {
+        return due.or(() -> totalWithoutCurrency
+                        .filter(_ -> Amounts.isCurrency(currency))
+                        .map(total -> new Due(total.minorIn(currency), currency, Optional.empty())))
+                .filter(total -> total.currency().equals(currency));
+    }
+
+    /** A list says nothing about payments after its last day. */
+    public boolean covers(Instant paidAt) {
+        return listedUntil.map(paidAt::isBefore).orElse(true);
     }
 
     /** The ordinals are stored. */

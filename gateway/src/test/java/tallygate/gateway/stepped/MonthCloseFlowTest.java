@@ -17,6 +17,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import tallygate.gateway.json.PlainJson;
 import tallygate.signature.HashAlgorithm;
 
@@ -222,8 +224,10 @@ class MonthCloseFlowTest {
         assertThat(month().path("complete").asBoolean()).isFalse();
     }
 
-    @Test
-    void aDayCompletesByItselfOnceItsRecoveredPaymentIsDelivered() throws Exception {
+    @ParameterizedTest
+    @ValueSource(ints = {0, 120})
+    void aDayCompletesByItselfOnceItsRecoveredPaymentIsDelivered(int daysLater) throws Exception {
+        gateway.advance(Duration.ofDays(daysLater));
         gateway.reload(CONFIG.formatted("", "recover: statement"));
         upload("activity", ACTIVITY + charge("A", 45, "45.00,eur", 0));
         gateway.advance(Duration.ofMinutes(1));

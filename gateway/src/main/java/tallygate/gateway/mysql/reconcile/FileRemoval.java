@@ -21,12 +21,6 @@ record FileRemoval(Transactor transactor) {
             "UPDATE statement_file SET status = {file.importing}, is_summed = 0, lines_done = 0, rows_new = 0,"
                     + " rows_known = 0 WHERE id = ?";
 
-    private static final String RANGE_END =
-            "SELECT line FROM %s FORCE INDEX (PRIMARY) WHERE file_id = ? AND line > ? ORDER BY line LIMIT 1 OFFSET"
-                    + " 1999";
-
-    private static final String DELETE_ROWS = "DELETE FROM %s WHERE file_id = ? AND line > ? AND line <= ?";
-
     /** The digest is changed so that the same bytes can be imported again. */
     private static final String MARK_REPLACED =
             "UPDATE statement_file SET status = {file.replaced}, sha256 = UNHEX(SHA2(CONCAT(sha256, id), 256)) WHERE"
@@ -146,12 +140,12 @@ record FileRemoval(Transactor transactor) {
 
     /** In ranges, because a DELETE from the file's start would pass again over all the rows that purge has not removed yet. */
     private static void deleteRows(JdbcSession session, StoredFile file) throws SQLException {
-        String table = file.isFund() ? "fund_row" : "statement_row";
+        String rest = " FROM " + (file.isFund() ? "fund_row" : "statement_row") + " WHERE file_id = ? AND line > ?";
         for (long after = -1; after < Long.MAX_VALUE; ) {
-            long last = session.prepare(RANGE_END.formatted(table), file.id(), after)
+            long last = session.prepare("SELECT line" + rest + " ORDER BY line LIMIT 1 OFFSET 1999", file.id(), after)
                     .first(row -> row.getLong("line"))
                     .orElse(Long.MAX_VALUE);
-            session.update(DELETE_ROWS.formatted(table), file.id(), after, last);
+            session.update("DELETE" + rest + " AND line <= ?", file.id(), after, last);
             after = last;
         }
     }

@@ -1,6 +1,7 @@
 package tallygate.gateway.mysql.reconcile;
 
 import java.sql.SQLException;
+import java.time.LocalDate;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -15,21 +16,27 @@ import tallygate.gateway.mysql.jdbc.IdColumns;
 import tallygate.gateway.mysql.jdbc.MultiRowSql;
 import tallygate.gateway.mysql.jdbc.Row;
 import tallygate.gateway.mysql.jdbc.Transactor;
+import tallygate.gateway.reconcile.Account;
 import tallygate.gateway.reconcile.OrderStore;
 import tallygate.gateway.reconcile.ShopOrder;
+import tallygate.gateway.reconcile.statement.OrderRow;
 
 /** Stores order states reported by the shop, and finds payments across accounts. */
 public final class MySqlOrderStore implements OrderStore {
     private static final String SAVE = """
-        INSERT INTO told_order (order_no, status, closed_at, amount_minor, currency, pay_until, file_id)
-            VALUES (?, ?, CAST(? AS DATETIME(3)), ?, ?, CAST(? AS DATETIME(3)), ?)
+        INSERT INTO told_order (order_no, status, closed_at, amount_minor, currency, pay_until, file_id, total, is_total_minor)
+            VALUES (?, ?, CAST(? AS DATETIME(3)), ?, ?, CAST(? AS DATETIME(3)), ?, ?, ?)
             ON DUPLICATE KEY UPDATE status = VALUES(status), closed_at = VALUES(closed_at),
                                     amount_minor = VALUES(amount_minor), currency = VALUES(currency),
+                                    total = VALUES(total), is_total_minor = VALUES(is_total_minor),
                                     pay_until = VALUES(pay_until), file_id = VALUES(file_id), told_at = UTC_TIMESTAMP(3)
         """;
 
     private static final MultiRowSql FIND = MultiRowSql.of("""
-        SELECT order_no, status, closed_at, amount_minor, currency, pay_until
+        SELECT order_no, status, closed_at, amount_minor, currency, pay_until, total, is_total_minor,
+               (SELECT MAX(f.bill_day) FROM statement_file own
+                  JOIN statement_file f FORCE INDEX (uk_day_content) ON f.source = own.source AND f.sha256 = own.sha256
+                 WHERE own.id = told_order.file_id) AS last_day
           FROM told_order
          WHERE order_no IN ((…))
         """, "?");
@@ -84,7 +91,11 @@ public final class MySqlOrderStore implements OrderStore {
                         reported.due().map(ShopOrder.Due::amountMinor),
                         reported.due().map(ShopOrder.Due::currency).orElse(""),
                         reported.due().flatMap(ShopOrder.Due::until),
-                        report.file());
+                        report.file(),
+                        reported.totalWithoutCurrency().map(OrderRow.Total::amount),
+                        reported.totalWithoutCurrency()
+                                .filter(OrderRow.Total::isMinor)
+                                .isPresent());
                 if (reported.state() == ShopOrder.State.PAID) {
                     session.update(ADD_UNVERIFIED, order, IdColumns.column(report.account()), report.paidAt());
                 } else {
@@ -129,15 +140,30 @@ public final class MySqlOrderStore implements OrderStore {
     }
 
     @Override
-    public Map<String, ShopOrder> find(Collection<String> orders) {
+    public Map<String, ShopOrder> find(Account account, Collection<String> orders) {
         return transactor.read("find orders", session -> {
             Map<String, ShopOrder> found = new HashMap<>();
-            Batches.forEach(session, FIND, IdColumns.columns(orders), row -> {
-                ShopOrder.State state = ShopOrder.State.values()[row.getInt("status")];
-                found.put(row.text("order_no"), new ShopOrder(state, row.optionalInstant("closed_at"), due(row)));
-            });
+            Batches.forEach(
+                    session,
+                    FIND,
+                    IdColumns.columns(orders),
+                    row -> found.put(row.text("order_no"), order(account, row)));
             return found;
         });
+    }
+
+    private static ShopOrder order(Account account, Row row) throws SQLException {
+        Optional<LocalDate> lastDay = StatementRows.optionalDay(row, "last_day");
+        boolean isMinor = row.getBoolean("is_total_minor");
+        return new ShopOrder(
+                ShopOrder.State.values()[row.getInt("status")],
+                row.optionalInstant("closed_at"),
+                due(row),
+                // A report through an earlier version's API leaves the list's total behind.
+                row.optionalDecimal("total")
+                        .filter(_ -> lastDay.isPresent())
+                        .map(total -> new OrderRow.Total(total, isMinor)),
+                lastDay.map(day -> account.day(day).to()));
     }
 
     private static Optional<ShopOrder.Due> due(Row row) throws SQLException {

@@ -100,7 +100,7 @@ public final class MySqlReportStore implements ReportStore {
             CertificateSql.LATEST + " AND c.source = ? AND c.bill_day BETWEEN ? AND ? ORDER BY c.bill_day, c.endpoint";
 
     private static final String INCOMPLETE =
-            CertificateSql.LATEST + " AND NOT c.is_complete AND c.bill_day > UTC_DATE() - INTERVAL 100 DAY";
+            CertificateSql.LATEST + " AND c.is_complete = 0 AND c.confirmed_at > UTC_TIMESTAMP(3) - INTERVAL 100 DAY";
 
     private static final String IS_OPEN = "d.status <> {discrepancy.resolved}";
     private static final String LAST_COMPLETE_DAY =

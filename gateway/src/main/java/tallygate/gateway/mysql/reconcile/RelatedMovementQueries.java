@@ -119,10 +119,11 @@ final class RelatedMovementQueries {
         StatementRow row = stored.row();
         RowIds ids = row.ids();
         List<Payment> ofOrder = paymentsByOrder.getOrDefault(ids.order(), List.of());
-        long orderTotal = ofOrder.stream()
+        List<RelatedMovements.Paid> orderPayments = ofOrder.stream()
                 .filter(payment -> payment.currency().equals(row.currency()))
-                .mapToLong(payment -> payment.amount() - sum(payment.transaction(), RowKind.NOT_CAPTURED))
-                .sum();
+                .map(payment -> new RelatedMovements.Paid(
+                        payment.time(), payment.amount() - sum(payment.transaction(), RowKind.NOT_CAPTURED)))
+                .toList();
         boolean undone = row.kind() == RowKind.REFUND
                 ? sum(ids.transaction(), RowKind.REFUND_REVERSED) > 0
                 : isReversed(ids.transaction(), ids.original(), row.grossMinor());
@@ -142,8 +143,9 @@ final class RelatedMovementQueries {
                 captured > 0
                         ? OptionalLong.of(captured)
                         : amounts(RowKind.PAY, paid).max(),
-                refunded(ids.original()),
-                new RelatedMovements.Parts(sum(ids.transaction(), RowKind.NOT_CAPTURED), captured, orderTotal, undone));
+                refunded(row.kind() == RowKind.PAY ? ids.payment() : ids.original()),
+                new RelatedMovements.Parts(
+                        sum(ids.transaction(), RowKind.NOT_CAPTURED), captured, orderPayments, undone));
     }
 
     /** A payment has one row. Refunds and disputes that are listed under the id of their payment are separate movements. */

@@ -80,7 +80,7 @@ final class BatchMatcher {
         byEffect.values().removeIf(LocalPayment::isVoided);
         elsewhere = new HashMap<>(shop.elsewhere(account.source(), orders));
         elsewhere.values().removeIf(payment -> formerNames.contains(payment.source()));
-        reported = shop.find(orders);
+        reported = shop.find(account, orders);
     }
 
     List<StoredStatementRow> rows() {
@@ -91,7 +91,7 @@ final class BatchMatcher {
         List<StoredStatementRow> batch = read.stream().map(this::identified).toList();
         Map<String, List<LocalPayment>> byOrder = tasksByOrder(batch);
         List<RelatedMovements> related = store.relatedMovements(account.source(), batch);
-        PaymentLinks links = new PaymentLinks(store, account.source(), batch, byEffect, byOrder);
+        PaymentLinks links = new PaymentLinks(store, account.source(), batch, byEffect, byOrder, this::paysUnpaidOrder);
         Account.Rules rules = account.rules();
         List<Match> matches = new ArrayList<>(batch.size());
         for (int i = 0; i < batch.size(); i++) {
@@ -111,6 +111,11 @@ final class BatchMatcher {
                     new Match(stored, isWaived ? new MatchResult.Noted() : result, known, !stored.equals(read.get(i))));
         }
         return matches;
+    }
+
+    private boolean paysUnpaidOrder(StatementRow row) {
+        ShopOrder order = reported.get(row.ids().order());
+        return row.kind() == RowKind.PAY && order != null && order.state() != ShopOrder.State.PAID;
     }
 
     private static Optional<LocalPayment> listed(StatementRow row, RowMatcher.Context known) {

@@ -29,7 +29,7 @@ final class DiscrepancyTracker {
     private static final int PAGE = 1000;
 
     /** An unresolved discrepancy as the run found it. */
-    private record Unsettled(Optional<LocalDate> day, boolean isOfRow, boolean isApproved) {}
+    private record Unsettled(Optional<LocalDate> day, String order, boolean isOfRow, boolean isApproved) {}
 
     private final DiscrepancyStore store;
     private final Account account;
@@ -62,6 +62,7 @@ final class DiscrepancyTracker {
                                 finding.kind(),
                                 new Unsettled(
                                         finding.day(),
+                                        finding.bizId(),
                                         finding.statement().startsWith(Findings.OF_STATEMENT)
                                                 && isOfRow(finding.kind()),
                                         finding.delivery() == DiscrepancyFinding.Delivery.APPROVED)));
@@ -125,6 +126,17 @@ final class DiscrepancyTracker {
                 store.explain(account.source(), reference, kind, "the statement of " + day + " was removed");
             }
         }));
+    }
+
+    /** The orders that have an open discrepancy of one of these kinds outside the period. */
+    Stream<String> ordersOutside(Period period, Set<String> kinds) {
+        return unsettled.values().stream()
+                .flatMap(byKind -> byKind.entrySet().stream())
+                .filter(found -> kinds.contains(found.getKey()))
+                .map(Map.Entry::getValue)
+                .filter(found -> found.day().filter(period::contains).isEmpty())
+                .map(Unsettled::order)
+                .distinct();
     }
 
     /** References that have an open discrepancy of this kind. */

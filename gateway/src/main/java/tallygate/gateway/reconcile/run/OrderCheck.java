@@ -29,12 +29,12 @@ record OrderCheck(Reconciliation.Stores stores, Account account, DiscrepancyTrac
         while (!page.isEmpty()) {
             List<String> numbers =
                     page.stream().map(OrderStore.Unverified::order).toList();
-            Map<String, ShopOrder> reported = orders.find(numbers);
+            Map<String, ShopOrder> reported = orders.find(account, numbers);
             Set<String> listed = paidOnlyInStatements(page);
             List<String> verified = new ArrayList<>();
             for (OrderStore.Unverified order : page) {
-                Optional<ShopOrder.Due> due =
-                        Optional.ofNullable(reported.get(order.order())).flatMap(ShopOrder::due);
+                Optional<ShopOrder.Due> due = Optional.ofNullable(reported.get(order.order()))
+                        .flatMap(shop -> due(shop, order.collected().keySet()));
                 if (isCovered(order, due) || listed.contains(order.order())) {
                     verified.add(order.order());
                 } else if (claim(order) && !order.paidAt().isBefore(openedAt)) {
@@ -48,6 +48,11 @@ record OrderCheck(Reconciliation.Stores stores, Account account, DiscrepancyTrac
             page = orders.unverified(account.source(), numbers.getLast(), PAGE);
         }
         tracker.settleGone(DiscrepancyKind.ORDER_UNPAID, period, _ -> true, found);
+    }
+
+    private static Optional<ShopOrder.Due> due(ShopOrder order, Set<String> paidIn) {
+        return order.due()
+                .or(() -> paidIn.size() == 1 ? order.dueIn(paidIn.iterator().next()) : Optional.empty());
     }
 
     /** Another currency, and instalments with a deadline, are judged with the payment's row. */

@@ -2,14 +2,29 @@ package tallygate.gateway.reconcile.run;
 
 import java.time.Instant;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import tallygate.gateway.discrepancy.DiscrepancyKind;
 import tallygate.gateway.reconcile.MatchResult;
 import tallygate.gateway.reconcile.OrderStore;
+import tallygate.gateway.reconcile.RelatedMovements;
 import tallygate.gateway.reconcile.ShopOrder;
 import tallygate.gateway.reconcile.statement.StatementRow;
 import tallygate.gateway.task.TaskId;
 
 /** Checks a payment against its order: other payments, other accounts and the state that the shop reported. */
 final class OrderMatcher {
+    /** The results that the shop's report of an order can cause. */
+    static final Set<String> RESULTS = Stream.of(
+                    DiscrepancyKind.PAID_AFTER_CLOSE,
+                    DiscrepancyKind.ORDER_FAILED,
+                    DiscrepancyKind.EFFECT_MISSING,
+                    DiscrepancyKind.AMOUNT_SHORT,
+                    DiscrepancyKind.AMOUNT_OVER)
+            .map(DiscrepancyKind::code)
+            .collect(Collectors.toUnmodifiableSet());
+
     private OrderMatcher() {}
 
     /**
@@ -39,7 +54,10 @@ final class OrderMatcher {
             return Optional.of(new MatchResult.PaidElsewhere(local, other.source(), other.transaction()));
         }
         ShopOrder order = known.orders().get(row.ids().order());
-        if (order == null) {
+        if (order == null || !order.covers(row.occurredAt())) {
+            return Optional.empty();
+        }
+        if (order.state() != ShopOrder.State.PAID && local.isPresent() && isPaidBack(row, known)) {
             return Optional.empty();
         }
         return switch (order.state()) {
@@ -49,20 +67,41 @@ final class OrderMatcher {
                         ? Optional.of(new MatchResult.PaidAfterClose(local))
                         : Optional.empty();
             case FAILED -> Optional.of(new MatchResult.OrderFailed(local));
-            case OPEN -> checkTotal(row, known, local, now).or(() -> local.map(MatchResult.EffectMissing::new));
-            case PAID -> checkTotal(row, known, local, now);
+            case OPEN ->
+                isCompletedLater(row, known, order)
+                        ? Optional.empty()
+                        : checkTotal(row, known, order, local, now).or(() -> local.map(MatchResult.EffectMissing::new));
+            case PAID ->
+                isCompletedLater(row, known, order) ? Optional.empty() : checkTotal(row, known, order, local, now);
         };
+    }
+
+    /** In full, by the ledger or by the statements. A refund that only one of them has is a discrepancy of its own. */
+    private static boolean isPaidBack(StatementRow row, RowMatcher.Context known) {
+        RelatedMovements.Parts parts = known.related().parts();
+        long paid = Math.max(parts.capturedMinor(), row.grossMinor() - parts.notCapturedMinor());
+        return parts.isUndone()
+                || Math.max(known.related().refundedMinor(), known.link().bookedRefundsIn(row.currency())) >= paid;
+    }
+
+    /** Whether the rest of the total was paid after the last day of the order's list. */
+    private static boolean isCompletedLater(StatementRow row, RowMatcher.Context known, ShopOrder order) {
+        RelatedMovements.Parts parts = known.related().parts();
+        return due(row, known)
+                .map(ShopOrder.Due::amountMinor)
+                .filter(total -> parts.orderMinor(order::covers) < total && total <= parts.orderMinor())
+                .isPresent();
     }
 
     /** Compares the sum of the order's payments with its total. */
     private static Optional<MatchResult> checkTotal(
-            StatementRow row, RowMatcher.Context known, Optional<TaskId> local, Instant now) {
+            StatementRow row, RowMatcher.Context known, ShopOrder order, Optional<TaskId> local, Instant now) {
         Optional<ShopOrder.Due> due = due(row, known);
         if (due.isEmpty()) {
             return Optional.empty();
         }
         long wanted = due.get().amountMinor();
-        long paid = known.related().parts().orderMinor();
+        long paid = known.related().parts().orderMinor(order::covers);
         if (paid == wanted) {
             return Optional.empty();
         }
@@ -80,8 +119,6 @@ final class OrderMatcher {
 
     /** The order total, if it is in the row's currency. */
     private static Optional<ShopOrder.Due> due(StatementRow row, RowMatcher.Context known) {
-        return Optional.ofNullable(known.orders().get(row.ids().order()))
-                .flatMap(ShopOrder::due)
-                .filter(due -> due.currency().equals(row.currency()));
+        return Optional.ofNullable(known.orders().get(row.ids().order())).flatMap(order -> order.dueIn(row.currency()));
     }
 }

@@ -4,6 +4,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import tallygate.callback.EffectKind;
@@ -27,6 +28,17 @@ final class PaymentLinks {
 
         long refundedMinor() {
             return sum(EffectKind.REFUNDED) - sum(EffectKind.REFUND_REVERSED);
+        }
+
+        /** Without the refunds that are held or in another currency. */
+        long bookedRefundsIn(String currency) {
+            return new Link(
+                            task,
+                            paymentTasks.stream()
+                                    .filter(one -> one.occurredAt().isPresent()
+                                            && one.currency().equals(currency))
+                                    .toList())
+                    .refundedMinor();
         }
 
         long disputedMinor() {
@@ -58,12 +70,14 @@ final class PaymentLinks {
             String source,
             List<StoredStatementRow> batch,
             Map<String, LocalPayment> byEffect,
-            Map<String, List<LocalPayment>> byOrder) {
+            Map<String, List<LocalPayment>> byOrder,
+            Predicate<StatementRow> needsRefunds) {
         this.byEffect = byEffect;
         this.byOrder = byOrder;
         List<StatementRow> rows = batch.stream()
                 .map(StoredStatementRow::row)
                 .filter(row -> needsLink(row)
+                        || needsRefunds.test(row)
                         || row.details().refundedMinor() > 0
                         || row.details().disputedMinor() > 0
                         || (row.kind() == RowKind.REFUND && isUnmatched(row)))

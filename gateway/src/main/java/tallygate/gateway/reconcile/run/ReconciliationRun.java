@@ -119,6 +119,9 @@ final class ReconciliationRun {
     /** Returns the days to certify: those of the period, and the certified days outside it that this run has changed. */
     private SortedSet<LocalDate> reportDifferences() throws InterruptedException {
         fullyRead.forEach(tracker::settleVanished);
+        tracker.ordersOutside(period, OrderMatcher.RESULTS)
+                .gather(Gatherers.windowFixed(CHUNK))
+                .forEach(this::rematchOrders);
         SortedSet<LocalDate> days = unpoolCorrected();
         for (LocalDate day : period.days()) {
             checkInterrupt();
@@ -139,6 +142,20 @@ final class ReconciliationRun {
         days.addAll(period.days());
         stores.reports().dateDiscrepancies(source, account::dayOf);
         return days;
+    }
+
+    /** A refund, a newer order list or the removal of one can explain a payment of another day. */
+    private void rematchOrders(List<String> orders) {
+        Stream<StoredStatementRow> disagreeing = store.rowsNaming(source, orders).stream()
+                .filter(row -> !period.contains(row.day()) && OrderMatcher.RESULTS.contains(row.result()));
+        List<RowResult> results = new ArrayList<>();
+        for (BatchMatcher.Match found : load(disagreeing).match(now)) {
+            BatchMatcher.Match match = found.withOpening(openedAt);
+            if (!match.result().code().equals(match.stored().result())) {
+                results.add(conclude(match, new RowRecovery.Outcome(match.result(), Optional.empty())));
+            }
+        }
+        store.saveResults(results);
     }
 
     /** Webhooks are booked after their acknowledgement. One that has just arrived gets a moment, so that its row finds it. */

@@ -1,5 +1,6 @@
 package tallygate.gateway.reconcile.statement;
 
+import java.math.BigDecimal;
 import java.time.Instant;
 import java.util.Optional;
 
@@ -7,6 +8,19 @@ import java.util.Optional;
  * A row of the shop's order list.
  *
  * @param status open, paid, closed or failed
- * @param totalMinor 0 if not stated
+ * @param totalMinor 0 if not stated with a currency
  */
-public record OrderRow(String order, String status, long totalMinor, String currency, Optional<Instant> time) {}
+public record OrderRow(
+        String order,
+        String status,
+        long totalMinor,
+        String currency,
+        Optional<Total> totalWithoutCurrency,
+        Optional<Instant> time) {
+    /** A positive total in the currency of whichever payment it is compared with. */
+    public record Total(BigDecimal amount, boolean isMinor) {
+        public long minorIn(String currency) {
+            return Math.max(1, isMinor ? amount.longValue() : Amounts.minor(amount, currency));
+        }
+    }
+}

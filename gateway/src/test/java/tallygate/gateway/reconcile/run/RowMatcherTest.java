@@ -27,7 +27,7 @@ import tallygate.gateway.task.TaskId;
 import tallygate.gateway.task.TaskStatus;
 
 class RowMatcherTest {
-    private static final RelatedMovements.Parts NO_PARTS = new RelatedMovements.Parts(0, 0, 0, false);
+    private static final RelatedMovements.Parts NO_PARTS = new RelatedMovements.Parts(0, 0, List.of(), false);
     private static final RelatedMovements NOTHING = related("", -1, 0);
 
     private static final TaskId TASK = new TaskId(7);

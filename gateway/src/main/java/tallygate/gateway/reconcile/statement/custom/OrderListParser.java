@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.math.BigDecimal;
 import java.time.Instant;
 import java.util.Optional;
+import tallygate.gateway.discrepancy.Sentence;
 import tallygate.gateway.reconcile.statement.Amounts;
 import tallygate.gateway.reconcile.statement.BadRowException;
 import tallygate.gateway.reconcile.statement.Cells;
@@ -22,14 +23,16 @@ public final class OrderListParser implements ReportParser {
     private final String statusColumn;
     private final String totalColumn;
     private final String currencyColumn;
-    private final String timeColumn;
+    private final String paidColumn;
+    private final String createdColumn;
 
     public OrderListParser(Columns header, ReadContext context) {
         orderColumn = header.has("Financial Status", "Name") ? "Name" : header.oneOf(ORDER);
         statusColumn = header.oneOf(STATUS);
         totalColumn = header.oneOf("amountMinor", "Total", "Order Total", "amount", "订单金额");
         currencyColumn = header.oneOf("currency", "Order Currency", "币种");
-        timeColumn = header.oneOf("paidAt", "Paid Date", "Date Paid", "Order Date", "date", "支付时间");
+        paidColumn = header.oneOf("paidAt", "Paid Date", "Date Paid", "支付时间");
+        createdColumn = header.oneOf("Order Date", "date", "Created at");
         context.declare(Contents.ORDERS);
     }
 
@@ -60,15 +63,23 @@ public final class OrderListParser implements ReportParser {
         }
         String currency = cells.has(totalColumn) && cells.has(currencyColumn) ? cells.currency(currencyColumn) : "";
         BigDecimal stated = cells.decimalOrZero(totalColumn, currency);
-        BigDecimal major = stated.movePointLeft(totalColumn.equals("amountMinor") ? Amounts.decimals(currency) : 0);
+        boolean isMinor = totalColumn.equals("amountMinor");
+        if (isMinor && currency.isEmpty() && stated.stripTrailingZeros().scale() > 0) {
+            throw cells.invalid(totalColumn, Sentence.of("file.not-an-amount"));
+        }
+        BigDecimal major = stated.movePointLeft(isMinor ? Amounts.decimals(currency) : 0);
         long total = currency.isEmpty() ? 0 : cells.toMinor(totalColumn, major, currency);
+        Optional<OrderRow.Total> withoutCurrency =
+                Optional.of(new OrderRow.Total(stated, isMinor)).filter(_ -> currency.isEmpty() && stated.signum() > 0);
         // A free order needs no payment.
         boolean isFree = cells.has(totalColumn) && stated.signum() <= 0;
+        String timeColumn = cells.has(paidColumn) ? paidColumn : createdColumn;
         Optional<Instant> time = cells.has(timeColumn)
                 ? Optional.of(cells.time(timeColumn, cells.context().zone()))
                 : Optional.empty();
         if (!isFree) {
-            cells.context().emit(new OrderRow(cells.requiredKey(orderColumn), status, total, currency, time));
+            cells.context()
+                    .emit(new OrderRow(cells.requiredKey(orderColumn), status, total, currency, withoutCurrency, time));
         }
     }
 }

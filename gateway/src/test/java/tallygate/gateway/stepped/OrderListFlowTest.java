@@ -1,0 +1,201 @@
+package tallygate.gateway.stepped;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The shop's order list against the payments of order A. */
+@Tag("mysql")
+class OrderListFlowTest {
+    private static final String CONFIG = """
+        endpoints: [{ name: shop, provider: stripe, secrets: [SECRET], route: orders }]
+        routes: { orders: { handler: { kind: http, url: "RECEIVER/orders" } } }
+        statements: { shop: { format: stripe, recover: never } }
+        """;
+
+    private static final String ACTIVITY =
+            "balance_transaction_id,created_utc,currency,gross,fee,net,reporting_category,source_id,payment_intent_id,payment_metadata[order_id]\n";
+
+    private SteppedGateway gateway;
+    private LocalDate first;
+
+    @BeforeEach
+    void start(@TempDir Path folder) throws Exception {
+        gateway = new SteppedGateway(folder, CONFIG);
+        gateway.runUntilIdle();
+        first = LocalDate.ofInstant(gateway.now(), ZoneOffset.UTC).plusDays(5);
+        gateway.advance(Duration.ofDays(10));
+    }
+
+    @AfterEach
+    void stop() throws Exception {
+        gateway.close();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"Cancelled,paid-after-close", "Failed,order-failed", "On hold,effect-missing"})
+    void anUnpaidOrderAgreesOnceItsPaymentIsRefundedInFull(String status, String kind) throws Exception {
+        list(status, "45.00", 0);
+        pay(0, 4500, "45.00", "eur");
+        refund(1, 4499);
+        run(0);
+        assertThat(openKinds()).containsExactly(kind);
+
+        refund(2, 1);
+        run(2);
+
+        assertThat(openKinds()).isEmpty();
+        assertThat(isComplete(0)).isTrue();
+    }
+
+    @Test
+    void aRefundWithoutItsWebhookIsReportedOnce() throws Exception {
+        list("Cancelled", "45.00", 0);
+        pay(0, 4500, "45.00", "eur");
+
+        upload(ACTIVITY + "txn_r," + first.plusDays(1) + " 10:00:00,eur,-45.00,0,-45.00,refund,re_1,pi_0,A\n");
+        run(1);
+
+        assertThat(openKinds()).containsExactly("refund-unknown");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"Cancelled,paid-after-close", "Failed,order-failed", "On hold,effect-missing", "Completed,amount-over"})
+    void aListCountsThroughItsLastDayAndUntilItIsRemoved(String status, String kind) throws Exception {
+        list(status, "40.00", 1);
+        pay(2, 4500, "45.00", "eur");
+        assertThat(openKinds()).isEmpty();
+
+        String later = list(status, status.equals("Completed") ? "40.00" : "45.00", 2);
+        run(2);
+        assertThat(openKinds()).containsExactly(kind);
+
+        remove(later);
+        assertThat(openKinds()).isEmpty();
+    }
+
+    @Test
+    void removingAListResolvesItsDiscrepanciesOnOtherDays() throws Exception {
+        String undated = upload("orderId,status\nA,open\n");
+        pay(0, 4500, "45.00", "eur");
+        assertThat(openKinds()).containsExactly("effect-missing");
+
+        remove(undated);
+
+        assertThat(openKinds()).isEmpty();
+        assertThat(isComplete(0)).isTrue();
+    }
+
+    @Test
+    void anOrderWithoutAPaidDateExtendsTheListByItsOwnDate() throws Exception {
+        upload("Order,Status,Paid Date,Order Date\nB,cancelled,%1$s 09:00,%1$s 09:00\nA,pending,,%2$s 09:00\n"
+                .formatted(first, first.plusDays(1)));
+        pay(1, 4500, "45.00", "eur");
+
+        assertThat(openKinds()).containsExactly("effect-missing");
+    }
+
+    @Test
+    void theRestOfAnOrderMayBePaidAfterTheList() throws Exception {
+        list("Partially paid", "45.00", 0);
+        pay(0, 1500, "15.00", "eur");
+        pay(2, 3000, "30.00", "eur");
+        run(0);
+
+        assertThat(openKinds()).isEmpty();
+        assertThat(isComplete(0)).isTrue();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "Total,45,45.00,eur,''",
+        "Total,145.00,45.00,eur,order-unpaid",
+        "Total,44.99,45.00,eur,amount-over",
+        "Total,4500.00,4500,jpy,''",
+        "Total,4501,4500,jpy,order-unpaid",
+        "Total,4.500,4.500,kwd,''",
+        "amountMinor,4500,45.00,eur,''",
+        "amountMinor,4501,45.00,eur,order-unpaid"
+    })
+    void aTotalWithoutACurrencyIsInThatOfThePayment(
+            String column, String total, String paid, String currency, String kind) throws Exception {
+        upload("orderId,status," + column + "\nA,paid," + total + "\n");
+        pay(0, 4500, paid, currency);
+
+        assertThat(String.join(" ", openKinds())).isEqualTo(kind);
+    }
+
+    /** Order A is of the first day, and another order of the last. */
+    private String list(String status, String total, int lastDay) {
+        return upload("Order Number,Order Status,Order Date,Order Total\nA,%s,%s 09:00,%s\nB,Cancelled,%s 09:00,1.00\n"
+                .formatted(status, first, total, first.plusDays(lastDay)));
+    }
+
+    /** Sends the webhook, and reconciles a statement with its row. */
+    private void pay(int day, int minor, String major, String currency) throws Exception {
+        send("payment_intent.succeeded", day, """
+            "id":"pi_%d","object":"payment_intent","amount_received":%d,"currency":"%s","metadata":{"order_id":"A"}\
+            """.formatted(day, minor, currency));
+        upload(ACTIVITY
+                + "txn_%1$d,%2$s 10:00:00,%3$s,%4$s,0,%4$s,charge,ch_%1$d,pi_%1$d,A\n"
+                        .formatted(day, first.plusDays(day), currency, major));
+        run(day);
+    }
+
+    private void refund(int day, int minor) throws Exception {
+        send("refund.created", day, """
+            "id":"re_%d","object":"refund","amount":%d,"currency":"eur","payment_intent":"pi_0"\
+            """.formatted(day, minor));
+    }
+
+    private void send(String type, int day, String fields) throws Exception {
+        String event =
+                """
+                {"id":"evt_%d","type":"%s","livemode":true,"created":%d,"data":{"object":{"status":"succeeded",%s}}}\
+                """.formatted(day, type, first.plusDays(day).atTime(10, 0).toEpochSecond(ZoneOffset.UTC), fields);
+        assertThat(gateway.stripe("shop", event)).isEqualTo(200);
+        gateway.runUntilIdle();
+    }
+
+    /** Returns the file's digest. */
+    private String upload(String content) {
+        return post("statements/shop", content).path("sha256").asText();
+    }
+
+    private void remove(String sha256) {
+        post("statement-files/shop/" + sha256 + "/remove", "{\"reason\":\"wrong file\"}");
+    }
+
+    private void run(int day) {
+        post("statements/shop/" + first.plusDays(day) + "/run", "{}");
+    }
+
+    private JsonNode post(String path, String body) {
+        SteppedGateway.Response response = gateway.post("/api/v1/" + path, body);
+        assertThat(response.status()).as(response.body()).isEqualTo(200);
+        return response.json();
+    }
+
+    private boolean isComplete(int day) {
+        return gateway.get("/api/v1/books/shop?from=" + first.plusDays(day))
+                .json()
+                .path("complete")
+                .asBoolean();
+    }
+
+    private List<String> openKinds() {
+        return gateway.get("/api/v1/discrepancies?status=open").json().findValuesAsText("kind");
+    }
+}
