@@ -220,7 +220,9 @@ class StatementsApiTest {
                         "0 matched, 1 discrepancies",
                         "Reconcile this day again",
                         "Remove this file",
-                        job.at("/imported/sha256").asText() + " stripe-eu");
+                        job.at("/imported/sha256").asText() + " stripe-eu")
+                .containsPattern("stripe-eu: api \\([^<]*\\d:\\d\\d[^<]*, "
+                        + job.at("/imported/sha256").asText().substring(0, 8));
         assertThat(finance.post("/statements/run", Map.of("account", "stripe-eu", "day", "2026-06-09"))
                         .status())
                 .isEqualTo(303);

@@ -86,11 +86,12 @@ class OrderListFlowTest {
         assertThat(openKinds()).isEmpty();
     }
 
-    @Test
-    void removingAListResolvesItsDiscrepanciesOnOtherDays() throws Exception {
-        String undated = upload("orderId,status\nA,open\n");
+    @ParameterizedTest
+    @CsvSource({"open,45,effect-missing", "paid,145,order-unpaid", "paid,40,amount-over"})
+    void removingAListResolvesItsDiscrepanciesOnOtherDays(String status, int total, String kind) throws Exception {
+        String undated = upload("orderId,status,amount\nA," + status + "," + total + "\n");
         pay(0, 4500, "45.00", "eur");
-        assertThat(openKinds()).containsExactly("effect-missing");
+        assertThat(openKinds()).containsExactly(kind);
 
         remove(undated);
 

@@ -44,6 +44,9 @@ public record StatementsApi(
     /** Uploads have no request timeout. */
     private static final Duration IMPORT_WAIT = Duration.ofHours(6);
 
+    /** Spares the caller of a small import the polling. */
+    private static final Duration SHORT_WAIT = Duration.ofSeconds(1);
+
     private static final Period ALL_DAYS = new Period(LocalDate.EPOCH, LocalDate.of(3000, 1, 1));
 
     static final String LANG = "zh: sentences in Chinese";
@@ -152,6 +155,7 @@ public record StatementsApi(
      * @param totalRows of the current phase; 0 if unknown
      * @param run the result for a single day
      * @param runs the result of each day
+     * @param refused it failed because of the file, so a retry would fail too
      */
     public record Job(
             String id,
@@ -165,7 +169,8 @@ public record StatementsApi(
             Optional<Run> run,
             Optional<String> error,
             String through,
-            List<Run> runs) {
+            List<Run> runs,
+            boolean refused) {
         public static Job of(StatementJob job, Language language) {
             // The state is read first, so that a finished job is never shown without its results.
             String state = !job.isFinished() ? "running" : job.failure().isPresent() ? "failed" : "done";
@@ -185,7 +190,10 @@ public record StatementsApi(
                     runs.size() == 1 ? Optional.of(runs.getFirst()) : Optional.empty(),
                     job.error().map(error -> error.in(language)),
                     job.period().map(period -> period.last().toString()).orElse(""),
-                    runs);
+                    runs,
+                    job.failure()
+                            .filter(BadStatementException.class::isInstance)
+                            .isPresent());
         }
     }
 
@@ -266,7 +274,10 @@ public record StatementsApi(
                 .query("sha1", "SHA-1 of the uncompressed text, from WeChat Pay's API")
                 .query("dryRun", "true: validate and preview only")
                 .query("replace", "true: discard the earlier imports of these days")
-                .query("async", "true: respond 202 with a job that imports the file and reconciles its days")
+                .query(
+                        "async",
+                        "true: respond 202 with a job that imports the file and reconciles its days; import: only"
+                                + " import it, and respond 202 if that takes over a second")
                 .query("lang", LANG)
                 .responseType(Imported.class);
     }
@@ -300,7 +311,8 @@ public record StatementsApi(
                 : async ? StatementService.Step.IMPORT_AND_RUN : StatementService.Step.IMPORT;
         StatementJob job = start(() -> statementService.upload(account, upload, step, folder -> oneFile(call, folder)))
                 .orElseThrow(() -> unknownAccount(account));
-        return !async && succeedsWithin(job, IMPORT_WAIT, language(call))
+        Duration wait = call.query("async").orElse("").equals("import") ? SHORT_WAIT : IMPORT_WAIT;
+        return !async && succeedsWithin(job, wait, language(call))
                 ? AdminResponse.ok(Imported.of(job.imported().getFirst()))
                 : accepted(job);
     }
@@ -380,13 +392,18 @@ public record StatementsApi(
             return false;
         }
         String error = job.error().map(sentence -> sentence.in(language)).orElse("");
-        return switch (job.failure().orElse(null)) {
-            case null -> true;
-            case BadStatementException _ ->
-                throw new ProblemException(Problem.of(
-                        422, "statement-refused", Sentence.of("job.refused").in(language), error));
-            default -> throw new ProblemException(Problem.of(503, "again-later", "Not finished", error));
-        };
+        if (job.failure().isPresent()) {
+            throw new ProblemException(failure(job.failure().get() instanceof BadStatementException, error, language));
+        }
+        return true;
+    }
+
+    /** The response for a failed job. */
+    public static Problem failure(boolean isRefused, String error, Language language) {
+        return isRefused
+                ? Problem.of(
+                        422, "statement-refused", Sentence.of("job.refused").in(language), error)
+                : Problem.of(503, "again-later", "Not finished", error);
     }
 
     public static StatementJob job(StatementService service, AdminRequest call) {

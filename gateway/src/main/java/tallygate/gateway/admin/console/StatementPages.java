@@ -43,8 +43,8 @@ public record StatementPages(Views views, StatementStore store, Supplier<Set<Str
         List<Listing.Choice> removable = new ArrayList<>(List.of(new Listing.Choice("", "–")));
         for (String account : accounts.get()) {
             List<StatementStore.StoredFile> files = store.allFiles(account, Period.of(day));
-            files.forEach(file ->
-                    removable.add(new Listing.Choice(file.sha256() + " " + account, account + ": " + file.name())));
+            files.forEach(file -> removable.add(new Listing.Choice(
+                    file.sha256() + " " + account, account + ": " + file.name() + " (" + upload(context, file) + ")")));
             if (!files.isEmpty()) {
                 imported.add(new Listing.Choice(account, account));
             }
@@ -79,6 +79,12 @@ public record StatementPages(Views views, StatementStore store, Supplier<Set<Str
         return views.table(call, list);
     }
 
+    /** Tells files of one name apart, also those of one upload, by the start of their SHA-256. */
+    private static String upload(PageContext context, StatementStore.StoredFile file) {
+        return file.importedAt().map(time -> context.time(time) + ", ").orElse("")
+                + file.sha256().substring(0, 8);
+    }
+
     static Language language(PageContext context) {
         return context.isChinese() ? Language.CHINESE : Language.ENGLISH;
     }
@@ -108,7 +114,7 @@ public record StatementPages(Views views, StatementStore store, Supplier<Set<Str
                 Long.toString(file.id()),
                 file.isFund() ? "" : BookListings.address(account, "", Period.of(file.day())),
                 Cell.of(file.name(), account),
-                Cell.of(text.get(file.isFund() ? "file.fund" : "file.statement")),
+                Cell.of(text.get(file.isFund() ? "file.fund" : "file.statement"), upload(context, file)),
                 file.isImported()
                         ? Cell.withIcon("good", text.get("file.imported"))
                         : Cell.withIcon("warn", text.get("file.unfinished")),

@@ -15,6 +15,8 @@ import tallygate.config.Loading;
 import tallygate.config.source.Problems;
 import tallygate.config.text.Language;
 import tallygate.config.text.Messages;
+import tallygate.gateway.admin.api.StatementsApi;
+import tallygate.gateway.admin.web.Problem;
 import tallygate.gateway.bootstrap.factory.DatabaseSource;
 import tallygate.gateway.cli.support.ApiAccess;
 import tallygate.gateway.cli.support.ConfigFiles;
@@ -23,6 +25,7 @@ import tallygate.gateway.cli.support.OfflineDatabase;
 import tallygate.gateway.cli.support.Terminal;
 import tallygate.gateway.embedded.DataDirLock;
 import tallygate.gateway.embedded.EmbeddedException;
+import tallygate.gateway.json.PlainJson;
 import tallygate.gateway.reconcile.statement.BadStatementException;
 import tallygate.gateway.task.StoreException;
 
@@ -176,7 +179,23 @@ public final class ReconcileMixin {
         return language() == Language.CHINESE ? "lang=zh" : "lang=en";
     }
 
-    /** Follows a job to its end. Prints its progress to standard error every ten seconds, unless JSON is requested. */
+    /** The result of an upload. One that goes on as a job ends as if it had been answered at once. */
+    JsonNode awaitImport(ReconcileApi api, ApiAccess.Response response)
+            throws ApiAccess.Unreachable, IOException, InterruptedException {
+        if (response.status() != 202) {
+            return body(response);
+        }
+        printProgress(response.body());
+        JsonNode job = await(api, response);
+        if (job.hasNonNull("error")) {
+            Problem problem = StatementsApi.failure(
+                    job.path("refused").asBoolean(), job.path("error").asText(), language());
+            throw new RefusedException(new ApiAccess.Response(problem.status(), PlainJson.MAPPER.valueToTree(problem)));
+        }
+        return job.path("imported");
+    }
+
+    /** Follows a job to its end, and prints its progress every five seconds. */
     JsonNode await(ReconcileApi api, ApiAccess.Response started)
             throws ApiAccess.Unreachable, IOException, InterruptedException {
         String path = "/api/v1/statement-jobs/" + body(started).path("id").asText() + "?" + languageParameter();
@@ -186,11 +205,17 @@ public final class ReconcileMixin {
             if (!job.path("state").asText().equals("running")) {
                 return job;
             }
-            if (!asJson && polls % Duration.ofSeconds(10).dividedBy(POLL) == 0) {
-                err().println(messages()
-                        .get("phase." + job.path("phase").asText(), job.path("rows"), job.path("totalRows")));
-                err().flush();
+            if (polls % Duration.ofSeconds(5).dividedBy(POLL) == 0) {
+                printProgress(job);
             }
+        }
+    }
+
+    private void printProgress(JsonNode job) {
+        if (!asJson) {
+            err().println(messages()
+                    .get("phase." + job.path("phase").asText(), job.path("rows"), job.path("totalRows")));
+            err().flush();
         }
     }
 }

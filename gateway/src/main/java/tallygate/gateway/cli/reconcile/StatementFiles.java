@@ -50,7 +50,7 @@ final class StatementFiles {
                 .reduce(Period::span);
     }
 
-    void upload(ReconcileApi api) throws ApiAccess.Unreachable, IOException {
+    void upload(ReconcileApi api) throws ApiAccess.Unreachable, IOException, InterruptedException {
         // The gateway sees one file per request. A pipe is left out, because it can be read only once.
         Archives.checkTogether(
                 files.stream().filter(Files::isRegularFile).toList(),
@@ -64,10 +64,10 @@ final class StatementFiles {
                                 .orElse("?")
                         + "name=" + LocalUrls.encode(String.valueOf(file.getFileName())) + "&sha1="
                         + LocalUrls.encode(options.sha1()) + "&dryRun=" + options.dryRun()
-                        + "&replace=" + (options.replace() && done.isEmpty()) + "&"
+                        + "&replace=" + (options.replace() && done.isEmpty()) + "&async=import&"
                         + ReconcileMixin.languageParameter();
                 print(PlainJson.MAPPER.convertValue(
-                        ReconcileMixin.body(api.upload(path, file)), StatementsApi.Imported.class));
+                        common.awaitImport(api, api.upload(path, file)), StatementsApi.Imported.class));
             }
         } finally {
             reportPartialImport();

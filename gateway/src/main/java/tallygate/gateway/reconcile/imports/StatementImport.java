@@ -140,6 +140,7 @@ public record StatementImport(Reconciliation.Stores stores, StatementReader read
         if (dryRun) {
             return file.imported(request, List.of(), false, true);
         }
+        progress.update(Progress.Phase.IMPORTING, 0, file.rows());
         if (request.replace()) {
             // Newest first: later files rely on earlier ones for the rows they share.
             stores.statements().allFiles(account.source(), coverage.period()).stream()
@@ -151,7 +152,7 @@ public record StatementImport(Reconciliation.Stores stores, StatementReader read
         Map<LocalDate, StoredFile> stored = begin(account, request, file);
         boolean wasKnown = stored.values().stream().allMatch(StoredFile::isImported);
         if (file.coverage().fileDays().contents().contains(Contents.ORDERS)) {
-            saveOrders(account, request, file, stored);
+            saveOrders(account, request, file, stored, progress);
         }
         if (!wasKnown) {
             insert(account, request, file, stored, progress);
@@ -278,8 +279,10 @@ public record StatementImport(Reconciliation.Stores stores, StatementReader read
     }
 
     /** An order without a date counts for the last day of the period. */
-    private void saveOrders(Account account, Request request, Validated file, Map<LocalDate, StoredFile> stored)
+    private void saveOrders(
+            Account account, Request request, Validated file, Map<LocalDate, StoredFile> stored, Progress progress)
             throws IOException {
+        AtomicLong done = new AtomicLong();
         List<OrderStore.Report> batch = new ArrayList<>();
         Instant undated = account.day(file.coverage().period().last()).to().minusSeconds(1);
         try (InputStream in = Files.newInputStream(request.file())) {
@@ -296,6 +299,7 @@ public record StatementImport(Reconciliation.Stores stores, StatementReader read
                     if (batch.size() == BATCH_ROWS) {
                         stores.orders().save(batch);
                         batch.clear();
+                        progress.update(Progress.Phase.IMPORTING, done.addAndGet(BATCH_ROWS), file.rows());
                     }
                 }
             });

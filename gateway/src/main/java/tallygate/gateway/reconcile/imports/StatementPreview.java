@@ -15,6 +15,7 @@ import java.util.stream.Stream;
 import tallygate.gateway.discrepancy.Sentence;
 import tallygate.gateway.reconcile.Account;
 import tallygate.gateway.reconcile.Progress;
+import tallygate.gateway.reconcile.statement.Amounts;
 import tallygate.gateway.reconcile.statement.BadStatementException;
 import tallygate.gateway.reconcile.statement.FileDays;
 import tallygate.gateway.reconcile.statement.OrderRow;
@@ -101,6 +102,9 @@ public record StatementPreview(
         private final List<StatedBalance> balances = new ArrayList<>();
         private long unsigned;
         private long rows;
+        /** Rows, orders and balances. */
+        private long records;
+
         private long skippedOrders;
 
         Builder(Account account, String uploadName, Progress progress) {
@@ -115,8 +119,9 @@ public record StatementPreview(
         }
 
         @Override
-        public void row(StatementRow row) throws BadStatementException {
-            progress.update(Progress.Phase.VALIDATING, ++rows, 0);
+        public void row(StatementRow read) throws BadStatementException {
+            StatementRow row = shown(read);
+            rows++;
             countRow();
             if (!row.settlement().payout().isEmpty()) {
                 payout(new PayoutRecord(
@@ -147,7 +152,18 @@ public record StatementPreview(
             }
         }
 
+        /** A fee or payout without a gross amount is shown with what it did to the balance. */
+        private static StatementRow shown(StatementRow row) {
+            String currency = row.settlement().currency();
+            return row.settlement()
+                    .net()
+                    .filter(_ -> row.kind().sign() == 0 && row.grossMinor() == 0)
+                    .map(net -> row.as(row.kind(), Amounts.minor(net.abs(), currency), currency))
+                    .orElse(row);
+        }
+
         private void countRow() {
+            progress.update(Progress.Phase.VALIDATING, ++records, 0);
             Member file = files.removeLast();
             files.add(new Member(file.name(), file.report(), file.rows() + 1));
         }

@@ -128,14 +128,12 @@ final class DiscrepancyTracker {
         }));
     }
 
-    /** The orders that have an open discrepancy of one of these kinds outside the period. */
-    Stream<String> ordersOutside(Period period, Set<String> kinds) {
+    /** The orders that have an open discrepancy of one of these kinds. */
+    Stream<String> ordersWith(Set<String> kinds) {
         return unsettled.values().stream()
                 .flatMap(byKind -> byKind.entrySet().stream())
                 .filter(found -> kinds.contains(found.getKey()))
-                .map(Map.Entry::getValue)
-                .filter(found -> found.day().filter(period::contains).isEmpty())
-                .map(Unsettled::order)
+                .map(found -> found.getValue().order())
                 .distinct();
     }
 

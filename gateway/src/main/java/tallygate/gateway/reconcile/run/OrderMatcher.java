@@ -3,8 +3,6 @@ package tallygate.gateway.reconcile.run;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import tallygate.gateway.discrepancy.DiscrepancyKind;
 import tallygate.gateway.reconcile.MatchResult;
 import tallygate.gateway.reconcile.OrderStore;
@@ -15,15 +13,15 @@ import tallygate.gateway.task.TaskId;
 
 /** Checks a payment against its order: other payments, other accounts and the state that the shop reported. */
 final class OrderMatcher {
-    /** The results that the shop's report of an order can cause. */
-    static final Set<String> RESULTS = Stream.of(
-                    DiscrepancyKind.PAID_AFTER_CLOSE,
-                    DiscrepancyKind.ORDER_FAILED,
-                    DiscrepancyKind.EFFECT_MISSING,
-                    DiscrepancyKind.AMOUNT_SHORT,
-                    DiscrepancyKind.AMOUNT_OVER)
-            .map(DiscrepancyKind::code)
-            .collect(Collectors.toUnmodifiableSet());
+    /** The results and discrepancies that the shop's report of an order can cause. */
+    static final Set<String> RESULTS = Set.of(
+            DiscrepancyKind.PAID_AFTER_CLOSE.code(),
+            DiscrepancyKind.ORDER_FAILED.code(),
+            DiscrepancyKind.ORDER_UNPAID.code(),
+            DiscrepancyKind.EFFECT_MISSING.code(),
+            DiscrepancyKind.AMOUNT_SHORT.code(),
+            DiscrepancyKind.AMOUNT_OVER.code(),
+            new MatchResult.SplitIncomplete(Optional.empty(), 0, 0).code());
 
     private OrderMatcher() {}
 

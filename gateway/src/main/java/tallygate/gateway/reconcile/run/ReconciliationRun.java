@@ -119,10 +119,10 @@ final class ReconciliationRun {
     /** Returns the days to certify: those of the period, and the certified days outside it that this run has changed. */
     private SortedSet<LocalDate> reportDifferences() throws InterruptedException {
         fullyRead.forEach(tracker::settleVanished);
-        tracker.ordersOutside(period, OrderMatcher.RESULTS)
-                .gather(Gatherers.windowFixed(CHUNK))
-                .forEach(this::rematchOrders);
         SortedSet<LocalDate> days = unpoolCorrected();
+        tracker.ordersWith(OrderMatcher.RESULTS)
+                .gather(Gatherers.windowFixed(CHUNK))
+                .forEach(orders -> days.addAll(rematchOrders(orders)));
         for (LocalDate day : period.days()) {
             checkInterrupt();
             tracker.settleUnsupported(day, store.files(source, day));
@@ -144,8 +144,8 @@ final class ReconciliationRun {
         return days;
     }
 
-    /** A refund, a newer order list or the removal of one can explain a payment of another day. */
-    private void rematchOrders(List<String> orders) {
+    /** A refund, a newer order list or the removal of one can explain a payment of another day. Returns the changed days. */
+    private List<LocalDate> rematchOrders(List<String> orders) {
         Stream<StoredStatementRow> disagreeing = store.rowsNaming(source, orders).stream()
                 .filter(row -> !period.contains(row.day()) && OrderMatcher.RESULTS.contains(row.result()));
         List<RowResult> results = new ArrayList<>();
@@ -156,6 +156,7 @@ final class ReconciliationRun {
             }
         }
         store.saveResults(results);
+        return results.stream().map(result -> result.stored().day()).toList();
     }
 
     /** Webhooks are booked after their acknowledgement. One that has just arrived gets a moment, so that its row finds it. */
