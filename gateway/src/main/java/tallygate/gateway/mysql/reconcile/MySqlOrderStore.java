@@ -41,13 +41,16 @@ public final class MySqlOrderStore implements OrderStore {
          WHERE order_no IN ((…))
         """, "?");
 
-    /** The delivered payments that stand on an order. A reversal is on the same order as what it reverses. */
+    /**
+     * The delivered payments that stand on an order. A reversal is on the same order as what it reverses. The index has the effect
+     * key, whose prefix rules out the account's own entries without reading them.
+     */
     private static final MultiRowSql ELSEWHERE = MultiRowSql.of("""
         SELECT e.order_id, e.account, SUBSTRING(COALESCE(e.corrects, e.effect_key), LENGTH(e.account) + 2) AS effect,
                COALESCE(MAX(IF(e.delta_minor > 0, t.provider_txn_id, NULL)), MIN(e.payment_id)) AS txn,
                MIN(NULLIF(e.task_id, 0)) AS first_task
           FROM ledger_entry e FORCE INDEX (k_order) LEFT JOIN async_task t ON t.id = e.task_id
-         WHERE e.account <> ? AND e.order_id IN ((…))
+         WHERE LOCATE(?, e.effect_key) <> 1 AND e.account <> ? AND e.order_id IN ((…))
          GROUP BY e.order_id, e.account, effect
         HAVING SUM(e.delta_minor) > 0 AND (effect LIKE 'paid:%' OR effect LIKE 'captured:%')
            AND MAX(e.delta_minor > 0 AND (t.id IS NULL OR t.status = {task.success}))
@@ -181,7 +184,13 @@ public final class MySqlOrderStore implements OrderStore {
                     row.text("order_id"),
                     new Elsewhere(row.text("account"), row.text("txn"), row.getLong("first_task")),
                     BinaryOperator.minBy(Comparator.comparingLong(Elsewhere::task)));
-            AccountKeys.forEach(session, ELSEWHERE, source, orders, keepEarliest);
+            Batches.forEach(
+                    session,
+                    ELSEWHERE,
+                    IdColumns.columns(orders),
+                    keepEarliest,
+                    IdColumns.column(source + ":"),
+                    IdColumns.column(source));
             return found;
         });
     }

@@ -73,12 +73,13 @@ final class UnlistedBookings {
     }
 
     private static Scanned scanned(Row row) throws SQLException {
+        boolean isCandidate = row.getBoolean("is_candidate");
         return new Scanned(
                 row.instant("occurred_at"),
                 row.getBytes("effect_key"),
-                Bookings.effectOf(row),
-                Bookings.correctedEffectOf(row),
-                row.getBoolean("is_candidate"));
+                isCandidate ? Bookings.effectOf(row) : "",
+                isCandidate ? Bookings.correctedEffectOf(row) : "",
+                isCandidate);
     }
 
     private List<LocalPayment> unlisted(List<Scanned> entries) {
