@@ -9,6 +9,7 @@
 @import tallygate.gateway.admin.console.view.PageContext
 @import tallygate.gateway.reconcile.Category
 @import tallygate.gateway.reconcile.books.PeriodReport
+@import tallygate.gateway.reconcile.books.Settled
 @import tallygate.gateway.reconcile.statement.Period
 @param PageContext context
 @param PeriodReport report
@@ -47,7 +48,7 @@
 <section class="card" aria-label="${text.get("settled", currency)}"><header><h2>${text.get("settled", currency)}</h2><p><span class="st ${List.of("good", "failed", "warn").get(balance.status().ordinal())}">${text.get("balance." + balance.status().code())}</span></p></header>
 <table><tbody>
 @for(var line : settled.lines().entrySet())
-!{var isSum = List.of("opening", "net", "closing").contains(line.getKey()); var hasRows = line.getValue().isPresent() && !List.of("opening", "funds", "unexplained", "closing").contains(line.getKey()) && !(line.getKey().equals("payouts") && report.account().fund().isPresent());}
+!{var isSum = List.of("opening", "net", "closing").contains(line.getKey()); var hasRows = line.getValue().isPresent() && !Settled.FundLine.isCode(line.getKey()) && !List.of("opening", "unexplained", "closing").contains(line.getKey()) && !(line.getKey().equals("payouts") && report.account().fund().isPresent());}
 <tr class="${isSum ? "subtotal" : null}"><th scope="row">${text.get("settled." + line.getKey())}</th><td class="right nowrap">@if(hasRows)<a href="${rows}${line.getKey()}">${listings.money(line.getValue(), currency)}</a>@else${listings.money(line.getValue(), currency)}@endif</td></tr>
 @endfor
 </tbody></table>
@@ -78,4 +79,5 @@
 @endif
 @if(!inTransit.rows.isEmpty())@template.rows(context, inTransit, true)@endif
 @template.rows(context, payouts, true)
+@if(!report.results().isEmpty())@template.rows(context, listings.results(report.results()), true)@endif
 `)

@@ -9,6 +9,8 @@ import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -75,6 +77,8 @@ class DemoIT {
                     assertThat(task.path("status").asText()).isEqualTo("success");
                 });
         closeLastMonth(output);
+        LocalDate today = LocalDate.now(ZoneOffset.UTC);
+        JsonNode sums = reconciledSums(today);
 
         run(find("(?m)^ +(.* sign .*)", output));
 
@@ -89,6 +93,13 @@ class DemoIT {
                         .map(delivery -> delivery.group(1))
                         .distinct())
                 .hasSize(1);
+        assertThat(reconciledSums(today)).as("the sample is no money").isEqualTo(sums);
+    }
+
+    private JsonNode reconciledSums(LocalDate day) throws Exception {
+        var response = api().post("/api/v1/statements/demo-stripe/" + day + "/run", Map.of());
+        assertThat(response.isSuccess()).as(response.text()).isTrue();
+        return get("/certificates?day=" + day).requiredAt("/items/0/certificate/sums");
     }
 
     @Test

@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import tallygate.gateway.discrepancy.Sentence;
@@ -67,6 +68,21 @@ public record CompletenessCertificate(
         return reasons(parse(json));
     }
 
+    /** The row totals that are in none of the compared sums. Older certificates do not list them separately. */
+    public static List<JsonNode> setAside(JsonNode certificate) {
+        Set<String> summed = Stream.of(RowKind.values())
+                .filter(kind -> kind.isSummed() || kind == RowKind.NOT_CAPTURED)
+                .map(RowKind::label)
+                .collect(Collectors.toSet());
+        return certificate
+                .path("statement")
+                .path("rows")
+                .valueStream()
+                .filter(total -> !summed.contains(total.path("kind").asText())
+                        || EXCLUDED_FROM_SUMS.contains(total.path("verdict").asText()))
+                .toList();
+    }
+
     public static JsonNode parse(String json) {
         try {
             return PlainJson.MAPPER.readTree(json);
@@ -90,6 +106,10 @@ public record CompletenessCertificate(
         counts(root.putObject("events"), own);
         sums(root.putArray("sums"), totals, outstanding);
         statement(root.putObject("statement"), totals);
+        List<JsonNode> aside = setAside(root);
+        if (!aside.isEmpty()) {
+            root.putArray("setAside").addAll(aside);
+        }
         List<Sentence> open = open(own, root.path("sums"), totals, outstanding);
         ArrayNode english = root.putArray("incompleteBecause");
         open.forEach(reason -> english.add(reason.english()));

@@ -79,6 +79,11 @@ public interface StatementStore {
             return format.endsWith("-fund");
         }
 
+        /** Earlier versions took fund rows that share a flow number for known. */
+        public boolean mayLackRows() {
+            return isImported && isFund() && rowsKnown > 0;
+        }
+
         /** A fully imported trade statement that shows the whole day. */
         public boolean isStatementOfDay() {
             return isImported && !isFund() && coversDay;

@@ -37,6 +37,7 @@ import tallygate.gateway.reconcile.StoredStatementRow;
 import tallygate.gateway.reconcile.books.Journal;
 import tallygate.gateway.reconcile.books.PeriodReport;
 import tallygate.gateway.reconcile.books.PeriodReports;
+import tallygate.gateway.reconcile.books.ResultSum;
 import tallygate.gateway.reconcile.books.Settled;
 import tallygate.gateway.reconcile.run.Payout;
 import tallygate.gateway.reconcile.statement.Amounts;
@@ -190,8 +191,9 @@ public record ReportSheets(PeriodReports reports, Language language) {
                 .flatMap(Journal::bankDifference);
         return Stream.concat(Journal.of(settled, report.period().last()).stream(), differences)
                 .map(line -> {
-                    String entry = Set.of("payouts", "funds", "unexplained", "bank-difference")
-                                    .contains(line.figure())
+                    String entry = Settled.FundLine.isCode(line.figure())
+                                    || Set.of("payouts", "unexplained", "bank-difference")
+                                            .contains(line.figure())
                             ? line.figure()
                             : "activity";
                     String note = text().get(
@@ -245,7 +247,7 @@ public record ReportSheets(PeriodReports reports, Language language) {
                 row.currency(),
                 row.flow(),
                 "",
-                text().get("settled.funds"),
+                text().get("settled.fund-only"),
                 amount,
                 "");
     }
@@ -367,6 +369,15 @@ public record ReportSheets(PeriodReports reports, Language language) {
                         orUnknown(Optional.of(figures.difference(category)).filter(_ -> report.hasStatement())),
                         ""));
             }
+        }
+        note.accept("");
+        note.accept(text.get("results"));
+        for (ResultSum sum : report.results()) {
+            String result = text.get(
+                    "results.row",
+                    text.get("figure." + sum.figure().code()),
+                    MatchResult.label(sum.result()).in(language));
+            rows.add(List.of(sum.currency(), "", "", sum.amount(), "", result));
         }
         return rows;
     }

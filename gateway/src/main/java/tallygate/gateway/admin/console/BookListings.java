@@ -30,6 +30,7 @@ import tallygate.gateway.reconcile.StoredStatementRow;
 import tallygate.gateway.reconcile.books.Coverage;
 import tallygate.gateway.reconcile.books.PeriodReport;
 import tallygate.gateway.reconcile.books.PeriodReports;
+import tallygate.gateway.reconcile.books.ResultSum;
 import tallygate.gateway.reconcile.books.Settled;
 import tallygate.gateway.reconcile.run.Balances;
 import tallygate.gateway.reconcile.run.Payout;
@@ -140,6 +141,21 @@ public record BookListings(PageContext context, Messages text) {
             }
         }
         return lines;
+    }
+
+    public Listing results(List<ResultSum> sums) {
+        return listing(
+                text.get("results"),
+                "figure result rows amount",
+                sums.stream()
+                        .map(sum -> row(
+                                "",
+                                text.get("figure." + sum.figure().code()),
+                                say(MatchResult.label(sum.result())),
+                                Long.toString(sum.rows()),
+                                money(sum.amount(), sum.currency())))
+                        .toList(),
+                "no-rows");
     }
 
     Listing inTransit(List<PeriodReports.InTransit> items) {

@@ -1,8 +1,10 @@
 package tallygate.gateway.cli.reconcile;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import java.util.List;
 import tallygate.gateway.json.PlainJson;
 import tallygate.gateway.reconcile.CompletenessCertificate;
+import tallygate.gateway.reconcile.MatchResult;
 import tallygate.gateway.reconcile.RowAccounting;
 import tallygate.gateway.reconcile.statement.Amounts;
 
@@ -42,17 +44,35 @@ final class CertificateText {
             RowAccounting rows = PlainJson.MAPPER.convertValue(file, RowAccounting.class);
             line(text, "    " + rows.file() + ": " + rows.describe(ReconcileMixin.messages()));
         }
+        List<JsonNode> aside = CompletenessCertificate.setAside(certificate);
         for (JsonNode sum : certificate.path("sums")) {
             String currency = sum.path("currency").asText();
+            long notCompared = aside.stream()
+                    .filter(rows -> rows.path("kind").equals(sum.path("kind"))
+                            && rows.path("currency").equals(sum.path("currency")))
+                    .mapToLong(rows -> rows.path("sumMinor").asLong())
+                    .sum();
+            String theirs = Amounts.text(sum.path("theirsMinor").asLong() + notCompared, currency);
+            String ours = Amounts.text(sum.path("oursMinor").asLong(), currency);
+            line(
+                    text,
+                    "  "
+                            + ReconcileMixin.messages()
+                                    .get("certificate.sum-" + sum.path("kind").asText(), theirs, ours));
+        }
+        for (JsonNode rows : aside) {
+            String sum = Amounts.text(
+                    rows.path("sumMinor").asLong(), rows.path("currency").asText());
+            String reason = MatchResult.label(rows.path("verdict").asText()).in(ReconcileMixin.language());
             line(
                     text,
                     "  "
                             + ReconcileMixin.messages()
                                     .get(
-                                            "certificate.sum-"
-                                                    + sum.path("kind").asText(),
-                                            Amounts.text(sum.path("theirsMinor").asLong(), currency),
-                                            Amounts.text(sum.path("oursMinor").asLong(), currency)));
+                                            "certificate.set-aside",
+                                            sum,
+                                            rows.path("kind").asText(),
+                                            reason));
         }
         text.append("  digest ").append(digest);
         return text.toString();

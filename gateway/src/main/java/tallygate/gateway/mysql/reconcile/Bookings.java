@@ -1,8 +1,10 @@
 package tallygate.gateway.mysql.reconcile;
 
 import java.sql.SQLException;
+import java.time.Instant;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.IdentityHashMap;
@@ -46,6 +48,17 @@ final class Bookings {
         SELECT effect_key, corrects, overlong FROM ledger_entry FORCE INDEX (k_order) WHERE account = ? AND order_id IN ((…))
         """, "?");
 
+    /** Events that state no mode do not mark their account as live, so the entries around a time are read too. */
+    private static final String IS_LIVE = """
+        SELECT 1 FROM live_account WHERE source = ?
+        UNION ALL
+        SELECT 1 FROM ((SELECT account, is_test FROM ledger_entry WHERE occurred_at < ? ORDER BY occurred_at DESC LIMIT 5000)
+                       UNION ALL
+                       (SELECT account, is_test FROM ledger_entry WHERE occurred_at >= ? ORDER BY occurred_at LIMIT 5000)) nearby
+         WHERE account = ? AND NOT is_test
+         LIMIT 1
+        """;
+
     /**
      * @param entry the standing entry; empty for an effect that is voided, held or without an amount yet
      * @param isIgnored the main route does not select the event
@@ -85,6 +98,25 @@ final class Bookings {
                     .ifPresent(booking -> found.put(key.toString(), booking));
         }
         found.values().removeIf(booking -> !booking.counts());
+        return found;
+    }
+
+    /** Like {@link #byEffects}, but without test payments once the account has live ones. Only a sandbox's statements list them. */
+    Map<String, Booking> expectedInStatements(Collection<String> effects) throws SQLException {
+        Map<String, Booking> found = byEffects(effects);
+        Optional<Instant> test = found.values().stream()
+                .flatMap(booking -> booking.entry().stream())
+                .filter(Entry::isTest)
+                .map(Entry::time)
+                .max(Comparator.naturalOrder());
+        byte[] account = IdColumns.column(source);
+        if (test.isPresent()
+                && session.prepare(IS_LIVE, account, test.get(), test.get(), account)
+                        .first(_ -> true)
+                        .isPresent()) {
+            found.values()
+                    .removeIf(booking -> booking.entry().filter(Entry::isTest).isPresent());
+        }
         return found;
     }
 

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import tallygate.gateway.mysql.jdbc.Batches;
 import tallygate.gateway.mysql.jdbc.IdColumns;
+import tallygate.gateway.mysql.jdbc.JdbcSession;
 import tallygate.gateway.mysql.jdbc.Params;
 import tallygate.gateway.mysql.jdbc.Row;
 import tallygate.gateway.mysql.jdbc.Transactor;
@@ -26,7 +27,12 @@ public final class MySqlFundStore implements FundStore {
         this.transactor = transactor;
     }
 
-    static void bind(Params to, StoredFile file, String source, StatementRow row) throws SQLException {
+    /** Returns how many rows the account did not have. */
+    static int add(JdbcSession session, StoredFile file, String source, List<StatementRow> rows) throws SQLException {
+        return Batches.update(session, FundSql.ADD, rows, (to, row) -> bind(to, file, source, row));
+    }
+
+    private static void bind(Params to, StoredFile file, String source, StatementRow row) throws SQLException {
         to.addAll(
                 file.id(),
                 row.line(),

@@ -127,7 +127,7 @@ public final class MySqlReportStore implements ReportStore {
     private static final String BOOKED_SINCE = """
         SELECT 1 FROM ledger_entry FORCE INDEX (PRIMARY)
          WHERE occurred_at >= ? AND occurred_at < ? AND account = ? AND delta_minor <> 0 AND entered_at > ?
-           AND (corrects IS NOT NULL OR task_id >= ?)
+           AND NOT is_test AND (corrects IS NOT NULL OR task_id >= ?)
          LIMIT 1
         """;
 

@@ -78,14 +78,17 @@ public final class MySqlStatementStore implements StatementStore {
             long done = session.prepare(StatementSql.LOCK_FILE, file.id())
                     .first(row -> row.getLong("lines_done"))
                     .orElseThrow(() -> new IllegalStateException("statement file " + file.id() + " is gone"));
+            if (file.mayLackRows()) {
+                int added = MySqlFundStore.add(session, file, source, rows);
+                return added > 0 && session.update(StatementSql.COMPLETED, added, added, file.id()) == 1;
+            }
             List<StatementRow> ahead =
                     rows.stream().filter(row -> row.line() > done).toList();
             if (ahead.isEmpty()) {
                 return false;
             }
             int fresh = file.isFund()
-                    ? Batches.update(
-                            session, FundSql.ADD, ahead, (to, row) -> MySqlFundStore.bind(to, file, source, row))
+                    ? MySqlFundStore.add(session, file, source, ahead)
                     : new StatementRowWriter(session, source, file).write(ahead, belongsToDay);
             int changed = session.update(
                     StatementSql.ADDED, ahead.getLast().line(), fresh, ahead.size() - fresh, file.id(), done);
@@ -329,7 +332,7 @@ public final class MySqlStatementStore implements StatementStore {
 
     private record PoolRow(TaskId task, String effect, LocalDate day, int statements) {}
 
-    /** Oldest first. A row has no booking if its effect has been voided, or has got another task, since it was pooled. */
+    /** Oldest first. A row has no booking if its effect has been voided, has got another task, or has turned out to be a test since it was pooled. */
     private Map<PoolRow, Optional<LocalPayment>> pool(String source, int limit) {
         List<PoolRow> rows = transactor.list(
                 "pooled bookings",
@@ -341,8 +344,13 @@ public final class MySqlStatementStore implements StatementStore {
                 StatementSql.POOLED,
                 IdColumns.column(source),
                 limit);
-        Map<String, LocalPayment> booked =
-                byEffects(source, rows.stream().map(PoolRow::effect).toList());
+        Map<String, LocalPayment> booked = transactor.read("bookings of the pool", session -> {
+            Map<String, LocalPayment> found = new HashMap<>();
+            new Bookings(session, source)
+                    .expectedInStatements(rows.stream().map(PoolRow::effect).toList())
+                    .forEach((effect, booking) -> found.put(effect, booking.local()));
+            return found;
+        });
         Map<PoolRow, Optional<LocalPayment>> pool = new LinkedHashMap<>();
         for (PoolRow row : rows) {
             Optional<LocalPayment> booking = Optional.ofNullable(booked.get(row.effect()));

@@ -189,7 +189,8 @@ final class StatementRowWriter {
                                 : stored.details().movement(),
                         Math.max(stored.details().refundedMinor(), row.details().refundedMinor()),
                         Math.max(stored.details().disputedMinor(), row.details().disputedMinor()),
-                        stored.details().isRecurring() || row.details().isRecurring()));
+                        stored.details().isRecurring() || row.details().isRecurring(),
+                        stored.details().isOfSubMerchant() || row.details().isOfSubMerchant()));
     }
 
     private void index(Known known) {

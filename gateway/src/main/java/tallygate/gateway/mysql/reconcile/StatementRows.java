@@ -62,6 +62,7 @@ final class StatementRows {
                         IdColumns.column(row.details().movement()),
                         row.details().disputedMinor(),
                         row.details().isRecurring(),
+                        row.details().isOfSubMerchant(),
                         row.settlement().balanceMinor(),
                         stored.result(),
                         stored.task(),
@@ -122,7 +123,8 @@ final class StatementRows {
                         row.text("movement"),
                         row.getLong("refunded_minor"),
                         row.getLong("disputed_minor"),
-                        row.getBoolean("is_recurring")));
+                        row.getBoolean("is_recurring"),
+                        row.getBoolean("is_sub_merchant")));
         return new StoredStatementRow(
                 row.getLong("file_id"),
                 optionalDay(row, "bill_day").orElseThrow(),

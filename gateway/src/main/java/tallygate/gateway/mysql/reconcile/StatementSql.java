@@ -32,6 +32,13 @@ public final class StatementSql {
          WHERE id = ? AND lines_done = ?
         """;
 
+    /** Assignments take effect from left to right. */
+    static final String COMPLETED = """
+        UPDATE statement_file
+           SET rows_new = rows_new + LEAST(rows_known, ?), rows_known = GREATEST(rows_known - ?, 0), ended_at = UTC_TIMESTAMP(3)
+         WHERE id = ?
+        """;
+
     /** A repeated import can show that the file covers its day after all, for example once the day has ended. */
     static final String END = """
         UPDATE statement_file SET covers_day = ?, status = {file.imported}, ended_at = UTC_TIMESTAMP(3)
@@ -46,15 +53,15 @@ public final class StatementSql {
     static final MultiRowSql ADD = MultiRowSql.of("""
                 INSERT INTO statement_row (file_id, line, source, bill_day, row_key, kind, txn, original, order_no, refund_no,
                                            effects, gross_minor, currency, fee, fee_currency, word, occurred_at, net, net_currency, payout, refunded_minor,
-                                   movement, disputed_minor, is_recurring, balance_minor, verdict, task_id, booked_day, padding)
+                                   movement, disputed_minor, is_recurring, is_sub_merchant, balance_minor, verdict, task_id, booked_day, padding)
         VALUES (…)
                 ON DUPLICATE KEY UPDATE line = line
-        """, "(?" + ", ?".repeat(28) + ")");
+        """, "(?" + ", ?".repeat(29) + ")");
 
     static final String ROW_COLUMNS = """
         SELECT r.file_id, r.line, r.bill_day, r.row_key, r.kind, r.txn, r.original, r.order_no, r.refund_no, r.effects, r.gross_minor,
                r.currency, r.fee, r.fee_currency, r.word, r.occurred_at, r.net, r.net_currency, r.payout, r.refunded_minor,
-               r.movement, r.disputed_minor, r.is_recurring, r.balance_minor, r.verdict, r.task_id,
+               r.movement, r.disputed_minor, r.is_recurring, r.is_sub_merchant, r.balance_minor, r.verdict, r.task_id,
                r.booked_minor, r.booked_currency, r.booked_day
           FROM statement_row r
         """;

@@ -87,7 +87,7 @@ final class UnlistedBookings {
         return transactor.read("unlisted bookings", session -> {
             Map<TaskId, LocalPayment> found = new HashMap<>();
             for (Bookings.Booking booking : new Bookings(session, source)
-                    .byEffects(entries.stream().map(Scanned::effect).toList())
+                    .expectedInStatements(entries.stream().map(Scanned::effect).toList())
                     .values()) {
                 // Of an effect's entries only the standing one counts.
                 if (booking.entry()

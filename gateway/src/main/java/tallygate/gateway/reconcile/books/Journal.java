@@ -14,7 +14,7 @@ import tallygate.gateway.reconcile.statement.Amounts;
 
 /** The lines of {@link Settled} as balanced double entries: one for the period's activity, and one for each payout. */
 public final class Journal {
-    /** The account that each line is posted to. The other lines are sums and payouts. */
+    /** The account that each line is posted to. The other lines are sums, payouts and fund lines. */
     private static final Map<String, String> ROLES = Map.of(
             "collected",
             "sales",
@@ -25,8 +25,6 @@ public final class Journal {
             "fees",
             "fees",
             "other",
-            "other",
-            "funds",
             "other",
             "unexplained",
             "other");
@@ -62,7 +60,7 @@ public final class Journal {
         BigDecimal exact = start;
         BigDecimal posted = start;
         for (var line : settled.lines().entrySet()) {
-            String role = ROLES.get(line.getKey());
+            String role = Settled.FundLine.isCode(line.getKey()) ? "other" : ROLES.get(line.getKey());
             if (role != null && line.getValue().isPresent()) {
                 exact = exact.add(line.getValue().get());
                 BigDecimal next = exact.setScale(Amounts.decimals(settled.currency()), RoundingMode.HALF_UP);

@@ -33,6 +33,7 @@ public record PeriodReport(
         List<Day> days,
         List<Settled> settled,
         List<Figures> currencies,
+        List<ResultSum> results,
         List<Payout> payouts,
         List<DiscrepancyRow> accepted,
         long openDiscrepancies,

@@ -3,7 +3,6 @@ package tallygate.gateway.reconcile.books;
 import java.math.BigDecimal;
 import java.time.Instant;
 import java.time.LocalDate;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.HashMap;
@@ -25,15 +24,12 @@ import java.util.stream.StreamSupport;
 import tallygate.gateway.discrepancy.DiscrepancyQuery;
 import tallygate.gateway.discrepancy.DiscrepancyRow;
 import tallygate.gateway.discrepancy.Sentence;
-import tallygate.gateway.ledger.EffectKey;
 import tallygate.gateway.payment.LedgerRow;
 import tallygate.gateway.payment.LedgerState;
 import tallygate.gateway.payment.LedgerStore;
 import tallygate.gateway.reconcile.Account;
 import tallygate.gateway.reconcile.Category;
 import tallygate.gateway.reconcile.CompletenessCertificate;
-import tallygate.gateway.reconcile.LocalPayment;
-import tallygate.gateway.reconcile.MatchResult;
 import tallygate.gateway.reconcile.ReportStore;
 import tallygate.gateway.reconcile.RowGroup;
 import tallygate.gateway.reconcile.StatementStore;
@@ -52,14 +48,6 @@ import tallygate.gateway.reconcile.statement.RowKind;
 /** Puts the ledger, the statements and the results of an account's period side by side. */
 public final class PeriodReports {
     private static final int PAGE = 1000;
-    private static final int POOL_MAX = 10_000;
-
-    /** How far from its entry the row of a movement in transit is looked for. */
-    private static final int TRANSIT_DAYS = 45;
-
-    /** Results of rows that need no explanation on their own day: they agree, are part of another row, or were not run. */
-    private static final Set<String> AGREEING =
-            Set.of("", "matched", "late-booked", "fee-mismatch", "fee-unknown", "refund-snapshot", "noted");
 
     private final Reconciliation.Stores stores;
     private final LedgerStore ledger;
@@ -80,13 +68,22 @@ public final class PeriodReports {
         List<Payout> payouts = payouts(account).of(period).stream()
                 .filter(payout -> period.contains(payout.day()))
                 .toList();
-        List<Settled> settled = settled(new Balances(stores, account, period), groups, unlistedFigures(files, payouts));
+        Optional<ReportStore.Closing> closing = stores.reports().closing(account.source(), period);
+        var balances = new Balances(stores, account, period);
+        List<Settled> settled = settled(balances, groups, unlistedFigures(files, payouts)).stream()
+                .map(one -> files.stream().anyMatch(StatementStore.StoredFile::isFund)
+                                && one.currency().equals(FundLines.CURRENCY)
+                        ? new FundLines(stores, account, period).addTo(one, groups)
+                        : one)
+                .map(one -> closing.map(one::asClosed).orElse(one))
+                .toList();
         return new PeriodReport(
                 account,
                 period,
                 days(account, period, files, open),
                 settled,
                 figures(account, period, groups),
+                ResultSum.of(groups),
                 payouts,
                 stores.reports().accepted(account.source()).stream()
                         .filter(row ->
@@ -94,7 +91,7 @@ public final class PeriodReports {
                         .toList(),
                 open.values().stream().mapToLong(Long::longValue).sum(),
                 ledger.state() == LedgerState.COMPLETE,
-                stores.reports().closing(account.source(), period));
+                closing);
     }
 
     public Payouts payouts(Account account) {
@@ -164,7 +161,7 @@ public final class PeriodReports {
                     if (withoutFees.contains(sum.getKey())) {
                         unknown.add(Category.FEES);
                     }
-                    return new Settled(sum.getValue(), unknown, balance);
+                    return new Settled(sum.getValue(), unknown, balance, Map.of(), List.of());
                 })
                 .toList();
     }
@@ -205,86 +202,14 @@ public final class PeriodReports {
             String currency,
             Sentence reason) {}
 
-    /** Explains each difference by at most so many items, and ends it with what they leave unexplained. */
+    /** Explains the differences between ledger and statements, then between trade and fund bills, each by at most so many single items. */
     public List<InTransit> inTransit(PeriodReport report, int limit) {
-        Account account = report.account();
-        Period period = report.period();
-        Predicate<RowGroup> isBooked =
-                group -> group.kind().sign() != 0 && Category.booked().contains(group.category());
-        Predicate<RowGroup> isOlder = group -> group.result().equals("before-opening");
-        Map<String, Map<Category, BigDecimal>> older = new TreeMap<>();
-        stores.reports().groups(account.source(), period).stream()
-                .filter(isBooked.and(isOlder))
-                .forEach(group -> add(older, group.currency(), group.category(), group.amount()));
-        List<InTransit> items = new ArrayList<>();
-        older.forEach((currency, sums) -> sums.forEach((figure, sum) -> items.add(
-                new InTransit(Optional.empty(), "", "", figure, sum, currency, notBooked("before-opening")))));
-        Predicate<Optional<LocalDate>> isOutside = day -> day.isPresent() && !period.contains(day.get());
-        Stream<InTransit> onlyListed = rows(
-                        account,
-                        period,
-                        isBooked.and(isOlder.negate())
-                                .and(group -> !AGREEING.contains(group.result()) || isOutside.test(group.bookedDay())))
-                .filter(stored -> stored.task().isEmpty() || isOutside.test(stored.bookedDay()))
-                .map(stored -> item(
-                        stored,
-                        1,
-                        stored.bookedDay()
-                                .map(day -> Sentence.of("transit.booked-on", day))
-                                .orElse(notBooked(stored.result()))));
-        Stream<InTransit> listedOutside = rows(
-                        account,
-                        period.widened(TRANSIT_DAYS, TRANSIT_DAYS),
-                        isBooked.and(group -> !period.contains(group.day())
-                                && group.bookedDay().filter(period::contains).isPresent()))
-                .map(stored -> item(stored, -1, Sentence.of("transit.listed-on", stored.day())));
-        Stream<InTransit> unlisted = stores.statements().pooled(account.source(), POOL_MAX).stream()
-                .filter(one -> period.contains(one.day()))
-                .map(one -> {
-                    LocalPayment local = one.local();
-                    return new InTransit(
-                            Optional.of(one.day()),
-                            local.bizId(),
-                            local.transaction(),
-                            Category.of(EffectKey.parse(local.effect()).kind().orElseThrow()),
-                            Amounts.major(-local.sign() * local.amountMinor().orElse(0), local.currency()),
-                            local.currency(),
-                            Sentence.of("transit.not-listed"));
-                });
-        Stream.of(onlyListed, listedOutside, unlisted)
-                .flatMap(Function.identity())
-                .limit(limit)
-                .forEach(items::add);
-        for (PeriodReport.Figures figures : report.currencies()) {
-            for (Category category : Category.booked()) {
-                BigDecimal rest = items.stream()
-                        .filter(item ->
-                                item.figure() == category && item.currency().equals(figures.currency()))
-                        .map(InTransit::amount)
-                        .reduce(figures.difference(category), BigDecimal::subtract);
-                if (rest.signum() != 0) {
-                    items.add(new InTransit(
-                            Optional.empty(), "", "", category, rest, figures.currency(), Sentence.of("transit.rest")));
-                }
-            }
-        }
-        return items;
-    }
-
-    private static InTransit item(StoredStatementRow stored, int sign, Sentence reason) {
-        RowGroup row = RowGroup.of(stored);
-        return new InTransit(
-                Optional.of(stored.day()),
-                stored.row().ids().order(),
-                stored.row().ids().transaction(),
-                row.category(),
-                row.amount().multiply(BigDecimal.valueOf(sign)),
-                row.currency(),
-                reason);
-    }
-
-    private static Sentence notBooked(String result) {
-        return Sentence.of("transit.not-booked", MatchResult.label(result));
+        return Stream.concat(
+                        new LedgerDifferences(this, stores.statements(), report).list(limit).stream(),
+                        report.settled().stream()
+                                .flatMap(settled -> settled.fundItems().stream())
+                                .limit(limit))
+                .toList();
     }
 
     /** A certificate describes its last run, so later imports, entries and discrepancies override it. */
@@ -339,13 +264,12 @@ public final class PeriodReports {
                 reasons);
     }
 
-    private List<PeriodReport.Figures> figures(Account account, Period period, List<RowGroup> groups) {
-        Map<String, Map<Category, BigDecimal>> booked = new HashMap<>();
-        Map<String, Map<Category, BigDecimal>> stated = new HashMap<>();
-        Map<String, BigDecimal> adjustments = new HashMap<>();
+    /** The ledger's live sums by currency. */
+    Map<String, Map<Category, BigDecimal>> booked(Account account, List<LocalDate> days) {
+        Map<String, Map<Category, BigDecimal>> booked = new TreeMap<>();
         List<String> names = names(account);
         // One query a day stays within the statement timeout.
-        for (LocalDate day : period.days()) {
+        for (LocalDate day : days) {
             for (LedgerStore.Sum sum :
                     ledger.sums(account.day(day).from(), account.day(day).to(), false)) {
                 if (names.contains(sum.account())) {
@@ -358,6 +282,13 @@ public final class PeriodReports {
                 }
             }
         }
+        return booked;
+    }
+
+    private List<PeriodReport.Figures> figures(Account account, Period period, List<RowGroup> groups) {
+        Map<String, Map<Category, BigDecimal>> booked = booked(account, period.days());
+        Map<String, Map<Category, BigDecimal>> stated = new HashMap<>();
+        Map<String, BigDecimal> adjustments = new HashMap<>();
         for (RowGroup group : groups) {
             add(stated, group.currency(), group.category(), group.amount());
             add(stated, group.settledCurrency(), Category.FEES, group.fees().negate());

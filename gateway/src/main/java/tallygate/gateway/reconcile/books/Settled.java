@@ -1,12 +1,15 @@
 package tallygate.gateway.reconcile.books;
 
 import java.math.BigDecimal;
+import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import tallygate.gateway.reconcile.Category;
+import tallygate.gateway.reconcile.ReportStore;
 import tallygate.gateway.reconcile.run.Balance;
 import tallygate.gateway.reconcile.statement.Amounts;
 import tallygate.gateway.reconcile.statement.StatedBalance;
@@ -16,11 +19,49 @@ import tallygate.gateway.reconcile.statement.StatedBalance;
  *
  * @param sums by figure, without payouts
  * @param unknown the figures that the imported files do not give in full
+ * @param fundLines what the fund bills have beyond the net
+ * @param fundItems the transactions that are in transit, or only in a fund bill
  */
-public record Settled(Map<Category, BigDecimal> sums, Set<Category> unknown, Balance balance) {
+public record Settled(
+        Map<Category, BigDecimal> sums,
+        Set<Category> unknown,
+        Balance balance,
+        Map<FundLine, BigDecimal> fundLines,
+        List<PeriodReports.InTransit> fundItems) {
+
+    /** Why the balance moved by another amount than the trade bills' net. */
+    public enum FundLine {
+        /** Transfers and top-ups. */
+        FUNDS,
+        /** Payments, refunds and fees that no trade bill has. */
+        FUND_ONLY,
+        /** The two bills list it in different periods. */
+        IN_TRANSIT,
+        SUB_MERCHANTS,
+        FEE_ACCOUNT,
+        /** Rounded fees, and transactions with a discrepancy. */
+        FUND_DIFFERENCES;
+
+        public static boolean isCode(String code) {
+            return Stream.of(values()).anyMatch(line -> code(line).equals(code));
+        }
+    }
+
     /** The figures that add up to the net. */
     public static final List<Category> PARTS =
             List.of(Category.COLLECTED, Category.REFUNDED, Category.DISPUTED, Category.FEES, Category.OTHER);
+
+    /** A closing stores its totals under these codes. */
+    public static String code(FundLine line) {
+        return switch (line) {
+            case FUNDS -> "funds";
+            case FUND_ONLY -> "fund-only";
+            case IN_TRANSIT -> "in-transit";
+            case SUB_MERCHANTS -> "sub-merchants";
+            case FEE_ACCOUNT -> "fee-account";
+            case FUND_DIFFERENCES -> "fund-differences";
+        };
+    }
 
     public String currency() {
         return balance.currency();
@@ -45,16 +86,31 @@ public record Settled(Map<Category, BigDecimal> sums, Set<Category> unknown, Bal
         return unknown.isEmpty() && balance.status() != Balance.Status.UNCHECKED;
     }
 
+    /**
+     * Earlier versions closed with one line for all fund lines, and with none beside an unchecked balance. Such a period keeps that form while its sum holds, because its journal has been posted.
+     */
+    Settled asClosed(ReportStore.Closing closing) {
+        Map<FundLine, BigDecimal> closed = new EnumMap<>(FundLine.class);
+        for (FundLine line : FundLine.values()) {
+            Optional.ofNullable(closing.totals().get(currency() + " settled." + code(line)))
+                    .ifPresent(sum -> closed.put(line, sum));
+        }
+        BigDecimal shown = balance.status() == Balance.Status.UNCHECKED
+                ? BigDecimal.ZERO
+                : fundLines.values().stream().reduce(BigDecimal.ZERO, BigDecimal::add);
+        return Set.of(FundLine.FUNDS).containsAll(closed.keySet())
+                        && shown.compareTo(closed.getOrDefault(FundLine.FUNDS, BigDecimal.ZERO)) == 0
+                ? new Settled(sums, unknown, balance, closed, fundItems)
+                : this;
+    }
+
     /** From the opening to the closing balance, by code. An unknown figure is empty. */
     public Map<String, Optional<BigDecimal>> lines() {
         Map<String, Optional<BigDecimal>> lines = new LinkedHashMap<>();
         lines.put("opening", balance.opening().map(StatedBalance::amount));
         PARTS.forEach(category -> lines.put(category.code(), figure(category)));
         lines.put("net", net());
-        // A fund statement also has transfers and rounded fees.
-        net().map(balance.net()::subtract)
-                .filter(more -> more.signum() != 0 && balance.status() != Balance.Status.UNCHECKED)
-                .ifPresent(more -> lines.put("funds", Optional.of(more)));
+        fundLines.forEach((line, sum) -> lines.put(code(line), Optional.of(Amounts.scaled(sum, currency()))));
         lines.put("payouts", figure(Category.PAYOUTS));
         balance.difference()
                 .filter(gap -> gap.signum() != 0)

@@ -154,9 +154,11 @@ public record StatementImport(Reconciliation.Stores stores, StatementReader read
         if (file.coverage().fileDays().contents().contains(Contents.ORDERS)) {
             saveOrders(account, request, file, stored, progress);
         }
-        if (!wasKnown) {
+        if (!wasKnown || stored.values().stream().anyMatch(StoredFile::mayLackRows)) {
             insert(account, request, file, stored, progress);
+            Map<LocalDate, StoredFile> before = stored;
             stored = begin(account, request, file);
+            wasKnown &= stored.equals(before);
         }
         stores.reports().savePayouts(account.source(), file.payouts());
         stores.reports().saveBalances(account.source(), partOf(coverage.period().last(), stored), file.balances());

@@ -36,6 +36,18 @@ public record Balance(
         }
     }
 
+    /** With a day whose bill lacks rows, so that its last row need not show the closing balance. */
+    public Balance withGap(LocalDate day) {
+        return new Balance(
+                currency,
+                opening,
+                net,
+                transfers,
+                closing.filter(end ->
+                        end.origin() != StatedBalance.Origin.COLUMN || end.day().isAfter(day)),
+                firstGap.filter(day::isAfter).or(() -> Optional.of(day)));
+    }
+
     public BigDecimal payouts() {
         return Amounts.scaled(
                 transfers.stream().map(Transfer::amount).reduce(BigDecimal.ZERO, BigDecimal::add), currency);
@@ -64,7 +76,7 @@ public record Balance(
         return switch (status()) {
             case AGREES -> Sentence.of("balance.agrees");
             case UNCHECKED ->
-                opening.isPresent() && closing.isPresent()
+                firstGap.isPresent() && (opening.isPresent() || closing.isPresent())
                         ? Sentence.of("balance.not-covered", firstGap.orElseThrow())
                         : Sentence.of("balance.unknown");
             case DIFFERS ->

@@ -64,9 +64,16 @@ public final class Balances {
         covered = files.stream()
                 .filter(file -> file.isImported() && file.coversDay() && file.isFund() == isOfFunds)
                 .map(StatementStore.StoredFile::day)
-                .collect(Collectors.toSet());
+                .collect(Collectors.toCollection(HashSet::new));
         if (isOfFunds) {
-            covered.forEach(day -> addFunds(stores.funds(), account.source(), day));
+            for (LocalDate day : List.copyOf(covered)) {
+                Map<RowKind, Long> sums = stores.funds().sums(account.source(), day);
+                addFunds(stores.funds(), account.source(), day, sums);
+                // An upload covers the whole period that was entered, also a day whose bill was forgotten.
+                if (sums.isEmpty() && new TradeFunds(stores, account).lacksMovements(day)) {
+                    covered.remove(day);
+                }
+            }
         } else {
             addRows(stores.reports(), account.source(), reach);
         }
@@ -84,8 +91,8 @@ public final class Balances {
         return all.subList(Math.max(0, before - 1), Math.min(all.size(), through + 1));
     }
 
-    private void addFunds(FundStore funds, String source, LocalDate day) {
-        funds.sums(source, day).forEach((kind, minor) -> {
+    private void addFunds(FundStore funds, String source, LocalDate day, Map<RowKind, Long> sums) {
+        sums.forEach((kind, minor) -> {
             if (kind == RowKind.PAYOUT) {
                 funds.transfers(source, day).stream()
                         .filter(one -> one.kind() == RowKind.PAYOUT)

@@ -14,11 +14,11 @@ import tallygate.gateway.reconcile.Account;
 import tallygate.gateway.reconcile.FundStore.Booked;
 import tallygate.gateway.reconcile.FundStore.Moved;
 import tallygate.gateway.reconcile.FundStore.Movement;
+import tallygate.gateway.reconcile.StatementStore;
 import tallygate.gateway.reconcile.StoredStatementRow;
 import tallygate.gateway.reconcile.statement.Amounts;
 import tallygate.gateway.reconcile.statement.RefundState;
 import tallygate.gateway.reconcile.statement.RowKind;
-import tallygate.gateway.reconcile.statement.StatementFormat;
 import tallygate.gateway.reconcile.statement.StatementRow;
 
 /**
@@ -34,9 +34,12 @@ final class FundCheck {
     private final LocalDate day;
     private final DiscrepancyTracker tracker;
     private final Consumer<String> counter;
-    private final boolean refundsByPayment;
+    private final TradeFunds bills;
     private final Set<String> found = new HashSet<>();
     private final Set<String> checked = new HashSet<>();
+
+    /** False for a merchant whose fees leave a separate account, which has its own bill. */
+    private boolean hasPaymentFees;
 
     /** @param counter receives the result code of each comparison */
     FundCheck(
@@ -50,15 +53,16 @@ final class FundCheck {
         this.day = day;
         this.tracker = tracker;
         this.counter = counter;
-        this.refundsByPayment = account.format() instanceof StatementFormat.Alipay;
+        this.bills = new TradeFunds(stores, account);
     }
 
     void run() {
-        if (!hasStatement(day, true)) {
+        if (!bills.hasBill(day, true)) {
             return;
         }
+        hasPaymentFees = hasDroppedRows();
         checkMovements();
-        if (hasStatement(day, false)) {
+        if (bills.hasBill(day, false)) {
             checkTradeRows();
         }
         for (DiscrepancyKind kind : List.of(
@@ -73,19 +77,30 @@ final class FundCheck {
         }
     }
 
-    private boolean hasStatement(LocalDate which, boolean isFund) {
-        return stores.statements().files(account.source(), which).stream()
-                .anyMatch(file -> file.isImported() && file.isFund() == isFund);
+    /** Earlier versions dropped a fee that had its payment's flow number, which must not pass for a fee account. */
+    private boolean hasDroppedRows() {
+        List<StatementStore.StoredFile> files = stores.statements().files(account.source(), day).stream()
+                .filter(StatementStore.StoredFile::isFund)
+                .toList();
+        long stored =
+                files.stream().mapToLong(StatementStore.StoredFile::rowsNew).sum();
+        return files.stream().anyMatch(file -> file.rowsNew() + file.rowsKnown() > stored);
     }
 
     private void checkMovements() {
-        boolean hasTradeStatements = hasStatement(day, false) && hasStatement(day.minusDays(1), false);
+        boolean hasTradeStatements = bills.hasBill(day, false) && bills.hasBill(day.minusDays(1), false);
         BalanceColumn balances = new BalanceColumn();
         List<Movement> chunk = stores.funds().movements(account.source(), day, 0, 0, CHUNK);
         while (!chunk.isEmpty()) {
             for (Movement one : chunk) {
                 balances.add(one.currency(), one.occurredAt(), one.amountMinor(), one.balanceMinor());
             }
+            hasPaymentFees = hasPaymentFees
+                    || !bills.booked(chunk.stream()
+                                    .filter(one -> one.kind() == RowKind.FEE && one.amountMinor() < 0)
+                                    .map(Movement::business)
+                                    .toList())
+                            .isEmpty();
             if (hasTradeStatements) {
                 reportUnlisted(chunk);
             }
@@ -101,11 +116,8 @@ final class FundCheck {
         List<Movement> ofAnOrder = chunk.stream()
                 .filter(one -> one.kind().isPaymentOrRefund() && !one.business().isEmpty())
                 .toList();
-        Map<String, Map<RowKind, Booked>> booked = stores.funds()
-                .booked(
-                        account.source(),
-                        ofAnOrder.stream().map(Movement::business).toList(),
-                        refundsByPayment);
+        Map<String, Map<RowKind, Booked>> booked =
+                bills.booked(ofAnOrder.stream().map(Movement::business).toList());
         for (Movement one : ofAnOrder) {
             String reference = reference(one.kind(), one.business());
             checked.add(reference);
@@ -119,29 +131,33 @@ final class FundCheck {
 
     /** Compares the day's trade rows with their balance movements of any day. */
     private void checkTradeRows() {
-        boolean hasNextDay = hasStatement(day.plusDays(1), true);
+        boolean hasNextDay = bills.hasBill(day.plusDays(1), true);
         stores.statements().pages(account.source(), day, CHUNK).forEach(chunk -> {
             List<StatementRow> rows = chunk.stream()
                     .map(StoredStatementRow::row)
                     .filter(row -> row.kind().isPaymentOrRefund())
                     .toList();
             List<String> transactions =
-                    rows.stream().map(this::transaction).distinct().toList();
-            var moved = stores.funds().moved(account.source(), transactions);
-            var booked = stores.funds().booked(account.source(), transactions, refundsByPayment);
+                    rows.stream().map(bills::business).distinct().toList();
+            var moved = bills.moved(transactions);
+            var booked = bills.booked(transactions);
             for (StatementRow row : rows) {
-                Map<RowKind, Moved> money = moved.getOrDefault(transaction(row), Map.of());
-                Optional.ofNullable(
-                                booked.getOrDefault(transaction(row), Map.of()).get(row.kind()))
+                Map<RowKind, Moved> money = moved.getOrDefault(bills.business(row), Map.of());
+                Optional.ofNullable(booked.getOrDefault(bills.business(row), Map.of())
+                                .get(row.kind()))
                         .ifPresent(stated -> compare(row, money, stated, hasNextDay));
             }
         });
     }
 
-    private String transaction(StatementRow row) {
-        return refundsByPayment && row.kind() == RowKind.REFUND
-                ? row.ids().original()
-                : row.ids().transaction();
+    /** Refunds that share their payment's id are compared as one sum, which must wait for the fund bill of the last. */
+    private boolean hasBillsAfterAllRows(StatementRow row) {
+        return stores.statements().rowsNaming(account.source(), List.of(bills.business(row))).stream()
+                .filter(other -> other.row().kind() == row.kind())
+                .allMatch(other -> bills.hasBill(
+                        other.day()
+                                .plusDays(bills.isJustBeforeMidnight(other.row().occurredAt()) ? 1 : 0),
+                        true));
     }
 
     private static String reference(RowKind kind, String business) {
@@ -150,7 +166,7 @@ final class FundCheck {
 
     private void compare(StatementRow row, Map<RowKind, Moved> moved, Booked booked, boolean hasNextDay) {
         Optional<BigDecimal> net = booked.net();
-        String reference = reference(row.kind(), transaction(row));
+        String reference = reference(row.kind(), bills.business(row));
         if (net.isEmpty() || !checked.add(reference + ":booked")) {
             return;
         }
@@ -161,7 +177,9 @@ final class FundCheck {
         Findings.Fund finding = new Findings.Fund(
                 reference, row.line(), row.ids().order(), OptionalLong.of(settled), money.sumMinor(), row.currency());
         if (money.rows() == 0) {
-            boolean isDue = settled != 0 && RefundState.of(row.status()) == RefundState.COMPLETED;
+            boolean isDue = settled != 0
+                    && !row.details().isOfSubMerchant()
+                    && RefundState.of(row.status()) == RefundState.COMPLETED;
             if (isDue && hasNextDay) {
                 open(DiscrepancyKind.FUND_MISSING, finding);
             } else if (isDue) {
@@ -172,9 +190,16 @@ final class FundCheck {
         // Depending on the provider, a refunded fee is netted with the refund or is a separate movement.
         boolean isSame = money.sumMinor() == settled
                 || row.kind() == RowKind.REFUND && Math.abs(money.sumMinor() - minor(net.get())) <= booked.rows();
-        if (!isSame) {
+        boolean mayFollow = !hasNextDay && bills.isJustBeforeMidnight(row.occurredAt());
+        boolean isFeeDue = moved.containsKey(RowKind.FEE) || (hasPaymentFees && !mayFollow);
+        if (!isSame && money.rows() < booked.rows() && !hasBillsAfterAllRows(row)) {
+            counter.accept("fund-pending");
+        } else if (!isSame) {
             open(DiscrepancyKind.FUND_DIFFERS, finding);
-        } else if (row.kind() == RowKind.PAY && booked.fee().isPresent() && !isFeeTaken(fee, moved, booked.rows())) {
+        } else if (row.kind() == RowKind.PAY
+                && isFeeDue
+                && booked.fee().isPresent()
+                && !isFeeTaken(fee, moved, booked.rows())) {
             long taken = moved.getOrDefault(RowKind.FEE, NOTHING).sumMinor();
             OptionalLong stated = OptionalLong.of(-minor(fee));
             open(

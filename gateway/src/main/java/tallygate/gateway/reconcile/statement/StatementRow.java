@@ -29,12 +29,15 @@ public record StatementRow(
      * @param refundedMinor the total refunded of a payment so far
      * @param disputedMinor the total charged back of a payment so far
      * @param isRecurring a subscription's payment, whose order number repeats
+     * @param isOfSubMerchant made through a service provider, whose own balance it does not reach
      */
-    public record Details(String movement, long refundedMinor, long disputedMinor, boolean isRecurring) {
-        public static final Details NONE = new Details("", 0, 0, false);
+    public record Details(
+            String movement, long refundedMinor, long disputedMinor, boolean isRecurring, boolean isOfSubMerchant) {
+        public static final Details NONE = new Details("", 0, 0, false, false);
+        public static final Details OF_SUB_MERCHANT = new Details("", 0, 0, false, true);
 
         public static Details of(String movement, boolean isRecurring) {
-            return new Details(movement, 0, 0, isRecurring);
+            return new Details(movement, 0, 0, isRecurring, false);
         }
     }
 

@@ -29,6 +29,7 @@ import tallygate.callback.provider.EventList;
 import tallygate.callback.provider.QueryTools;
 import tallygate.callback.provider.StateQuery;
 import tallygate.gateway.discrepancy.DiscrepancyQuery;
+import tallygate.gateway.ledger.Money;
 import tallygate.gateway.mysql.RealRig;
 import tallygate.gateway.mysql.TestDatabases;
 import tallygate.gateway.payment.BookingContext;
@@ -242,6 +243,28 @@ abstract class ReconcileRig {
             String order,
             long minor,
             String time) {
+        book(
+                intake,
+                event,
+                kind,
+                id,
+                payment,
+                order,
+                new Money(minor, "EUR"),
+                Instant.parse(time),
+                PaymentFacts.Mode.UNKNOWN);
+    }
+
+    void book(
+            IntakeStore intake,
+            String event,
+            String kind,
+            String id,
+            int payment,
+            String order,
+            Money amount,
+            Instant time,
+            PaymentFacts.Mode mode) {
         byte[] content = "{}".getBytes(StandardCharsets.UTF_8);
         var reported = new PaymentEvent(
                 event,
@@ -250,10 +273,10 @@ abstract class ReconcileRig {
                 order,
                 id,
                 "",
-                OptionalLong.of(minor),
-                "EUR",
+                OptionalLong.of(amount.minor()),
+                amount.currency(),
                 "",
-                Optional.of(Instant.parse(time)),
+                Optional.of(time),
                 Optional.of(new PaymentEvent.Effect(kind, id)),
                 new byte[32],
                 content,
@@ -265,7 +288,7 @@ abstract class ReconcileRig {
                         PaymentFacts.Basis.INCREMENT,
                         "",
                         0,
-                        PaymentFacts.Mode.UNKNOWN,
+                        mode,
                         "",
                         "",
                         PaymentFacts.FIRST_RANK,

@@ -48,7 +48,7 @@ public final class WechatTradeParser extends WechatParser {
         Fee fee = cells.has("手续费") ? Fee.charged(charged, CNY) : Fee.NOT_STATED;
         Settlement net = Settlement.of(BigDecimal.valueOf(settled, 2).subtract(charged), CNY, "");
         String state = cells.text("交易状态").toUpperCase(Locale.ROOT);
-        return switch (state) {
+        StatementRow row = switch (state) {
             case "SUCCESS" -> {
                 RowIds ids = RowIds.of(payment, "", order, "paid:" + payment);
                 yield cells.toRow(RowKind.PAY, ids, paid, currency, fee, state, time, net);
@@ -65,6 +65,9 @@ public final class WechatTradeParser extends WechatParser {
             }
             default -> throw cells.invalid("交易状态", Sentence.of("file.wechat-status"));
         };
+        String subMerchant = cells.text(cells.columns().oneOf("特约商户号", "子商户号", "二级商户号"));
+        boolean isOwn = subMerchant.matches("[0.,]*") || subMerchant.equals(cells.text("商户号"));
+        return isOwn ? row : row.with(StatementRow.Details.OF_SUB_MERCHANT);
     }
 
     private long amount(Cells cells, String column, String... totals) throws BadRowException {

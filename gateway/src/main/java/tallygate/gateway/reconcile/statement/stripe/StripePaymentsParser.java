@@ -45,7 +45,11 @@ public final class StripePaymentsParser extends StripeParser {
         long refunded = Math.abs(cells.minorOrZero("Amount Refunded", currency));
         return cells.toRow(kind, ids, amount, currency, fee, cells.text("Status"), time(cells), settlement)
                 .with(new StatementRow.Details(
-                        kind == RowKind.PAY ? charge : "", refunded, disputed(cells, currency), isRecurring(cells)));
+                        kind == RowKind.PAY ? charge : "",
+                        refunded,
+                        disputed(cells, currency),
+                        isRecurring(cells),
+                        false));
     }
 
     /** An inquiry withdraws nothing, and a dispute that was won has been paid back. */

@@ -1,0 +1,77 @@
+package tallygate.gateway.reconcile.run;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import tallygate.gateway.reconcile.Account;
+import tallygate.gateway.reconcile.FundStore;
+import tallygate.gateway.reconcile.RowGroup;
+import tallygate.gateway.reconcile.StoredStatementRow;
+import tallygate.gateway.reconcile.statement.RowKind;
+import tallygate.gateway.reconcile.statement.StatementFormat;
+import tallygate.gateway.reconcile.statement.StatementRow;
+
+/** Where the rows of an account's trade bills are found in its fund bills. */
+public record TradeFunds(Reconciliation.Stores stores, Account account) {
+
+    /** How long a payment may take to reach the balance. */
+    public static final Duration DELAY = Duration.ofMinutes(10);
+
+    private static final int CHUNK = 256;
+
+    /** Whether a refund's movement has the id of its payment. */
+    boolean refundsByPayment() {
+        return account.format() instanceof StatementFormat.Alipay;
+    }
+
+    /** The id that the row's movements have. */
+    public String business(StatementRow row) {
+        return refundsByPayment() || row.kind() == RowKind.REVERSED
+                ? row.ids().payment()
+                : row.ids().transaction();
+    }
+
+    public Map<String, Map<RowKind, FundStore.Moved>> moved(Collection<String> businesses) {
+        return stores.funds().moved(account.source(), businesses);
+    }
+
+    public Map<String, Map<RowKind, FundStore.Booked>> booked(Collection<String> businesses) {
+        return stores.funds().booked(account.source(), businesses, refundsByPayment());
+    }
+
+    public boolean isJustBeforeMidnight(Instant time) {
+        return !account.dayOf(time.plus(DELAY)).equals(account.dayOf(time));
+    }
+
+    public boolean hasBill(LocalDate day, boolean isFund) {
+        return stores.statements().files(account.source(), day).stream()
+                .anyMatch(file -> file.isImported() && file.isFund() == isFund);
+    }
+
+    /** Whether a payment or refund of the day is in no fund bill, although it is the merchant's own. */
+    boolean lacksMovements(LocalDate day) {
+        return stores.statements().pages(account.source(), day, CHUNK).anyMatch(page -> {
+            List<StatementRow> due = page.stream()
+                    .filter(stored -> !stored.result().equals("reversed")
+                            && RowGroup.of(stored).net().signum() != 0)
+                    .map(StoredStatementRow::row)
+                    .filter(row ->
+                            row.kind().isPaymentOrRefund() && !row.details().isOfSubMerchant())
+                    .toList();
+            List<String> businesses =
+                    due.stream().map(this::business).distinct().toList();
+            var moved = moved(businesses);
+            var booked = booked(businesses);
+            return due.stream().anyMatch(row -> {
+                FundStore.Moved found =
+                        moved.getOrDefault(business(row), Map.of()).get(row.kind());
+                FundStore.Booked listed =
+                        booked.getOrDefault(business(row), Map.of()).get(row.kind());
+                return found == null || (listed != null && found.rows() < listed.rows());
+            });
+        });
+    }
+}
