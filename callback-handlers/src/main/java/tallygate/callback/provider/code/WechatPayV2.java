@@ -28,8 +28,10 @@ import tallygate.signature.WireText;
 /**
  * WeChat Pay v2, in XML. Payment notifications are signed with MD5 or HMAC-SHA256. Refund notifications are encrypted
  * instead of signed (pay.weixin.qq.com, chapter 4.3 and refund result notification).
+ *
+ * @param signType the only accepted type; empty for both
  */
-record WechatPayV2(List<Key> keys, String signType, EndpointOptions options) implements Scheme {
+record WechatPayV2(List<Key> keys, Optional<String> signType, EndpointOptions options) implements Scheme {
     static final String MD5 = "MD5";
     static final String HMAC = "HMAC-SHA256";
 
@@ -39,6 +41,7 @@ record WechatPayV2(List<Key> keys, String signType, EndpointOptions options) imp
             .accepting(body ->
                     Responses.xml(body, "return_code").equalsIgnoreCase("SUCCESS") || body.equalsIgnoreCase("SUCCESS"));
 
+    private static final int HMAC_DIGITS = 64;
     private static final String SIGN_TYPE = "sign-type";
 
     static final ProviderDefinition DEFINITION = Definition.signed(
@@ -47,9 +50,7 @@ record WechatPayV2(List<Key> keys, String signType, EndpointOptions options) imp
             List.of(
                     CredentialKey.required("secrets", Kind.SECRETS, "the merchant's API key (32 characters)"),
                     CredentialKey.optional(
-                            SIGN_TYPE,
-                            Kind.PLAIN,
-                            "MD5 (default) or HMAC-SHA256; must match the type used to place orders")),
+                            SIGN_TYPE, Kind.PLAIN, "MD5 or HMAC-SHA256, to accept only that type. Default: both")),
             WechatPayV2::bindKeys);
 
     private record Key(Secret secret, Hmac hmac, BlockCipher refundCipher) {
@@ -61,7 +62,10 @@ record WechatPayV2(List<Key> keys, String signType, EndpointOptions options) imp
     private static Supplier<BoundProvider> bindKeys(KeyReader reader, EndpointOptions options) {
         List<Secret> secrets = reader.secrets("secrets");
         String signType = reader.oneOf(SIGN_TYPE, List.of(MD5, HMAC));
-        var scheme = new WechatPayV2(secrets.stream().map(Key::of).toList(), signType, options);
+        var scheme = new WechatPayV2(
+                secrets.stream().map(Key::of).toList(),
+                Optional.of(signType).filter(_ -> !reader.text(SIGN_TYPE).isEmpty()),
+                options);
         var generator = new WechatPayV2Generator(signType, options);
         return () -> CodedProvider.of(scheme, RESPONSES, reader)
                 .generating(CallbackGenerator.withSecret(secrets.getFirst(), generator::make));
@@ -69,7 +73,7 @@ record WechatPayV2(List<Key> keys, String signType, EndpointOptions options) imp
 
     /** For an API v3 endpoint, which gets v2 notifications of refunds that are made in the merchant console. */
     static WechatPayV2 withKeys(List<Secret> secrets, EndpointOptions options) {
-        return new WechatPayV2(secrets.stream().map(Key::of).toList(), MD5, options);
+        return new WechatPayV2(secrets.stream().map(Key::of).toList(), Optional.empty(), options);
     }
 
     private static String response(String code, String message) {
@@ -98,17 +102,19 @@ record WechatPayV2(List<Key> keys, String signType, EndpointOptions options) imp
         if (sign.isEmpty()) {
             throw new VerificationException(Reason.SIGNATURE_MISSING, "element sign is missing");
         }
+        String type = signType.orElse(sign.length() == HMAC_DIGITS ? HMAC : MD5);
         String declared = notification.textAt("sign_type");
-        if (!declared.isEmpty() && !declared.equals(signType)) {
+        if (!declared.isEmpty() && !declared.equals(type)) {
             throw new VerificationException(
                     Reason.ALGORITHM_NOT_ALLOWED,
-                    "sign_type is '" + Require.sanitized(declared) + "', this endpoint accepts " + signType);
+                    "sign_type is '" + Require.sanitized(declared)
+                            + (signType.isPresent() ? "', this endpoint accepts " : "', but the signature is ") + type);
         }
         byte[] signature = Require.decoded(WireText.HEX, sign, "element sign");
         String signed = signedText(notification);
         Key key = Require.signer(
                 keys,
-                candidate -> MessageDigest.isEqual(signature(candidate, signed, signType), signature),
+                candidate -> MessageDigest.isEqual(signature(candidate, signed, type), signature),
                 "none of " + keys.size() + " keys signed these " + signed.length() + " characters");
         checkIdentity(notification);
         return new Judgement.Genuine(

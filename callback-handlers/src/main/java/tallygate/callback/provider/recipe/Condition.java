@@ -1,5 +1,6 @@
 package tallygate.callback.provider.recipe;
 
+import java.math.BigDecimal;
 import java.util.List;
 import java.util.regex.Pattern;
 import tallygate.callback.provider.read.UnreadableException;
@@ -7,6 +8,7 @@ import tallygate.callback.provider.read.UnreadableException;
 /** The condition of a rule. All tests must match; an empty list always matches. */
 record Condition(List<Test> tests) {
     static final Condition ALWAYS = new Condition(List.of());
+    private static final Pattern NUMBER = Pattern.compile("[0-9]{1,18}(\\.[0-9]{1,18})?");
 
     Condition {
         tests = List.copyOf(tests);
@@ -22,7 +24,7 @@ record Condition(List<Test> tests) {
     /**
      * A compiled pattern with {@code *} wildcards. {@code ""} matches only an empty value, a lone {@code *} any
      * non-empty value, and a leading {@code !} negates. <code>{key:NAME}</code> and <code>{json:/pointer}</code> match that
-     * value, ignoring case, and nothing if it is empty.
+     * value, ignoring case, and nothing if it is empty. <code>&gt;{json:/pointer}</code> matches a number above that one.
      *
      * @param pattern as written, without the negation
      */
@@ -49,6 +51,10 @@ record Condition(List<Test> tests) {
             if (text.matches("\\{(key:|json:/).*}")) {
                 Source other = Sources.parse(text.substring(1, text.length() - 1));
                 return (value, scope) -> !value.isEmpty() && value.equalsIgnoreCase(other.text(scope));
+            }
+            if (text.matches(">\\{json:/.*}")) {
+                Source other = Sources.parse(text.substring(2, text.length() - 1));
+                return (value, scope) -> exceeds(value, other.text(scope));
             }
             int star = text.indexOf('*');
             if (star < 0) {
@@ -88,5 +94,11 @@ record Condition(List<Test> tests) {
             }
         }
         return false;
+    }
+
+    private static boolean exceeds(String value, String other) {
+        return NUMBER.matcher(value).matches()
+                && NUMBER.matcher(other).matches()
+                && new BigDecimal(value).compareTo(new BigDecimal(other)) > 0;
     }
 }

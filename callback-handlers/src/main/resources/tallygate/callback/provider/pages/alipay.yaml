@@ -5,8 +5,8 @@ page:
   refunds: booked
   chargebacks: not-sent
   order: "out_trade_no"
-  booking-en: "`TRADE_SUCCESS` and `TRADE_FINISHED` are `paid`. A notification with `refund_fee` is `refunded`; that field is a running total, and only its increase is booked. A freeze is `authorised`. In the sandbox, set `environment: test`: its certificates do not chain to `alipayRootCert.crt`."
-  booking-zh: "`TRADE_SUCCESS` 与 `TRADE_FINISHED` 记为 `paid`。带 `refund_fee` 的通知记为 `refunded`；该字段是累计值，只按增量入账。资金冻结记为 `authorised`。沙箱证书不由 `alipayRootCert.crt` 签发，请设置 `environment: test`。"
+  booking-en: "`TRADE_SUCCESS` and `TRADE_FINISHED` are `paid`. A notification with `refund_fee` is `refunded`; that field is a running total, and only its increase is booked. A freeze is `authorised`. In the sandbox, set `environment: test`: its certificates do not chain to `alipayRootCert.crt`. A combined payment (`notify_type=merge_pay`) is reported, and its orders are not booked."
+  booking-zh: "`TRADE_SUCCESS` 与 `TRADE_FINISHED` 记为 `paid`。带 `refund_fee` 的通知记为 `refunded`；该字段是累计值，只按增量入账。资金冻结记为 `authorised`。沙箱证书不由 `alipayRootCert.crt` 签发，请设置 `environment: test`。合并支付（`notify_type=merge_pay`）只报告差异，其中的订单不入账。"
   dashboard-en: "Alipay open platform › the application › interface signing: take Alipay's public key (not the application's own), or the two certificate files in certificate mode. Pass the URL as notify_url with each order; parameters in its query are not signed."
   dashboard-zh: "支付宝开放平台 › 应用 › 接口加签方式：取支付宝公钥（不是应用公钥）；证书模式则取支付宝公钥证书与根证书。回调地址由每次下单的 notify_url 给出；其查询参数不参与签名。"
   checked-en: "RSA2 (SHA256withRSA) over all fields but `sign` and `sign_type`, decoded in the signed `charset` (UTF-8 or GBK), sorted; empty ones left out. RSA with SHA-1 is rejected whatever `sign_type` says. In certificate mode the certificate must chain to Alipay's root. The timestamp is not checked. `app-id` and `merchant-id` (seller_id) are compared."

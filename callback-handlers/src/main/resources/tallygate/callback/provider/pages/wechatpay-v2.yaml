@@ -8,8 +8,8 @@ page:
   booking-zh: "支付成功且 `trade_state` 为 `SUCCESS` 或不存在时记为 `paid`；`refund_status: SUCCESS` 记为 `refunded`。合单支付的每个子单各为一个事件。签约通知不入账。"
   dashboard-en: "WeChat Pay merchant platform › API security › APIv2 key. Pass the URL as notify_url with each order and refund."
   dashboard-zh: "微信支付商户平台 › API 安全 › APIv2 密钥。回调地址由每次下单、退款的 notify_url 给出。"
-  checked-en: "MD5 or HMAC-SHA256, chosen by `sign-type` and never by the message, over all elements that are not empty, unknown ones too, sorted, with the API key at the end. Refund notifications carry no signature: their `req_info` must decrypt with AES-256-ECB under the MD5 of the key. A DOCTYPE is rejected. No time is signed."
-  checked-zh: "按 `sign-type` 固定的算法（绝不听从报文）验 MD5 或 HMAC-SHA256：所有非空元素（含未知元素）排序后末尾接 API 密钥。退款通知没有签名：`req_info` 必须能以密钥 MD5 作 AES-256-ECB 解开。含 DOCTYPE 的报文拒绝。不含签名时间。"
+  checked-en: "MD5 or HMAC-SHA256, chosen by `sign-type` or else by the signature's length, over all elements that are not empty, unknown ones too, sorted, with the API key at the end. Refund notifications carry no signature: their `req_info` must decrypt with AES-256-ECB under the MD5 of the key. A DOCTYPE is rejected. No time is signed."
+  checked-zh: "按 `sign-type`（未设置时按签名长度）验 MD5 或 HMAC-SHA256：所有非空元素（含未知元素）排序后末尾接 API 密钥。退款通知没有签名：`req_info` 必须能以密钥 MD5 作 AES-256-ECB 解开。含 DOCTYPE 的报文拒绝。不含签名时间。"
   events-en: "the event id is built from `transaction_id`, for refunds `refund_id` with its status; amounts in fen, no `fee_type` means CNY; paid only when `return_code` and `result_code` are both SUCCESS"
   events-zh: "没有事件编号：以 `transaction_id` 为标识，退款以 `refund_id` 加状态为标识；金额单位分，缺少 `fee_type` 视为人民币；`return_code` 与 `result_code` 均为 SUCCESS 才算支付成功"
   answered-en: "stored: 200 with `return_code` SUCCESS in XML; rejected: 401 and temporarily unavailable: 503, with FAIL"
@@ -20,7 +20,7 @@ page:
   proven-zh: "文档的两个示例；其余仅按公式（与 WxJava 一致）"
   retries-for: 25h
   key-secrets-zh: "商户的 API 密钥（32 位），全部同时有效"
-  key-sign-type-zh: "MD5（常用）或 HMAC-SHA256，与下单时一致"
+  key-sign-type-zh: "MD5 或 HMAC-SHA256，设置后只接受该类型；默认两种都接受"
 sources:
   - "signature, refund: binarywang/WxJava SignUtils, WxPayRefundNotifyResult"
   - "customer: go-pay/gopay wechat"

@@ -55,6 +55,8 @@ events:
     transaction: ["json:/data/dispute/dispute_id", "json:/data/cf_refund_id", "json:/data/cf_payment_id"]
     status: ["json:/data/dispute/dispute_status", "json:/data/auto_refund/refund_status", "json:/data/refund_status", "json:/data/payment_status"]
     amount:
+      # A surcharge is a fee that the buyer bears.
+      - { when: { "json:/data/payment/payment_surcharge/payment_surcharge_service_charge": "*", "{json:/data/payment/payment_surcharge/payment_surcharge_service_charge|trim-zero}": "!0.0", "json:/data/payment/payment_amount": ">{json:/data/order/order_amount}", "json:/data/payment/payment_currency": "{json:/data/order/order_currency}" }, value: "json:/data/order/order_amount", currency: "json:/data/order/order_currency", unit: major }
       - { when: { "event:type": "SUBSCRIPTION_PAYMENT_*" }, value: "json:/data/payment_amount", currency: ["json:/data/payment_currency", "text:INR"], unit: major }
       - { when: { "event:type": SUBSCRIPTION_REFUND_STATUS }, value: "json:/data/refund_amount", currency: "text:INR", unit: major }
       - { when: { "json:/data/dispute/dispute_id": "*" }, value: "json:/data/dispute/dispute_amount", currency: ["json:/data/dispute/dispute_amount_currency", "text:INR"], unit: major }
@@ -85,8 +87,8 @@ page:
   retries-zh: 默认在 2、10、30 分钟后重试，可在后台另行选择
   proven-en: follows the algorithm of the official cashfree_pg library; not part of the test suite
   proven-zh: 官方 cashfree_pg 库 的公式；本构建的测试未运行该库
-  booking-en: "Also subscribe to the dispute webhooks. A dispute is booked when it is lost or accepted. A subscription's charges and refunds are booked on its `subscription_id`."
-  booking-zh: "请同时订阅争议 webhook。争议在败诉或被接受时入账。订阅的扣款与退款按 `subscription_id` 入账。"
+  booking-en: "Also subscribe to the dispute webhooks. A dispute is booked when it is lost or accepted. A subscription's charges and refunds are booked on its `subscription_id`. A payment with a `payment_surcharge` is booked with at most `order_amount`."
+  booking-zh: "请同时订阅争议 webhook。争议在败诉或被接受时入账。订阅的扣款与退款按 `subscription_id` 入账。带 `payment_surcharge` 的支付最多按 `order_amount` 入账。"
 sources:
   - "signature: com.cashfree.pg.java:cashfree_pg Cashfree.PGVerifyWebhookSignature"
   - "ids, retries: cashfree.com/docs/payments/online/webhooks"

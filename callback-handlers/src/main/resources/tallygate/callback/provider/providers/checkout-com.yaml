@@ -34,6 +34,7 @@ events:
     - { when: { "json:/type": payment_refunded }, kind: refunded, reference: "json:/data/action_id" }
     - { when: { "event:type": "payment_returned" }, kind: payment-reversed, reference: ["json:/data/action_id", "json:/data/id"], reverses: "text:captured:*" }
     - { when: { "event:type": ["dispute_received", "dispute_evidence_required", "dispute_lost", "dispute_accepted", "dispute_expired"] }, kind: charged-back, reference: "event:transaction" }
+    - { when: { "event:type": dispute_resolved, "json:/data/resolved_reason": rapid_dispute_resolution }, kind: charged-back, reference: "event:transaction" }
     - { when: { "event:type": ["dispute_won", "dispute_canceled", "dispute_resolved", "dispute_arbitration_won"] }, kind: chargeback-reversed, reference: "event:transaction", reverses: "charged-back:{event:transaction}" }
   payment: ["json:/data/payment_id", "json:/data/id"]
   overrides:
@@ -56,8 +57,8 @@ page:
   refunds: booked
   chargebacks: booked
   subscribe: "payment_approved, payment_captured, payment_refunded, payment_returned, dispute_received, dispute_evidence_required, dispute_lost, dispute_accepted, dispute_expired, dispute_won, dispute_canceled, dispute_resolved, dispute_arbitration_won"
-  booking-en: "An order is paid by `payment_captured`, which is also sent for automatic captures."
-  booking-zh: "订单按 `payment_captured` 入账，自动请款也会发送该事件。"
+  booking-en: "An order is paid by `payment_captured`, which is also sent for automatic captures. Rapid Dispute Resolution pays the buyer back, so it counts as a chargeback. Other resolved disputes count as won."
+  booking-zh: "订单按 `payment_captured` 入账，自动请款也会发送该事件。快速争议解决（RDR）会把款项退给买家，因此记为拒付；其他自动解决的争议视为胜诉。"
   key-secrets-zh: "工作流中 webhook 的签名密钥"
   dashboard-en: Developers › Webhooks (workflows) › Add; set a signature key.
   dashboard-zh: 在 Developers › Webhooks（workflows）中添加，并设置签名密钥。

@@ -40,7 +40,7 @@ events:
     - { "event:status": [WAIT_BUYER_PAY, TRADE_CLOSED] }
 
 answers:
-  success: { status: 200, content-type: text/plain, body: success }
+  success: { status: 200, content-type: text/plain, body: success, accepts: { "{body|lower}": "*success*" } }
   refuse: { status: 401, content-type: text/plain, body: fail }
 
 samples:

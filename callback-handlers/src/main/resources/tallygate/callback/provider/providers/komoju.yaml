@@ -35,6 +35,9 @@ events:
   payment: "event:transaction"
   overrides:
     amount:
+      # The total includes a fee that the buyer bears. KOMOJU's WooCommerce plugin subtracts it too.
+      - { when: { "event:type": payment.captured, "json:/data/total": "*" }, value: "json:/data/total", less: "json:/data/payment_method_fee", currency: "json:/data/currency", unit: minor }
+      - { when: { "event:type": ["payment.refunded", "payment.refund.created"], "json:/data/amount_refunded": "{json:/data/total}" }, value: "json:/data/total", less: "json:/data/payment_method_fee", currency: "json:/data/currency", unit: minor }
       - { when: { "event:type": ["payment.refunded", "payment.refund.created"] }, value: "json:/data/amount_refunded", currency: "json:/data/currency", unit: minor }
   ping: [{ "event:type": ping }]
   no-movement:
@@ -49,6 +52,8 @@ page:
   support: payment-only
   refunds: booked
   chargebacks: not-sent
+  booking-en: "The booked amount is `total` less `payment_method_fee`, which the buyer bears."
+  booking-zh: "入账金额为 `total` 减去买家承担的 `payment_method_fee`。"
   subscribe: "payment.captured, payment.refunded, payment.refund.created"
   key-secrets-zh: "webhook 的密钥 token"
   dashboard-en: Webhooks › New webhook; set a secret token of your own. A ping comes at once.

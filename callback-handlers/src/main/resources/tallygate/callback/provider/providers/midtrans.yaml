@@ -83,6 +83,11 @@ events:
     transaction: ["event:transaction", "json:/referenceNo", "json:/paymentRequestId", "json:/trxId"]
     status: json:/additionalInfo/paymentFlagStatus
     amount:
+      # A fee that the buyer bears is not the order's money, also when all of it goes back.
+      - { when: { "key:trust-unsigned-fields": "true", "json:/gross_amount": ">{json:/extra_info/gross_amount_info/original_amount}", "json:/transaction_status": [pending, authorize, capture, settlement, refund, chargeback], "json:/refunds/0/refund_amount": "" }, value: "json:/extra_info/gross_amount_info/original_amount", currency: ["json:/currency", "text:IDR"], unit: major }
+      - { when: { "key:trust-unsigned-fields": "true", "json:/refunds/-/refund_amount": ">{json:/extra_info/gross_amount_info/original_amount}" }, value: "json:/extra_info/gross_amount_info/original_amount", currency: ["json:/currency", "text:IDR"], unit: major }
+      - { when: { "key:trust-unsigned-fields": "true", "json:/gross_amount": ">{json:/metadata/extra_info/gross_amount_info/original_amount}", "json:/transaction_status": [pending, authorize, capture, settlement, refund, chargeback], "json:/refunds/0/refund_amount": "" }, value: "json:/metadata/extra_info/gross_amount_info/original_amount", currency: ["json:/currency", "text:IDR"], unit: major }
+      - { when: { "key:trust-unsigned-fields": "true", "json:/refunds/-/refund_amount": ">{json:/metadata/extra_info/gross_amount_info/original_amount}" }, value: "json:/metadata/extra_info/gross_amount_info/original_amount", currency: ["json:/currency", "text:IDR"], unit: major }
       # The outer refund_amount is the running total.
       - { when: { "json:/transaction_status": ["*refund", "*chargeback"], "json:/refunds/-/refund_amount": "*" }, value: "json:/refunds/-/refund_amount", currency: ["json:/currency", "text:IDR"], unit: major }
       - { when: { "json:/transaction_status": "partial_*" }, value: "json:/refund_amount", currency: ["json:/currency", "text:IDR"], unit: major }
@@ -90,9 +95,8 @@ events:
       - { when: { "json:/paidAmount/value": "*" }, value: "json:/paidAmount/value", currency: ["json:/paidAmount/currency", "text:IDR"], unit: major }
   ping: [{ "json:/order_id": "payment_notif_test_*" }]
   restates:
-    # A card payment was reported when it was captured, and a refund before the bank confirmed it.
+    # A card payment was reported when it was captured.
     - { when: { "json:/transaction_status": settlement, "json:/payment_type": credit_card }, value: "json:/transaction_time", unit: local, pattern: "yyyy-MM-dd HH:mm:ss", zone: "+07:00" }
-    - { when: { "json:/transaction_status": "*refund", "json:/refunds/-/bank_confirmed_at": "*" }, value: "json:/refunds/-/created_at", unit: local, pattern: "yyyy-MM-dd HH:mm:ss", zone: "+07:00" }
   no-movement:
     - { "event:status": [pending, authorize, expire, failure, deny, cancel, "01", "02", "03", "05", "06", "07", "08", "09"] }
     - { "json:/fraud_status": [challenge, deny] }
@@ -132,8 +136,8 @@ page:
   support: lifecycle
   refunds: booked
   chargebacks: booked
-  booking-en: "SNAP notifications are fully signed; SNAP refunds are booked only if they carry `additionalInfo.totalRefundAmount`. A classic refund is booked at its first notification; the bank's confirmation is a sibling event."
-  booking-zh: "SNAP 通知整体签名；SNAP 退款仅在带有 `additionalInfo.totalRefundAmount` 时入账。经典通知的退款在首次通知时入账，银行确认通知是同一效果的关联事件。"
+  booking-en: "SNAP notifications are fully signed; SNAP refunds are booked only if they carry `additionalInfo.totalRefundAmount`. A classic refund is booked at its first notification that arrives. That may be the bank's confirmation of a refund from before the opening: void it if your shop has booked the request. A fee that the buyer bears is not booked: the amount is `original_amount`."
+  booking-zh: "SNAP 通知整体签名；SNAP 退款仅在带有 `additionalInfo.totalRefundAmount` 时入账。经典通知的退款按最先到达的通知入账。它可能是启用之前所发起退款的银行确认：如果商城在发起时已经入账，请将其作废。买家承担的手续费不入账，金额取 `original_amount`。"
   key-secrets-zh: "server key（代付通知用 merchant key）"
   key-public-key-zh: "Midtrans 用于 SNAP-BI 通知的公钥"
   key-test-private-key-zh: "自备的密钥，仅用于生成 SNAP-BI 测试通知"
@@ -145,6 +149,7 @@ page:
   proven-en: algorithm as documented; SNAP-BI as in the official midtrans-java
   proven-zh: 按文档公式；SNAP-BI 与官方 midtrans-java 一致
 sources:
+  - "fees that the buyer bears: Midtrans' Snap guide, customer_imposed_payment_fee"
   - "HTTP notification: docs.midtrans.com/reference/partner-http-notification"
   - "SNAP-BI: Midtrans/midtrans-java SnapBi.java and tests"
   - "Iris: docs.midtrans.com/reference/notification-payload-1"

@@ -42,7 +42,10 @@ events:
     id: { when: { "event:type": [charge.dispute.remind, invoice.update, invoice.payment_failed] }, value: "{event:id}:{digest:/data}" }
     order: json:/data/transaction/reference
     transaction: ["json:/data/id", "json:/data/refund_reference"]
-    amount: { when: { "event:type": "charge.dispute.*" }, value: ["json:/data/refund_amount", "json:/data/transaction/amount"], currency: ["json:/data/currency", "json:/data/transaction/currency"], unit: hundredths }
+    amount:
+      # The amount is higher by a fee that the buyer bears, and lower after a partial debit.
+      - { when: { "event:type": charge.success, "json:/data/amount": ">{json:/data/requested_amount}", "json:/data/requested_amount": "!0" }, value: "json:/data/requested_amount", currency: "json:/data/currency", unit: hundredths }
+      - { when: { "event:type": "charge.dispute.*" }, value: ["json:/data/refund_amount", "json:/data/transaction/amount"], currency: ["json:/data/currency", "json:/data/transaction/currency"], unit: hundredths }
   announces:
     - { when: { "event:type": invoice.update, "json:/data/transaction/status": success, "json:/data/transaction/reference": "*" }, money: in, reference: "text:*" }
   no-movement:
@@ -61,8 +64,8 @@ page:
   support: lifecycle
   refunds: booked
   chargebacks: reported
-  booking-en: "Disputes are reported instead of booked, because an accepted dispute may also be reported as a refund."
-  booking-zh: "争议事件只报告、不入账，因为接受争议后可能另有退款通知。"
+  booking-en: "Disputes are reported instead of booked, because an accepted dispute may also be reported as a refund. A fee that the buyer bears is not booked: the amount is at most `requested_amount`. A refund that includes the fee exceeds its payment, and is reported."
+  booking-zh: "争议事件只报告、不入账，因为接受争议后可能另有退款通知。买家承担的手续费不入账，金额最多为 `requested_amount`。连同手续费一起退回的退款会超过原支付，因而产生差异。"
   key-secrets-zh: "API 密钥本身（sk_live_…）；没有单独的 webhook 密钥，轮换期间请保留旧密钥"
   retries-for: 72h
   dashboard-en: Settings › API Keys & Webhooks › Webhook URL.

@@ -62,7 +62,9 @@ events:
       - json:/payload/order/entity/id
       - json:/payload/invoice/entity/order_id
     status: json:/payload/dispute/entity/status
-    amount: { when: { "event:type": "payment.dispute.*" }, value: "json:/payload/dispute/entity/amount", currency: "json:/payload/dispute/entity/currency", unit: minor }
+    amount:
+      - { when: { "event:type": payment.dispute.lost, "json:/payload/dispute/entity/amount_deducted": ["1*", "2*", "3*", "4*", "5*", "6*", "7*", "8*", "9*"] }, value: "json:/payload/dispute/entity/amount_deducted", currency: "json:/payload/dispute/entity/currency", unit: minor }
+      - { when: { "event:type": "payment.dispute.*" }, value: "json:/payload/dispute/entity/amount", currency: "json:/payload/dispute/entity/currency", unit: minor }
   announces:
     - { when: { "event:type": [subscription.charged, "payment_link.*paid", "invoice.*paid", qr_code.credited, virtual_account.credited], "json:/payload/payment/entity/status": captured }, money: in }
     # Only a lost dispute is deducted.
@@ -82,9 +84,9 @@ page:
   support: lifecycle
   refunds: booked
   chargebacks: booked
-  booking-en: "To book under your receipt number instead of Razorpay's order id, set `order-field: order.entity.receipt`. A Payment Link is booked under its `reference_id`, which only the `payment_link.*` events have. The automatic refund of a payment that was never captured is not booked."
-  booking-zh: "如需按商户的 receipt 而非 Razorpay 订单号入账，请设置 `order-field: order.entity.receipt`。Payment Link 按其 `reference_id` 入账，该字段只出现在 `payment_link.*` 事件中。从未请款的支付被自动退款时不入账。"
-  subscribe: "payment.captured, order.paid, payment_link.paid, refund.processed, refund.failed, payment.dispute.lost, payment.dispute.won"
+  booking-en: "To book under your receipt number instead of Razorpay's order id, set `order-field: order.entity.receipt`. A Payment Link is booked under its `reference_id`, which only the `payment_link.*` events have. The automatic refund of a payment that was never captured is not booked. A lost dispute is booked with its `amount_deducted`. A payment is booked with its `amount`, including any fee that it adds for the buyer."
+  booking-zh: "如需按商户的 receipt 而非 Razorpay 订单号入账，请设置 `order-field: order.entity.receipt`。Payment Link 按其 `reference_id` 入账，该字段只出现在 `payment_link.*` 事件中。从未请款的支付被自动退款时不入账。败诉的争议按 `amount_deducted` 入账。支付按 `amount` 入账，其中若含买家承担的手续费，不会扣除。"
+  subscribe: "payment.captured, order.paid, payment_link.paid, payment_link.partially_paid, refund.processed, refund.failed, payment.dispute.lost, payment.dispute.won"
   key-secrets-zh: "webhook 的密钥（不是 API 密钥）；请保留旧密钥，较早事件的重发仍用旧密钥签名"
   retries-for: 24h
   dashboard-en: Account & Settings › Webhooks › Add; choose a secret of your own.
@@ -94,6 +96,7 @@ page:
   proven-en: tested against the official razorpay-java
   proven-zh: 与官方 razorpay-java 对照验证
 sources:
+  - "disputes, instalments: razorpay/markdown-docs api/disputes/entity.md, webhooks/payment-links.md"
   - "signature: com.razorpay:razorpay-java Utils.java; event id, answers: razorpay.com/docs/webhooks"
   - "automatic refunds: razorpay.com/docs/webhooks/refunds"
   - "customer: razorpay/razorpay-node lib/types/payments.d.ts"

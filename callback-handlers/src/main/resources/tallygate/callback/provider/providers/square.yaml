@@ -57,8 +57,9 @@ events:
   announces:
     - { when: { "event:type": terminal.checkout.updated, "event:status": COMPLETED, "json:/data/object/checkout/payment_ids/0": "*", "json:/data/object/checkout/payment_options/autocomplete": "!false" }, money: in, reference: "event:payment" }
   restates:
-    # A payment is sent again with each of its refunds.
-    - { when: { "json:/data/object/payment/refund_ids/0": "*" }, value: "json:/data/object/payment/card_details/card_payment_timeline/captured_at", unit: iso }
+    # A payment is sent again whenever a field changes. A bank debit completes days after its creation, so that update is news.
+    - { when: { "event:type": payment.updated, "json:/data/object/payment/source_type": [CASH, EXTERNAL] }, value: "json:/data/object/payment/created_at", unit: iso }
+    - { when: { "event:type": payment.updated }, value: "json:/data/object/payment/card_details/card_payment_timeline/captured_at", unit: iso }
     - { when: { "json:/data/object/payment/refund_ids/0": "*" }, value: "json:/data/object/payment/created_at", unit: iso }
     # EVIDENCE_REQUIRED is news: an inquiry has become a chargeback.
     - { when: { "event:type": "dispute.state.*", "event:status": [PROCESSING, LOST, ACCEPTED] }, value: "json:/data/object/dispute/created_at", unit: iso }
@@ -79,8 +80,8 @@ page:
   refunds: booked
   chargebacks: booked
   subscribe: "payment.created, payment.updated, refund.created, refund.updated, dispute.created, dispute.state.updated"
-  booking-en: "The booked amount includes the tip. A refund takes the order of its payment."
-  booking-zh: "入账金额含小费。退款沿用原支付的订单号。"
+  booking-en: "The booked amount includes the tip. A refund takes the order of its payment. `payment.updated` books nothing for a card captured before the account's opening, or for older cash and external payments. That includes a capture whose webhook Square retries across the switch, so compare the last payments before it with your shop."
+  booking-zh: "入账金额含小费。退款沿用原支付的订单号。在账户启用之前请款的银行卡支付，以及更早的现金和外部支付，其 `payment.updated` 不入账。切换前请款、切换后才重发成功的回调也是如此，因此请与商城核对切换前的最后几笔支付。"
   key-secrets-zh: "webhook 订阅的签名密钥"
   retries-for: 72h
   dashboard-en: Developer Dashboard › the application › Webhooks › Subscriptions; the URL must be written exactly as under public-url here.

@@ -49,6 +49,7 @@ class SuccessTestsTest {
         alipay         => false => ``
         allinpay       => false => error
         epay           => true  => SUCCESS
+        epay           => true  => order 7: success
         epay           => false => fail
         jdpay          => true  => ok
         jdpay          => false => fail

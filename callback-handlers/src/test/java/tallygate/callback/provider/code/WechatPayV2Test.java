@@ -108,6 +108,17 @@ class WechatPayV2Test {
     }
 
     @Test
+    void acceptsBothTypesUnlessOneIsSet() {
+        Map<String, String> declared = fields();
+        declared.put("sign_type", "HMAC-SHA256");
+        assertThat(WECHAT_V2.event(signed(fields(), "HMAC-SHA256")).effect()).isPresent();
+        assertThat(WECHAT_V2.event(signed(declared, "HMAC-SHA256")).effect()).isPresent();
+        assertThat(WECHAT_V2.refusal(signed(declared, "MD5"))).isEqualTo(Reason.ALGORITHM_NOT_ALLOWED);
+        assertThat(WECHAT_V2.with("sign-type", "MD5").refusal(signed(fields(), "HMAC-SHA256")))
+                .isEqualTo(Reason.SIGNATURE_MISMATCH);
+    }
+
+    @Test
     void characterDataInACdataSectionIsTheSameText() {
         RawRequest request = signed(fields(), "MD5");
         String body = new String(request.body(), StandardCharsets.UTF_8)

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
+import tallygate.callback.provider.catalog.BookingSettings;
 import tallygate.config.Credential;
 import tallygate.config.EndpointConfig;
 import tallygate.config.GatewayConfig;
@@ -13,6 +14,7 @@ import tallygate.config.text.Messages;
 import tallygate.gateway.bootstrap.factory.ConfiguredAccounts;
 import tallygate.gateway.bootstrap.factory.EndpointBindings;
 import tallygate.gateway.cli.check.Checkpoint.BilingualText;
+import tallygate.gateway.cli.support.Terminal;
 import tallygate.gateway.reconcile.books.Coverage;
 
 /** The go-live checks for endpoints: whether real payments are booked, reconciled and protected. */
@@ -63,7 +65,10 @@ record PaymentChecks(GatewayConfig config, EndpointBindings bindings, Map<String
             if (provider == null) {
                 warnings.add(endpoint.name() + ": its credentials are invalid or cannot be read here");
             } else {
-                provider.warnings().forEach(warning -> warnings.add(endpoint.name() + ": " + warning));
+                provider.warnings()
+                        .forEach(warning -> warnings.add(endpoint.name() + ": "
+                                + BookingSettings.translate(
+                                        warning, Terminal.language().locale())));
             }
         }
         return warnings;

@@ -13,6 +13,7 @@ import tallygate.callback.provider.CertificateDownload;
 import tallygate.callback.provider.CredentialKey;
 import tallygate.callback.provider.CredentialKey.Kind;
 import tallygate.callback.provider.ProviderDefinition;
+import tallygate.callback.provider.catalog.BookingSettings;
 import tallygate.callback.provider.catalog.Providers;
 import tallygate.callback.provider.query.ApiQueries;
 import tallygate.callback.provider.recipe.ProviderNotes;
@@ -108,12 +109,19 @@ final class EndpointKeys {
     }
 
     List<String> warnings() {
+        return englishWarnings().stream()
+                .map(warning ->
+                        BookingSettings.translate(warning, Terminal.language().locale()))
+                .toList();
+    }
+
+    private List<String> englishWarnings() {
         return bound().map(BoundProvider::warnings).orElse(List.of());
     }
 
     /** The missing keys without which some payments are not booked. */
     List<CredentialKey> missingForBooking() {
-        List<String> warnings = warnings();
+        List<String> warnings = englishWarnings();
         return all().stream()
                 .filter(key ->
                         !isSupplied(key) && warnings.stream().anyMatch(warning -> warning.startsWith(key.name() + " ")))

@@ -27,3 +27,23 @@
     - body: '{"id":"evt_52","type":"dispute_won","data":{"id":"dsp_1","payment_id":"pay_1"}}'
       expect: "chargeback-reversed:dsp_1"
       stored: "04ab819a evt_52"
+- name: a dispute resolved as rapid_dispute_resolution
+  provider: checkout-com
+  net: {"A-7": 0}
+  steps:
+    - body: '{"id":"e1","type":"payment_captured","data":{"amount":6000,"currency":"EUR","id":"pay_1","action_id":"act_1","reference":"A-7"}}'
+      expect: "captured:act_1 6000"
+    - body: '{"id":"e2","type":"dispute_received","data":{"amount":6000,"currency":"EUR","id":"dsp_1","payment_id":"pay_1"}}'
+      expect: "charged-back:dsp_1 6000"
+    - body: '{"id":"e3","type":"dispute_resolved","data":{"amount":6000,"currency":"EUR","id":"dsp_1","payment_id":"pay_1","resolved_reason":"rapid_dispute_resolution"}}'
+      expect: "charged-back:dsp_1 6000"
+- name: a dispute resolved as already_refunded
+  provider: checkout-com
+  net: {"A-7": 6000}
+  steps:
+    - body: '{"id":"e1","type":"payment_captured","data":{"amount":6000,"currency":"EUR","id":"pay_1","action_id":"act_1","reference":"A-7"}}'
+      expect: "captured:act_1 6000"
+    - body: '{"id":"e2","type":"dispute_received","data":{"amount":6000,"currency":"EUR","id":"dsp_1","payment_id":"pay_1"}}'
+      expect: "charged-back:dsp_1 6000"
+    - body: '{"id":"e3","type":"dispute_resolved","data":{"amount":6000,"currency":"EUR","id":"dsp_1","payment_id":"pay_1","resolved_reason":"already_refunded"}}'
+      expect: "chargeback-reversed:dsp_1 6000"

@@ -39,3 +39,13 @@
     - body: '{"event":"refund.processed","created_at":1700000000,"payload":{"payment":{"entity":{"id":"pay_1","amount":9000,"order_id":"A-7","currency":"INR","captured":false}},"refund":{"entity":{"id":"rfnd_1","amount":9000,"payment_id":"pay_1","status":"processed","currency":"INR"}}}}'
       expect: "none 9000"
       stored: "468ddebf refund.processed:rfnd_1:1700000000"
+- name: a partly and a wholly lost dispute
+  provider: razorpay
+  net: {"order_1": 5000}
+  steps:
+    - body: '{"event":"payment.captured","created_at":1,"payload":{"payment":{"entity":{"id":"pay_1","amount":9000,"currency":"INR","status":"captured","order_id":"order_1"}}}}'
+      expect: "paid:pay_1 9000"
+    - body: '{"event":"payment.dispute.lost","created_at":2,"payload":{"payment":{"entity":{"id":"pay_1","amount":9000,"currency":"INR","status":"captured","order_id":"order_1"}},"dispute":{"entity":{"id":"d1","amount":3000,"amount_deducted":1000,"currency":"INR","status":"lost"}}}}'
+      expect: "charged-back:d1 1000"
+    - body: '{"event":"payment.dispute.lost","created_at":2,"payload":{"payment":{"entity":{"id":"pay_1","amount":9000,"currency":"INR","status":"captured","order_id":"order_1"}},"dispute":{"entity":{"id":"d2","amount":3000,"amount_deducted":0,"currency":"INR","status":"lost"}}}}'
+      expect: "charged-back:d2 3000"

@@ -122,7 +122,7 @@
     - body: '{"transaction_id":"t1","order_id":"A-7","transaction_status":"partial_refund","status_code":"200","payment_type":"credit_card","gross_amount":"90.00","currency":"IDR","transaction_time":"2026-03-01 17:00:00","refunds":[{"refund_chargeback_id":1,"refund_amount":"10.00","created_at":"2026-03-01 17:00:00"}]}'
       expect: "refunded:t1:1 1000"
     - body: '{"transaction_id":"t1","order_id":"A-7","transaction_status":"partial_refund","status_code":"200","payment_type":"credit_card","gross_amount":"90.00","currency":"IDR","transaction_time":"2026-03-01 17:00:00","refunds":[{"refund_chargeback_id":1,"refund_amount":"10.00","created_at":"2026-03-01 17:00:00","bank_confirmed_at":"2026-03-04 09:00:00"}]}'
-      expect: "refunded:t1:1 1000 restates 2026-03-01T10:00:00Z"
+      expect: "refunded:t1:1 1000"
 
 - name: updated adjustments
   provider: paddle
@@ -147,3 +147,15 @@
     - body: '{"out_trade_no":"A-7","transaction_id":"W1","trade_state":"PAY_BACK","success_time":"2026-03-01T18:00:00+08:00","amount":{"total":800}}'
       type: "TRANSACTION.PAY_BACK"
       expect: "none 800 restates 2026-03-01T10:00:00Z"
+- name: updates of a card payment, of cash and of a bank debit
+  provider: square
+  net: {"A-7": 3000}
+  steps:
+    - body: '{"event_id":"e1","type":"payment.created","data":{"id":"p1","object":{"payment":{"id":"p1","amount_money":{"amount":1000,"currency":"USD"},"status":"COMPLETED","reference_id":"A-7","created_at":"2026-03-01T10:00:00Z","card_details":{"card_payment_timeline":{"captured_at":"2026-03-02T10:00:00Z"}}}}}}'
+      expect: "paid:p1 1000"
+    - body: '{"event_id":"e2","type":"payment.updated","data":{"id":"p1","object":{"payment":{"id":"p1","amount_money":{"amount":1000,"currency":"USD"},"status":"COMPLETED","reference_id":"A-7","created_at":"2026-03-01T10:00:00Z","card_details":{"card_payment_timeline":{"captured_at":"2026-03-02T10:00:00Z"}}}}}}'
+      expect: "paid:p1 1000 restates 2026-03-02T10:00:00Z"
+    - body: '{"event_id":"e3","type":"payment.updated","data":{"id":"p2","object":{"payment":{"id":"p2","amount_money":{"amount":1000,"currency":"USD"},"status":"COMPLETED","reference_id":"A-7","created_at":"2026-03-01T10:00:00Z","source_type":"CASH"}}}}'
+      expect: "paid:p2 1000 restates 2026-03-01T10:00:00Z"
+    - body: '{"event_id":"e4","type":"payment.updated","data":{"id":"p3","object":{"payment":{"id":"p3","amount_money":{"amount":1000,"currency":"USD"},"status":"COMPLETED","reference_id":"A-7","created_at":"2026-03-01T10:00:00Z","source_type":"BANK_ACCOUNT"}}}}'
+      expect: "paid:p3 1000"
