@@ -78,7 +78,7 @@ class ArchitectureTest {
                             "selection",
                             "task",
                             "worker")),
-            Map.entry("confirm", Set.of("alert", "ingest", "provider", "runtime", "task")),
+            Map.entry("confirm", Set.of("alert", "discrepancy", "ingest", "ledger", "provider", "runtime", "task")),
             Map.entry("provider", Set.of("alert", "runtime")),
             Map.entry("discrepancy", Set.of("audit", "task")),
             Map.entry("embedded", Set.of()),

@@ -12,11 +12,13 @@ import tallygate.config.Backoff;
 import tallygate.config.EndpointConfig;
 import tallygate.config.value.Jitter;
 import tallygate.gateway.confirm.ConfirmationHandler;
+import tallygate.gateway.confirm.OlderRefunds;
+import tallygate.gateway.discrepancy.DiscrepancyStore;
 import tallygate.gateway.ingest.CallbackIntake;
 import tallygate.gateway.ingest.UnsignedNotifications;
 import tallygate.gateway.provider.ProviderClient;
+import tallygate.gateway.reconcile.recovery.GapStore;
 import tallygate.gateway.runtime.RuntimeContext;
-import tallygate.gateway.task.AccountOpenings;
 import tallygate.gateway.worker.policy.RetryPolicy;
 import tallygate.gateway.worker.policy.RouteRules;
 import tallygate.gateway.worker.policy.WorkRoute;
@@ -49,12 +51,13 @@ final class ConfirmationModule {
 
     private final ConfirmationHandler handler;
 
-    ConfirmationModule(CallbackIntake intake, AccountOpenings openings, RuntimeContext runtime) {
+    ConfirmationModule(CallbackIntake intake, GapStore gaps, DiscrepancyStore discrepancies, RuntimeContext runtime) {
         handler = new ConfirmationHandler(
                 intake::endpoint,
                 intake.confirmedEventWriter(),
                 new ProviderClient(runtime.queryTools(), runtime.alerts()),
-                openings,
+                gaps,
+                new OlderRefunds(gaps::known, discrepancies::open),
                 runtime.meters());
     }
 

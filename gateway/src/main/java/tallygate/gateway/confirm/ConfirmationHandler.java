@@ -46,6 +46,7 @@ public final class ConfirmationHandler implements Handler {
     private final ConfirmedEventWriter eventWriter;
     private final ProviderClient client;
     private final AccountOpenings openings;
+    private final OlderRefunds olderRefunds;
     private final ConfirmMetrics metrics;
 
     private final Cache<InquiryKey, Instant> answered = Caffeine.newBuilder()
@@ -58,11 +59,13 @@ public final class ConfirmationHandler implements Handler {
             ConfirmedEventWriter eventWriter,
             ProviderClient client,
             AccountOpenings openings,
+            OlderRefunds olderRefunds,
             MeterRegistry meters) {
         this.endpoints = endpoints;
         this.eventWriter = eventWriter;
         this.client = client;
         this.openings = openings;
+        this.olderRefunds = olderRefunds;
         this.metrics = new ConfirmMetrics(meters);
     }
 
@@ -132,7 +135,9 @@ public final class ConfirmationHandler implements Handler {
             case Found.Known(var _, var events) -> {
                 Instant opening = openings.openedAt(endpoint.account(), endpoint.routing());
                 Predicate<PaymentEvent> isNotified = NotifiedEvents.of(hint.claimed(), delivery.receivedAt(), events);
-                yield storeEvents(delivery, endpoint, OpeningFacts.mark(events, opening, isNotified));
+                List<PaymentEvent> marked = OpeningFacts.mark(events, opening, isNotified);
+                olderRefunds.report(endpoint, hint.claimed(), marked);
+                yield storeEvents(delivery, endpoint, marked);
             }
             case Found.NoSuch(String detail) -> {
                 metrics.count(endpoint.name(), Result.UNKNOWN_ID);

@@ -14,6 +14,7 @@ public enum DiscrepancyKind {
     REFUND_WITHOUT_PAYMENT("refund-without-payment", Group.PROVIDER_ONLY),
     REFUND_FAILED("refund-failed", Group.PROVIDER_ONLY),
     DISPUTE_UNKNOWN("dispute-unknown", Group.PROVIDER_ONLY),
+    BEFORE_SWITCH("before-switch", Group.PROVIDER_ONLY),
     BANK_MISS("bank-miss", Group.LEDGER_ONLY),
     REFUND_MISS("refund-miss", Group.LEDGER_ONLY),
     STATUS_OVER("status-over", Group.LEDGER_ONLY),
@@ -125,6 +126,6 @@ public enum DiscrepancyKind {
     public boolean isOfRow() {
         return group.isOfStatements()
                 && group != Group.BALANCE_DIFFERS
-                && !Set.of(FUND_DIFFERS, FUND_FEE, ORDER_UNPAID).contains(this);
+                && !Set.of(BEFORE_SWITCH, FUND_DIFFERS, FUND_FEE, ORDER_UNPAID).contains(this);
     }
 }

@@ -28,4 +28,9 @@ public final class OpeningFacts {
     public static boolean isOpeningFact(String eventId) {
         return eventId.startsWith(ID_PREFIX);
     }
+
+    /** The id that the event has as news. */
+    public static String providerId(String eventId) {
+        return isOpeningFact(eventId) ? eventId.substring(ID_PREFIX.length()) : eventId;
+    }
 }

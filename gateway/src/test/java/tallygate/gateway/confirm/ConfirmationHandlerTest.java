@@ -151,6 +151,7 @@ class ConfirmationHandlerTest {
                                 new SplittableRandom(1)),
                         recordingAlerts),
                 (_, _) -> opening,
+                new OlderRefunds((_, _) -> Set.of(), _ -> {}),
                 meters);
     }
 

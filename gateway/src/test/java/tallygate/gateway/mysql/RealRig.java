@@ -39,6 +39,7 @@ public final class RealRig implements StoreRig, AutoCloseable {
             "statement_pool",
             "completeness_certificate",
             "event_gap_mark",
+            "skipped_movement",
             "provider_question",
             "told_order",
             "node");

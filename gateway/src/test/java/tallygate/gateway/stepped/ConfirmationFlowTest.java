@@ -155,4 +155,31 @@ class ConfirmationFlowTest {
                 .containsOnly("Basic "
                         + Base64.getEncoder().encodeToString((TOSS_KEY + ":").getBytes(StandardCharsets.UTF_8)));
     }
+
+    private String older(String json) {
+        return json.replace(
+                gateway.now().toString(),
+                gateway.now().minus(Duration.ofDays(3)).toString());
+    }
+
+    @Test
+    void anOlderMollieRefundIsReportedOnlyIfNothingElseExplainsTheNotification() throws Exception {
+        String payment = older(payment("tr_old", "paid", "%s"));
+        String others = older(refund("re_done", "1.00")) + "," + refund("re_new", "2.00") + ",";
+        String slow = older(refund("re_slow", "4.00"));
+        knows("/v2/payments/tr_old", payment.formatted(others + slow.replace("refunded", "queued")));
+        mollieNotice("tr_old");
+        mollieNotice("tr_old");
+        assertThat(gateway.column("SELECT reference FROM discrepancy")).isEmpty();
+
+        for (String status : List.of("refunded", "refunded", "failed")) {
+            knows("/v2/payments/tr_old", payment.formatted(others + slow.replace("refunded", status)));
+            mollieNotice("tr_old");
+        }
+
+        assertThat(gateway.column(
+                        "SELECT CONCAT(reference, ' ', biz_id, ' ', theirs_minor) FROM discrepancy ORDER BY id"))
+                .containsExactly("older re_slow:refunded order-tr_old 400", "older re_slow:failed order-tr_old 400");
+        assertThat(gateway.receiver().orders("/events")).isEqualTo(Map.of("order-tr_old", -200L));
+    }
 }

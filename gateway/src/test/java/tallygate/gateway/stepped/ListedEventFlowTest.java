@@ -4,8 +4,11 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.net.URLDecoder;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -14,6 +17,11 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import tallygate.gateway.audit.Actor;
+import tallygate.gateway.discrepancy.DiscrepancyMove;
+import tallygate.gateway.discrepancy.DiscrepancyQuery;
 import tallygate.gateway.stepped.StubReceiver.Reply;
 
 /** Events that the gap check finds in Stripe's list, for a plugin and a receiver of envelopes side by side. */
@@ -26,6 +34,7 @@ class ListedEventFlowTest {
         routes:
           plugin: { handler: { kind: http, url: "RECEIVER/plugin", format: original }, retry: { schedule: [1s] } }
           books: { handler: { kind: http, url: "RECEIVER/books" } }
+        statements: { shop: { format: stripe } }
         """;
     private static final Duration NEXT_CHECK = Duration.ofMinutes(20);
 
@@ -212,6 +221,128 @@ class ListedEventFlowTest {
 
         assertThat(plugin()).containsExactly("paidC");
         assertThat(books()).containsExactly("paidC");
+        assertThat(skipped()).containsExactly("10000");
+    }
+
+    private List<String> skipped() throws Exception {
+        return gateway.column(
+                "SELECT theirs_minor FROM discrepancy WHERE kind = 'before-switch' AND resolved_at IS NULL");
+    }
+
+    private void stateOpening(Instant time) throws Exception {
+        gateway.reload(CONFIG.replace(
+                "route: plugin,", "route: plugin, opened: '" + time.truncatedTo(ChronoUnit.SECONDS) + "',"));
+    }
+
+    private void accept() {
+        var store = gateway.stores().discrepancies();
+        var row = store.list(DiscrepancyQuery.unsettled(1)).getFirst();
+        store.move(
+                row.id(),
+                row.version(),
+                new DiscrepancyMove.Resolve("the shop has them"),
+                new Actor("operator", "cli"));
+    }
+
+    private void reconcile(Instant time, String... payments) throws Exception {
+        var csv = new StringBuilder(
+                "balance_transaction_id,created_utc,currency,gross,fee,net,reporting_category,source_id,payment_intent_id,payment_metadata[order_id]\n");
+        for (String id : payments) {
+            csv.append("txn_%1$s,%2$s,usd,50.00,0,50.00,charge,ch_%1$s,pi_%1$s,%1$s\n"
+                    .formatted(id, time.toString().substring(0, 19).replace('T', ' ')));
+        }
+        Path file = Files.writeString(gateway.configFile().resolveSibling("balance.csv"), csv);
+        var result = gateway.command("reconcile", "run", "--account", "shop", file.toString());
+        assertThat(result.out()).as(result.err()).contains("shop");
+    }
+
+    @Test
+    void aStatedOpeningDoesNotWaitForTheSwitch() throws Exception {
+        stateOpening(gateway.now());
+        paid("A");
+        webhookLeadsTo("other.example", "null");
+        gateway.advance(NEXT_CHECK);
+
+        assertThat(books()).containsExactly("paidA");
+        assertThat(skipped()).isEmpty();
+    }
+
+    @Test
+    void skippedMoneyIsReportedWithoutAListOfWebhooksUntilItComesOrTheOpeningIsStated() throws Exception {
+        gateway.receiver().respond("/v1/webhook_endpoints", 403);
+        paid("A");
+        String late = paid("B");
+        Instant lostSince = gateway.now();
+        paid("C");
+        happen(
+                "sibling",
+                "charge.succeeded",
+                "{\"id\":\"ch_C\",\"payment_intent\":\"pi_C\",\"captured\":true,\"amount\":5000,\"currency\":\"usd\"}");
+        gateway.advance(NEXT_CHECK.multipliedBy(2));
+        assertThat(gateway.column("SELECT detail FROM discrepancy"))
+                .singleElement()
+                .asString()
+                .contains("150.00 USD", "A, B, C", "opened");
+        assertThat(books()).isEmpty();
+
+        send(late);
+        gateway.restart().advance(NEXT_CHECK);
+        assertThat(skipped()).containsExactly("10000");
+
+        gateway.pass(Duration.ofHours(5));
+        gateway.advance(NEXT_CHECK);
+        stateOpening(lostSince);
+        gateway.advance(NEXT_CHECK);
+        assertThat(gateway.receiver().orders("/books")).isEqualTo(Map.of("B", 5000L, "C", 5000L));
+        assertThat(skipped()).isEmpty();
+    }
+
+    @Test
+    void statementAndListShareOneSumAndAcceptedMoneyIsNotDelivered() throws Exception {
+        webhookLeadsTo("other.example", "null");
+        paid("A");
+        Instant time = gateway.now();
+        gateway.advance(NEXT_CHECK);
+        accept();
+        paid("B");
+        gateway.advance(NEXT_CHECK);
+        assertThat(skipped()).isEmpty();
+        webhookLeadsTo("pay.example", "null");
+        assertThat(skipped()).containsExactly("10000");
+
+        reconcile(time.minus(Duration.ofDays(2)), "older");
+        reconcile(time, "A", "B", "unlisted");
+        assertThat(skipped()).containsExactly("15000");
+
+        accept();
+        stateOpening(time);
+        gateway.advance(NEXT_CHECK);
+        reconcile(time, "A", "B", "unlisted");
+        gateway.advance(NEXT_CHECK);
+        assertThat(skipped()).isEmpty();
+        assertThat(books()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void whatAnEarlierVersionSkippedIsReportedAndNotDelivered(boolean isStated) throws Exception {
+        Instant start = gateway.now();
+        gateway.execute("UPDATE tallygate_schema SET installed_on = '"
+                + start.toString().substring(0, 19) + "' WHERE version = '41'");
+        paid("A");
+        Listed unseen = listed.removeFirst();
+        webhookLeadsTo("other.example", "null");
+        webhookLeadsTo("pay.example", "null");
+        gateway.execute("UPDATE event_gap_mark SET started_at = NULL, skipped_listed_until = NULL");
+        listed.add(unseen);
+        if (isStated) {
+            stateOpening(start);
+        }
+
+        gateway.advance(NEXT_CHECK.multipliedBy(2));
+
+        assertThat(skipped()).containsExactly("5000");
+        assertThat(books()).isEmpty();
     }
 
     @Test

@@ -11,7 +11,9 @@ import tallygate.callback.provider.Credentials;
 class BookingWarningsTest {
     @Test
     void everyWarningNamesItsKeyInChineseToo() {
-        assertThat(Providers.builtIn().all().stream()
+        Providers providers = Providers.builtIn();
+        assertThat(providers.names().stream()
+                        .flatMap(name -> providers.named(name).stream())
                         .flatMap(provider ->
                                 BookingSettings.check(provider, new Credentials(Map.of()), new ArrayList<>()).stream()))
                 .anyMatch(warning -> warning.startsWith("app-id is not set"))

@@ -14,8 +14,8 @@ import tallygate.gateway.task.AccountOpenings;
 /** Stores when each account was first configured. */
 public record MySqlOpenings(Transactor transactor) implements AccountOpenings {
     private static final String REGISTER = """
-        INSERT INTO event_gap_mark (source, confirmed_until, configured_at)
-        VALUES (?, '1970-01-01 00:00:00', UTC_TIMESTAMP(3))
+        INSERT INTO event_gap_mark (source, confirmed_until, configured_at, started_at)
+        VALUES (?, '1970-01-01 00:00:00', UTC_TIMESTAMP(3), UTC_TIMESTAMP(3))
         ON DUPLICATE KEY UPDATE configured_at = COALESCE(configured_at,
             IF(confirmed_until < '1971-01-01', UTC_TIMESTAMP(3), confirmed_until - INTERVAL 1 DAY))
         """;

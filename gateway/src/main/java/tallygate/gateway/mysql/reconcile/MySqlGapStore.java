@@ -13,6 +13,7 @@ import tallygate.gateway.mysql.jdbc.MultiRowSql;
 import tallygate.gateway.mysql.jdbc.Transactor;
 import tallygate.gateway.mysql.task.RelatedTasks;
 import tallygate.gateway.reconcile.recovery.GapStore;
+import tallygate.gateway.reconcile.recovery.SkippedStore;
 import tallygate.gateway.task.EventRouting;
 import tallygate.gateway.task.RecoveredRequests;
 import tallygate.gateway.task.RelatedTask;
@@ -27,10 +28,10 @@ public final class MySqlGapStore implements GapStore {
 
     private static final String RELEASE = "UPDATE event_gap_mark SET lease_until = UTC_TIMESTAMP(3) WHERE source = ?";
 
-    private static final String READ = """
-        SELECT confirmed_until, configured_at, confirmed_until < '1971-01-01' AND checked_at <= configured_at AS awaits_switch
-        FROM event_gap_mark WHERE source = ?
-        """;
+    static final String AWAITS_SWITCH = "confirmed_until < '1971-01-01' AND checked_at <= configured_at";
+
+    private static final String READ = "SELECT confirmed_until, configured_at, " + AWAITS_SWITCH
+            + " AS awaits_switch FROM event_gap_mark WHERE source = ?";
 
     /** Sampled, so that the statement stays short. The tests of the console and of {@code sign} do not come from the provider. */
     private static final String FIRST_WEBHOOK = """
@@ -158,5 +159,10 @@ public final class MySqlGapStore implements GapStore {
     @Override
     public void confirm(String source, Instant until) {
         transactor.update("confirm gap mark", CONFIRM, until, IdColumns.column(source));
+    }
+
+    @Override
+    public SkippedStore skipped() {
+        return new MySqlSkippedStore(transactor);
     }
 }

@@ -34,7 +34,7 @@ public record GapCheck(
         InstantSource clock) {
 
     /** Events can appear in the list late. */
-    private static final Duration OVERLAP = Duration.ofHours(2);
+    static final Duration OVERLAP = Duration.ofHours(2);
     /** Time for the webhook to arrive normally. */
     static final Duration SETTLE = Duration.ofMinutes(5);
     /** How much a promoted database replica may have lost. */
@@ -89,22 +89,41 @@ public record GapCheck(
         }
         listedEvents().resolveArrived(source, target);
         Instant now = clock.instant();
-        Instant settled = now.minus(SETTLE);
-        if (mark.get().awaitsSwitch()) {
-            return awaitSwitch(source, target, list.get(), now, isAfterFailover);
+        boolean mayMove = target.routing().opened().isEmpty();
+        if (mayMove) {
+            store.skipped().keepStart(source);
         }
-        Instant since = rangeStart(mark.get(), target, now, isAfterFailover);
+        Checked checked = mayMove && mark.get().awaitsSwitch()
+                ? awaitSwitch(source, target, list.get(), now, isAfterFailover)
+                : advance(source, target, list.get(), mark.get(), now, isAfterFailover);
+        return checked instanceof Checked.Failed
+                ? checked
+                : new SkippedEventCheck(this, source, target, list.get(), now)
+                        .run()
+                        .orElse(checked);
+    }
+
+    private Checked advance(
+            String source,
+            Account.Target target,
+            EventList list,
+            GapStore.Mark mark,
+            Instant now,
+            boolean isAfterFailover)
+            throws InterruptedException {
+        Instant settled = now.minus(SETTLE);
+        Instant since = rangeStart(mark, target, now, isAfterFailover);
         // Recent events are normally left to their webhooks. After a failover they are the ones that were lost.
         Instant until = isAfterFailover ? now.plusSeconds(1) : settled;
         if (!since.isBefore(until)) {
             store.release(source);
             return new Checked.Skipped("account " + source + " opened less than five minutes ago");
         }
-        Instant oldest = now.minus(list.get().retention()).plus(SETTLE);
+        Instant oldest = now.minus(list.retention()).plus(SETTLE);
         boolean isTooLate = since.isBefore(oldest);
         EventList.Span span = new EventList.Span(isTooLate ? oldest : since, until);
-        Checked checked = compare(
-                source, target, list.get(), span, missing -> listedEvents().recover(source, target, missing));
+        Checked checked =
+                compare(source, target, list, span, missing -> listedEvents().recover(source, target, missing));
         if (checked instanceof Checked.Complete complete) {
             store.confirm(source, settled);
             return new Checked.Complete(complete.since(), complete.listed(), complete.recovered(), isTooLate);

@@ -50,4 +50,6 @@ public interface GapStore extends AccountOpenings {
 
     /** Advances the checkpoint and releases the lease. */
     void confirm(String source, Instant until);
+
+    SkippedStore skipped();
 }

@@ -12,11 +12,11 @@ import tallygate.gateway.reconcile.OrderStore;
 import tallygate.gateway.reconcile.Progress;
 import tallygate.gateway.reconcile.ReportStore;
 import tallygate.gateway.reconcile.StatementStore;
+import tallygate.gateway.reconcile.recovery.GapStore;
 import tallygate.gateway.reconcile.recovery.Inquiry;
 import tallygate.gateway.reconcile.recovery.ProviderClients;
 import tallygate.gateway.reconcile.recovery.Recovery;
 import tallygate.gateway.reconcile.statement.Period;
-import tallygate.gateway.task.AccountOpenings;
 
 /**
  * Reconciles statement days of an account with the ledger. Runs are idempotent: a repeated run updates discrepancies
@@ -31,7 +31,7 @@ public record Reconciliation(
             FundStore funds,
             OrderStore orders,
             DiscrepancyStore discrepancies,
-            AccountOpenings openings) {}
+            GapStore openings) {}
 
     /** Receives a run's follow-up work and alerts. */
     public interface Listener {

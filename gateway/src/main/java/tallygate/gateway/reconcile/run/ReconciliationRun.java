@@ -37,6 +37,8 @@ import tallygate.gateway.reconcile.StatementStore.StoredFile;
 import tallygate.gateway.reconcile.StatementStore.UnlistedPayment;
 import tallygate.gateway.reconcile.StoredStatementRow;
 import tallygate.gateway.reconcile.recovery.Inquiry;
+import tallygate.gateway.reconcile.recovery.SkippedMoney;
+import tallygate.gateway.reconcile.recovery.SkippedStore;
 import tallygate.gateway.reconcile.statement.Period;
 import tallygate.gateway.reconcile.statement.RowKind;
 import tallygate.gateway.reconcile.statement.StatementRow;
@@ -70,6 +72,8 @@ final class ReconciliationRun {
     private final Instant now;
     private final DiscrepancyTracker tracker;
     private final Instant openedAt;
+    private final Optional<SkippedStore.Interval> skipped;
+    private final SkippedMoney skippedMoney;
     private final Map<LocalDate, Map<String, Long>> counts = new HashMap<>();
 
     /** Each by its first row. */
@@ -82,6 +86,8 @@ final class ReconciliationRun {
     private @Nullable UnlistedAmounts unlistedAmounts;
     /** Whether any row has matched by its effect key, which shows that statements and webhooks use the same ids. */
     private boolean idsAgree;
+
+    private boolean hasSkippedRows;
 
     ReconciliationRun(Reconciliation owner, Account account, Period period) {
         this.stores = owner.stores();
@@ -96,6 +102,10 @@ final class ReconciliationRun {
                 stores.discrepancies(), account, stores.reports().accepted(source));
         this.openedAt = stores.openings()
                 .openedAt(source, account.endpoints().getFirst().routing());
+        this.skipped = stores.openings()
+                .skipped()
+                .interval(source, account.endpoints().getFirst().routing());
+        this.skippedMoney = new SkippedMoney(stores.openings().skipped(), stores.discrepancies(), source);
     }
 
     List<RunReport> execute(boolean dryRun, Progress progress) throws InterruptedException {
@@ -134,6 +144,9 @@ final class ReconciliationRun {
         new Payouts(stores, account).check(period, tracker);
         new Balances(stores, account, period).check(source, tracker);
         new OrderCheck(stores, account, tracker).run(period, openedAt);
+        if (hasSkippedRows || skippedMoney.isOpen()) {
+            skippedMoney.report(skipped, tracker::open);
+        }
         tracker.reopenChanged();
         days.addAll(tracker.changedDays());
         days.removeIf(day -> store.certificates(day).stream()
@@ -224,6 +237,7 @@ final class ReconciliationRun {
         List<RowResult> results = new ArrayList<>();
         for (BatchMatcher.Match found : page) {
             BatchMatcher.Match match = found.withOpening(openedAt);
+            hasSkippedRows |= isSkipped(match.row());
             idsAgree |= match.row().ids().firstIn(match.known().byEffect()).isPresent();
             if (dryRun) {
                 count(day, match.result().code());
@@ -285,9 +299,13 @@ final class ReconciliationRun {
         return unlistedAmounts;
     }
 
+    private boolean isSkipped(StatementRow row) {
+        return skipped.isPresent() && skipped.get().contains(row.occurredAt());
+    }
+
     /** Why only an operator may have the row delivered. */
     private Optional<Sentence> refusal(StatementRow row) {
-        if (row.occurredAt().isBefore(openedAt)) {
+        if (row.occurredAt().isBefore(openedAt) || (isSkipped(row) && skippedMoney.isAccepted())) {
             return RecoveryPolicy.refusal("before-opening");
         }
         return row.ids().effects().stream().anyMatch(effect -> store.isIgnored(source, effect))
