@@ -85,6 +85,13 @@ final class Bookings {
 
     /** By effect key without the account, including voided effects. */
     Map<String, Booking> byEffects(Collection<String> effects) throws SQLException {
+        Map<String, Booking> found = includingIgnored(effects);
+        found.values().removeIf(booking -> !booking.counts());
+        return found;
+    }
+
+    /** Also the payments that the main route did not get. */
+    Map<String, Booking> includingIgnored(Collection<String> effects) throws SQLException {
         List<EffectKey> keys = effects.stream().distinct().map(EffectKey::parse).toList();
         Map<String, Payment> payments =
                 chargesLast(keys.stream().map(EffectKey::lookupKey).toList());
@@ -97,7 +104,6 @@ final class Bookings {
             booking(payments.getOrDefault(key.lookupKey(), Payment.EMPTY), key, carriers)
                     .ifPresent(booking -> found.put(key.toString(), booking));
         }
-        found.values().removeIf(booking -> !booking.counts());
         return found;
     }
 

@@ -169,7 +169,7 @@ record MySqlSkippedStore(Transactor transactor) implements SkippedStore {
         for (List<String> effects :
                 Batches.parts(movements.stream().map(Movement::effect).toList())) {
             transactor
-                    .read("bookings by effect", session -> new Bookings(session, source).byEffects(effects))
+                    .read("bookings by effect", session -> new Bookings(session, source).includingIgnored(effects))
                     .forEach((effect, booking) -> {
                         if (booking.entry().isPresent() || booking.local().isVoided()) {
                             known.add(effect);
