@@ -302,8 +302,8 @@
     <profile>
       <id>full</id>
       <properties>
-        <mutation.classes>tallygate.gateway.ledger.*,*.payment.*Planner,*.payment.TaskScheduler,*.payment.FactSet,*.payment.RouteTasks,*.payment.TaskDraft,*.ingest.Submission,*.worker.TransitionPolicy</mutation.classes>
-        <mutation.tests>tallygate.gateway.ledger.*Test,*.BookingPlannerTest,*.ingest.SubmissionTest,*.TransitionPolicyTest</mutation.tests>
+        <mutation.classes>tallygate.gateway.ledger.*,*.payment.*Planner,*.payment.HandSettlement,*.payment.PaymentRebuilder,*.payment.TaskScheduler,*.payment.FactSet,*.payment.RouteTasks,*.payment.TaskDraft,*.ingest.Submission,*.worker.TransitionPolicy</mutation.classes>
+        <mutation.tests>tallygate.gateway.ledger.*Test,*.BookingPlannerTest,*.HandPlannerTest,*.PaymentRebuilderTest,*.ingest.SubmissionTest,*.TransitionPolicyTest</mutation.tests>
         <mutation.threshold>93</mutation.threshold>
       </properties>
       <build>

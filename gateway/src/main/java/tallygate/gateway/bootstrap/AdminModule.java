@@ -311,7 +311,7 @@ public final class AdminModule {
         routes.addAll(new ConflictPages(views, operations).routes());
         routes.addAll(
                 new ReconciliationPage(views, stores.discrepancies(), stores.statements(), this::coverage).routes());
-        routes.addAll(new DiscrepancyPages(views, discrepancies).routes());
+        routes.addAll(new DiscrepancyPages(views, discrepancies, stores.ledger(), stores.admin()).routes());
         routes.addAll(new StatementPages(
                         views, stores.statements(), () -> configSummary().accounts())
                 .routes());

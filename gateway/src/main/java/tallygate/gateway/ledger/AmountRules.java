@@ -17,7 +17,7 @@ import tallygate.gateway.ledger.Report.Basis;
 
 /** Turns the amounts that a provider reports, such as running totals, into what each effect alone moves. */
 final class AmountRules {
-    private record Item(Report report, Instant time, String payment, boolean isOpening) {
+    private record Item(Report report, Instant time, String payment, boolean isOpening, boolean isSeparate) {
         EffectKey effect() {
             return report.effect();
         }
@@ -52,7 +52,8 @@ final class AmountRules {
      */
     AmountRules(List<Fact> sources, List<Fact> facts, Payments payments) {
         for (Fact fact : sources) {
-            items.add(new Item(fact.report().orElseThrow(), fact.time(), payments.of(fact), fact.isOpening()));
+            items.add(new Item(
+                    fact.report().orElseThrow(), fact.time(), payments.of(fact), fact.isOpening(), fact.isSeparate()));
         }
         items.sort(Comparator.comparing(Item::time)
                 .thenComparing(item -> item.effect().toString()));
@@ -68,7 +69,8 @@ final class AmountRules {
                         .add(item);
             }
         }
-        byPayment.forEach((payment, own) -> {
+        byPayment.forEach((payment, all) -> {
+            List<Item> own = matching(all, item -> !item.isSeparate());
             long uncaptured = uncaptured(facts, fact -> payments.of(fact).equals(payment));
             runningTotals(own, uncaptured);
             if (uncaptured != 0) {
@@ -79,7 +81,7 @@ final class AmountRules {
             }
             wholePayment(own);
             correctedPayment(own);
-            latestState(own);
+            latestState(all);
         });
         reversals();
     }

@@ -27,6 +27,7 @@ public record Balance(List<Position> positions, Map<String, String> orders, List
                     (Fact fact) -> !report(fact).isFinal())
             .thenComparing(Fact::isOpening)
             .thenComparing(fact -> report(fact).amount().isEmpty())
+            .thenComparing(Fact::isSeparate)
             .thenComparing(fact -> fact.source() == Fact.Source.RECOVERED)
             .thenComparingLong(fact ->
                     report(fact).basis() == Basis.RUNNING_TOTAL ? -report(fact).minor() : 0);
@@ -102,15 +103,14 @@ public record Balance(List<Position> positions, Map<String, String> orders, List
 
     private static Optional<Conflict> amountConflict(Fact source, List<Fact> facts) {
         Report chosen = report(source);
-        if (chosen.isFinal()
-                || chosen.basis() != Basis.INCREMENT
-                || chosen.effect().sign() == 0) {
+        if (chosen.isFinal() || !chosen.isIncrement() || chosen.effect().sign() == 0) {
             return Optional.empty();
         }
         // A statement may be in the settlement currency, so only webhooks are compared.
         return facts.stream()
                 .filter(other -> other.reports(chosen.effect())
                         && other.source() == Fact.Source.WEBHOOK
+                        && (source.isAdjustment() || !other.isSeparate())
                         && report(other).amount().isPresent()
                         && !report(other).amount().equals(chosen.amount()))
                 .findFirst()

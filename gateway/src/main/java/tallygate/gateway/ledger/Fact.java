@@ -4,6 +4,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import tallygate.callback.Announcement;
 import tallygate.callback.EffectKind;
 import tallygate.callback.PaymentFacts.Mode;
@@ -28,6 +29,9 @@ public record Fact(
 
     /** Starts the event id of a movement that an operator has entered. */
     public static final String ADJUSTMENT_PREFIX = "adjustment-";
+
+    /** With an event's id, the id of the fact that names the order on which its movement was booked by hand. */
+    public static final String BY_HAND_PREFIX = "#by-hand:";
 
     /** Where a fact comes from. The names are stored. */
     public enum Source {
@@ -114,6 +118,11 @@ public record Fact(
         return eventId.startsWith(ADJUSTMENT_PREFIX);
     }
 
+    /** Whether it is an adjustment that counts in full. Up to version 0.5.0, adjustments were part of the provider's running totals. */
+    public boolean isSeparate() {
+        return isAdjustment() && report.map(Report::basis).equals(Optional.of(Report.Basis.CAPTURED_FUNDS));
+    }
+
     public boolean isOpening() {
         return source == Source.OPENING;
     }
@@ -137,6 +146,8 @@ public record Fact(
         }
         return collects()
                 && other.collects()
+                && !isSeparate()
+                && !other.isSeparate()
                 && paymentKey().equals(other.paymentKey())
                 && (own.basis() == Report.Basis.WHOLE_PAYMENT
                         || theirs.basis() == Report.Basis.WHOLE_PAYMENT
@@ -145,8 +156,7 @@ public record Fact(
 
     private boolean claimsAmount() {
         return source == Source.WEBHOOK
-                && report.filter(own -> own.basis() == Report.Basis.INCREMENT
-                                && own.effect().sign() != 0)
+                && report.filter(own -> own.isIncrement() && own.effect().sign() != 0)
                         .flatMap(Report::amount)
                         .isPresent();
     }
@@ -160,10 +170,20 @@ public record Fact(
         return report.isPresent() && report.get().effect().collects();
     }
 
-    /** It still belongs to its payment. */
+    /** It still belongs to its payment, but names neither money nor an order. */
     public Fact withoutReport() {
+        var none = new OrderReference("", reference.tier(), reference.rank());
+        return new Fact(eventId, account, keys(), Optional.empty(), none, time, mode, source, admission, announcement);
+    }
+
+    /** The adjustment as if neither a reference nor a payment had been typed. It stays in the record that has its entries. */
+    public Fact detached() {
+        Report typed = report.orElseThrow();
+        List<String> own =
+                Stream.concat(Stream.of(eventId), keys().stream()).distinct().toList();
+        Report renamed = typed.withEffect(new EffectKey(typed.effect().kindCode(), eventId));
         return new Fact(
-                eventId, account, keys(), Optional.empty(), reference, time, mode, source, admission, announcement);
+                eventId, account, own, Optional.of(renamed), reference, time, mode, source, admission, announcement);
     }
 
     public Fact with(Admission other) {

@@ -106,6 +106,8 @@ public final class GapRules {
         return admitted.stream()
                 .anyMatch(fact -> fact.report().isEmpty()
                         && !fact.announcement().isOfMoney()
+                        && !fact.isAdjustment()
+                        && !fact.eventId().startsWith(Fact.BY_HAND_PREFIX)
                         && fact.reference().tier() == OrderReference.Tier.MODIFICATION);
     }
 

@@ -11,7 +11,7 @@ import java.util.Optional;
  * @param uncapturedMinor the released part of an authorisation, which the provider also reports as a refund, or {@link
  *     #RELEASE_ALREADY_OFFSET}
  * @param isFinal an earlier version has already delivered this amount, so only a later partial capture changes it
- * @param deliveredOrder the order under which an earlier version delivered the effect, or a person booked it; only an operator changes it
+ * @param deliveredOrder the order under which an earlier version delivered the effect; only an operator changes it
  */
 public record Report(
         EffectKey effect,
@@ -36,7 +36,7 @@ public record Report(
         LATEST_STATE,
         /** The whole payment, which may be reported both as captured and as paid. */
         WHOLE_PAYMENT,
-        /** A refund that is known not to be the release of an authorisation. */
+        /** An increment that is known to have moved: a refund that is not the release of an authorisation, or an adjustment. */
         CAPTURED_FUNDS,
         /** A capture or cancellation of a payment that was booked as paid when it was authorised. */
         CORRECTS_PAYMENT,
@@ -56,8 +56,12 @@ public record Report(
                 effect, Optional.of(entered.absolute()), basis, reverses, uncapturedMinor, true, deliveredOrder);
     }
 
-    public Report deliveredUnder(String order) {
-        return new Report(effect, amount, basis, reverses, uncapturedMinor, isFinal, order);
+    public Report with(Basis other) {
+        return new Report(effect, amount, other, reverses, uncapturedMinor, isFinal, deliveredOrder);
+    }
+
+    boolean isIncrement() {
+        return basis == Basis.INCREMENT || basis == Basis.CAPTURED_FUNDS;
     }
 
     long minor() {

@@ -134,8 +134,7 @@ import tallygate.gateway.task.WorkStore;
 /** Creates all stores for one MySQL or MariaDB database. Connections are opened lazily, so the gateway can start without it. */
 public final class MySqlStores implements AutoCloseable {
     private static final Duration WORK_TIMEOUT = Duration.ofSeconds(5);
-    private static final DiscrepancyWriter DISCREPANCIES =
-            new DiscrepancyWriter(MySqlDiscrepancyStore::open, MySqlDiscrepancyStore::explain);
+    private static final DiscrepancyWriter DISCREPANCIES = MySqlDiscrepancyStore.WRITER;
 
     private final DatabaseSettings settings;
     private final ConnectionFactory connector;

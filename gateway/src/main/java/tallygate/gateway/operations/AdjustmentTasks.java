@@ -51,7 +51,9 @@ public record AdjustmentTasks(Function<String, Optional<Target>> endpoints, Supp
                         routed.effectKey(),
                         new RawRequest("", "", "", "", List.of(), event.content(), ""),
                         new NewTask.Start.Due(),
-                        routed.payment().with(PaymentInfo.Flag.RESTORED, restores)))
+                        routed.payment()
+                                .with(PaymentInfo.Flag.CAPTURED_FUNDS)
+                                .with(PaymentInfo.Flag.RESTORED, restores)))
                 .toList();
     }
 

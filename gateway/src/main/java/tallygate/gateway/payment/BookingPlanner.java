@@ -57,27 +57,53 @@ public final class BookingPlanner {
      * @throws IllegalArgumentException if the payment has too many tasks
      */
     public BookingPlanner(Payment before, List<PaymentTask> tasks, BookingContext context, Supplier<TaskId> newIds) {
+        this(before, tasks, List.of(), context, newIds);
+    }
+
+    /** @param adjustments the facts that answers have changed; see {@link HandPlanner} */
+    public BookingPlanner(
+            Payment before,
+            List<PaymentTask> tasks,
+            List<Fact> adjustments,
+            BookingContext context,
+            Supplier<TaskId> newIds) {
+        Payment answered = before.withAdjustments(adjustments);
         this.before = before;
         this.balanceBefore = before.facts().isEmpty() ? Balance.EMPTY : Balance.of(before.facts());
         this.tasks = new ArrayList<>(tasks);
         this.tasks.sort(Comparator.comparingLong(task -> task.id().value()));
         this.context = context;
         this.newIds = newIds;
-        this.facts = new FactSet(before.facts());
+        this.facts = new FactSet(answered.facts());
         before.members().forEach(member -> members.put(member.task(), member));
-        before.carriers().forEach(carrier -> carriersOf(carrier.scope()).put(carrier.key(), carrier));
+        answered.carriers().forEach(carrier -> carriersOf(carrier.scope()).put(carrier.key(), carrier));
         this.tasks.forEach(this::admit);
         if (members.size() > TASKS_MAX) {
             throw new IllegalArgumentException("more than " + TASKS_MAX + " tasks belong to one payment");
         }
         List<Entry> uncorrected =
-                correctsHistory() ? EntryRules.enter(balanceWithoutCaptures(), before.entries()) : before.entries();
+                correctsHistory() ? EntryRules.enter(balanceWithoutCaptures(), answered.entries()) : answered.entries();
         facts.correct(this.tasks);
         this.balance = Balance.of(facts.all());
-        this.entries = EntryRules.enter(balance, uncorrected);
+        this.entries = EntryRules.enter(balance, withoutEndedAdjustments(uncorrected));
         this.standing = EntryRules.standing(entries);
         this.gapsBefore = GapRules.of(before.facts(), balanceBefore);
         this.gaps = GapRules.of(facts.all(), balance);
+    }
+
+    /** An adjustment's entry ends with it, even if another event takes over its key in the same booking. */
+    private List<Entry> withoutEndedAdjustments(List<Entry> stored) {
+        List<Entry> remaining = stored;
+        for (Position old : balanceBefore.positions()) {
+            if (old.source().isAdjustment()
+                    && facts.all().stream()
+                            .noneMatch(fact -> fact.reports(old.effect())
+                                    && balanceBefore.admits(fact.eventId())
+                                    && balance.admits(fact.eventId()))) {
+                remaining = EntryRules.reversed(remaining, old.effect());
+            }
+        }
+        return remaining;
     }
 
     private Map<EffectKey, Carrier> carriersOf(String scope) {
@@ -380,6 +406,13 @@ public final class BookingPlanner {
                         ? fact.reports(effect) && fact.isVoided()
                         : fact.source() == Fact.Source.OPERATOR
                                 && fact.reference().order().equals(entry.order()));
+    }
+
+    boolean isReplacedAdjustment(TaskId task) {
+        return Optional.ofNullable(members.get(task))
+                .flatMap(member -> facts.find(member.eventId()))
+                .filter(fact -> fact.isAdjustment() && fact.report().isEmpty())
+                .isPresent();
     }
 
     boolean admits(TaskDraft draft) {

@@ -3,6 +3,7 @@ package tallygate.gateway.payment;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 import tallygate.gateway.ledger.EffectKey;
 import tallygate.gateway.ledger.Entry;
 import tallygate.gateway.payment.FollowUp.Purpose;
@@ -40,7 +41,9 @@ final class CorrectionPlanner {
             route.setCarrier(reversal.key(), Optional.empty());
         } else if (reversal.amount().minor() == 0 || isObvious(reversal)) {
             route.setCarrier(reversal.key(), Optional.empty());
-        } else if (route.isLeftToOperator(reversed) || !takesWholeCorrection(reversal)) {
+        } else if (route.isLeftToOperator(reversed)
+                || isOrderInDoubt(carrier, reversal)
+                || !takesWholeCorrection(reversal)) {
             leaveToOperator(reversal);
         } else {
             if (carrier != null) {
@@ -48,6 +51,11 @@ final class CorrectionPlanner {
             }
             payment.deliver(Purpose.DELIVER, reversal, route, null);
         }
+    }
+
+    /** A person booked the movement on one order and the ledger has it on another, so the receiver may have it on either. */
+    private static boolean isOrderInDoubt(@Nullable TaskDraft carrier, Entry reversal) {
+        return carrier != null && !List.of("", reversal.order()).contains(carrier.handOrder());
     }
 
     /** The receiver has certainly not applied the entry, so neither it nor its reversal is delivered. */
@@ -118,7 +126,14 @@ final class CorrectionPlanner {
     /** Whether no further entry of the effect may be sent, not even with an event of the provider. */
     boolean isClosed(EffectKey effect) {
         return (route.settings.isSaga() && hasHad(effect))
-                || payment.entriesOf(effect).stream().anyMatch(entry -> route.isLeftToOperator(entry.key()));
+                || payment.entriesOf(effect).stream()
+                        .anyMatch(entry -> route.isLeftToOperator(entry.key()) && !endsReplacedAdjustment(entry));
+    }
+
+    private boolean endsReplacedAdjustment(Entry entry) {
+        return route.carrierId(EffectKey.parse(entry.reverses()))
+                .filter(payment::isReplacedAdjustment)
+                .isPresent();
     }
 
     void leaveToOperator(Entry entry) {

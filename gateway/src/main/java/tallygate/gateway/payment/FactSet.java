@@ -30,7 +30,10 @@ final class FactSet {
 
     private final Map<String, Fact> facts = new LinkedHashMap<>();
 
+    private final List<Fact> stored;
+
     FactSet(List<Fact> stored) {
+        this.stored = stored;
         stored.forEach(fact -> facts.put(fact.eventId(), fact));
     }
 
@@ -97,11 +100,13 @@ final class FactSet {
         Set<String> restored = new HashSet<>();
         for (PaymentTask task : tasks) {
             assignment(task).ifPresent(this::put);
+            handOrder(task).ifPresent(claim -> facts.putIfAbsent(claim.eventId(), claim));
             if (task.info().isRestored()) {
                 // An adjustment can restore the movement that it reports.
                 all().stream()
                         .filter(fact -> fact.eventId().equals(task.event().id())
                                 || (task.fact().isAdjustment()
+                                        && !fact.isAdjustment()
                                         && fact.isVoided()
                                         && task.fact().isSameMovement(fact)))
                         .forEach(fact -> restored.addAll(restore(fact)));
@@ -125,7 +130,24 @@ final class FactSet {
         }
     }
 
+    /** The void of an adjustment says nothing of the provider's movement, unless the two had already counted as one. */
+    private boolean isVoidedAlone(Fact voided) {
+        if (!voided.isAdjustment()) {
+            return false;
+        }
+        boolean hasCounted = stored.stream()
+                .anyMatch(old -> old.eventId().equals(voided.eventId())
+                        && old.admission().state() == State.ADMITTED);
+        return stored.stream()
+                .filter(other -> !other.isAdjustment() && voided.isSameMovement(other))
+                .noneMatch(other -> (hasCounted && other.admission().state() == State.ADMITTED)
+                        || other.admission().carrierEvent().equals(voided.eventId()));
+    }
+
     private void voidRestOfMovement(Fact voided) {
+        if (isVoidedAlone(voided)) {
+            return;
+        }
         all().stream()
                 .filter(other -> !other.isVoided() && voided.isSameMovement(other))
                 .forEach(other -> put(other.with(new Admission(State.VOIDED, voided.eventId()))));
@@ -203,6 +225,23 @@ final class FactSet {
                 Fact.Source.OPERATOR,
                 Admission.ADMITTED,
                 Announcement.NOTHING));
+    }
+
+    /** Gives an event the order that it was booked on by hand. Any reference of the provider outranks that. */
+    private static Optional<Fact> handOrder(PaymentTask task) {
+        return Optional.of(task.info().ledger().byHand().order())
+                .filter(order -> !order.isEmpty())
+                .map(order -> new Fact(
+                        Fact.BY_HAND_PREFIX + task.event().id(),
+                        task.event().account(),
+                        task.fact().keys(),
+                        Optional.empty(),
+                        new OrderReference(order, OrderReference.Tier.MODIFICATION, PaymentFacts.PROVISIONAL_RANK - 1),
+                        task.event().time(),
+                        PaymentFacts.Mode.UNKNOWN,
+                        Fact.Source.RECOVERED,
+                        Admission.ADMITTED,
+                        Announcement.NOTHING));
     }
 
     /** A direct debit can be collected again under the same id after it failed, so each later event is an effect of its own. */

@@ -7,15 +7,11 @@ import tallygate.gateway.discrepancy.DiscrepancyFinding;
 import tallygate.gateway.discrepancy.DiscrepancyKind;
 import tallygate.gateway.discrepancy.Sentence;
 import tallygate.gateway.ledger.Conflict;
-import tallygate.gateway.ledger.EffectKey;
 import tallygate.gateway.ledger.Entry;
 import tallygate.gateway.ledger.Fact;
-import tallygate.gateway.ledger.HandBooking;
 import tallygate.gateway.ledger.Money;
-import tallygate.gateway.ledger.Position;
 import tallygate.gateway.ledger.Report;
 import tallygate.gateway.task.EffectKeys;
-import tallygate.gateway.task.TaskId;
 
 /** The discrepancies that booking opens. */
 public final class LedgerFindings {
@@ -28,7 +24,7 @@ public final class LedgerFindings {
 
     public static final String BOOKED_BY_HAND = DiscrepancyKind.BOOKED_BY_HAND.code();
 
-    private static final String FOUND_BY = "ledger";
+    static final String FOUND_BY = "ledger";
     /** Marks the discrepancies that the ledger resolves once their gaps have closed. */
     public static final String FOUND_BY_GAP = "announcement";
 
@@ -158,6 +154,9 @@ public final class LedgerFindings {
         Sentence steps = Sentence.clauses(entries.stream()
                 .map(entry -> Sentence.of("ledger.entry", entry.amount().text(), entry.order(), entry.publicKey()))
                 .toList());
+        boolean isBookedByHand = route.drafts.stream()
+                .anyMatch(draft ->
+                        draft.fact.reports(first.effect()) && !draft.handOrder().isEmpty());
         return about(
                 task,
                 UNDELIVERED,
@@ -169,76 +168,10 @@ public final class LedgerFindings {
                                 .sum())
                         : OptionalLong.empty(),
                 hasOneCurrency ? currency : "",
-                Sentence.of("ledger.correction-undelivered", Sentence.of(cause, route.settings.name()), steps));
-    }
-
-    /** @param isWaiting false if it was too late to hold the provider's event */
-    public static DiscrepancyFinding mayBeBooked(
-            List<HandBooking> bookings, Position movement, TaskId task, boolean isWaiting) {
-        HandBooking booking = bookings.getFirst();
-        Money booked = booking.sumOfItsKind(bookings);
-        String account = movement.source().account();
-        Sentence reported = Sentence.of(
-                "ledger.entry",
-                movement.amount().map(Money::text).orElse("?"),
-                movement.order().isEmpty() ? "?" : movement.order(),
-                account + ":" + movement.effect());
-        String waits = bookings.stream().anyMatch(HandBooking::isAdjustment)
-                ? "by-hand.waits-for-adjustment"
-                : "by-hand.event-waits";
-        Sentence advice = Sentence.of(isWaiting ? waits : "by-hand.too-late", task);
-        if (isWaiting && !movement.amount().map(Money::absolute).equals(Optional.of(booked))) {
-            advice = advice.then(Sentence.of("by-hand.amounts-differ"));
-        }
-        return byHand(booking, booked, account, movement.effect(), task.value(), reported, advice);
-    }
-
-    /** The ledger had the entry when the movement was booked by hand. An adjustment then waits. */
-    public static DiscrepancyFinding enteredBefore(HandBooking booking, StoredEntry entry) {
-        return byHand(
-                booking,
-                booking.amount(),
-                booking.account(),
-                booking.effect(),
-                booking.isAdjustment() ? booking.task() : entry.task(),
-                Sentence.of(
-                        "ledger.entry", entry.amount().text(), entry.order(), entry.account() + ":" + entry.effect()),
-                Sentence.of(
-                        booking.isAdjustment() ? "by-hand.adjustment-waits" : "by-hand.too-late",
-                        Long.toString(booking.task())));
-    }
-
-    private static DiscrepancyFinding byHand(
-            HandBooking booking,
-            Money booked,
-            String account,
-            EffectKey waiting,
-            long task,
-            Sentence reported,
-            Sentence advice) {
-        Sentence how = Sentence.of(
-                booking.isAdjustment() ? "by-hand.adjusted" : "by-hand.accepted", Long.toString(booking.task()));
-        Sentence detail = Sentence.of(
-                        "by-hand.question",
-                        reported,
-                        booked.withMinor(waiting.sign() * booked.minor()).text(),
-                        booking.order(),
-                        how)
-                .then(advice);
-        return new DiscrepancyFinding(
-                BOOKED_BY_HAND,
-                account,
-                waiting.toString(),
-                FOUND_BY,
-                OptionalLong.of(task),
-                booking.order(),
-                OptionalLong.of(booked.minor()),
-                OptionalLong.empty(),
-                booking.amount().currency(),
-                detail.english(),
-                Optional.empty(),
-                detail,
-                DiscrepancyFinding.Delivery.UNAVAILABLE);
+                isBookedByHand
+                        ? Sentence.of("by-hand.corrected", route.settings.name(), steps)
+                        : Sentence.of(
+                                "ledger.correction-undelivered", Sentence.of(cause, route.settings.name()), steps));
     }
 
     static DiscrepancyFinding differs(LedgerCheckStore.Difference difference) {

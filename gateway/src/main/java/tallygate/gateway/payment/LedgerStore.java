@@ -71,6 +71,9 @@ public interface LedgerStore {
      */
     Map<String, Payment> payments(String account, Collection<String> keys);
 
+    /** The question that a {@code booked-by-hand} discrepancy asks; empty for one of version 0.5.0. */
+    Optional<HandQuestion> question(String account, String reference);
+
     /**
      * What a correction of the task's payment would enter. Nothing is stored.
      *

@@ -2,18 +2,14 @@ package tallygate.gateway.payment;
 
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import tallygate.callback.Announcement;
-import tallygate.callback.PaymentFacts;
 import tallygate.gateway.ledger.Balance;
 import tallygate.gateway.ledger.EffectKey;
 import tallygate.gateway.ledger.Entry;
 import tallygate.gateway.ledger.EntryRules;
 import tallygate.gateway.ledger.Fact;
-import tallygate.gateway.ledger.OrderReference;
+import tallygate.gateway.ledger.Movement;
 import tallygate.gateway.task.TaskId;
 
 /** All that the ledger knows about one payment. It holds no personal data and outlives the payment's tasks. */
@@ -55,9 +51,25 @@ public record Payment(List<Fact> facts, List<Entry> entries, List<Member> member
                 concat(carriers, other.carriers));
     }
 
-    /** Takes out an adjustment that a provider's movement replaces. The receivers keep it, so none gets the reversal. */
-    public Payment withoutAdjustment(EffectKey effect) {
-        List<Entry> reversed = EntryRules.reversed(entries, effect);
+    /** Takes the changed facts of its own adjustments. One that reports nothing any more was replaced by the provider's movement. */
+    public Payment withAdjustments(List<Fact> changed) {
+        Payment payment = this;
+        for (Fact fact : changed) {
+            for (Fact old : facts) {
+                if (old.eventId().equals(fact.eventId())) {
+                    payment = payment.replace(old, fact.with(old.admission()));
+                }
+            }
+        }
+        return payment;
+    }
+
+    /** The receivers keep an adjustment that was replaced, so none gets its reversal. */
+    private Payment replace(Fact old, Fact fact) {
+        List<Entry> reversed = old.report()
+                .filter(_ -> fact.report().isEmpty() && old.admission().state() == Fact.Admission.State.ADMITTED)
+                .map(report -> EntryRules.reversed(entries, report.effect()))
+                .orElse(entries);
         List<Carrier> all = new ArrayList<>(carriers);
         for (Entry reversal : reversed.subList(entries.size(), reversed.size())) {
             carriers.stream()
@@ -66,39 +78,20 @@ public record Payment(List<Fact> facts, List<Entry> entries, List<Member> member
                             new Carrier(carrier.scope(), reversal.key(), Optional.empty(), carrier.reachesReceiver())));
         }
         return new Payment(
-                facts.stream()
-                        .map(fact -> fact.reports(effect) ? fact.withoutReport() : fact)
-                        .toList(),
-                reversed,
-                members,
-                all);
+                facts.stream().map(own -> own.equals(old) ? fact : own).toList(), reversed, members, all);
     }
 
-    /** Gives an event the order that it was booked on by hand. Any reference of the provider outranks that, and moves it. */
-    public Payment withFallbackOrder(Fact event, String order) {
-        var claim = new Fact(
-                "#by-hand:" + event.eventId(),
-                event.account(),
-                event.keys(),
-                Optional.empty(),
-                new OrderReference(order, OrderReference.Tier.MODIFICATION, PaymentFacts.PROVISIONAL_RANK - 1),
-                event.time(),
-                PaymentFacts.Mode.UNKNOWN,
-                Fact.Source.RECOVERED,
-                Fact.Admission.ADMITTED,
-                Announcement.NOTHING);
-        return new Payment(concat(facts, List.of(claim)), entries, members, carriers);
+    /** What the provider has reported of it. */
+    List<Movement> movements() {
+        return Movement.of(facts, entries, _ -> false);
     }
 
-    /** Keeps these reports on the order that the receivers have them on. Those that are not stored yet are added. */
-    public Payment withDeliveredOrder(List<Fact> reports, String order) {
-        Map<String, Fact> all = new LinkedHashMap<>();
-        facts.forEach(fact -> all.put(fact.eventId(), fact));
-        for (Fact report : reports) {
-            Fact fact = all.getOrDefault(report.eventId(), report);
-            all.put(fact.eventId(), fact.with(fact.report().orElseThrow().deliveredUnder(order)));
-        }
-        return new Payment(List.copyOf(all.values()), entries, members, carriers);
+    /** The fact of a task's event; empty if the task is not one of the payment's. */
+    Optional<Fact> factOf(long task) {
+        return members.stream()
+                .filter(member -> member.task().value() == task)
+                .flatMap(member -> facts.stream().filter(fact -> fact.eventId().equals(member.eventId())))
+                .findFirst();
     }
 
     private static <T> List<T> concat(List<T> one, List<T> other) {

@@ -1,6 +1,7 @@
 package tallygate.gateway.payment;
 
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -17,10 +18,13 @@ import tallygate.gateway.ledger.EffectKey;
 import tallygate.gateway.ledger.Entry;
 import tallygate.gateway.ledger.EntryRules;
 import tallygate.gateway.ledger.Fact;
+import tallygate.gateway.ledger.HandBooking;
+import tallygate.gateway.ledger.Report;
 import tallygate.gateway.payment.Payment.Carrier;
 import tallygate.gateway.payment.PaymentTask.Trigger;
 import tallygate.gateway.task.EffectKeys;
 import tallygate.gateway.task.TaskId;
+import tallygate.gateway.task.TaskIds;
 import tallygate.gateway.task.TaskStatus;
 
 /**
@@ -69,6 +73,47 @@ public final class PaymentCheck {
                     .forEach(check::checkDeliveries);
         }
         return check.differences;
+    }
+
+    /** The rows that {@code hand_booking} lacks for the payment's adjustments. Without one, the provider's webhook would count again. */
+    public static List<HandBooking> lostHandBookings(
+            Payment payment, Collection<HandBooking> stored, Map<TaskId, PaymentTask> tasks) {
+        if (payment.facts().stream().noneMatch(Fact::isAdjustment)) {
+            return List.of();
+        }
+        Balance balance = Balance.of(payment.facts());
+        List<HandBooking> lost = new ArrayList<>();
+        for (Payment.Member member : payment.members()) {
+            TaskId task = member.task();
+            Fact fact = payment.factOf(task.value())
+                    .filter(own -> own.isAdjustment() && !own.isVoided())
+                    .orElse(null);
+            if (fact == null
+                    || fact.report().isEmpty()
+                    || !List.of(Payment.MAIN, Payment.IGNORED).contains(member.scope())) {
+                continue;
+            }
+            Report report = fact.report().get();
+            if (stored.stream().noneMatch(booking -> booking.task() == task.value())) {
+                PaymentTask row = tasks.get(task);
+                boolean isInShop = row == null || row.progress().status() == TaskStatus.COMPENSATED;
+                boolean isConfirmed = balance.admits(fact.eventId())
+                        && payment.movements().stream()
+                                .anyMatch(movement -> movement.effect().equals(report.effect()));
+                lost.add(new HandBooking(
+                        fact.account(),
+                        report.effect(),
+                        task.value(),
+                        balance.orders()
+                                .getOrDefault(fact.eventId(), fact.reference().order()),
+                        report.amount().orElseThrow(),
+                        fact.time(),
+                        isInShop,
+                        isConfirmed ? HandBooking.State.CONFIRMED : HandBooking.State.OPEN,
+                        TaskIds.instantOf(task)));
+            }
+        }
+        return lost;
     }
 
     /** The differences that booking the payment does not end. */

@@ -18,7 +18,9 @@ import tallygate.gateway.ledger.EffectKey;
 import tallygate.gateway.ledger.Entry;
 import tallygate.gateway.ledger.EntryRules;
 import tallygate.gateway.ledger.Fact;
+import tallygate.gateway.ledger.HandBooking;
 import tallygate.gateway.ledger.OrderReference;
+import tallygate.gateway.ledger.Position;
 import tallygate.gateway.ledger.Report;
 import tallygate.gateway.ledger.Report.Basis;
 import tallygate.gateway.payment.Payment.Carrier;
@@ -92,7 +94,34 @@ public final class PaymentRebuilder {
                 throw new Refusal("rebuild.undecided", due.key());
             }
         }
+        requireKnownCorrections(payment, recordedDue);
         return payment;
+    }
+
+    /** A correction that no task carries was left to an operator. Entered again, it could be booked by hand a second time. */
+    private void requireKnownCorrections(Payment payment, List<Entry> recordedDue) throws Refusal {
+        List<Entry> lost = payment.dueEntries().stream()
+                .filter(due -> due.isReversal() && !recordedDue.contains(due))
+                .toList();
+        boolean isAssigned = payment.facts().stream().anyMatch(fact -> fact.source() == Fact.Source.OPERATOR);
+        if (!isDueForBooking() && lost.size() > (isAssigned ? 0 : 1)) {
+            throw new Refusal("rebuild.correction-lost", lost.getFirst().effect());
+        }
+    }
+
+    /** Version 0.5.0 kept the order of a movement that replaced a hand booking in the record alone. */
+    public static void requireOrders(Payment rebuilt, Collection<HandBooking> bookings) throws Refusal {
+        Map<EffectKey, Entry> standing = EntryRules.standing(rebuilt.entries());
+        for (Position position : Balance.of(rebuilt.facts()).counted()) {
+            Entry entry = standing.get(position.effect());
+            if (entry != null
+                    && !entry.order().equals(position.order())
+                    && bookings.stream()
+                            .anyMatch(booking -> booking.standsFor(entry.effect())
+                                    && booking.account().equals(entry.account()))) {
+                throw new Refusal("rebuild.order-lost", entry.effect(), entry.order());
+            }
+        }
     }
 
     /** Matters for an event that has no entry yet, such as a held one. */
@@ -126,7 +155,8 @@ public final class PaymentRebuilder {
     private List<Fact> facts(List<Member> members) {
         Set<String> gone = members.stream()
                 .filter(member -> find(member.task()).isEmpty())
-                .flatMap(member -> Stream.of(member.eventId(), FactSet.ASSIGNMENT + member.task()))
+                .flatMap(member -> Stream.of(
+                        member.eventId(), FactSet.ASSIGNMENT + member.task(), Fact.BY_HAND_PREFIX + member.eventId()))
                 .collect(Collectors.toSet());
         var facts = new FactSet(record.facts().stream()
                 .filter(fact -> gone.contains(fact.eventId()))

@@ -147,6 +147,13 @@ public record PaymentTask(TaskId id, Event event, Booking booking, Progress prog
         return progress.status() == TaskStatus.PENDING && progress.waitReason() == WaitReason.HELD;
     }
 
+    /** Whether it was held for a question about a hand booking. An operator may just have released or resolved it. */
+    public boolean awaitsAnswer() {
+        return info().ledger().byHand().isAsked()
+                && info().awaitsBooking()
+                && (progress.status() == TaskStatus.PENDING || progress.status() == TaskStatus.COMPENSATED);
+    }
+
     /** Whether an operator has ended the task while it was held, which says that the event is not genuine. */
     boolean isRejected() {
         return progress.status() == TaskStatus.COMPENSATED && info().awaitsBooking();

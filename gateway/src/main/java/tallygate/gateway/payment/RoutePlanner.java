@@ -85,12 +85,11 @@ final class RoutePlanner {
 
     private void chooseCarrier(Entry entry) {
         EffectKey effect = entry.effect();
-        if (entry.isCorrection() && corrections.isClosed(effect)) {
-            corrections.leaveToOperator(entry);
-            return;
-        }
         TaskDraft free = freeTask(effect);
-        if (free != null) {
+        boolean isBookedByHand = free != null && !free.handOrder().isEmpty();
+        if (entry.isCorrection() && corrections.isClosed(effect) && !isBookedByHand) {
+            corrections.leaveToOperator(entry);
+        } else if (free != null) {
             takeKey(free, entry.account(), entry.key());
             book(free, entry);
         } else if (!route.isPassive && wants(effect)) {

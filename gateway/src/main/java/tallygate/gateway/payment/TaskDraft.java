@@ -98,6 +98,16 @@ final class TaskDraft {
         };
     }
 
+    /** The order on which a person has said that the receiver has the task's movement; empty if nobody has. */
+    String handOrder() {
+        if (!wasResolved()) {
+            return "";
+        }
+        return fact.isAdjustment()
+                ? fact.reference().order()
+                : info.ledger().byHand().order();
+    }
+
     /** Whether the receiver may have booked it, or an operator by hand. */
     boolean mayBeApplied() {
         return task.progress().isUncertain() || is(TaskStatus.SUCCESS) || is(TaskStatus.PROCESSING) || wasResolved();

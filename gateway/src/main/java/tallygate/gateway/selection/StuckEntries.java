@@ -119,6 +119,7 @@ public record StuckEntries(
     private Optional<Stuck> heldCopy(TaskRow task, EffectKey effect, Endpoint endpoint) {
         boolean isHeld = task.status() == TaskStatus.PENDING && task.waitReason() == WaitReason.HELD;
         if (!isHeld
+                || task.payment().ledger().byHand().isAsked()
                 || task.lastError().equals(HandBooking.HOLD)
                 || effect.sign() == 0
                 || payments.content(task.id()).filter(StuckEntries::isCopy).isEmpty()) {

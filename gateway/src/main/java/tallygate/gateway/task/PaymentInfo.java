@@ -49,12 +49,22 @@ public record PaymentInfo(
             long assignedAtMillis,
             OptionalLong reportedMinor,
             Announcement announcement,
-            boolean isOpeningFact) {
+            boolean isOpeningFact,
+            ByHand byHand) {
         public static final Ledger NONE = of("", PaymentFacts.FIRST_RANK, Announcement.NOTHING);
 
         public static Ledger of(String effect, int orderRank, Announcement announcement) {
             return new Ledger(
-                    effect, orderRank, Optional.empty(), "", "", 0, OptionalLong.empty(), announcement, false);
+                    effect,
+                    orderRank,
+                    Optional.empty(),
+                    "",
+                    "",
+                    0,
+                    OptionalLong.empty(),
+                    announcement,
+                    false,
+                    ByHand.NONE);
         }
 
         public static Ledger followUp(String effect, Optional<TaskId> sourceTask, String sourceEvent) {
@@ -67,7 +77,8 @@ public record PaymentInfo(
                     0,
                     OptionalLong.empty(),
                     Announcement.NOTHING,
-                    false);
+                    false,
+                    ByHand.NONE);
         }
 
         Ledger withEffect(String other) {
@@ -93,8 +104,34 @@ public record PaymentInfo(
                     assignedAtMillis,
                     reportedMinor,
                     announcement,
-                    isOpeningFact);
+                    isOpeningFact,
+                    byHand);
         }
+
+        Ledger with(ByHand other) {
+            return new Ledger(
+                    effect,
+                    orderRank,
+                    sourceTask,
+                    sourceEvent,
+                    assignedOrder,
+                    assignedAtMillis,
+                    reportedMinor,
+                    announcement,
+                    isOpeningFact,
+                    other);
+        }
+    }
+
+    /**
+     * What a task has to do with a hand booking.
+     *
+     * @param isAsked it was held until an operator says whether its movement is booked already
+     * @param order that of the hand booking which its movement has replaced
+     */
+    public record ByHand(boolean isAsked, String order) {
+        public static final ByHand NONE = new ByHand(false, "");
+        public static final ByHand ASKED = new ByHand(true, "");
     }
 
     /** The bits are stored in {@code async_task.payment_flags} and never change. Other classes read them through named methods. */
@@ -317,6 +354,10 @@ public record PaymentInfo(
 
     PaymentInfo asOpeningFact() {
         return with(ledger.asOpeningFact(true));
+    }
+
+    public PaymentInfo with(ByHand other) {
+        return with(ledger.with(other));
     }
 
     private PaymentInfo with(Ledger other) {

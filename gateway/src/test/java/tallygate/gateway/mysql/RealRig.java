@@ -20,6 +20,8 @@ public final class RealRig implements StoreRig, AutoCloseable {
             "async_task",
             "payment",
             "ledger_entry",
+            "hand_booking",
+            "hand_question",
             "task_probe",
             "callback_conflict",
             "task_attempt",

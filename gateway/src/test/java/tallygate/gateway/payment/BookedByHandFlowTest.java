@@ -6,6 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
 import java.util.OptionalLong;
@@ -22,6 +23,9 @@ import tallygate.gateway.discrepancy.DiscrepancyFinding;
 import tallygate.gateway.discrepancy.DiscrepancyMove;
 import tallygate.gateway.discrepancy.DiscrepancyStore;
 import tallygate.gateway.mysql.payment.LedgerDifferences;
+import tallygate.gateway.operations.AdjustmentTasks;
+import tallygate.gateway.operations.ApprovalStore;
+import tallygate.gateway.operations.OperatorAction;
 import tallygate.gateway.stepped.SteppedGateway;
 
 /** What a person has booked is not delivered again unasked, whichever references they typed. */
@@ -162,7 +166,7 @@ class BookedByHandFlowTest {
         assertThat(shop.open("booked-by-hand"))
                 .singleElement()
                 .asString()
-                .contains("100.00 EUR", "97.10 EUR", "amounts differ");
+                .contains("get -97.10 EUR on order A", "100.00 EUR is delivered on order A");
         shop.approved(
                 "ledger",
                 "void",
@@ -239,18 +243,107 @@ class BookedByHandFlowTest {
     }
 
     @Test
+    void theConsoleShowsBothSidesAndWhatEachAnswerDelivers() throws Exception {
+        adjust("paid --amount 97.10 --at 2026-01-31 --reference <b>7");
+        shop.checkout("A", 10_000);
+
+        assertThat(gateway.get("/discrepancies/" + gateway.number("SELECT id FROM discrepancy WHERE status = 0"))
+                        .body())
+                .containsSubsequence(
+                        "Booked by hand",
+                        "Reported by the provider",
+                        "97.10",
+                        "100.00",
+                        "2026-01-31",
+                        "&lt;b&gt;7",
+                        "pi_A")
+                .contains("The adjustment is voided", "Both count");
+        answerSame();
+        assertState(10_000, 10_000, 0);
+        assertThat(gateway.column(
+                        "SELECT CONCAT(answer, ' ', movement_effect, ' ', booking_effect) FROM hand_question"))
+                .containsExactly("SAME paid:pi_A paid:<b>7");
+    }
+
+    @Test
+    void anAnswerNeedsNeitherTheErrorTextNorItsTrigger() throws Exception {
+        adjust("paid --amount 10");
+        shop.checkout("A", 10_000);
+        gateway.execute("UPDATE async_task SET last_error = 'reworded'");
+        gateway.stores()
+                .discrepancies()
+                .move(
+                        gateway.number("SELECT id FROM discrepancy WHERE status = 0"),
+                        0,
+                        new DiscrepancyMove.Resolve("the same"),
+                        PERSON);
+        gateway.execute("UPDATE async_task SET link_due = NULL");
+        gateway.restart().advance(Duration.ofSeconds(5));
+
+        assertState(10_000, 10_000, 0);
+    }
+
+    @Test
+    void anEventThatCameUnderARevokedKeyStaysHeldWhenItsQuestionEnds() throws Exception {
+        Instant leaked = gateway.now();
+        long accepted = accept("refund-without-payment", "refunded:re_1", "A", 700);
+        shop.refund("A", "re_1", 700);
+        assertState(0, 0, 1);
+        gateway.stores()
+                .approvals(false, AdjustmentTasks.NONE)
+                .request(new OperatorAction.RevokeKey("shop", "key:leaked", leaked), PERSON, "leaked");
+        gateway.advance(Duration.ofSeconds(5));
+        move(accepted, new DiscrepancyMove.Reopen("not booked after all"));
+
+        assertThat(shop.open("booked-by-hand")).isEmpty();
+        assertThat(gateway.column("SELECT last_error FROM async_task WHERE status = 0 AND wait_reason = 5"))
+                .containsExactly("received under a revoked key");
+        assertThat(gateway.number("SELECT COUNT(*) FROM ledger_entry")).isZero();
+    }
+
+    @Test
+    void anAdjustmentIsNotEnteredIfItsWebhookCameBeforeTheApproval() throws Exception {
+        assertThat(gateway.command(
+                                "ledger adjust --endpoint shop --order A --currency EUR --kind paid --amount 100 --reference pi_A --reason late"
+                                        .split(" "))
+                        .exit())
+                .isZero();
+        shop.checkout("A", 10_000);
+
+        assertThat(shop.approvals().decide(gateway.number("SELECT id FROM approval"), true, PERSON, ""))
+                .isNotEqualTo(ApprovalStore.Outcome.DONE);
+        assertThat(gateway.number("SELECT COUNT(*) FROM hand_booking")).isZero();
+    }
+
+    @Test
+    void verifyNoticesLostHandBookings() throws Exception {
+        adjust("paid --amount 100 --payment pi_A");
+        long accepted = accept("refund-unknown", "refunded:re_1", "B", 700);
+        gateway.execute("DELETE FROM hand_booking");
+
+        assertThat(gateway.command("ledger", "verify").out())
+                .contains("hand_booking lacks adjustment", "lacks what discrepancy " + accepted);
+        shop.approved("ledger", "rebuild", "shop:pi_A");
+        move(accepted, new DiscrepancyMove.Reopen("lost"));
+        move(accepted, new DiscrepancyMove.Resolve("booked in the shop"));
+        shop.checkout("A", 10_000);
+        assertState(10_000, 10_000, 1);
+    }
+
+    @Test
     void theMigrationFindsWhatEarlierVersionsBookedByHand() throws Exception {
         adjust("paid --amount 100 --booked");
         adjust("refunded --amount 5 --reference T:RF1");
         accept("dispute-unknown", "charged-back:dp_1", "B", 700);
-        String rows = "SELECT CONCAT_WS(' ', reference, kind, account, task_id, order_id, amount_minor, currency,"
-                + " is_in_shop, state) FROM hand_booking";
+        String columns = "reference, kind, account, task_id, order_id, amount_minor, currency, is_in_shop, state";
+        String rows = "SELECT CONCAT_WS(' ', " + columns + ") FROM hand_booking";
         List<String> written = gateway.column(rows);
         gateway.execute("DELETE FROM hand_booking");
         for (String statement : Files.readString(Path.of("src/main/resources/db/migration/V43__hand_bookings.sql"))
                 .split(";\n")) {
             if (statement.contains("INSERT")) {
-                gateway.execute(statement);
+                gateway.execute(
+                        statement.replace("INTO hand_booking", "INTO hand_booking (" + columns + ", booked_at)"));
             }
         }
         assertThat(gateway.column(rows)).hasSize(3).isEqualTo(written);

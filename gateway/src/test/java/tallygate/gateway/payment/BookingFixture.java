@@ -12,6 +12,7 @@ import java.util.Objects;
 import java.util.Optional;
 import tallygate.callback.PaymentEvent;
 import tallygate.gateway.ledger.EffectKey;
+import tallygate.gateway.ledger.Fact;
 import tallygate.gateway.payment.PaymentTask.Booking;
 import tallygate.gateway.payment.PaymentTask.Trigger;
 import tallygate.gateway.payment.TaskChange.Action;
@@ -89,6 +90,7 @@ final class BookingFixture implements BookingContext {
 
     final Map<TaskId, Row> rows = new LinkedHashMap<>();
     final Map<String, Route> routes = new HashMap<>();
+    final HandFixture byHand = new HandFixture(this);
     Payment payment = Payment.EMPTY;
 
     private final Map<TaskId, String> names = new HashMap<>();
@@ -167,19 +169,23 @@ final class BookingFixture implements BookingContext {
     }
 
     private BookingResult plan() {
+        List<Fact> answered = byHand.bookings.isEmpty() ? List.of() : byHand.compare();
         List<PaymentTask> all = rows.values().stream().map(Row::read).toList();
         List<PaymentTask> due = all.stream()
                 .filter(task -> task.progress().trigger() != Trigger.NONE
                         || !payment.taskIds().contains(task.id()))
                 .toList();
         // Newest first, because the planner must not depend on the order in which rows are read.
-        var planner = new BookingPlanner(payment, due.reversed(), this, this::nextId);
-        return (planner.needsAllTasks() ? new BookingPlanner(payment, all.reversed(), this, this::nextId) : planner)
+        var planner = new BookingPlanner(payment, due.reversed(), answered, this, this::nextId);
+        return (planner.needsAllTasks()
+                        ? new BookingPlanner(payment, all.reversed(), answered, this, this::nextId)
+                        : planner)
                 .plan();
     }
 
     private void store(BookingResult result) {
         payment = result.payment();
+        result.findings().forEach(byHand::open);
         result.changes().forEach(this::apply);
         for (FollowUp followUp : result.followUps()) {
             Row row = insert("#" + ++followUps, followUp.task());

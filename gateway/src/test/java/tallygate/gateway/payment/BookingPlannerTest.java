@@ -14,8 +14,12 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** Plays the tables in the resource folder {@code booking}. docs/contributing/testing.md explains their notation. */
 class BookingPlannerTest {
     static List<Named<List<String>>> tables() throws IOException {
+        return read("events", "corrections", "verdicts", "upgrades");
+    }
+
+    static List<Named<List<String>>> read(String... files) throws IOException {
         List<Named<List<String>>> tables = new ArrayList<>();
-        for (String file : List.of("events", "corrections", "verdicts", "upgrades")) {
+        for (String file : files) {
             try (InputStream in = BookingPlannerTest.class.getResourceAsStream("booking/" + file + ".txt")) {
                 for (String table : new String(in.readAllBytes(), StandardCharsets.UTF_8).split("(\r?\n){2,}")) {
                     List<String> lines = table.lines().toList();

@@ -11,6 +11,8 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import tallygate.callback.PaymentEvent;
 import tallygate.callback.PaymentFacts;
+import tallygate.gateway.ledger.EffectKey;
+import tallygate.gateway.ledger.Fact;
 import tallygate.gateway.ledger.Report;
 import tallygate.gateway.payment.BookingFixture.Row;
 import tallygate.gateway.payment.PaymentTask.Trigger;
@@ -26,7 +28,7 @@ import tallygate.gateway.task.WaitReason;
 
 /** Runs the operations of a booking table. It plays the provider, the workers, the operator and the receivers. */
 final class BookingScript {
-    private final BookingFixture fixture = new BookingFixture();
+    final BookingFixture fixture = new BookingFixture();
     private final Map<String, Subscription> subscriptions = new TreeMap<>();
     private final Set<String> idempotencyKeys = new HashSet<>();
     /** By route and order. */
@@ -61,6 +63,8 @@ final class BookingScript {
                 case "route" -> configure(name, arguments);
                 case "remove" -> fixture.routes.remove(name);
                 case "event", "held", "recovered", "v0.1", "v0.2" -> receive(words.getFirst(), name, arguments);
+                case "adjust", "booked", "accept" -> bookByHand(words.getFirst(), name, arguments);
+                case "same" -> fixture.byHand.answerSame(fixture.row(name));
                 default -> change(words.getFirst(), fixture.row(name), arguments);
             }
         }
@@ -97,12 +101,36 @@ final class BookingScript {
                 .toList();
     }
 
-    private void receive(String how, String id, List<String> arguments) {
+    private EventRouting routing() {
         Map<String, Subscription> others = new TreeMap<>(subscriptions);
         Subscription main = others.remove("main");
-        var routing = new EventRouting(main, List.copyOf(others.values()), true, List.of(), Optional.empty());
+        return new EventRouting(main, List.copyOf(others.values()), true, List.of(), Optional.empty());
+    }
+
+    /** What is booked in the shop or accepted, the receivers have as it was typed. */
+    private void bookByHand(String how, String name, List<String> arguments) {
+        PaymentEvent event = event(Fact.ADJUSTMENT_PREFIX + name, arguments);
+        boolean isInShop = how.equals("booked") || how.equals("accept");
+        List<PaymentTask> tasks = new ArrayList<>();
+        if (!how.equals("accept")) {
+            var origin = new Origin(Flag.CAPTURED_FUNDS.bit(), "");
+            for (EventRouting.Routed routed : routing().route("shop", event, origin)) {
+                Row row = fixture.insert(
+                        tasks.isEmpty() ? name : name + "@" + routed.route(),
+                        fixture.newTask(routed).awaitingBooking());
+                row.trigger = Trigger.BOOKING_LANE;
+                tasks.add(row.read());
+            }
+        }
+        fixture.byHand.book(event, tasks, isInShop);
+        long minor = EffectKey.parse(event.effect().orElseThrow().key()).sign()
+                * event.amountMinor().orElseThrow();
+        received.values().forEach(orders -> orders.merge(event.bizId(), isInShop ? minor : 0, Long::sum));
+    }
+
+    private void receive(String how, String id, List<String> arguments) {
         Origin origin = how.equals("recovered") ? Origin.RECONSTRUCTED : Origin.SINGLE;
-        for (EventRouting.Routed routed : routing.route("shop", event(id, arguments), origin)) {
+        for (EventRouting.Routed routed : routing().route("shop", event(id, arguments), origin)) {
             String name = routed.payment().isOnAdditionalRoute() ? id + "@" + routed.route() : id;
             NewTask task = fixture.newTask(routed);
             switch (how) {
@@ -129,6 +157,8 @@ final class BookingScript {
             String[] option = word.split("=");
             switch (option[0]) {
                 case "basis" -> event.basis(PaymentFacts.Basis.valueOf(option[1]));
+                case "earliest" -> event.second(0);
+                case "total" -> event.basis(PaymentFacts.Basis.RUNNING_TOTAL);
                 case "reverses" -> event.reverses(option[1]);
                 case "rank" -> event.rank(Integer.parseInt(option[1]));
                 case "provisional" -> event.rank(PaymentFacts.PROVISIONAL_RANK);

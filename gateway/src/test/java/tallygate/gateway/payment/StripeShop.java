@@ -68,17 +68,20 @@ record StripeShop(SteppedGateway gateway) {
         var result = gateway.command(Stream.concat(Stream.of(words), Stream.of("--reason", "checked"))
                 .toArray(String[]::new));
         assertThat(result.exit()).as(result.err()).isZero();
-        var loaded =
-                (Loading.Loaded) GatewayConfig.parse(Files.readString(gateway.configFile()), Path.of("."), Map.of());
-        var ids = new TaskIds(900, 0, gateway.clock());
-        ApprovalStore approvals =
-                gateway.stores().approvals(true, EndpointFactory.adjustments(loaded::config, ids::next));
+        ApprovalStore approvals = approvals();
         long request = gateway.number("SELECT MAX(id) FROM approval");
         String shown = approvals.find(request).orElseThrow().effect().english();
         assertThat(approvals.decide(request, true, new Actor("approver", "test"), ""))
                 .isEqualTo(ApprovalStore.Outcome.DONE);
         gateway.advance(Duration.ofSeconds(4));
         return shown;
+    }
+
+    ApprovalStore approvals() throws IOException {
+        var loaded =
+                (Loading.Loaded) GatewayConfig.parse(Files.readString(gateway.configFile()), Path.of("."), Map.of());
+        var ids = new TaskIds(900, 0, gateway.clock());
+        return gateway.stores().approvals(true, EndpointFactory.adjustments(loaded::config, ids::next));
     }
 
     long net(String order) throws SQLException {

@@ -40,6 +40,8 @@ final class StoredSurface {
             "ledger.HandBooking$State",
             "ledger.OrderReference$Tier",
             "ledger.Report$Basis",
+            "payment.HandQuestion$Answer",
+            "payment.HandQuestion$Outcome",
             "payment.LedgerCheckStore$Scan",
             "payment.LedgerState",
             "selection.Decision",

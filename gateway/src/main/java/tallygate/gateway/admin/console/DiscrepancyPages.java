@@ -15,6 +15,7 @@ import tallygate.gateway.admin.console.view.Listing.Field;
 import tallygate.gateway.admin.console.view.Listing.Row;
 import tallygate.gateway.admin.console.view.PageContext;
 import tallygate.gateway.admin.console.view.PaymentWording;
+import tallygate.gateway.admin.console.view.QuestionView;
 import tallygate.gateway.admin.console.view.Views;
 import tallygate.gateway.admin.web.AdminRequest;
 import tallygate.gateway.admin.web.AdminResponse;
@@ -29,7 +30,12 @@ import tallygate.gateway.discrepancy.DiscrepancyStatus;
 import tallygate.gateway.discrepancy.DiscrepancyStore;
 import tallygate.gateway.discrepancy.Sentence;
 import tallygate.gateway.identity.Permission;
+import tallygate.gateway.payment.HandQuestion;
 import tallygate.gateway.payment.LedgerFindings;
+import tallygate.gateway.payment.LedgerStore;
+import tallygate.gateway.task.AdminStore;
+import tallygate.gateway.task.TaskId;
+import tallygate.gateway.task.TaskRow;
 
 /** Lists, assigns and resolves reconciliation discrepancies. */
 public final class DiscrepancyPages {
@@ -39,8 +45,12 @@ public final class DiscrepancyPages {
     private final Views views;
     private final DiscrepancyMoves moves;
     private final DiscrepancyStore store;
+    private final LedgerStore ledger;
+    private final AdminStore tasks;
 
-    public DiscrepancyPages(Views views, DiscrepancyMoves moves) {
+    public DiscrepancyPages(Views views, DiscrepancyMoves moves, LedgerStore ledger, AdminStore tasks) {
+        this.ledger = ledger;
+        this.tasks = tasks;
         this.views = views;
         this.moves = moves;
         this.store = moves.store();
@@ -153,6 +163,17 @@ public final class DiscrepancyPages {
         PageContext context = views.context(call);
         DiscrepancyRow discrepancy = find(call);
         DiscrepancyFinding finding = discrepancy.finding();
+        if (finding.kind().equals(LedgerFindings.BOOKED_BY_HAND)
+                && discrepancy.status() != DiscrepancyStatus.RESOLVED) {
+            Optional<HandQuestion> question = ledger.question(finding.source(), finding.reference());
+            if (question.isPresent()) {
+                Optional<TaskRow> waiting = finding.task().stream()
+                        .mapToObj(TaskId::new)
+                        .findFirst()
+                        .flatMap(tasks::find);
+                return views.table(call, QuestionView.of(context, discrepancy, question.get(), waiting));
+            }
+        }
         Listing list = new Listing(
                         context,
                         context.text("discrepancy.discrepancy-named", discrepancy.id()),

@@ -4,22 +4,19 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.sql.SQLException;
 import java.time.Instant;
-import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import tallygate.callback.EffectKind;
 import tallygate.gateway.discrepancy.Sentence;
 import tallygate.gateway.identity.Permission;
 import tallygate.gateway.json.PlainJson;
 import tallygate.gateway.ledger.EffectKey;
-import tallygate.gateway.ledger.Entry;
-import tallygate.gateway.ledger.EntryRules;
 import tallygate.gateway.ledger.HandBooking;
 import tallygate.gateway.ledger.Money;
-import tallygate.gateway.ledger.Report;
 import tallygate.gateway.mysql.approval.ActionHandler.Change;
 import tallygate.gateway.mysql.approval.ActionHandler.Proposal;
 import tallygate.gateway.mysql.encryption.PayloadCipher;
@@ -28,15 +25,16 @@ import tallygate.gateway.mysql.jdbc.JdbcSession;
 import tallygate.gateway.mysql.payment.HandBookings;
 import tallygate.gateway.mysql.payment.LedgerHistory;
 import tallygate.gateway.mysql.payment.MySqlLedgerStore;
-import tallygate.gateway.mysql.payment.WaitingTasks;
 import tallygate.gateway.mysql.reconcile.MySqlDiscrepancyStore;
 import tallygate.gateway.mysql.task.LaneIds;
 import tallygate.gateway.operations.AdjustmentTasks;
 import tallygate.gateway.operations.Approval;
 import tallygate.gateway.operations.OperatorAction.Adjust;
-import tallygate.gateway.payment.LedgerFindings;
+import tallygate.gateway.payment.AdjustmentPlanner;
+import tallygate.gateway.payment.HandActions;
+import tallygate.gateway.payment.HandQuestion;
 import tallygate.gateway.payment.Payment;
-import tallygate.gateway.payment.StoredEntry;
+import tallygate.gateway.payment.PaymentTask;
 import tallygate.gateway.task.EffectKeys;
 import tallygate.gateway.task.NewTask;
 import tallygate.gateway.task.TaskIds;
@@ -45,12 +43,8 @@ import tallygate.gateway.task.TaskIds;
 final class AdjustHandler extends ActionHandler<Adjust> {
     private static final String NAME = "ledger-adjust";
 
-    /**
-     * @param twin a standing entry that may be the same movement
-     * @param obstacle why the adjustment is refused
-     */
-    private record Plan(
-            List<NewTask> tasks, HandBooking booking, Optional<StoredEntry> twin, Optional<String> obstacle) {}
+    /** @param obstacle why the adjustment is refused */
+    private record Plan(List<NewTask> tasks, HandBooking booking, HandActions actions, Optional<String> obstacle) {}
 
     private final AdjustmentTasks tasks;
     private final LaneIds lanes;
@@ -70,7 +64,7 @@ final class AdjustHandler extends ActionHandler<Adjust> {
             throw refused(plan.obstacle().get());
         }
         List<String> routes = plan.tasks().stream()
-                .filter(task -> !task.payment().isIgnored() && !isLeftToOperator(action, task))
+                .filter(task -> AdjustmentPlanner.isDelivered(plan.booking(), PaymentTask.of(task)))
                 .map(NewTask::route)
                 .toList();
         var amount = new Money(action.kind().sign() * action.amountMinor(), action.currency());
@@ -84,9 +78,11 @@ final class AdjustHandler extends ActionHandler<Adjust> {
                         routes.isEmpty()
                                 ? Sentence.of("effect.adjust-undelivered")
                                 : Sentence.of("effect.adjust-delivered", String.join(", ", routes)));
-        if (plan.twin().isPresent()) {
-            summary = summary.append(
-                    Sentence.of("effect.adjust-waits", plan.twin().get().effectKey()));
+        if (!plan.actions().questions().isEmpty()) {
+            HandQuestion question = plan.actions().questions().getFirst();
+            summary = summary.append(Sentence.of(
+                    "effect.adjust-waits",
+                    question.account() + ":" + question.movement().effect()));
         } else if (plan.tasks().getFirst().payment().isRestored()) {
             summary = summary.append(
                     Sentence.of("effect.adjust-restores", plan.booking().effect()));
@@ -102,118 +98,66 @@ final class AdjustHandler extends ActionHandler<Adjust> {
         if (endpoint == null) {
             return Optional.empty();
         }
-        var typedEffect = new EffectKey(typed.kind().code(), typed.reference());
-        var amount = new Money(typed.amountMinor(), typed.currency());
-        Set<Payment> named = payments(session, endpoint, List.of(typedEffect.lookupKey(), typed.paymentId()));
-        Set<Payment> near = new LinkedHashSet<>(named);
-        near.addAll(payments(
-                session,
-                endpoint,
-                new HandBookings(session)
-                        .paymentsNear(typed.order(), typed.time(), typed.kind().sign() * typed.amountMinor())));
-
-        List<StoredEntry> standing = near.stream()
-                .flatMap(payment -> EntryRules.standing(payment.entries()).values().stream()
-                        .map(entry -> StoredEntry.of(payment, entry)))
-                .filter(entry -> !entry.isTest() && entry.amount().minor() != 0)
+        List<String> accounts = Stream.concat(
+                        Stream.of(endpoint.account()), endpoint.routing().formerAccounts().stream())
                 .toList();
-        Optional<StoredEntry> twin = standing.stream()
-                .filter(entry -> entry.effect().isSameKind(typedEffect)
-                        && (entry.amount().absolute().equals(amount)
-                                || HandBookings.mayInclude(near, entry, amount)
-                                || (typedEffect.collects() && entry.paymentId().equals(typed.paymentId()))))
-                .findFirst();
-        Optional<EffectKey> voided = near.stream()
-                .flatMap(payment -> payment.facts().stream()
-                        .filter(fact -> typed.isInShop()
-                                && twin.isEmpty()
-                                && fact.isVoided()
-                                && !fact.isAdjustment()
-                                && (named.contains(payment) || isOfOrder(payment, typed.order()))))
-                .flatMap(fact -> fact.report().stream())
-                .filter(report -> report.effect().isSameKind(typedEffect)
-                        && report.amount().equals(Optional.of(amount)))
-                .map(Report::effect)
-                .min(Comparator.comparing(effect -> !effect.equals(typedEffect)));
-        List<String> paid = standing.stream()
-                .filter(entry -> entry.effect().collects() && entry.order().equals(typed.order()))
-                .map(StoredEntry::paymentId)
-                .distinct()
-                .toList();
-        boolean joinsPayment = !typedEffect.collects() && typed.paymentId().isEmpty() && paid.size() == 1;
+        var table = new HandBookings(session);
+        HandBooking asTyped = booking(typed, tasks.of(typed, endpoint, false).getFirst());
+        Set<Payment> named = new LinkedHashSet<>();
+        for (String account : accounts) {
+            named.addAll(MySqlLedgerStore.payments(
+                            session, account, List.of(asTyped.effect().lookupKey(), typed.paymentId()))
+                    .values());
+        }
+        var planner = new AdjustmentPlanner(named, table.neighbours(asTyped, accounts));
+        Set<HandBooking> earlier = table.beside(asTyped);
+        String payment = asTyped.effect().collects() || !typed.paymentId().isEmpty()
+                ? typed.paymentId()
+                : planner.solePayment(typed.order());
+        Function<Optional<EffectKey>, Plan> restoring = restored -> {
+            var completed = new Adjust(
+                    typed.endpoint(),
+                    typed.order(),
+                    restored.flatMap(EffectKey::kind).orElse(typed.kind()),
+                    typed.amountMinor(),
+                    typed.currency(),
+                    typed.time(),
+                    payment,
+                    restored.map(EffectKey::reference).orElse(typed.reference()),
+                    typed.isInShop());
+            List<NewTask> routed = tasks.of(completed, endpoint, restored.isPresent());
+            HandBooking booking = booking(completed, routed.getFirst());
+            List<PaymentTask> unbooked = routed.stream()
+                    .map(task -> PaymentTask.of(task.awaitingBooking()))
+                    .toList();
+            return new Plan(
+                    routed,
+                    booking,
+                    planner.adjust(booking, unbooked, earlier),
+                    planner.obstacle(booking, restored.isPresent(), earlier));
+        };
+        Plan plain = restoring.apply(Optional.empty());
+        Optional<EffectKey> restored = planner.restored(asTyped);
+        return Optional.of(
+                restored.isPresent() && plain.actions().questions().isEmpty() ? restoring.apply(restored) : plain);
+    }
 
-        EffectKey effect = voided.orElse(typedEffect);
-        List<NewTask> routed = tasks.of(
-                new Adjust(
-                        typed.endpoint(),
-                        typed.order(),
-                        effect.kind().orElseThrow(),
-                        typed.amountMinor(),
-                        typed.currency(),
-                        typed.time(),
-                        joinsPayment ? paid.getFirst() : typed.paymentId(),
-                        effect.reference(),
-                        typed.isInShop()),
-                endpoint,
-                voided.isPresent());
-        NewTask main = routed.getFirst();
-        var booking = new HandBooking(
-                endpoint.account(),
+    private static HandBooking booking(Adjust action, NewTask main) {
+        return new HandBooking(
+                main.source(),
                 EffectKey.parse(EffectKeys.effect(main.effectKey())),
                 main.id().value(),
-                typed.order(),
-                amount,
-                typed.isInShop(),
+                action.order(),
+                new Money(action.amountMinor(), action.currency()),
+                action.time(),
+                action.isInShop(),
                 HandBooking.State.OPEN,
                 TaskIds.instantOf(main.id()));
-        return Optional.of(new Plan(routed, booking, twin, obstacle(named, booking, voided.isPresent())));
-    }
-
-    private static boolean isOfOrder(Payment payment, String order) {
-        return payment.entries().stream().anyMatch(entry -> entry.order().equals(order));
-    }
-
-    private static Set<Payment> payments(JdbcSession session, AdjustmentTasks.Target endpoint, List<String> keys)
-            throws SQLException {
-        Set<Payment> payments = new LinkedHashSet<>();
-        for (String account : Stream.concat(Stream.of(endpoint.account()), endpoint.routing().formerAccounts().stream())
-                .toList()) {
-            payments.addAll(MySqlLedgerStore.payments(session, account, keys).values());
-        }
-        return payments;
-    }
-
-    private static Optional<String> obstacle(Set<Payment> named, HandBooking booking, boolean restores) {
-        EffectKey effect = booking.effect();
-        for (Payment payment : named) {
-            if (!restores && payment.facts().stream().anyMatch(fact -> fact.reports(effect) && fact.isVoided())) {
-                return Optional.of(effect
-                        + " is voided; undo that instead, or enter its amount as booked if the receivers have it");
-            }
-            if (!restores
-                    && payment.entries().stream()
-                            .anyMatch(entry -> entry.effect().equals(effect))) {
-                return Optional.of("the ledger already has " + effect);
-            }
-            for (Entry entry : EntryRules.standing(payment.entries()).values()) {
-                if (!entry.order().isEmpty() && !entry.order().equals(booking.order())) {
-                    return Optional.of("the payment is booked on order " + entry.order());
-                }
-            }
-        }
-        return Optional.empty();
-    }
-
-    /** There is no request of the provider that {@code format: original} could forward. */
-    private static boolean isLeftToOperator(Adjust action, NewTask task) {
-        return !task.payment().isIgnored()
-                && (action.isInShop() || task.payment().forwardsOriginal());
     }
 
     @Override
     public Optional<Change> execute(JdbcSession session, Approved approved) throws SQLException {
         Adjust action = decode(approved);
-        LedgerHistory.excludeBookings(session);
         Plan plan = plan(session, action)
                 .filter(found -> found.obstacle().isEmpty())
                 .orElse(null);
@@ -221,20 +165,7 @@ final class AdjustHandler extends ActionHandler<Adjust> {
             return Optional.empty();
         }
         LedgerTaskInserts.insertEvents(session, plan.tasks(), lanes, cipher);
-        new HandBookings(session).save(plan.booking());
-        var holds = new WaitingTasks(session);
-        for (NewTask task : plan.tasks()) {
-            if (plan.twin().isPresent()) {
-                holds.hold(task.id());
-            } else if (isLeftToOperator(action, task)) {
-                holds.resolve(task.id(), approved.by(), approved.reason());
-            }
-        }
-        if (plan.twin().isPresent()) {
-            MySqlDiscrepancyStore.open(
-                    session,
-                    LedgerFindings.enteredBefore(plan.booking(), plan.twin().get()));
-        }
+        new HandBookings(session).write(plan.actions(), MySqlDiscrepancyStore.WRITER, approved.by(), approved.reason());
         return Optional.of(new Change("", "entered with task " + plan.booking().task()));
     }
 

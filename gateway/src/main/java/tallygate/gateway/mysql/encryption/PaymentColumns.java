@@ -17,6 +17,8 @@ import tallygate.signature.Header;
 
 /** Maps {@link PaymentInfo} to {@code payment_flags}, {@code payment_facts} and {@code payment_ref}. */
 public final class PaymentColumns {
+    private static final String HOLD_BY_HAND = "booked-by-hand";
+
     private PaymentColumns() {}
 
     public static byte @Nullable [] facts(PaymentInfo payment) {
@@ -49,6 +51,12 @@ public final class PaymentColumns {
         }
         if (ledger.isOpeningFact()) {
             lines.add(new Header("opening", "true"));
+        }
+        if (ledger.byHand().isAsked()) {
+            lines.add(new Header("hold", HOLD_BY_HAND));
+        }
+        if (!ledger.byHand().order().isEmpty()) {
+            lines.add(new Header("hand-order", ledger.byHand().order()));
         }
         return lines.isEmpty() ? null : RequestBytes.headers(lines);
     }
@@ -84,6 +92,8 @@ public final class PaymentColumns {
         Announcement announcement =
                 (flags & PaymentInfo.Flag.ANNOUNCES.bit()) == 0 ? Announcement.NOTHING : Announcement.UNKNOWN;
         boolean isOpeningFact = false;
+        boolean isAsked = false;
+        String handOrder = "";
         String[] source = {"", ""};
         String[] assigned = {"0", ""};
         for (Header line : RequestBytes.headers(RowValues.bytes(row, column + 1))) {
@@ -100,6 +110,8 @@ public final class PaymentColumns {
                 case "announces" -> announcement = Announcement.decode(line.value());
                 case "assigned" -> assigned = pair(line);
                 case "opening" -> isOpeningFact = true;
+                case "hold" -> isAsked = line.value().equals(HOLD_BY_HAND);
+                case "hand-order" -> handOrder = line.value();
                 default -> {
                     // Written by a newer version.
                 }
@@ -115,7 +127,8 @@ public final class PaymentColumns {
                 Long.parseLong(assigned[0]),
                 reported,
                 announcement,
-                isOpeningFact);
+                isOpeningFact,
+                new PaymentInfo.ByHand(isAsked, handOrder));
         return new PaymentInfo(flags, ids, reverses, uncaptured, batchId, formerAccounts, ledger);
     }
 

@@ -12,6 +12,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
@@ -19,6 +20,7 @@ import org.slf4j.LoggerFactory;
 import tallygate.callback.PaymentEvent;
 import tallygate.gateway.discrepancy.DiscrepancyFinding;
 import tallygate.gateway.discrepancy.DiscrepancyStore;
+import tallygate.gateway.ledger.Fact;
 import tallygate.gateway.ledger.HandBooking;
 import tallygate.gateway.mysql.encryption.CustomerDigests;
 import tallygate.gateway.mysql.encryption.PayloadCipher;
@@ -37,6 +39,7 @@ import tallygate.gateway.payment.LedgerFindings;
 import tallygate.gateway.payment.LedgerState;
 import tallygate.gateway.payment.Payment;
 import tallygate.gateway.payment.PaymentTask;
+import tallygate.gateway.payment.PlannedPayment;
 import tallygate.gateway.payment.TaskChange;
 import tallygate.gateway.task.StoreException;
 import tallygate.gateway.task.TaskId;
@@ -98,7 +101,9 @@ final class BookingTransaction {
     private final Map<TaskId, PaymentTask> tasks = new LinkedHashMap<>();
     private final EntryWriter entries = new EntryWriter();
     private final List<BookingResult> results = new ArrayList<>();
-    private final List<HandReview.Planned> booked = new ArrayList<>();
+    private final List<PlannedPayment> booked = new ArrayList<>();
+    private final Set<String> furtherKeys = new TreeSet<>();
+    private List<Fact> adjustments = List.of();
     private boolean hasReadTasks;
     private boolean readsAllTasks;
 
@@ -136,6 +141,20 @@ final class BookingTransaction {
                         "the payment of task " + task.id() + " is damaged; rebuild it first"));
     }
 
+    /**
+     * Also plans the payments of these hand bookings, whose tasks may all have expired.
+     *
+     * @param changed see {@link HandActions#adjustments}
+     */
+    BookingTransaction including(Collection<HandBooking> bookings, List<Fact> changed) {
+        bookings.stream()
+                .filter(HandBooking::isAdjustment)
+                .forEach(booking -> furtherKeys.add(
+                        PaymentRows.key(booking.account(), booking.effect().lookupKey())));
+        adjustments = changed;
+        return this;
+    }
+
     PaymentTaskRows taskRows() {
         hasReadTasks = true;
         return taskRows;
@@ -171,6 +190,7 @@ final class BookingTransaction {
             });
         }
         planWithAllTasks(incomplete);
+        planWithoutTasks(groups);
         return changes();
     }
 
@@ -198,7 +218,7 @@ final class BookingTransaction {
 
     private Collection<Group> groups() throws SQLException {
         Map<TaskId, List<String>> keys = new HashMap<>();
-        List<String> all = new ArrayList<>();
+        List<String> all = new ArrayList<>(furtherKeys);
         for (PaymentTask task : tasks.values()) {
             List<String> own = new ArrayList<>();
             for (String account : task.accounts()) {
@@ -237,7 +257,7 @@ final class BookingTransaction {
     }
 
     private BookingPlanner planner(Payment before, List<PaymentTask> own) {
-        return new BookingPlanner(before, own, context, newIds);
+        return new BookingPlanner(before, own, adjustments, context, newIds);
     }
 
     private void planWithAllTasks(List<Planned> incomplete) throws SQLException {
@@ -255,6 +275,36 @@ final class BookingTransaction {
             Group group = planned.group();
             isolated(group, () -> accept(new Planned(group, planned.before(), planner(planned.before(), group.tasks))));
         }
+    }
+
+    private void planWithoutTasks(Collection<Group> groups) {
+        for (String root : furtherKeys.stream()
+                .filter(payments::exists)
+                .map(payments::root)
+                .distinct()
+                .toList()) {
+            if (groups.stream().noneMatch(group -> group.keys.contains(root))) {
+                payments.intact(root).ifPresent(before -> {
+                    Payment after = before.withAdjustments(adjustments);
+                    if (!after.equals(before)) {
+                        payments.put(root, after);
+                        entries.add(
+                                before,
+                                after,
+                                providerOf(before.facts().getFirst().account()));
+                    }
+                    booked.add(new PlannedPayment(before, after, List.of()));
+                });
+            }
+        }
+    }
+
+    private String providerOf(String account) {
+        return tasks.values().stream()
+                .filter(task -> task.accounts().contains(account))
+                .map(task -> task.event().provider())
+                .findFirst()
+                .orElse("");
     }
 
     /** A payment that cannot be booked is set aside, so that it delays no other. */
@@ -292,21 +342,14 @@ final class BookingTransaction {
                 result.payment(),
                 group.tasks.getFirst().event().provider());
         results.add(result);
-        booked.add(new HandReview.Planned(planned.before(), result.payment(), group.tasks));
+        booked.add(new PlannedPayment(planned.before(), result.payment(), group.tasks));
     }
 
-    /** The planned payments that may have been booked by hand, each with what it may be. */
-    Map<HandReview.Planned, List<HandBooking>> suspects() throws SQLException {
-        Map<HandReview.Planned, List<HandBooking>> suspects = new LinkedHashMap<>();
-        new HandBookings(session)
-                .near(results.stream().map(BookingResult::payment).toList())
-                .ifPresent(near -> booked.stream()
-                        .filter(planned -> planned.needsReview(near))
-                        .forEach(planned -> suspects.put(planned, planned.ofAccount(near))));
-        return suspects;
+    List<PlannedPayment> planned() {
+        return booked;
     }
 
-    private List<TaskChange> changes() {
+    List<TaskChange> changes() {
         List<TaskChange> changes = new ArrayList<>();
         results.forEach(result -> changes.addAll(result.changes()));
         return changes;
@@ -322,7 +365,10 @@ final class BookingTransaction {
         CustomerDigests digests = tools.cipher().keys().customers();
         CustomerIndex.add(
                 session,
-                booked.stream().map(HandReview.Planned::tasks).toList(),
+                booked.stream()
+                        .map(PlannedPayment::tasks)
+                        .filter(own -> !own.isEmpty())
+                        .toList(),
                 task -> taskRows.customer(task.id())
                         .orElseGet(() -> digests.of(task.event().customer())));
         var updates = new TaskUpdates(session, tools.lanes(), tools.cipher());

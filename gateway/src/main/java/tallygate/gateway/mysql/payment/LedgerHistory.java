@@ -7,6 +7,7 @@ import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Collectors;
 import tallygate.callback.EffectKind;
 import tallygate.gateway.ledger.Report;
 import tallygate.gateway.mysql.jdbc.Batches;
@@ -79,14 +80,9 @@ public final class LedgerHistory {
         return state(session, STATE);
     }
 
-    /** Every booking begins with this shared lock, which {@link #excludeBookings} waits for. */
+    /** A node of version 0.5.0 waits for this shared lock before it books by hand. */
     static LedgerState beginBooking(JdbcSession session) throws SQLException {
         return state(session, STATE + " LOCK IN SHARE MODE");
-    }
-
-    /** Either a booking sees what this transaction books by hand, or this transaction sees that booking's entries. */
-    public static void excludeBookings(JdbcSession session) throws SQLException {
-        session.prepare(CURSOR + " FOR UPDATE").number();
     }
 
     /** @throws StoreException REFUSED while a node runs that would deliver and change payments without the ledger */
@@ -152,6 +148,19 @@ public final class LedgerHistory {
     /** The same, of any version. */
     static Set<TaskId> allRelated(JdbcSession session, Collection<PaymentTask> tasks) throws SQLException {
         return related(session, OF_ALL, tasks);
+    }
+
+    /** The tasks with the transaction ids of these, which include those of their events on other routes. */
+    static Set<TaskId> allOfEvents(JdbcSession session, Collection<PaymentTask> tasks) throws SQLException {
+        return find(
+                session,
+                OF_ALL,
+                tasks.stream().map(task -> task.event().account()).collect(Collectors.toSet()),
+                tasks.stream()
+                        .map(task -> task.event().transactionId())
+                        .filter(id -> !id.isEmpty())
+                        .toList(),
+                List.of());
     }
 
     /** The tasks of any version that name this key of a payment. */

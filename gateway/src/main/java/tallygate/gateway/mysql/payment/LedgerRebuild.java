@@ -12,11 +12,11 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import tallygate.gateway.ledger.Entry;
-import tallygate.gateway.ledger.EntryRules;
 import tallygate.gateway.ledger.HandBooking;
 import tallygate.gateway.mysql.jdbc.IdColumns;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
 import tallygate.gateway.payment.Payment;
+import tallygate.gateway.payment.PaymentCheck;
 import tallygate.gateway.payment.PaymentRebuilder;
 import tallygate.gateway.payment.PaymentTask;
 import tallygate.gateway.payment.RebuildPreview;
@@ -55,6 +55,12 @@ public final class LedgerRebuild {
         this.ledger = new LockedLedger(session, key, order);
         this.records = new PaymentRows(session, true);
         Payment record = findTasks();
+        // A typed reference can join two payments that no index leads from one to the other.
+        if (record.facts().isEmpty()
+                && tasks.values().stream().anyMatch(task -> task.fact().isAdjustment())) {
+            keys.addAll(records.searchPointers(ledger.key()));
+            record = findTasks();
+        }
         List<StoredEntry> rows =
                 ledger.rows(record, List.copyOf(tasks.values()), record.facts().isEmpty());
         if (record.facts().isEmpty() && tasks.isEmpty() && rows.isEmpty()) {
@@ -123,7 +129,7 @@ public final class LedgerRebuild {
             payment = new PaymentRebuilder(
                             record, own, List.copyOf(tasks.values()), PaymentTaskRows.expiredThrough(session))
                     .rebuild();
-            new HandBookings(session).near(List.of(payment)).orElse(Set.of()).forEach(this::keepOrder);
+            PaymentRebuilder.requireOrders(payment, new HandBookings(session).near(List.of(payment)));
             List<StoredEntry> after = StoredEntry.of(payment);
             List<Entry> due = payment.dueEntries().stream()
                     .filter(entry -> after.stream().noneMatch(row -> row.key().equals(entry.key())))
@@ -131,26 +137,6 @@ public final class LedgerRebuild {
             return new RebuildPreview(ledger.key(), rows, after, due, Optional.empty());
         } catch (PaymentRebuilder.Refusal e) {
             return new RebuildPreview(ledger.key(), rows, rows, List.of(), Optional.ofNullable(e.getMessage()));
-        }
-    }
-
-    /** No task tells that a movement was kept on the order on which a person had booked it. */
-    private void keepOrder(HandBooking booking) {
-        Entry entry = EntryRules.standing(payment.entries()).get(booking.effect());
-        boolean isKept = entry != null
-                && booking.isInShop()
-                && booking.is(entry.key())
-                && booking.account().equals(entry.account())
-                && booking.order().equals(entry.order());
-        if (isKept
-                && payment.dueEntries().stream()
-                        .anyMatch(due -> due.effect().equals(booking.effect())
-                                && !due.order().equals(booking.order()))) {
-            payment = payment.withDeliveredOrder(
-                    payment.facts().stream()
-                            .filter(fact -> fact.reports(booking.effect()))
-                            .toList(),
-                    booking.order());
         }
     }
 
@@ -178,6 +164,11 @@ public final class LedgerRebuild {
         writer.write(session, Instant.MAX);
         if (!payment.facts().isEmpty() || records.exists(ledger.key())) {
             writeRecord();
+        }
+        var bookings = new HandBookings(session);
+        for (HandBooking lost :
+                PaymentCheck.lostHandBookings(payment, bookings.ofAdjustments(List.of(payment)), tasks)) {
+            bookings.save(lost);
         }
         // Booking supplies what is still due, and takes up the events that the damage has held back.
         boolean hasDueEntries = !payment.dueEntries().isEmpty();

@@ -15,6 +15,7 @@ import java.util.SplittableRandom;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import tallygate.gateway.ledger.EffectKey;
+import tallygate.gateway.ledger.HandBooking;
 import tallygate.gateway.mysql.encryption.PaymentColumns;
 import tallygate.gateway.mysql.jdbc.IdColumns;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
@@ -105,8 +106,9 @@ final class LedgerScreen {
         }
         Set<StoredEntry> rows = EntryRows.byKey(session, wanted);
         PaymentCheck.Tasks tasks = PaymentTaskRows.forCheck(session, listed);
+        Set<HandBooking> bookings = new HandBookings(session).ofAdjustments(records.values());
         records.forEach((key, payment) -> {
-            if (!addsUp(payment, rowsOf(key).stream().filter(rows::contains).toList(), tasks)) {
+            if (!addsUp(payment, rowsOf(key).stream().filter(rows::contains).toList(), tasks, bookings)) {
                 suspect(key, "");
             }
         });
@@ -114,9 +116,12 @@ final class LedgerScreen {
         return this;
     }
 
-    private static boolean addsUp(Payment payment, List<StoredEntry> rows, PaymentCheck.Tasks tasks) {
+    private static boolean addsUp(
+            Payment payment, List<StoredEntry> rows, PaymentCheck.Tasks tasks, Set<HandBooking> bookings) {
         try {
-            return PaymentCheck.differences(payment, rows, tasks, List.of()).isEmpty();
+            return PaymentCheck.differences(payment, rows, tasks, List.of()).isEmpty()
+                    && PaymentCheck.lostHandBookings(payment, bookings, tasks.found())
+                            .isEmpty();
         } catch (RuntimeException _) {
             return false;
         }

@@ -4,6 +4,7 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import tallygate.gateway.discrepancy.Sentence;
@@ -54,8 +55,10 @@ final class LockedLedger {
 
     private Optional<Difference> check(Payment payment) throws SQLException {
         List<StoredEntry> rows = rows(payment, List.of(), false);
-        List<Sentence> details = PaymentCheck.differences(
-                payment, rows, PaymentTaskRows.forCheck(session, payment.taskIds()), unlisted(payment));
+        List<Sentence> details = new ArrayList<>(PaymentCheck.differences(
+                payment, rows, PaymentTaskRows.forCheck(session, payment.taskIds()), unlisted(payment)));
+        PaymentCheck.lostHandBookings(payment, new HandBookings(session).ofAdjustments(List.of(payment)), Map.of())
+                .forEach(lost -> details.add(Sentence.of("check.adjustment-lost", lost.id())));
         String named = !order.isEmpty() || payment.entries().isEmpty()
                 ? order
                 : payment.entries().getLast().order();

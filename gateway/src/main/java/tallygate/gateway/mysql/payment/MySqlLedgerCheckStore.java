@@ -81,8 +81,12 @@ public final class MySqlLedgerCheckStore implements LedgerCheckStore {
             page.append(pages.getLast());
         }
         VerifyCursor end = cursor.plus(page.rowSum, page.taskSum, page.position);
-        return new Verified(
-                page.payments, page.entries, differences(page), page.isLast ? end.nextStep() : Optional.of(end));
+        List<Difference> differences = differences(page);
+        if (cursor.step() == VerifyCursor.Step.PAYMENTS && page.isLast) {
+            differences.addAll(
+                    database.read("verify acceptances", session -> new HandBookings(session).lostAcceptances(period)));
+        }
+        return new Verified(page.payments, page.entries, differences, page.isLast ? end.nextStep() : Optional.of(end));
     }
 
     private LedgerScreen screen(VerifyCursor cursor, String start, Period period) {

@@ -18,6 +18,7 @@ import tallygate.gateway.mysql.jdbc.Row;
 import tallygate.gateway.mysql.jdbc.Transactor;
 import tallygate.gateway.mysql.task.LongIds;
 import tallygate.gateway.payment.Correction;
+import tallygate.gateway.payment.HandQuestion;
 import tallygate.gateway.payment.LedgerRow;
 import tallygate.gateway.payment.LedgerState;
 import tallygate.gateway.payment.LedgerStore;
@@ -161,6 +162,11 @@ public final class MySqlLedgerStore implements LedgerStore {
             }
         }
         return found;
+    }
+
+    @Override
+    public Optional<HandQuestion> question(String account, String reference) {
+        return database.read("find question", session -> new HandQuestions(session).find(account, reference));
     }
 
     /** The payments that have this id, in any account. */

@@ -2,7 +2,6 @@ package tallygate.gateway.mysql.payment;
 
 import java.sql.SQLException;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -34,7 +33,6 @@ public final class MySqlPaymentStore implements PaymentStore {
     private static final int BATCH_SIZE = 256;
     private static final int HISTORY_ROWS = 1_000;
     private static final int ATTEMPTS_MAX = 4;
-    private static final int REVIEWS_MAX = 50;
 
     /** The lower bound steps over the index entries of booked events that the server has not purged yet. */
     private static final String DUE = """
@@ -44,7 +42,9 @@ public final class MySqlPaymentStore implements PaymentStore {
           ORDER BY next_retry_time LIMIT %d)
         UNION
         (SELECT id FROM async_task FORCE INDEX (k_link) WHERE link_due <= UTC_TIMESTAMP(3) ORDER BY link_due LIMIT %2$d)
-        """.formatted(LaneIds.BOOKING, BATCH_SIZE);
+        UNION
+        (%3$s LIMIT %2$d)
+        """.formatted(LaneIds.BOOKING, BATCH_SIZE, HandQuestions.ANSWERED);
 
     private static final String ACCOUNT = "SELECT source FROM async_task WHERE id = ?";
     private static final String CLAIM_BATCH =
@@ -77,9 +77,6 @@ public final class MySqlPaymentStore implements PaymentStore {
             }
             var booking = new BookingTransaction(session, tools);
             List<TaskChange> changes = booking.plan(tasks, state != LedgerState.COMPLETE);
-            if (!booking.suspects().isEmpty()) {
-                throw new StoreException(StoreException.Kind.TRANSIENT, "a payment may have been booked by hand");
-            }
             Set<TaskId> leased = new HashSet<>();
             for (TaskChange change : changes) {
                 if (change.action() == TaskChange.Action.DELIVER && lease.test(change)) {
@@ -87,6 +84,7 @@ public final class MySqlPaymentStore implements PaymentStore {
                 }
             }
             booking.write(tools, new TaskUpdates.Leases(leased, owner, duration));
+            new HandComparison(session, tools, false).requireCompared(booking);
             return new Booked(changes, booking.hasFollowUps());
         });
     }
@@ -133,36 +131,13 @@ public final class MySqlPaymentStore implements PaymentStore {
         }
     }
 
-    @FunctionalInterface
-    private interface TaskReader {
-        List<PaymentTask> read(PaymentTaskRows rows) throws SQLException;
-    }
-
-    /** Plans again for as long as a {@link HandReview} changes tasks. */
-    private Booked book(JdbcSession session, TaskReader given, boolean mayHaveHistory) throws SQLException {
-        Set<TaskId> changed = new HashSet<>();
-        Set<String> answered = new HashSet<>();
-        for (int round = 0; round < REVIEWS_MAX; round++) {
-            var booking = new BookingTransaction(session, tools);
-            List<PaymentTask> tasks = new ArrayList<>(booking.taskRows().lock(changed));
-            tasks.addAll(given.read(booking.taskRows()));
-            List<TaskChange> changes = booking.plan(tasks, mayHaveHistory);
-            Set<TaskId> reviewed = new HashSet<>();
-            int answers = answered.size();
-            for (var suspect : booking.suspects().entrySet()) {
-                // An answer changes what the other payments are compared with.
-                if (answered.size() == answers) {
-                    reviewed.addAll(new HandReview(session, tools, suspect.getKey()).run(suspect.getValue(), answered));
-                }
-            }
-            if (reviewed.isEmpty()) {
-                booking.write(tools, TaskUpdates.Leases.NONE);
-                return new Booked(changes, booking.hasFollowUps());
-            }
-            changed.addAll(reviewed);
-        }
-        throw new StoreException(
-                StoreException.Kind.REFUSED, "too many answers about movements booked by hand at once");
+    private Booked book(JdbcSession session, HandComparison.TaskReader given, boolean mayHaveHistory)
+            throws SQLException {
+        var comparison = new HandComparison(session, tools, mayHaveHistory);
+        BookingTransaction booking = comparison.plan(given);
+        booking.write(tools, TaskUpdates.Leases.NONE);
+        comparison.requireCompared(booking);
+        return new Booked(booking.changes(), booking.hasFollowUps());
     }
 
     private void defer(TaskId task, String cause) {
@@ -189,7 +164,7 @@ public final class MySqlPaymentStore implements PaymentStore {
     public Optional<PaymentTask.Booking> bookAttempt(Lease lease, Optional<PaymentEvent> queried) {
         return retried(_ -> transaction(session -> {
             LedgerState state = LedgerHistory.beginBooking(session);
-            TaskReader own = rows -> rows.lockRows(List.of(lease.id())).stream()
+            HandComparison.TaskReader own = rows -> rows.lockRows(List.of(lease.id())).stream()
                     .filter(row -> row.progress().status() == TaskStatus.PROCESSING
                             && row.progress().epoch() == lease.epoch())
                     .map(row -> row.with(row.progress().asOwnAttempt(), queried))

@@ -33,6 +33,9 @@ final class PaymentRows {
             "SELECT id, payment_key, part_of, state FROM payment FORCE INDEX (uk_key) WHERE payment_key IN ((…))";
     private static final String PAGE =
             "SELECT id, payment_key, part_of, state FROM payment WHERE id > ? AND part_of IS NULL ORDER BY id LIMIT ?";
+    private static final String LAST_ID = "SELECT COALESCE(MAX(id), 0) FROM payment";
+    private static final String POINTERS = "SELECT payment_key FROM payment WHERE id > ? AND id <= ? AND part_of = ?";
+    private static final int SEARCH_PAGE = 50_000;
     private static final MultiRowSql READ = MultiRowSql.of(SELECT, "?");
     private static final MultiRowSql LOCK = MultiRowSql.of(SELECT + " ORDER BY payment_key FOR UPDATE", "?");
     private static final MultiRowSql INSERT = MultiRowSql.fineGrained(
@@ -99,6 +102,17 @@ final class PaymentRows {
     /** Reads the next rows that point to no other, and returns their ids. */
     List<Long> loadPage(long afterId, int limit) throws SQLException {
         return session.prepare(PAGE, afterId, limit).list(found -> keep(found).id());
+    }
+
+    /** The keys that point to this one. It reads the whole table, in pages. */
+    List<String> searchPointers(String root) throws SQLException {
+        List<String> keys = new ArrayList<>();
+        long last = session.prepare(LAST_ID).number();
+        for (long after = 0; after < last; after += SEARCH_PAGE) {
+            keys.addAll(session.prepare(POINTERS, after, after + SEARCH_PAGE, bytes(root))
+                    .list(row -> row.text("payment_key")));
+        }
+        return keys;
     }
 
     private Stored keep(Row found) throws SQLException {

@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.Set;
 import tallygate.callback.Customer;
 import tallygate.callback.PaymentEvent;
+import tallygate.gateway.ledger.HandBooking;
 import tallygate.gateway.mysql.encryption.CustomerDigests.Digests;
 import tallygate.gateway.mysql.encryption.PaymentColumns;
 import tallygate.gateway.mysql.jdbc.Batches;
@@ -43,7 +44,7 @@ final class PaymentTaskRows {
                t.provider_txn_id, t.amount_minor, t.currency, COALESCE(t.occurred_at, t.created_at) AS event_time,
                t.effect_key, t.effect_of, t.status, t.wait_reason, t.lease_epoch, t.attempts, t.overlong,
                t.payment_flags, t.payment_facts, t.customer, t.link_due IS NOT NULL AS needs_recheck,
-               t.last_error LIKE '%s%%' AS was_deferred,
+               t.last_error LIKE '%s%%' AS was_deferred, t.last_error <=> '%s' AS has_earlier_hold,
                TIMESTAMPDIFF(MICROSECOND, t.created_at, UTC_TIMESTAMP(3)) AS age,
                (SELECT c.effect_key FROM async_task c WHERE c.id = t.effect_of) AS carrier_key,
                (SELECT c.overlong FROM async_task c WHERE c.id = t.effect_of) AS carrier_overlong,
@@ -58,7 +59,7 @@ final class PaymentTaskRows {
           FROM async_task t FORCE INDEX (PRIMARY)
          WHERE t.id IN ((…))
          ORDER BY t.id
-        """.formatted(BookingTransaction.DEFERRED);
+        """.formatted(BookingTransaction.DEFERRED, HandBooking.HOLD);
 
     private static final MultiRowSql READ = MultiRowSql.of(SELECT, "?");
     private static final MultiRowSql LOCK = MultiRowSql.of(SELECT + " FOR UPDATE", "?");
@@ -198,6 +199,9 @@ final class PaymentTaskRows {
     private static Locked parse(Row row) throws SQLException {
 
         PaymentInfo info = PaymentColumns.read(row);
+        if (row.getBoolean("has_earlier_hold")) {
+            info = info.with(PaymentInfo.ByHand.ASKED);
+        }
 
         TaskStatus status = TaskStatus.of(row.getInt("status"));
         Trigger trigger = row.getInt("lane") == LaneIds.BOOKING && status == TaskStatus.PENDING

@@ -15,16 +15,22 @@ import tallygate.gateway.discrepancy.DiscrepancyQuery;
 import tallygate.gateway.discrepancy.DiscrepancyRow;
 import tallygate.gateway.discrepancy.DiscrepancyStatus;
 import tallygate.gateway.discrepancy.DiscrepancyStore;
+import tallygate.gateway.ledger.HandBooking;
 import tallygate.gateway.mysql.audit.AuditSql;
 import tallygate.gateway.mysql.jdbc.IdColumns;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
 import tallygate.gateway.mysql.jdbc.Params;
 import tallygate.gateway.mysql.jdbc.TextColumns;
 import tallygate.gateway.mysql.jdbc.Transactor;
+import tallygate.gateway.mysql.payment.DiscrepancyWriter;
 import tallygate.gateway.mysql.payment.HandBookings;
+import tallygate.gateway.payment.AdjustmentPlanner;
 
 /** Stores discrepancies. Each transition commits together with its audit entry. */
 public final class MySqlDiscrepancyStore implements DiscrepancyStore {
+
+    public static final DiscrepancyWriter WRITER =
+            new DiscrepancyWriter(MySqlDiscrepancyStore::open, MySqlDiscrepancyStore::explain);
 
     private final Transactor transactor;
 
@@ -89,7 +95,7 @@ public final class MySqlDiscrepancyStore implements DiscrepancyStore {
 
     @Override
     public Moved move(long id, int seenVersion, DiscrepancyMove move, Actor actor) {
-        return transactor.transaction("change discrepancy", session -> {
+        Moved moved = transactor.transaction("change discrepancy", session -> {
             Optional<DiscrepancyRow> seen = find(session, id);
             if (seen.isEmpty()) {
                 return new Moved.Missing();
@@ -102,6 +108,14 @@ public final class MySqlDiscrepancyStore implements DiscrepancyStore {
                     move,
                     actor);
         });
+        if (moved instanceof Moved.Made(DiscrepancyRow after) && after.isAccepted()) {
+            AdjustmentPlanner.acceptance(after)
+                    .ifPresent(accepted -> transactor.transaction("compare acceptance", session -> {
+                        new HandBookings(session).compare(accepted, true, WRITER);
+                        return accepted;
+                    }));
+        }
+        return moved;
     }
 
     private static Moved moved(JdbcSession session, DiscrepancyRow before, int seen, DiscrepancyMove move, Actor actor)
@@ -115,8 +129,11 @@ public final class MySqlDiscrepancyStore implements DiscrepancyStore {
                     changed + " rows of discrepancy " + before.id() + " changed under its lock, rolled back");
         }
         DiscrepancyRow after = audit(session, actor, move, before);
-        if (after.isAccepted() != before.isAccepted()) {
-            new HandBookings(session).decided(after, MySqlDiscrepancyStore::open);
+        Optional<HandBooking> acceptance = AdjustmentPlanner.acceptance(after);
+        if (acceptance.isPresent() && after.isAccepted() != before.isAccepted()) {
+            var bookings = new HandBookings(session);
+            bookings.save(acceptance.get());
+            bookings.compare(acceptance.get(), false, WRITER);
         }
         return new Moved.Made(after);
     }

@@ -25,6 +25,9 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import tallygate.callback.EffectKind;
 import tallygate.callback.PaymentEvent;
 import tallygate.callback.PaymentFacts;
 import tallygate.callback.PaymentFacts.Basis;
@@ -32,8 +35,11 @@ import tallygate.gateway.audit.Actor;
 import tallygate.gateway.mysql.MySqlStores;
 import tallygate.gateway.mysql.RealRig;
 import tallygate.gateway.mysql.TestDatabases;
+import tallygate.gateway.mysql.task.LaneIds;
+import tallygate.gateway.operations.AdjustmentTasks;
 import tallygate.gateway.operations.Approval;
 import tallygate.gateway.operations.ApprovalStore;
+import tallygate.gateway.operations.OperatorAction;
 import tallygate.gateway.operations.OperatorAction.AssignOrder;
 import tallygate.gateway.operations.OperatorAction.ReleaseTasks;
 import tallygate.gateway.operations.OperatorAction.VoidEvent;
@@ -51,6 +57,7 @@ import tallygate.gateway.task.IntakeStore;
 import tallygate.gateway.task.LastOutcome;
 import tallygate.gateway.task.LeasedTask;
 import tallygate.gateway.task.NewTask;
+import tallygate.gateway.task.PaymentInfo;
 import tallygate.gateway.task.StateChange;
 import tallygate.gateway.task.StoreException;
 import tallygate.gateway.task.TaskId;
@@ -121,6 +128,57 @@ class BookingTest {
         assertThat(statements)
                 .as("one more discards the summaries of their hours")
                 .hasValue(8);
+    }
+
+    private void adjust(String order) {
+        var endpoint = new AdjustmentTasks.Target("shop", "stripe", EventRouting.to("orders", false, false));
+        rig.stores()
+                .approvals(false, new AdjustmentTasks(_ -> Optional.of(endpoint), rig.ids()::next))
+                .request(
+                        new OperatorAction.Adjust(
+                                "shop", order, EffectKind.PAID, 100, "EUR", Instant.now(), "", "", false),
+                        OPERATOR,
+                        "late");
+    }
+
+    private void bookLane() {
+        rig.execute("UPDATE async_task SET next_retry_time = UTC_TIMESTAMP(3) WHERE wait_reason = 0 AND lane = "
+                + LaneIds.BOOKING);
+        payments.book(payments.due(Duration.ofDays(1)));
+    }
+
+    /** The adjustment runs on the booking's own thread, so it would time out if it waited for that. */
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1, 2, 3, 4, 5, 6, 7, 8, 9})
+    void anAdjustmentAtAnyStatementOfABookingNeitherWaitsNorIsMissed(int statement) {
+        book(event("first", "authorised:first", 0).ids("first").order("B"));
+        deliverAll();
+        TaskId paid = store(event("paid", "paid:p", 100).ids("p").order("A")).id();
+        var left = new AtomicInteger(statement);
+        observed(() -> {
+                    if (left.getAndDecrement() == 0) {
+                        adjust("A");
+                    }
+                })
+                .book(List.of(paid));
+        bookLane();
+
+        assertThat(deliverAll()).containsExactly("100 on A");
+        assertThat(rig.number("SELECT COUNT(*) FROM hand_question WHERE answer = 'NONE'"))
+                .isOne();
+    }
+
+    @Test
+    void anEarlierVersionsAttemptWhoseLeaseHasExpiredMayHaveBeenApplied() {
+        TaskId paid = store(event("paid", "paid:p", 100).ids("p").order("A")).id();
+        payments.book(List.of(paid));
+        rig.work().claim(WorkStore.Scan.DUE, Set.of("orders"), 1, 1, LEASE, true);
+        rig.execute("UPDATE async_task SET next_retry_time = UTC_TIMESTAMP(3), payment_flags = payment_flags & ~"
+                + PaymentInfo.Flag.LEDGER.bit());
+
+        assertThat(rig.work().claim(WorkStore.Scan.EXPIRED, Set.of("orders"), 1, 1, LEASE, true))
+                .isEmpty();
+        assertThat(rig.row(paid).lastOutcome()).isEqualTo(LastOutcome.UNKNOWN);
     }
 
     @Test

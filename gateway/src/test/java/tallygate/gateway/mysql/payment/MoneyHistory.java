@@ -2,6 +2,7 @@ package tallygate.gateway.mysql.payment;
 
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.function.Predicate;
@@ -55,7 +56,13 @@ record MoneyHistory(SimulatedPayment payment, SimulatedRoutes routes, List<Step>
         /** The shop books a real movement by hand, and its discrepancy is accepted. */
         ACCEPT(0),
         /** An operator says whether an event is what was booked by hand. */
-        ANSWER(0);
+        ANSWER(0),
+        /** Any movement is booked by hand, mostly with a wrong order, amount, date or reference. */
+        MISTYPE(0),
+        /** A mistyped adjustment is assigned, or voided and entered again. */
+        CORRECT(0),
+        /** The webhooks of an adjusted movement get lost. */
+        LOSE(0);
 
         private final int weight;
 
@@ -72,7 +79,7 @@ record MoneyHistory(SimulatedPayment payment, SimulatedRoutes routes, List<Step>
     static MoneyHistory of(long seed) {
         var random = new SplittableRandom(seed);
         // Each run does without some acts, so that the others meet more often.
-        List<Act> acts = Stream.of(Act.values())
+        List<Act> acts = EnumSet.range(Act.SEND, Act.ANSWER).stream()
                 .filter(act -> act.weight > 3 || random.nextInt(3) > 0)
                 .flatMap(act -> Collections.nCopies(act.weight, act).stream())
                 .toList();
@@ -103,8 +110,12 @@ record MoneyHistory(SimulatedPayment payment, SimulatedRoutes routes, List<Step>
                 Act.CRASH,
                 Act.REBUILD,
                 Act.DUMP,
-                Act.ADJUST,
-                Act.ADJUST,
+                Act.MISTYPE,
+                Act.MISTYPE,
+                Act.MISTYPE,
+                Act.MISTYPE,
+                Act.CORRECT,
+                Act.LOSE,
                 Act.ADJUST,
                 Act.ACCEPT,
                 Act.ANSWER,

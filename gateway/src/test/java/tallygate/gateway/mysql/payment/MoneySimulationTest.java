@@ -8,12 +8,14 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import tallygate.gateway.mysql.RealRig;
 import tallygate.gateway.mysql.TestDatabases;
 
@@ -29,6 +31,13 @@ class MoneySimulationTest {
             Math.max(1, Integer.getInteger("sim.histories", System.getProperty("money.seed") == null ? 300 : 0) / 15);
 
     private final RealRig rig = new RealRig(TestDatabases.embedded());
+
+    private int refusedRebuilds;
+
+    @BeforeEach
+    void reset() {
+        refusedRebuilds = 0;
+    }
 
     @AfterAll
     void close() {
@@ -67,6 +76,16 @@ class MoneySimulationTest {
                 }
             }
         }
+        assertThat(refusedRebuilds)
+                .as("histories in which a rebuild was refused")
+                .isLessThanOrEqualTo(1 + count / 40);
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {7_300_167, 7_300_933, 7_300_056, 7_300_717})
+    void aRebuildIsRefusedWhereItCouldBeWrong(long seed) throws SQLException {
+        playSeeds(seed, 1);
+        assertThat(refusedRebuilds).isOne();
     }
 
     /** Histories that few seeds reach. */
@@ -126,6 +145,13 @@ class MoneySimulationTest {
         the webhook of an adjustment that waits for a running total | RUNNING_TOTALS | HTTP | true | SEND 608619, SEND 1, ADJUST 571120, BOOK_DUE, SEND 1
         the same before the total has an order | RUNNING_TOTALS | HTTP | true | SEND 608619, ADJUST 571120
         an accepted payment for a cart, and a lost record | CHECKOUT | HTTP | false | ACCEPT 458285, SEND 208643, ANSWER 949292, REBUILD
+        a booked payment with its reference, and the cart first | CHECKOUT | HTTP | false | ADJUST 294148, SEND 1037510, ADJUST 770447, RESPOND 980159, ANSWER 601858, CRASH 920122, ADJUST 485932, BOOK_DUE 207911, ADJUST 637770, CRASH 991861, BOOK_QUEUE 876872, CRASH 119734, CRASH 32861, ADJUST 893199, REBUILD 1012117, SEND_UNBOOKED 196523, DELIVER_ALL 725366, BOOK_AND_FAIL 96265
+        an adjustment and two totals | RUNNING_TOTALS | HTTP | true | DUMP, CLAIM 640566, ADJUST 562366, SEND 376397, SEND 688241, BOOK_DUE, CLAIM 631250, ANSWER 631045, SEND 409745, ANSWER 33133, RESPOND 129441, ANSWER 340717, ANSWER 127453, CLAIM 5705, ANSWER 421998, CLAIM 453523, ADJUST 144014, REBUILD 533575
+        a lost record of payments that a reference has joined | RUNNING_TOTALS | HTTP | false | MISTYPE 775969, DELIVER_ALL, MISTYPE 22836, SEND 415567, SEND_UNBOOKED 102981, MISTYPE 894869, REBUILD 323463
+        a capture gives a payment the adjusted amount | PARTIAL_CAPTURE | HTTP | false | SEND_UNBOOKED 661170, BOOK_DUE, MISTYPE 869840, DELIVER_ALL
+        a refund fails before it is adjusted | CHECKOUT | HTTP | false | SEND 715993, MISTYPE 819969, BOOK_DUE, LOSE 806806
+        a refund is adjusted under the next one's reference | RUNNING_TOTALS | HTTP | false | MISTYPE 145749
+        a refund has no order, then a cart, then the adjusted one | CHECKOUT | HTTP | false | SEND_UNBOOKED 954855, ACCEPT 843747, SEND 23784, MISTYPE 777284, SEND 194808
         a lost record of a reversal whose target was voided | FAILED_CAPTURE | NARROW | true | SEND 116895, SEND 912629, VOID 546646, REBUILD 44453
         """)
     void soDoTheseHistories(
@@ -136,6 +162,7 @@ class MoneySimulationTest {
             assertThat(failure(sql, MoneyHistory.of(payment, route, hasAdditional, steps)))
                     .as(name)
                     .isEmpty();
+            assertThat(refusedRebuilds).as("refused rebuilds").isZero();
         }
     }
 
@@ -144,6 +171,7 @@ class MoneySimulationTest {
         var world = new MoneyWorld(rig, sql, history);
         try {
             world.play(history.steps());
+            refusedRebuilds += world.wasRebuildRefused() ? 1 : 0;
             return Optional.empty();
         } catch (AssertionError | RuntimeException e) {
             return Optional.of(String.join("\n", world.log()) + "\n" + e);

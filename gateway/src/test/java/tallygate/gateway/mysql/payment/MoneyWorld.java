@@ -116,6 +116,7 @@ final class MoneyWorld {
     private boolean isCorrected;
     private boolean hasExpired;
     private boolean wasRebuilt;
+    private boolean wasRebuildRefused;
     private boolean wasAdditionalRemoved;
     private long lastChecked;
 
@@ -145,11 +146,16 @@ final class MoneyWorld {
                 "discrepancy",
                 "key_revocation",
                 "node",
-                "hand_booking")) {
+                "hand_booking",
+                "hand_question")) {
             execute("DELETE FROM " + table);
         }
         execute("UPDATE ledger_history SET last_task_id = 0, is_complete = TRUE");
         dump();
+    }
+
+    boolean wasRebuildRefused() {
+        return wasRebuildRefused;
     }
 
     List<String> log() {
@@ -206,6 +212,9 @@ final class MoneyWorld {
             case DUMP -> done(this::dump);
             case ADJUST -> bookkeeper.book(choice, true);
             case ACCEPT -> bookkeeper.book(choice, false);
+            case MISTYPE -> bookkeeper.bookCarelessly(choice, sent);
+            case CORRECT -> bookkeeper.correct(choice, this::bookDue);
+            case LOSE -> bookkeeper.loseWebhooks(choice, sent);
             case ANSWER -> answer(choice);
         };
     }
@@ -228,6 +237,9 @@ final class MoneyWorld {
 
     /** An event that comes again after its task has expired is too old, and is held. */
     private String send(PaymentEvent event, boolean isHeld) {
+        if (bookkeeper.isLost(event.eventId())) {
+            return "";
+        }
         boolean isRepeated = !sent.add(event.eventId());
         if (isRepeated && event.equals(SimulatedPayment.FORGED)) {
             return "";
@@ -394,7 +406,18 @@ final class MoneyWorld {
         }
         Map<String, Long> before = orders(ledger(), _ -> true);
         List<String> payments = column("SELECT payment_key FROM payment WHERE state IS NOT NULL");
+        copyLedger("intact");
         Stream.of(damage.split("; ")).forEach(this::execute);
+        if (payments.stream()
+                .anyMatch(key -> check.previewRebuild(key, "").refusal().isPresent())) {
+            // The operator restores the tables from a backup instead.
+            Stream.of((OLDER_RECORD + "; " + OLDER_ROWS)
+                            .replace("dumped", "intact")
+                            .split("; "))
+                    .forEach(this::execute);
+            wasRebuildRefused = true;
+            return "refused after " + damage;
+        }
         payments.forEach(key -> approvals.request(new OperatorAction.RebuildPayment(key, ""), OPERATOR, "damaged"));
         bookDue();
         assertThat(orders(ledger(), _ -> true))
@@ -428,10 +451,14 @@ final class MoneyWorld {
     }
 
     private void dump() {
+        copyLedger("dumped");
+    }
+
+    private void copyLedger(String prefix) {
         for (String table : List.of("payment", "ledger_entry")) {
-            execute("CREATE TEMPORARY TABLE IF NOT EXISTS dumped_%1$s LIKE %1$s".formatted(table));
-            execute("DELETE FROM dumped_" + table);
-            execute("INSERT INTO dumped_%1$s SELECT * FROM %1$s".formatted(table));
+            execute("CREATE TEMPORARY TABLE IF NOT EXISTS %1$s_%2$s LIKE %2$s".formatted(prefix, table));
+            execute("DELETE FROM %s_%s".formatted(prefix, table));
+            execute("INSERT INTO %1$s_%2$s SELECT * FROM %2$s".formatted(prefix, table));
         }
     }
 
@@ -543,6 +570,7 @@ final class MoneyWorld {
     }
 
     private void clearUp() {
+        log.addAll(bookkeeper.correctWhatOnlyItCanFind(this::bookDue));
         payment.events().stream()
                 .filter(event -> !sent.contains(event.eventId()))
                 .forEach(event -> send(event, false));
@@ -569,6 +597,7 @@ final class MoneyWorld {
         deliverAll();
         checkStep();
         bookResolved();
+        bookkeeper.compareReceivers(ledger());
         bookWhatDiscrepanciesName();
     }
 

@@ -25,12 +25,7 @@ record ObservedBookings(RealRig rig, BookingContext context) {
         Transactor plain = transactor(() -> {});
         var cipher = new PayloadCipher(new PayloadKeys(WrappingKeys.NONE, plain));
         return new MySqlPaymentStore(
-                watched,
-                new DiscrepancyWriter(MySqlDiscrepancyStore::open, MySqlDiscrepancyStore::explain),
-                new LaneIds(plain),
-                cipher,
-                context,
-                rig.ids()::next);
+                watched, MySqlDiscrepancyStore.WRITER, new LaneIds(plain), cipher, context, rig.ids()::next);
     }
 
     private Transactor transactor(Runnable observer) {

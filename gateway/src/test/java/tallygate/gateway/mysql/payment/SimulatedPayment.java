@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Set;
 import tallygate.callback.PaymentEvent;
 import tallygate.callback.PaymentFacts.Basis;
+import tallygate.gateway.ledger.EffectKey;
 import tallygate.gateway.payment.EventBuilder;
 
 /** The provider's side of the simulation: one payment's events, and what they really amount to. */
@@ -99,6 +100,89 @@ enum SimulatedPayment {
 
     List<PaymentEvent> events() {
         return List.copyOf(events.values());
+    }
+
+    /**
+     * A movement as the provider's dashboard shows it.
+     *
+     * @param isPlain it neither fails later nor depends on another one
+     * @param events those that report it
+     */
+    record RealMovement(EffectKey effect, long minor, boolean isPlain, Set<String> events) {
+        RealMovement(String effect, long minor, boolean isPlain, String... events) {
+            this(EffectKey.parse(effect), minor, isPlain, Set.of(events));
+        }
+    }
+
+    List<RealMovement> realMovements() {
+        return switch (this) {
+            case CHECKOUT ->
+                List.of(
+                        new RealMovement("paid:pay_1", 9000, true, "charge", "session", "intent"),
+                        new RealMovement("refunded:1", 700, true, "refund-1", "refund-1-updated"),
+                        new RealMovement("refunded:2", 50, false, "refund-2"));
+            case RUNNING_TOTALS ->
+                List.of(
+                        new RealMovement("paid:pay_1", 10_000, true, "paid"),
+                        new RealMovement("refunded:1", 1000, true, "total-1"),
+                        new RealMovement("refunded:2", 2000, false, "total-2"),
+                        new RealMovement("refunded:3", 3000, false, "total-3"));
+            case PARTIAL_CAPTURE ->
+                List.of(
+                        new RealMovement("paid:pay_1", 5000, false, "authorised", "capture"),
+                        new RealMovement("refunded:1", 400, true, "refund"));
+            case FAILED_CAPTURE ->
+                List.of(
+                        new RealMovement("captured:c1", 3000, true, "capture-1"),
+                        new RealMovement("captured:c2", 1400, false, "capture-2"));
+            case TWO_STAGES ->
+                List.of(
+                        new RealMovement("paid:pay_1", 2500, true, "captured", "settled"),
+                        new RealMovement("charged-back:1", 2500, true, "chargeback"));
+        };
+    }
+
+    /** Whether the reported movement is the real one, undoes it, or is a running total whose increase includes it. */
+    boolean covers(EffectKey reported, long minor, RealMovement real) {
+        if (!isSameFamily(reported, real.effect())) {
+            return false;
+        }
+        if (reported.reference().equals(real.effect().reference())) {
+            return true;
+        }
+        if (reported.collects()) {
+            return this != FAILED_CAPTURE;
+        }
+        return this == RUNNING_TOTALS
+                && total(real.effect()) <= total(reported)
+                && total(real.effect()) > total(reported) - minor;
+    }
+
+    private long total(EffectKey refund) {
+        return events.get("total-" + refund.reference()).amountMinor().orElseThrow();
+    }
+
+    boolean mayHaveReported(Set<String> sent, RealMovement real) {
+        return sent.stream()
+                .map(events::get)
+                .anyMatch(event -> covers(
+                        EffectKey.parse(event.effect().orElseThrow().key()),
+                        event.amountMinor().orElseThrow(),
+                        real));
+    }
+
+    /** Payments, refunds and disputes, each with their reversals. */
+    static boolean isSameFamily(EffectKey one, EffectKey other) {
+        return family(one).equals(family(other));
+    }
+
+    private static String family(EffectKey effect) {
+        return switch (effect.kind().orElseThrow()) {
+            case AUTHORISED -> "none";
+            case PAID, CAPTURED, PAYMENT_REVERSED -> "payment";
+            case REFUNDED, REFUND_REVERSED -> "refund";
+            case CHARGED_BACK, CHARGEBACK_REVERSED -> "dispute";
+        };
     }
 
     String movementOf(String eventId) {

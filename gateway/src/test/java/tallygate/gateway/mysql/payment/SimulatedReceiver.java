@@ -13,6 +13,7 @@ import tallygate.callback.LedgerEffect;
 import tallygate.callback.PaymentEvent;
 import tallygate.gateway.ledger.EffectKey;
 import tallygate.gateway.ledger.EntryRules;
+import tallygate.gateway.payment.LedgerRow;
 import tallygate.gateway.task.EffectKeys;
 
 /** The receiver of the manual, or a saga, which starts once per key whether or not the delivery has an effect. */
@@ -25,6 +26,8 @@ final class SimulatedReceiver {
     /** The effects that the provider has reported while this route selected them. */
     private final Set<EffectKey> selected = new HashSet<>();
 
+    private boolean selectsAll;
+
     SimulatedReceiver(boolean isSaga) {
         this.isSaga = isSaga;
     }
@@ -33,12 +36,24 @@ final class SimulatedReceiver {
         event.effect().ifPresent(effect -> selected.add(EffectKey.parse(effect.key())));
     }
 
-    void select(EffectKey effect) {
-        selected.add(effect);
+    void selectAll() {
+        selectsAll = true;
     }
 
     boolean selects(EffectKey effect) {
-        return selected.contains(effect);
+        return selectsAll || selected.contains(effect);
+    }
+
+    /** An operator replaces the payments, the refunds or the disputes with those of the ledger. */
+    void copyFamily(EffectKey effect, List<LedgerRow> ledger) {
+        bookings.removeIf(booking -> SimulatedPayment.isSameFamily(booking.effect(), effect));
+        ledger.stream()
+                .map(row -> new Booking(
+                        EffectKey.parse(EffectKeys.effect(row.effectKey())),
+                        row.order(),
+                        row.amount().minor()))
+                .filter(booking -> SimulatedPayment.isSameFamily(booking.effect(), effect))
+                .forEach(bookings::add);
     }
 
     /** False if the delivery is too early, because it names no order. */

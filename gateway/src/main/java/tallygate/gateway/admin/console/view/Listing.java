@@ -75,7 +75,7 @@ public final class Listing {
     public record Button(String text, String action) {}
 
     /** A form below the table. */
-    public record Form(String title, String action, String button, List<Field> fields) {}
+    public record Form(String title, String lead, String action, String button, List<Field> fields) {}
 
     /** A text input, select or checkbox group. */
     public record Field(
@@ -187,7 +187,13 @@ public final class Listing {
     }
 
     public Listing form(String heading, String action, String button, Field... fields) {
-        forms.add(new Form(heading, action, button, List.of(fields)));
+        forms.add(new Form(heading, "", action, button, List.of(fields)));
+        return this;
+    }
+
+    /** A form that says what its button does. */
+    Listing choice(String button, String consequence, String action, Field... fields) {
+        forms.add(new Form(button, consequence, action, button, List.of(fields)));
         return this;
     }
 

@@ -1,0 +1,86 @@
+package tallygate.gateway.admin.console.view;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+import tallygate.gateway.admin.api.TaskView;
+import tallygate.gateway.admin.console.view.Listing.Cell;
+import tallygate.gateway.admin.console.view.Listing.Field;
+import tallygate.gateway.admin.console.view.Listing.Row;
+import tallygate.gateway.discrepancy.DiscrepancyRow;
+import tallygate.gateway.ledger.Fact;
+import tallygate.gateway.payment.HandFindings;
+import tallygate.gateway.payment.HandQuestion;
+import tallygate.gateway.payment.HandQuestion.Side;
+import tallygate.gateway.task.TaskRow;
+
+/** Shows a hand booking next to the movement that it may be, and what each answer would deliver. */
+public final class QuestionView {
+    private QuestionView() {}
+
+    /** @param waiting the delivery that waits for the answer */
+    public static Listing of(
+            PageContext context, DiscrepancyRow discrepancy, HandQuestion question, Optional<TaskRow> waiting) {
+        BiFunction<String, Function<Side, Cell>, Row> row = (label, cell) -> new Row(
+                "", "", Cell.of(context.text(label)), cell.apply(question.booking()), cell.apply(question.movement()));
+        boolean isUndoing =
+                !question.booking().effect().isSameKind(question.movement().effect());
+        Listing list = new Listing(
+                        context,
+                        context.text(isUndoing ? "question.title-undoes" : "question.title"),
+                        context.text("discrepancy.discrepancy-named", discrepancy.id()) + " · " + question.account(),
+                        List.of(
+                                row.apply(
+                                        "common.order",
+                                        side -> side.order().isEmpty()
+                                                ? Cell.of("–")
+                                                : Cell.link(side.order(), PaymentWording.address(side.order()))),
+                                row.apply(
+                                        "common.amount",
+                                        side -> Cell.of(side.amount()
+                                                .map(amount -> context.money(amount.minor(), amount.currency()))
+                                                .orElse("–"))),
+                                row.apply("common.time", side -> Cell.of(context.time(side.time()))),
+                                row.apply("discrepancy.reference", side -> Cell.of(reference(side)))))
+                .columns(
+                        "common.field",
+                        question.isOfAdjustment() ? "question.adjusted" : "question.accepted",
+                        question.outcome() == HandQuestion.Outcome.DROP_ADJUSTMENT
+                                        || question.outcome() == HandQuestion.Outcome.NOTHING
+                                ? "question.entered"
+                                : "question.reported")
+                .parent(context.text("common.discrepancies"), "/discrepancies");
+        String resolve = "/discrepancies/" + discrepancy.id() + "/resolve";
+        Field version = Field.preset("", "version", Integer.toString(discrepancy.version()));
+        Field reason = Field.text(context.text("common.reason"), "reason");
+        boolean isTooLate = question.outcome() == HandQuestion.Outcome.NOTHING;
+        if (context.may("reconcile")) {
+            list.choice(
+                    context.text(isTooLate ? "discrepancy.resolve" : "question.same"),
+                    context.text(HandFindings.ifSame(question)),
+                    resolve,
+                    version,
+                    reason);
+        }
+        if (context.may("operate") && !isTooLate) {
+            waiting.ifPresent(task -> list.choice(
+                    context.text("question.another"),
+                    context.text(HandFindings.ifAnother(question)),
+                    "/tasks/" + task.id() + "/change",
+                    Field.preset("", "version", TaskView.of(task).version()),
+                    Field.preset("", "to", "release"),
+                    reason));
+        }
+        // Whoever cannot give both answers still reads what they are.
+        return list.forms.size() < (isTooLate ? 1 : 2)
+                ? list.note(context.text(discrepancy.finding().sentence()), "wait")
+                : list;
+    }
+
+    private static String reference(Side side) {
+        return side.effect().reference().startsWith(Fact.ADJUSTMENT_PREFIX)
+                ? "–"
+                : side.effect().reference();
+    }
+}

@@ -1,0 +1,119 @@
+package tallygate.gateway.ledger;
+
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+
+/**
+ * A movement as the provider reports it, for comparison with what was booked by hand.
+ *
+ * @param amount what it enters, without sign; empty if that is not known
+ * @param order empty while the shop's is not known
+ * @param isTotal its amount is the increase of a running total, and includes any movement whose own webhook was lost
+ * @param undoes for a reversal, its target if the provider has not reported that
+ * @param series shared by the movements whose amounts depend on each other
+ */
+public record Movement(
+        EffectKey effect,
+        Optional<Money> amount,
+        String order,
+        Instant time,
+        boolean isTotal,
+        Optional<EffectKey> undoes,
+        String series,
+        Links links) {
+
+    /**
+     * What ties a hand booking to the movement's payment.
+     *
+     * @param adjustments those that were entered on the payment
+     */
+    public record Links(Set<String> ids, Set<EffectKey> adjustments, boolean isTest) {}
+
+    /**
+     * A payment's movements, as they would be without some of its adjustments.
+     *
+     * @param entries those that are stored, without those of the adjustments that are left out
+     */
+    public static List<Movement> of(List<Fact> facts, List<Entry> entries, Predicate<Fact> isLeftOut) {
+        Balance balance = Balance.of(facts.stream().filter(isLeftOut.negate()).toList());
+        // A refund takes the order of its payment, even of one that only an adjustment has entered.
+        Balance withPayments = Balance.of(
+                facts.stream().filter(isLeftOut.negate().or(Fact::collects)).toList());
+        Map<EffectKey, Entry> standing = EntryRules.standing(EntryRules.enter(balance, entries));
+        Links links = links(facts, balance.isTest());
+        List<Movement> movements = new ArrayList<>();
+        for (Position position : balance.counted()) {
+            EffectKey effect = position.effect();
+            if (effect.sign() == 0
+                    || facts.stream()
+                            .noneMatch(fact ->
+                                    !fact.isAdjustment() && fact.reports(effect) && balance.admits(fact.eventId()))) {
+                continue;
+            }
+            Report report = position.report();
+            Optional<EffectKey> undoes =
+                    report.reverses().filter(_ -> position.amount().isEmpty());
+            String order = shopsOrder(position.order(), facts);
+            if (order.isEmpty() && !effect.collects()) {
+                order = shopsOrder(
+                        withPayments.orders().getOrDefault(position.source().eventId(), ""), facts);
+            }
+            movements.add(new Movement(
+                    effect,
+                    undoes.isPresent()
+                            ? report.amount()
+                            : Optional.ofNullable(standing.get(effect))
+                                    .map(entry -> entry.amount().absolute()),
+                    order,
+                    position.source().time(),
+                    report.basis() == Report.Basis.RUNNING_TOTAL,
+                    undoes,
+                    effect.collects() ? position.paymentKey() : position.pool(),
+                    links));
+        }
+        return movements;
+    }
+
+    /** An earlier adjustment, which a new one may repeat. */
+    public static Movement of(HandBooking adjustment) {
+        return new Movement(
+                adjustment.effect(),
+                Optional.of(adjustment.amount()),
+                adjustment.order(),
+                adjustment.time(),
+                false,
+                Optional.empty(),
+                adjustment.id(),
+                new Links(Set.of(), Set.of(), false));
+    }
+
+    private static Links links(List<Fact> facts, boolean isTest) {
+        return new Links(
+                facts.stream().flatMap(fact -> fact.ids().stream()).collect(Collectors.toSet()),
+                facts.stream()
+                        .filter(Fact::isAdjustment)
+                        .flatMap(fact -> fact.report().stream())
+                        .map(Report::effect)
+                        .collect(Collectors.toSet()),
+                isTest);
+    }
+
+    /** Empty if only the provider's own id stands in for the order. */
+    private static String shopsOrder(String order, List<Fact> facts) {
+        List<OrderReference> naming = facts.stream()
+                .map(Fact::reference)
+                .filter(named -> named.order().equals(order))
+                .toList();
+        return !naming.isEmpty() && naming.stream().allMatch(OrderReference::isProvisional) ? "" : order;
+    }
+
+    public long minor() {
+        return amount.map(Money::minor).orElse(0L);
+    }
+}

@@ -1,0 +1,147 @@
+package tallygate.gateway.payment;
+
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import tallygate.gateway.ledger.HandBooking;
+import tallygate.gateway.ledger.HandPair;
+import tallygate.gateway.payment.HandQuestion.Answer;
+import tallygate.gateway.payment.HandQuestion.Outcome;
+
+/** The questions of one booking: takes in the answers that operators have given, asks new ones, and closes those that are outdated. */
+public final class HandAnswers {
+    /**
+     * @param resolved the references of those whose discrepancy an operator has resolved
+     * @param inherited the discrepancies for which version 0.5.0 holds tasks. It stored no pair
+     */
+    public record Stored(List<HandQuestion> questions, Set<String> resolved, List<Inherited> inherited) {
+        public static final Stored NONE = new Stored(List.of(), Set.of(), List.of());
+    }
+
+    /** @param reference the effect that waits. The order and amount are the hand booking's */
+    public record Inherited(String account, String reference, long task, String order, long minor) {}
+
+    private static final String OUTDATED =
+            "The movement or the hand booking has changed, so this question no longer applies.";
+
+    private final Map<String, HandQuestion> questions = new LinkedHashMap<>();
+    private final Set<String> current = new HashSet<>();
+    private final Stored stored;
+    private final HandActions actions;
+
+    HandAnswers(Stored stored, HandActions actions) {
+        this.stored = stored;
+        this.actions = actions;
+        stored.questions().forEach(question -> questions.put(question.reference(), question));
+    }
+
+    /**
+     * Stores the answer to the pair's open question, if there is one: releasing a task says "another movement", and resolving a
+     * task or the discrepancy "same money".
+     */
+    void read(HandPair pair, List<PaymentTask> tasks) {
+        List<PaymentTask> waiting =
+                tasks.stream().filter(PaymentTask::awaitsAnswer).toList();
+        waiting.forEach(task -> adopt(pair, task));
+        open(pair)
+                .filter(question -> waiting.stream().anyMatch(task -> task.id().value() == question.task()))
+                .ifPresent(question -> {
+                    if (waiting.stream().anyMatch(task -> !task.isHeld() && !task.isRejected())) {
+                        answer(question, Answer.ANOTHER);
+                    } else if (waiting.stream().anyMatch(PaymentTask::isRejected)) {
+                        answer(question, Answer.SAME_UNDELIVERED);
+                    } else if (stored.resolved().contains(question.reference())) {
+                        answer(question, question.isInherited() ? Answer.SAME_UNDELIVERED : Answer.SAME);
+                    }
+                });
+    }
+
+    /** A question of version 0.5.0 is about the likeliest pair with the order and amount that it names. */
+    private void adopt(HandPair pair, PaymentTask task) {
+        for (Inherited old : stored.inherited()) {
+            if (old.task() == task.id().value()
+                    && !questions.containsKey(old.reference())
+                    && open(pair).isEmpty()
+                    && old.order().equals(pair.booking().order())
+                    && old.minor() == pair.booking().amount().minor()) {
+                save(HandQuestion.of(
+                                pair,
+                                old.task(),
+                                task.fact().isAdjustment() ? Outcome.DROP_ADJUSTMENT : Outcome.REPLACE)
+                        .under(old.reference()));
+            }
+        }
+    }
+
+    private void answer(HandQuestion question, Answer answer) {
+        save(question.with(answer));
+        close(
+                question,
+                answer == Answer.ANOTHER ? "It is another movement." : "It is the same movement, and counts once.");
+    }
+
+    private Optional<HandQuestion> open(HandPair pair) {
+        return questions.values().stream()
+                .filter(question -> question.answer() == Answer.NONE && question.shows(pair))
+                .findFirst();
+    }
+
+    /** "Same money" lapses if an order or amount changes before it is applied, since it would then do something else. */
+    Answer to(HandPair pair) {
+        return questions.values().stream()
+                .filter(question -> question.answer().isSame()
+                        ? question.shows(pair)
+                        : question.isAbout(pair) && question.answer() != Answer.NONE)
+                .map(HandQuestion::answer)
+                .findFirst()
+                .orElse(Answer.NONE);
+    }
+
+    private List<HandQuestion> about(HandBooking booking) {
+        return questions.values().stream()
+                .filter(question -> question.isAbout(booking))
+                .toList();
+    }
+
+    void ask(HandPair pair, long task, Outcome outcome) {
+        HandQuestion question =
+                open(pair).filter(HandQuestion::isInherited).orElse(HandQuestion.of(pair, task, outcome));
+        current.add(question.reference());
+        if (!question.equals(questions.get(question.reference()))) {
+            save(question);
+            actions.findings.add(HandFindings.of(question));
+        }
+    }
+
+    /** Closes the open questions of these tasks that were not asked again. */
+    void closeOthers(Set<Long> tasks) {
+        questions.values().stream()
+                .filter(question -> question.answer() == Answer.NONE
+                        && tasks.contains(question.task())
+                        && !current.contains(question.reference()))
+                .forEach(question -> close(question, OUTDATED));
+        stored.inherited().stream()
+                .filter(old -> !current.contains(old.reference()))
+                .forEach(
+                        old -> actions.closings.add(new HandActions.Closing(old.account(), old.reference(), OUTDATED)));
+    }
+
+    /** An adjustment that was voided or replaced no longer counts twice. */
+    void closeWarnings(HandBooking adjustment) {
+        about(adjustment).stream()
+                .filter(question -> question.answer() == Answer.NOT_NEEDED)
+                .forEach(question -> close(question, OUTDATED));
+    }
+
+    private void save(HandQuestion question) {
+        questions.put(question.reference(), question);
+        actions.questions.add(question);
+    }
+
+    private void close(HandQuestion question, String how) {
+        actions.closings.add(new HandActions.Closing(question.account(), question.reference(), how));
+    }
+}

@@ -1,0 +1,239 @@
+package tallygate.gateway.payment;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import tallygate.gateway.ledger.Balance;
+import tallygate.gateway.ledger.HandBooking;
+import tallygate.gateway.ledger.HandPair;
+import tallygate.gateway.ledger.HandPair.First;
+import tallygate.gateway.ledger.Movement;
+import tallygate.gateway.payment.HandQuestion.Answer;
+import tallygate.gateway.payment.HandQuestion.Outcome;
+
+/**
+ * Keeps a booking from delivering what a person has booked by hand, without I/O. Of a {@link HandPair}, whichever came second
+ * waits for an answer. {@link HandSettlement} says what "same money" does.
+ */
+public final class HandPlanner {
+    private final HandActions actions = new HandActions();
+    private final List<PlannedPayment> payments;
+    private final List<HandDraft> drafts;
+    private final HandAnswers answers;
+
+    /** Each payment's movements that count after this booking. */
+    private final Map<PlannedPayment, List<Movement>> entered = new LinkedHashMap<>();
+
+    /** @param payments with all their tasks, planned as if none waited for an answer. They include those of the adjustments */
+    public HandPlanner(List<PlannedPayment> payments, Collection<HandBooking> bookings, HandAnswers.Stored questions) {
+        this.payments = payments;
+        this.drafts = bookings.stream()
+                .map(booking -> new HandDraft(booking, payments, actions))
+                .toList();
+        this.answers = new HandAnswers(questions, actions);
+        drafts.forEach(HandDraft::followPayment);
+        Set<String> counted = new HashSet<>();
+        payments.forEach(payment ->
+                counted.addAll(Balance.of(payment.before().facts()).orders().keySet()));
+        for (HandDraft draft : drafts) {
+            // An event that may be the adjustment's money must not move it before anybody is asked.
+            draft.followOrder(fact -> !counted.contains(fact.eventId())
+                    && fact.report()
+                            .filter(report ->
+                                    report.effect().isSameKind(draft.booking().effect()))
+                            .isPresent());
+        }
+    }
+
+    /** The adjustments whose neighbours {@link #plan} needs. */
+    public List<HandBooking> uncompared() {
+        return drafts.stream()
+                .filter(HandDraft::isUncompared)
+                .map(HandDraft::booking)
+                .toList();
+    }
+
+    /**
+     * @param neighbours by an adjustment's task, the stored payments that may have its money already
+     * @throws IllegalArgumentException if an answer concerns an adjustment whose payment is damaged
+     */
+    public HandActions plan(Map<Long, List<Payment>> neighbours) {
+        payments.forEach(this::compareMovements);
+        for (HandDraft draft : drafts) {
+            if (draft.isUncompared()) {
+                compareAdjustment(draft, neighbours.getOrDefault(draft.booking().task(), List.of()));
+            }
+        }
+        finish();
+        return actions;
+    }
+
+    private void compareMovements(PlannedPayment payment) {
+        List<Movement> old = payment.movements(payment.before(), bookings(payment));
+        Map<String, List<Movement>> series = payment.movements(payment.after(), bookings(payment)).stream()
+                .collect(Collectors.groupingBy(Movement::series, LinkedHashMap::new, Collectors.toList()));
+        List<Movement> counting = new ArrayList<>();
+        for (List<Movement> own : series.values()) {
+            counting.addAll(own);
+            counting.removeAll(compareSeries(payment, own, old));
+        }
+        entered.put(payment, counting);
+        counting.forEach(movement -> keepFromNewRoutes(payment, movement));
+    }
+
+    /** Movements whose amounts depend on each other wait together, for one question at a time. Returns those that wait. */
+    private List<Movement> compareSeries(PlannedPayment payment, List<Movement> series, List<Movement> old) {
+        List<HandBooking> bookings = bookings(payment);
+        Predicate<Movement> isOld = movement -> !isWaiting(payment, movement)
+                && old.stream().anyMatch(known -> known.effect().equals(movement.effect()));
+        boolean canHoldOld = series.stream().filter(isOld).allMatch(payment::canHold);
+        List<HandPair> known = HandPair.propose(old, bookings, First.BOOKING);
+        List<HandPair> pairs = new ArrayList<>();
+        for (HandPair pair : HandPair.propose(series, bookings, First.BOOKING)) {
+            Movement movement = pair.movement();
+            // A waiting adjustment has its own questions about what the ledger has.
+            boolean isAskedElsewhere = draft(pair).isWaiting() && (isOld.test(movement) || movement.minor() == 0);
+            if (isAskedElsewhere
+                    || bookings.stream()
+                            .anyMatch(booking -> booking.state() == HandBooking.State.CONFIRMED
+                                    && booking.effect().equals(movement.effect()))
+                    || (isOld.test(movement) && known.stream().anyMatch(other -> isUnchanged(other, pair)))) {
+                continue;
+            }
+            if (pair.isCertain()
+                    || isWaiting(payment, movement)
+                    || (isOld.test(movement) ? canHoldOld : payment.canHold(movement))) {
+                pairs.add(pair);
+            } else if (answers.to(pair) == Answer.NONE) {
+                answers.ask(
+                        pair,
+                        payment.tasksOf(movement).stream()
+                                .mapToLong(task -> task.id().value())
+                                .findFirst()
+                                .orElse(0),
+                        Outcome.NOTHING);
+            }
+        }
+        pairs.sort(Comparator.comparing(pair -> draft(pair).isWaiting()));
+        pairs.forEach(pair -> answers.read(pair, payment.tasksOf(pair.movement())));
+        var settlement = new HandSettlement(payment, drafts, answers, actions);
+        Optional<HandPair> open = settlement.firstOpen(pairs);
+        if (open.isEmpty()) {
+            settlement.apply(pairs);
+            return List.of();
+        }
+        Movement asked = open.get().movement();
+        List<Movement> waiting = series.stream()
+                .filter(movement -> isOld.test(asked) || !isOld.test(movement))
+                .toList();
+        waiting.forEach(movement -> payment.unsentTasksOf(movement).forEach(actions::hold));
+        answers.ask(
+                open.get(), payment.unsentTasksOf(asked).getFirst().id().value(), settlement.outcomeWith(open.get()));
+        return waiting;
+    }
+
+    private static boolean isWaiting(PlannedPayment payment, Movement movement) {
+        return payment.tasksOf(movement).stream().anyMatch(PaymentTask::awaitsAnswer);
+    }
+
+    /** A pair that existed before this booking was compared then, unless a new order or amount makes it likely. */
+    private static boolean isUnchanged(HandPair before, HandPair now) {
+        Movement old = before.movement();
+        Movement movement = now.movement();
+        return before.booking().equals(now.booking())
+                && old.effect().equals(movement.effect())
+                && (!now.isLikely()
+                        || (old.amount().equals(movement.amount())
+                                && old.order().equals(movement.order())));
+    }
+
+    /** The receivers have the movement by hand, so a route that hears of it only now does not get it either. */
+    private void keepFromNewRoutes(PlannedPayment payment, Movement movement) {
+        for (HandBooking booking : bookings(payment)) {
+            for (PaymentTask task :
+                    booking.standsFor(movement.effect()) ? payment.unsentTasksOf(movement) : List.<PaymentTask>of()) {
+                if (!task.info().isIgnored()
+                        && payment.before().carriersOf(movement.effect()).stream()
+                                .noneMatch(carrier -> carrier.scope().equals(task.scope()))) {
+                    actions.resolve(task, booking.order());
+                }
+            }
+        }
+    }
+
+    /** Compares an adjustment that is new, waiting or moved with what the ledger has. */
+    private void compareAdjustment(HandDraft draft, List<Payment> neighbours) {
+        HandBooking booking = draft.booking();
+        List<HandPair> pairs = AdjustmentPlanner.twins(
+                booking,
+                movementsNear(booking, neighbours),
+                drafts.stream().map(HandDraft::booking).toList());
+        pairs.forEach(pair -> answers.read(pair, draft.tasks()));
+        List<HandPair> open =
+                pairs.stream().filter(pair -> answers.to(pair) == Answer.NONE).toList();
+        if (!draft.canWait()) {
+            open.forEach(pair -> answers.ask(pair, booking.task(), Outcome.NOTHING));
+        } else if (pairs.stream().map(answers::to).anyMatch(Answer::isSame)) {
+            draft.takeBack();
+        } else if (open.isEmpty()) {
+            pairs.stream().filter(HandPair::sharesKey).findFirst().ifPresent(_ -> draft.detach());
+            draft.release();
+        } else {
+            draft.tasks().forEach(actions::hold);
+            answers.ask(open.getFirst(), booking.task(), Outcome.DROP_ADJUSTMENT);
+        }
+    }
+
+    private List<Movement> movementsNear(HandBooking booking, List<Payment> neighbours) {
+        List<Movement> movements = new ArrayList<>();
+        entered.forEach((payment, own) ->
+                movements.addAll(payment.ofAccount(List.of(booking)).isEmpty() ? List.of() : own));
+        neighbours.stream()
+                .filter(stored -> payments.stream()
+                        .allMatch(
+                                planned -> Collections.disjoint(planned.before().members(), stored.members())))
+                .forEach(stored -> movements.addAll(stored.movements()));
+        return movements;
+    }
+
+    /** Ends the waits and questions that nothing calls for any more. */
+    private void finish() {
+        Set<Long> tasks = new HashSet<>();
+        for (PlannedPayment payment : payments) {
+            for (PaymentTask task : payment.tasks()) {
+                tasks.add(task.id().value());
+                if (!task.awaitsAnswer() || actions.of(task).step() != HandActions.Step.KEEP) {
+                    continue;
+                }
+                if (payment.factOf(task).isVoided()) {
+                    actions.reject(task);
+                } else {
+                    actions.release(task, "");
+                }
+            }
+        }
+        answers.closeOthers(tasks);
+        for (HandDraft draft : drafts) {
+            if (draft.booking().isAdjustment() && draft.hasEnded()) {
+                answers.closeWarnings(draft.booking());
+            }
+        }
+    }
+
+    private List<HandBooking> bookings(PlannedPayment payment) {
+        return payment.ofAccount(drafts.stream().map(HandDraft::booking).toList());
+    }
+
+    private HandDraft draft(HandPair pair) {
+        return HandDraft.of(pair, drafts);
+    }
+}
