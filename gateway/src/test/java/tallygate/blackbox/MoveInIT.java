@@ -30,7 +30,10 @@ import tallygate.gateway.mysql.TestDatabases.TestDatabase;
 import tallygate.project.InstalledPrograms;
 import tallygate.project.TestPorts;
 
-/** Runs the commands of move-in.md, with one server that imitates Stripe's API and a plugin that refuses a signature with 204. */
+/**
+ * Runs the commands of move-in.md, with one server that imitates Stripe's API and a plugin that refuses a signature with 204. The service is
+ * installed below a temporary root, and shell functions stand in for sudo, its user and systemd.
+ */
 class MoveInIT {
     private static final String SECRET = "whsec_shop0123456789";
 
@@ -38,8 +41,18 @@ class MoveInIT {
     private static final String HOST = """
         trap 'kill $(jobs -p) 2>/dev/null || true; wait' EXIT
         FIRST_DAY=$(date -u -d yesterday +%F)
-        sudo() { sed 's/DATABASE tallygate/DATABASE tallygate_moved/; s/ON tallygate/ON tallygate_moved/; s/.tallygate.@/moved@/' |
-          mariadb --no-defaults -h127.0.0.1 -P$DATABASE_PORT -uroot -proot
+        root=$PWD
+        mkdir -p etc/systemd/system
+        sudo() { if [ "$1" = -u ]; then shift 2; fi; "$@"; }
+        systemd-sysusers() { test -f "$1"; }
+        install() { mkdir -p "${@: -1}"; }
+        chown() { ls -d "${@:3}"; }
+        systemctl() {
+          if [ $1 = disable ]; then kill $!; return; fi
+          (cd / && exec $(sed -n "s|^ExecStart=||; T; s|/opt/|$root&|; s|/etc/|$root&|p" $root/etc/systemd/system/tallygate.service)) &
+        }
+        mariadb() { sed 's/DATABASE tallygate/DATABASE tallygate_moved/; s/ON tallygate/ON tallygate_moved/; s/.tallygate.@/moved@/' |
+          command mariadb --no-defaults -h127.0.0.1 -P$DATABASE_PORT -uroot -proot
           sed -i "s|3306/tallygate|$DATABASE_PORT/tallygate_moved|; s|username: tallygate|username: moved|" tallygate.yaml; }
         webhook() {
           now=$(date +%s)
@@ -61,6 +74,19 @@ class MoveInIT {
         webhook $STRIPE_SECRET c charge.refunded '{"id":"ch_B","object":"charge","payment_intent":"pi_B","amount":5000,"amount_refunded":1200,"currency":"usd"}'
         booked re_B
         until tallygate deliveries list --status success | grep -q charge.refunded; do sleep 1; done
+        """;
+
+    /** Leaves an encrypted delivery waiting, which the service can send only with the first gateway's secrets. */
+    private static final String BEFORE_INSTALL = """
+        tallygate routes pause stripe --reason moving
+        pay $STRIPE_SECRET C 700
+        tar -c -C "$TARGET" --exclude=embedded --exclude=loadtest -f tallygate-x.tar.gz -I 'gzip -1' tallygate
+        """;
+
+    private static final String IN_PRODUCTION = """
+        tallygate routes resume stripe --reason moved
+        pay $STRIPE_SECRET D 900
+        until [ $(tallygate deliveries list --status success | grep -c payment_intent.succeeded) = 3 ]; do sleep 1; done
         """;
 
     private final List<String> accepted = new CopyOnWriteArrayList<>();
@@ -136,7 +162,15 @@ class MoveInIT {
         server.start();
         String url = "http://127.0.0.1:" + server.getAddress().getPort();
         String management = "127.0.0.1:" + TestPorts.next();
+        String handOver = Manual.block("move-in.md", "sh", "chown");
+        String toProduction = BEFORE_INSTALL
+                + Manual.block("go-live.md", "sh", "systemd-sysusers")
+                + handOver
+                + "rm -r secrets tallygate-data\n"
+                + Manual.block("go-live.md", "sh", "systemctl enable")
+                + IN_PRODUCTION;
         String page = String.join("", Manual.blocks("move-in.md", "sh"))
+                .replace(handOver, toProduction.replaceAll("/(opt|etc|var)/", folder + "$0"))
                 .replace("127.0.0.1:8081", management)
                 .replace("--production", "--production --set api-url=" + url)
                 .replace("tallygate ledger totals", "pay $SHADOW_SECRET A 1099; booked pi_A\ntallygate ledger totals")
@@ -149,6 +183,7 @@ class MoveInIT {
         builder.environment()
                 .putAll(Map.ofEntries(
                         Map.entry("PATH", RunningGateway.launcher().getParent() + ":" + System.getenv("PATH")),
+                        Map.entry("TARGET", Path.of("target").toAbsolutePath().toString()),
                         Map.entry("DOMAIN", "pay.example"),
                         Map.entry("SHOP_URL", url + "/hook"),
                         Map.entry("STRIPE_SECRET", SECRET),
@@ -172,10 +207,17 @@ class MoveInIT {
             shell.destroyForcibly();
             server.stop(0);
         }
-        assertThat(accepted).containsExactly("tallygate.check", "payment_intent.succeeded", "charge.refunded");
+        assertThat(accepted)
+                .containsExactly(
+                        "tallygate.check",
+                        "payment_intent.succeeded",
+                        "charge.refunded",
+                        "payment_intent.succeeded",
+                        "payment_intent.succeeded");
+        assertThat(folder.resolve("gateway/tallygate-data")).doesNotExist();
         assertThat(folder.resolve("gateway/ledger.csv"))
                 .content()
-                .hasLineCount(3)
-                .contains("paid:pi_B", "refunded:re_B");
+                .hasLineCount(5)
+                .contains("paid:pi_B", "refunded:re_B", "paid:pi_C", "paid:pi_D");
     }
 }
