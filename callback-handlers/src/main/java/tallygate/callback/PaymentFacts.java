@@ -57,6 +57,12 @@ public record PaymentFacts(
      */
     public static final int PROVISIONAL_RANK = 99;
 
+    /** Starts a reference that the periods of a subscription share. Each period remains a payment of its own. */
+    public static final String SUBSCRIPTION = "subscription:";
+
+    /** Starts a further reference of the event that began a subscription. Periods that name no order take its order. */
+    public static final String SUBSCRIPTION_START = SUBSCRIPTION + "start:";
+
     public static final PaymentFacts NONE = ofPayment("");
 
     public PaymentFacts {

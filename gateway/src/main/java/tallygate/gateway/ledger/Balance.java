@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import tallygate.callback.PaymentFacts.Mode;
 import tallygate.gateway.ledger.Fact.Admission.State;
 import tallygate.gateway.ledger.Report.Basis;
@@ -35,10 +36,36 @@ public record Balance(List<Position> positions, Map<String, String> orders, List
     public static final Balance EMPTY = new Balance(List.of(), Map.of(), List.of(), false);
 
     public static Balance of(List<Fact> all) {
+        List<List<Fact>> periods = Subscriptions.periods(all);
+        if (periods.size() == 1) {
+            return ofPeriod(all, List.of());
+        }
+        List<Fact> admitted = admitted(all);
+        List<Fact> inherited =
+                Subscriptions.inheritedClaims(admitted.stream().sorted(BY_TIME).toList());
+        List<Position> positions = new ArrayList<>();
+        Map<String, String> orders = new HashMap<>();
+        List<Conflict> conflicts = new ArrayList<>();
+        Set<Fact> counting = new HashSet<>(admitted);
+        for (List<Fact> period : periods) {
+            Balance own = ofPeriod(period.stream().filter(counting::contains).toList(), inherited);
+            positions.addAll(own.positions);
+            orders.putAll(own.orders);
+            conflicts.addAll(own.conflicts);
+        }
+        positions.sort(Comparator.comparing(Position::source, BY_TIME));
+        return new Balance(positions, orders, conflicts, isTest(admitted, all));
+    }
+
+    private static Balance ofPeriod(List<Fact> all, List<Fact> inherited) {
         List<Fact> facts = admitted(all);
         facts.sort(BY_TIME);
         var payments = new Payments(facts);
-        var orderRules = new OrderRules(facts, payments);
+        var orderRules = new OrderRules(
+                inherited.isEmpty()
+                        ? facts
+                        : Stream.concat(facts.stream(), inherited.stream()).toList(),
+                payments);
         Map<String, String> orders = new HashMap<>();
         Map<EffectKey, Fact> sources = new LinkedHashMap<>();
         for (Fact fact : facts) {

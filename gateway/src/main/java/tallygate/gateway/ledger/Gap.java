@@ -9,6 +9,15 @@ public record Gap(Fact fact, Cause cause) {
         THIN_EVENT,
         MONEY_IN,
         MONEY_OUT,
-        EXCESS_REFUND
+        EXCESS_REFUND,
+        /** A running total that may include movements from before the account's opening. */
+        FIRST_TOTAL,
+        /** The event states a total that the payment's movements do not reach. */
+        SHORT_OF_TOTAL;
+
+        /** The nearest cause that version 0.5.0 can read. */
+        public Cause general() {
+            return this == FIRST_TOTAL || this == SHORT_OF_TOTAL ? MONEY_OUT : this;
+        }
     }
 }

@@ -1,5 +1,6 @@
 package tallygate.gateway.ledger;
 
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -24,8 +25,18 @@ public final class GapRules {
 
     /** By event id. */
     public static Map<String, Gap> of(List<Fact> facts, Balance balance) {
+        List<List<Fact>> periods = Subscriptions.periods(facts);
+        if (periods.size() == 1) {
+            return ofPeriod(facts, balance);
+        }
+        Map<String, Gap> gaps = new LinkedHashMap<>();
+        periods.forEach(period -> gaps.putAll(ofPeriod(period, Balance.of(period))));
+        return gaps;
+    }
+
+    private static Map<String, Gap> ofPeriod(List<Fact> facts, Balance balance) {
         if (balance.positions().size() < 2
-                && facts.stream().noneMatch(fact -> fact.announcement().isOfMoney())) {
+                && facts.stream().noneMatch(fact -> fact.announcement().isOfMoney() || isOutgoingTotal(fact))) {
             return Map.of();
         }
         var rules = new GapRules(facts, balance);
@@ -33,6 +44,7 @@ public final class GapRules {
         for (Fact fact : rules.admitted) {
             rules.unmatched(fact).ifPresent(cause -> gaps.put(fact.eventId(), new Gap(fact, cause)));
         }
+        rules.firstTotal().ifPresent(fact -> gaps.put(fact.eventId(), new Gap(fact, Gap.Cause.FIRST_TOTAL)));
         rules.excessRefund().ifPresent(fact -> gaps.put(fact.eventId(), new Gap(fact, Gap.Cause.EXCESS_REFUND)));
         return gaps;
     }
@@ -40,6 +52,10 @@ public final class GapRules {
     private Optional<Gap.Cause> unmatched(Fact fact) {
         if (fact.isOpening() || fact.source().isHistory()) {
             return Optional.empty();
+        }
+        if (fact.report().filter(report -> report.reverses().isEmpty()).isPresent()
+                && fact.announcement().totalMinor() > 0) {
+            return isShortOfTotal(fact) ? Optional.of(Gap.Cause.SHORT_OF_TOTAL) : Optional.empty();
         }
         return switch (fact.announcement().direction()) {
             case NOTHING -> Optional.empty();
@@ -50,18 +66,50 @@ public final class GapRules {
         };
     }
 
-    private boolean isMatched(Fact fact, int sign) {
-        if (fact.report().isPresent()) {
-            return isExplained(fact);
-        }
-        Announcement announced = fact.announcement();
-        // An operator who voided a movement has dealt with its announcement too.
-        List<Report> reports = all.stream()
+    /** An operator who voided a movement has dealt with its announcement too. */
+    private List<Report> reports(int sign) {
+        return all.stream()
                 .filter(other ->
                         balance.admits(other.eventId()) || other.admission().coversMovement())
                 .flatMap(other -> other.report().stream())
                 .filter(report -> report.effect().sign() == sign)
                 .toList();
+    }
+
+    /** The event books one movement and states the sum of all. That of an older payment includes what the shop has booked itself. */
+    private boolean isShortOfTotal(Fact fact) {
+        Map<EffectKey, Long> amounts = new HashMap<>();
+        reports(fact.report().orElseThrow().effect().sign())
+                .forEach(report -> amounts.merge(report.effect(), report.minor(), Math::max));
+        return isCollected()
+                && amounts.values().stream().mapToLong(Long::longValue).sum()
+                        < fact.announcement().totalMinor();
+    }
+
+    /** A running total is counted from zero, which is known to be right only for a payment that was followed from its start. */
+    private Optional<Fact> firstTotal() {
+        return balance.positions().stream()
+                .map(Position::source)
+                .filter(GapRules::isOutgoingTotal)
+                .min(Comparator.comparingLong(
+                        fact -> fact.report().orElseThrow().minor()))
+                .filter(fact -> !fact.isOpening() && !fact.source().isHistory() && !isCollected());
+    }
+
+    private static boolean isOutgoingTotal(Fact fact) {
+        return fact.report()
+                .filter(report -> report.basis() == Report.Basis.RUNNING_TOTAL
+                        && report.effect().sign() < 0
+                        && report.minor() > 0)
+                .isPresent();
+    }
+
+    private boolean isMatched(Fact fact, int sign) {
+        if (fact.report().isPresent()) {
+            return isExplained(fact);
+        }
+        Announcement announced = fact.announcement();
+        List<Report> reports = reports(sign);
         if (!announced.reference().equals(Announcement.ANY)) {
             return reports.stream()
                     .map(report -> report.effect().reference())

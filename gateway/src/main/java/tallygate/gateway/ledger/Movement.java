@@ -2,8 +2,10 @@ package tallygate.gateway.ledger;
 
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -46,7 +48,11 @@ public record Movement(
         Balance withPayments = Balance.of(
                 facts.stream().filter(isLeftOut.negate().or(Fact::collects)).toList());
         Map<EffectKey, Entry> standing = EntryRules.standing(EntryRules.enter(balance, entries));
-        Links links = links(facts, balance.isTest());
+        Map<String, Links> links = new HashMap<>();
+        for (List<Fact> period : Subscriptions.periods(facts)) {
+            Links own = links(period, balance.isTest());
+            period.forEach(fact -> links.put(fact.eventId(), own));
+        }
         List<Movement> movements = new ArrayList<>();
         for (Position position : balance.counted()) {
             EffectKey effect = position.effect();
@@ -75,7 +81,7 @@ public record Movement(
                     report.basis() == Report.Basis.RUNNING_TOTAL,
                     undoes,
                     effect.collects() ? position.paymentKey() : position.pool(),
-                    links));
+                    Objects.requireNonNull(links.get(position.source().eventId()))));
         }
         return movements;
     }

@@ -94,6 +94,8 @@ public final class LedgerFindings {
             case MONEY_IN -> "ledger.announced-in";
             case MONEY_OUT -> "ledger.announced-out";
             case EXCESS_REFUND -> "ledger.excess-refund";
+            case FIRST_TOTAL -> "ledger.first-total";
+            case SHORT_OF_TOTAL -> "ledger.short-of-total";
         };
         Sentence detail = Sentence.of(key, gap.endpoint(), gap.type(), event);
         return new DiscrepancyFinding(

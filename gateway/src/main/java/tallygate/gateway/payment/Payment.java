@@ -4,12 +4,15 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import tallygate.gateway.ledger.Balance;
 import tallygate.gateway.ledger.EffectKey;
 import tallygate.gateway.ledger.Entry;
 import tallygate.gateway.ledger.EntryRules;
 import tallygate.gateway.ledger.Fact;
 import tallygate.gateway.ledger.Movement;
+import tallygate.gateway.ledger.Subscriptions;
 import tallygate.gateway.task.TaskId;
 
 /** All that the ledger knows about one payment. It holds no personal data and outlives the payment's tasks. */
@@ -40,6 +43,48 @@ public record Payment(List<Fact> facts, List<Entry> entries, List<Member> member
         boolean reachesReceiver() {
             return task.isPresent() || isLeftToOperator;
         }
+    }
+
+    /** For reading only: without the other periods of a subscription than the one that has this id. */
+    public Payment periodOf(String id) {
+        List<List<Fact>> periods = Subscriptions.periods(facts);
+        return periods.size() == 1
+                ? this
+                : periods.stream()
+                        .filter(period ->
+                                period.stream().anyMatch(fact -> fact.keys().contains(id)))
+                        .findFirst()
+                        .map(this::only)
+                        .orElse(this);
+    }
+
+    /** For reading only: each period of a subscription, or else just this payment. */
+    public List<Payment> periods() {
+        List<List<Fact>> periods = Subscriptions.periods(facts);
+        return periods.size() == 1
+                ? List.of(this)
+                : periods.stream().map(this::only).toList();
+    }
+
+    private Payment only(List<Fact> period) {
+        Set<String> events = period.stream().map(Fact::eventId).collect(Collectors.toSet());
+        Set<String> keys = period.stream().flatMap(fact -> fact.keys().stream()).collect(Collectors.toSet());
+        List<Entry> own = entries.stream()
+                .filter(entry -> keys.contains(entry.effect().lookupKey()))
+                .toList();
+        List<Carrier> carrying = carriers.stream()
+                .filter(carrier -> keys.contains(carrier.key().lookupKey())
+                        || own.stream().anyMatch(entry -> entry.key().equals(carrier.key())))
+                .toList();
+        Set<TaskId> tasks =
+                carrying.stream().flatMap(carrier -> carrier.task().stream()).collect(Collectors.toSet());
+        return new Payment(
+                period,
+                own,
+                members.stream()
+                        .filter(member -> events.contains(member.eventId()) || tasks.contains(member.task()))
+                        .toList(),
+                carrying);
     }
 
     /** Joins two payments that an event has shown to be one. */

@@ -44,7 +44,10 @@ public final class StoredPayments {
         if (keys.isEmpty()) {
             return Payment.EMPTY;
         }
-        return ledger.payments(account, keys).values().stream().findFirst().orElse(Payment.EMPTY);
+        return ledger.payments(account, keys).values().stream()
+                .findFirst()
+                .orElse(Payment.EMPTY)
+                .periodOf(keys.getFirst());
     }
 
     Optional<TaskRow> task(TaskId id) {

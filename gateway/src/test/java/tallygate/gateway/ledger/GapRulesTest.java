@@ -149,4 +149,26 @@ class GapRulesTest {
                 .announces(new Announcement(Direction.IN, Announcement.ANY, false, 0));
         assertThat(gaps(reversal, effect("refunded:s", 100))).containsExactly("refund-reversed:r MONEY_IN");
     }
+
+    @Test
+    void theFirstRunningTotalOfAnUnseenPaymentMayIncludeOlderRefunds() {
+        FactBuilder first =
+                effect("refunded:1", 500).basis(Report.Basis.RUNNING_TOTAL).at(1);
+        FactBuilder second =
+                effect("refunded:2", 700).basis(Report.Basis.RUNNING_TOTAL).at(2);
+        assertThat(gaps(first)).containsExactly("refunded:1 FIRST_TOTAL");
+        assertThat(gaps(second, first, paid().source(Source.OPENING))).containsExactly("refunded:1 FIRST_TOTAL");
+        assertThat(gaps(first, second, paid())).isEmpty();
+        assertThat(gaps(first.source(Source.OPENING), second)).isEmpty();
+    }
+
+    @Test
+    void aRefundThatStatesAHigherTotalIsAGapUntilTheOthersCome() {
+        FactBuilder last =
+                effect("refunded:2", 700).announces(new Announcement(Direction.OUT, Announcement.ANY, false, 900));
+        assertThat(gaps(paid(), last)).containsExactly("refunded:2 SHORT_OF_TOTAL");
+        assertThat(gaps(paid(), last, effect("refunded:1", 200))).isEmpty();
+        assertThat(gaps(paid(), last, effect("charged-back:1", 200))).isEmpty();
+        assertThat(gaps(last)).isEmpty();
+    }
 }

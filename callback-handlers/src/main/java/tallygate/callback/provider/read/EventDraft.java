@@ -57,6 +57,7 @@ public final class EventDraft {
     private Optional<Direction> announced = Optional.empty();
     private String announcedReference = "";
     private boolean announcesTotal;
+    private OptionalLong totalMinor = OptionalLong.empty();
     private Customer customer = Customer.NONE;
     private Optional<Instant> restatedAt = Optional.empty();
 
@@ -186,6 +187,12 @@ public final class EventDraft {
     public EventDraft announcesTotal(Direction direction) {
         announcesTotal = true;
         return announces(direction, Announcement.ANY);
+    }
+
+    /** The same for a total that the event states beside its own amount. Call it after {@link #amount}. */
+    public EventDraft announcesTotal(Direction direction, String total, Amounts rule) {
+        totalMinor = rule.minor(total, currency);
+        return announcesTotal(direction);
     }
 
     /** Whether the event has an effect that counts on its own, so that it has nothing more to announce. */
@@ -399,7 +406,7 @@ public final class EventDraft {
                         direction,
                         reference.isEmpty() ? Announcement.ANY : reference,
                         bizType.equals("dispute"),
-                        announcesTotal ? Math.abs(amountMinor.orElse(0)) : 0);
+                        announcesTotal ? Math.abs(totalMinor.orElse(amountMinor.orElse(0))) : 0);
         };
     }
 

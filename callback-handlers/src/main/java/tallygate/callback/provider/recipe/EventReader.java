@@ -119,7 +119,7 @@ final class EventReader {
         rule.links().references().all(scope).forEach(draft::reference);
         draft.customer(fields.customer().all(scope).toArray(String[]::new));
         effect(scope, draft, unit);
-        announce(scope, draft);
+        announce(scope, draft, unit);
         draft.restates(time(scope, rule.restates()));
         if (!rule.test().isEmpty()) {
             markLiveOrTest(scope, draft);
@@ -266,7 +266,14 @@ final class EventReader {
         }
     }
 
-    private void announce(Scope scope, EventDraft draft) throws UnreadableException {
+    private void announce(Scope scope, EventDraft draft, Optional<Amounts> unit) throws UnreadableException {
+        for (EventRule.AnnouncementChoice choice : rule.announces()) {
+            String total = choice.total().text(scope);
+            if (!total.isEmpty() && unit.isPresent() && choice.when().matches(scope)) {
+                draft.announcesTotal(choice.direction(), total, unit.get());
+                return;
+            }
+        }
         if (draft.isPlainEffect()) {
             return;
         }

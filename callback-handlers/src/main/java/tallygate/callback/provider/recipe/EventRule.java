@@ -98,8 +98,12 @@ record EventRule(
             Choice uncaptured,
             Choice formerKey) {}
 
-    /** @param isTotal whether the event's amount is the sum of the payment's movements in that direction */
-    record AnnouncementChoice(Condition when, Announcement.Direction direction, Choice reference, boolean isTotal) {}
+    /**
+     * @param isTotal whether the event's amount is the sum of the payment's movements in that direction
+     * @param total where an event that may book one of them itself states that sum
+     */
+    record AnnouncementChoice(
+            Condition when, Announcement.Direction direction, Choice reference, boolean isTotal, Choice total) {}
 
     /** How an event is tied to its payment; see {@link PaymentFacts}. */
     record Links(Choice payment, Choice references, List<Condition> inheritsOrder, List<Condition> provisionalOrder) {}

@@ -163,15 +163,17 @@ final class EventRuleReader {
         List<EventRule.AnnouncementChoice> rules = new ArrayList<>();
         for (Section rule : section.sections("announces")) {
             rule.required("money");
+            boolean namesTotal = rule.text("total", "").contains(":");
             rules.add(new EventRule.AnnouncementChoice(
                     Expressions.condition(rule, "when"),
                     rule.enumValue("money", Direction.class, Direction.UNKNOWN),
                     Expressions.choice(rule, "reference"),
-                    rule.flag("total")));
+                    !namesTotal && rule.flag("total"),
+                    namesTotal ? Expressions.choice(rule, "total") : Choice.NONE));
             rule.rejectUnknownKeys();
         }
         for (Condition when : Expressions.conditions(section, "unbooked")) {
-            rules.add(new EventRule.AnnouncementChoice(when, Direction.UNKNOWN, Choice.NONE, false));
+            rules.add(new EventRule.AnnouncementChoice(when, Direction.UNKNOWN, Choice.NONE, false, Choice.NONE));
         }
         section.sections("companions").forEach(rule -> rules.add(companion(rule, effects)));
         return rules;
@@ -195,7 +197,8 @@ final class EventRuleReader {
                 .findFirst()
                 .orElse(Direction.OUT);
         var any = new Choice.Alternative(Condition.ALWAYS, Template.parse("text:" + Announcement.ANY));
-        return new EventRule.AnnouncementChoice(new Condition(tests), direction, new Choice(List.of(any)), false);
+        return new EventRule.AnnouncementChoice(
+                new Condition(tests), direction, new Choice(List.of(any)), false, Choice.NONE);
     }
 
     private static Condition.Test test(String source, List<String> patterns) {

@@ -117,6 +117,9 @@ events:
     # Dashboard exports name only the charge.
     - json:/data/object/latest_charge
     - { when: { "event:transaction": ["ch_*", "py_*", "in_*"] }, value: "event:transaction" }
+    # A renewal without an order takes that of the subscription's Checkout.
+    - { when: { "event:type": "checkout.session.*" }, value: ["subscription:{json:/data/object/subscription}", "subscription:start:{json:/data/object/subscription}"] }
+    - { when: { "event:type": [invoice.paid, invoice.payment_succeeded], "event:order": "" }, value: ["subscription:{json:/data/object/subscription}", "subscription:{json:/data/object/parent/subscription_details/subscription}"] }
   # Of Checkout's events, often only the Session has the address.
   customer:
     - json:/data/object/customer
@@ -214,8 +217,8 @@ page:
   subscribe: "payment_intent.succeeded, charge.succeeded, charge.captured, checkout.session.completed, checkout.session.async_payment_succeeded, refund.created, refund.updated, refund.failed, charge.refund.updated, charge.dispute.funds_withdrawn, charge.dispute.funds_reinstated, invoice.paid, invoice_payment.paid"
   other-types: "payout.*, transfer.*"
   types: complete
-  booking-en: "Refunds are booked from refund events and disputes from `charge.dispute.funds_*`. If `charge.refunded` or another dispute event arrives without them, it is reported. A card reversal of exactly the uncaptured amount, made within a minute of the capture, counts as the release of the authorisation and moves nothing. Multiple captures are booked together when the PaymentIntent succeeds. For subscriptions, put `order_id` in the subscription's metadata. Use snapshot events: thin events have no amount, and are reported together in one discrepancy.\n\nOf a partly won dispute, only the part that came back is booked; if your balance is in another currency, it is reported instead. A bank transfer that is returned from a customer's cash balance is not a refund. With Connect, the gateway queries only the platform's own account, so it cannot recover the direct charges of connected accounts."
-  booking-zh: "退款按 refund 事件入账，争议按 `charge.dispute.funds_*` 入账；若只收到 `charge.refunded` 或其他争议事件，会产生差异记录。请款后一分钟内、金额恰为未请款部分的卡撤销（reversal）视为释放授权，不计金额。多次请款在 PaymentIntent 成功时一并入账。订阅请把 `order_id` 写入订阅的 metadata。请使用快照事件：精简事件不含金额，会合并报告为一条差异。\n\n部分胜诉的争议只按退回的部分入账；余额币种不同时改为报告差异。从客户现金余额退回的银行转账不算退款。使用 Connect 时，网关只查询平台自己的账户，无法补回关联账户的直接收款（direct charge）。"
+  booking-en: "Refunds are booked from refund events and disputes from `charge.dispute.funds_*`. If `charge.refunded` or another dispute event arrives without them, it is reported. A card reversal of exactly the uncaptured amount, made within a minute of the capture, counts as the release of the authorisation and moves nothing. Multiple captures are booked together when the PaymentIntent succeeds. A renewal is a payment of its own, and takes the order of its subscription's Checkout unless it names one. If Tallygate 0.6.0 or later has not had that Checkout, put `order_id` in the subscription's metadata. Use snapshot events: thin events have no amount, and are reported together in one discrepancy.\n\nOf a partly won dispute, only the part that came back is booked; if your balance is in another currency, it is reported instead. A bank transfer that is returned from a customer's cash balance is not a refund. With Connect, the gateway queries only the platform's own account, so it cannot recover the direct charges of connected accounts."
+  booking-zh: "退款按 refund 事件入账，争议按 `charge.dispute.funds_*` 入账；若只收到 `charge.refunded` 或其他争议事件，会产生差异记录。请款后一分钟内、金额恰为未请款部分的卡撤销（reversal）视为释放授权，不计金额。多次请款在 PaymentIntent 成功时一并入账。每次续费都是一笔独立的支付；自身不带订单号时，沿用该订阅的 Checkout 的订单号。如果该 Checkout 未经 Tallygate 0.6.0 或更高版本接收，请把 `order_id` 写入订阅的 metadata。请使用快照事件：精简事件不含金额，会合并报告为一条差异。\n\n部分胜诉的争议只按退回的部分入账；余额币种不同时改为报告差异。从客户现金余额退回的银行转账不算退款。使用 Connect 时，网关只查询平台自己的账户，无法补回关联账户的直接收款（direct charge）。"
   key-api-key-zh: "受限密钥（rk_…），需能读取 Events、Webhook Endpoints、PaymentIntents、Charges、Refunds、Checkout Sessions 和 Invoices；自动下载账单还需报表的写权限"
   key-secrets-zh: "端点的签名密钥（whsec_…，整段文本），见 Developers › Webhooks › 该端点"
   retries-for: 3d

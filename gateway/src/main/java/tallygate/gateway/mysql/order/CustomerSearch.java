@@ -2,6 +2,7 @@ package tallygate.gateway.mysql.order;
 
 import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
@@ -52,8 +53,12 @@ final class CustomerSearch {
         var search = new CustomerSearch(session, digests);
         List<TaskId> tasks = search.tasks(text, before, limit + 1);
         List<TaskId> page = tasks.stream().limit(limit).toList();
+        List<Payment> payments = CustomerIndex.paymentsOf(session, page).stream()
+                .flatMap(payment -> payment.periods().stream())
+                .filter(payment -> !Collections.disjoint(payment.taskIds(), page))
+                .toList();
         return new Result(
-                search.withoutListed(CustomerIndex.paymentsOf(session, page), before),
+                search.withoutListed(payments, before),
                 tasks.size() > limit ? OptionalLong.of(page.getLast().value()) : OptionalLong.empty());
     }
 

@@ -161,7 +161,12 @@ public final class MySqlPaymentList implements PaymentList {
 
     /** The payment with this id and the order with this number, which no number of newer matches may push off the first page. */
     private static List<Hit> withId(JdbcSession session, String text, boolean isTest) throws SQLException {
-        List<Hit> hits = firstEntries(session, MySqlLedgerStore.paymentsWithId(session, text), isTest);
+        List<Hit> hits = firstEntries(
+                session,
+                MySqlLedgerStore.paymentsWithId(session, text).stream()
+                        .map(payment -> payment.periodOf(text))
+                        .toList(),
+                isTest);
         hits.addAll(session.prepare(OF_ORDER, IdColumns.column(text), isTest).list(Hit::read));
         return hits;
     }

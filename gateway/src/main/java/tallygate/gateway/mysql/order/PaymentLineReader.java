@@ -6,7 +6,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.IdentityHashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -87,7 +87,7 @@ final class PaymentLineReader {
                         refundNotices(payment, 1)))
                 .distinct()
                 .toList());
-        Set<Payment> listed = Collections.newSetFromMap(new IdentityHashMap<>());
+        Set<Payment> listed = new HashSet<>();
         List<PaymentLine> lines = new ArrayList<>();
         byPayment.forEach((id, own) -> {
             Payment payment = payments.get(id);
@@ -114,7 +114,7 @@ final class PaymentLineReader {
     private void load(String account, List<String> ids, Map<Id, Payment> into) throws SQLException {
         try {
             MySqlLedgerStore.payments(session, account, ids)
-                    .forEach((id, payment) -> into.put(new Id(account, id), payment));
+                    .forEach((id, payment) -> into.put(new Id(account, id), payment.periodOf(id)));
         } catch (IllegalArgumentException _) {
             if (ids.size() > 1) {
                 load(account, ids.subList(0, ids.size() / 2), into);

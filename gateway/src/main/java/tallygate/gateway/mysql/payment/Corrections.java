@@ -48,10 +48,11 @@ public final class Corrections {
         Payment after = BookingTransaction.dryRun(session, task.with(correction.recordedOn(task.info(), now(session))));
         List<Entry> added = new ArrayList<>(after.entries());
         added.removeAll(before.entries());
-        List<Entry> standing = EntryRules.standing(before.entries()).values().stream()
-                .filter(entry ->
-                        correction instanceof Correction.Assign || task.fact().reports(entry.effect()))
-                .toList();
+        List<Entry> standing =
+                EntryRules.standing(before.periodOf(task.fact().paymentKey()).entries()).values().stream()
+                        .filter(entry -> correction instanceof Correction.Assign
+                                || task.fact().reports(entry.effect()))
+                        .toList();
         return new Correction.Preview(standing, added);
     }
 

@@ -9,6 +9,9 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.stream.Stream;
+import tallygate.gateway.ledger.Fact;
+import tallygate.gateway.ledger.Subscriptions;
 import tallygate.gateway.mysql.encryption.CustomerDigests.Digests;
 import tallygate.gateway.mysql.jdbc.Batches;
 import tallygate.gateway.mysql.jdbc.IdColumns;
@@ -48,7 +51,8 @@ public final class CustomerIndex {
     static void add(JdbcSession session, List<List<PaymentTask>> byPayment, Function<PaymentTask, Digests> customers)
             throws SQLException {
         List<Row> rows = new ArrayList<>();
-        for (List<PaymentTask> tasks : byPayment) {
+        for (List<PaymentTask> tasks :
+                byPayment.stream().flatMap(CustomerIndex::byPeriod).toList()) {
             Set<Long> seen = new HashSet<>();
             for (PaymentTask task : tasks) {
                 if (task.info().awaitsBooking()) {
@@ -62,6 +66,17 @@ public final class CustomerIndex {
             }
         }
         Batches.update(session, INSERT, rows, (to, row) -> to.addAll(row.task(), row.digest(), row.key()));
+    }
+
+    private static Stream<List<PaymentTask>> byPeriod(List<PaymentTask> tasks) {
+        List<List<Fact>> periods =
+                Subscriptions.periods(tasks.stream().map(PaymentTask::fact).toList());
+        return periods.size() == 1
+                ? Stream.of(tasks)
+                : periods.stream()
+                        .map(period -> tasks.stream()
+                                .filter(task -> period.contains(task.fact()))
+                                .toList());
     }
 
     /** @param tasks all tasks of a payment, since any of them may hold the row */

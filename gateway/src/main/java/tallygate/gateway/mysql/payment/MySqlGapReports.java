@@ -28,8 +28,8 @@ public final class MySqlGapReports implements GapReports {
     private static final int BATCH = 500;
 
     private static final String INSERT = """
-        INSERT INTO ledger_gap (account, event_id, cause, endpoint, event_type, task_id, biz_id, amount_minor, currency)
-        VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?)
+        INSERT INTO ledger_gap (account, event_id, cause, exact_cause, endpoint, event_type, task_id, biz_id, amount_minor, currency)
+        VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?)
         ON DUPLICATE KEY UPDATE task_id = task_id
         """;
 
@@ -37,8 +37,8 @@ public final class MySqlGapReports implements GapReports {
     private static final String TIE = "UPDATE ledger_gap SET discrepancy_id = ? WHERE account = ? AND event_id = ?";
 
     private static final String GAPS =
-            "SELECT account, event_id, cause, endpoint, event_type, task_id, biz_id, amount_minor, currency FROM"
-                    + " ledger_gap ";
+            "SELECT account, event_id, COALESCE(exact_cause, cause) AS cause, endpoint, event_type, task_id, biz_id,"
+                    + " amount_minor, currency FROM ledger_gap ";
 
     private static final String DUE = GAPS
             + "WHERE discrepancy_id = 0 AND created_at <= UTC_TIMESTAMP(3) - INTERVAL ? SECOND ORDER BY created_at"
@@ -94,6 +94,7 @@ public final class MySqlGapReports implements GapReports {
                         INSERT,
                         IdColumns.column(gap.account()),
                         IdColumns.column(gap.eventId()),
+                        gap.cause().general().name(),
                         gap.cause().name(),
                         IdColumns.column(gap.endpoint()),
                         IdColumns.column(gap.type()),

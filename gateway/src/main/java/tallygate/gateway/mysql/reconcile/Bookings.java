@@ -148,7 +148,8 @@ final class Bookings {
 
     /** For each id, what is booked on the payment that it belongs to. */
     Map<String, List<LocalPayment>> byPayments(Collection<String> ids) throws SQLException {
-        Map<String, Payment> payments = payments(ids);
+        Map<String, Payment> payments = new HashMap<>(payments(ids));
+        payments.replaceAll((id, payment) -> payment.periodOf(id));
         Map<TaskId, LocalPayment> carriers = carriers(payments.values());
         Map<String, List<LocalPayment>> found = new HashMap<>();
         payments.forEach((id, payment) -> found.put(

@@ -43,9 +43,9 @@
   provider: razorpay
   net: {"order_1": 5000}
   steps:
-    - body: '{"event":"payment.captured","created_at":1,"payload":{"payment":{"entity":{"id":"pay_1","amount":9000,"currency":"INR","status":"captured","order_id":"order_1"}}}}'
+    - body: '{"event":"payment.captured","payload":{"payment":{"entity":{"id":"pay_1","amount":9000,"currency":"INR","status":"captured","order_id":"order_1"}}}}'
       expect: "paid:pay_1 9000"
-    - body: '{"event":"payment.dispute.lost","created_at":2,"payload":{"payment":{"entity":{"id":"pay_1","amount":9000,"currency":"INR","status":"captured","order_id":"order_1"}},"dispute":{"entity":{"id":"d1","amount":3000,"amount_deducted":1000,"currency":"INR","status":"lost"}}}}'
+    - body: '{"event":"payment.dispute.lost","payload":{"payment":{"entity":{"id":"pay_1","amount":9000,"currency":"INR","status":"captured","order_id":"order_1"}},"dispute":{"entity":{"id":"d1","amount":3000,"amount_deducted":1000,"currency":"INR","status":"lost"}}}}'
       expect: "charged-back:d1 1000"
-    - body: '{"event":"payment.dispute.lost","created_at":2,"payload":{"payment":{"entity":{"id":"pay_1","amount":9000,"currency":"INR","status":"captured","order_id":"order_1"}},"dispute":{"entity":{"id":"d2","amount":3000,"amount_deducted":0,"currency":"INR","status":"lost"}}}}'
+    - body: '{"event":"payment.dispute.lost","payload":{"payment":{"entity":{"id":"pay_1","amount":9000,"currency":"INR","status":"captured","order_id":"order_1"}},"dispute":{"entity":{"id":"d2","amount":3000,"amount_deducted":0,"currency":"INR","status":"lost"}}}}'
       expect: "charged-back:d2 3000"

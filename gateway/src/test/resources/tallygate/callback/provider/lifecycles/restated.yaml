@@ -155,6 +155,8 @@
       expect: "paid:p1 1000"
     - body: '{"event_id":"e2","type":"payment.updated","data":{"id":"p1","object":{"payment":{"id":"p1","amount_money":{"amount":1000,"currency":"USD"},"status":"COMPLETED","reference_id":"A-7","created_at":"2026-03-01T10:00:00Z","card_details":{"card_payment_timeline":{"captured_at":"2026-03-02T10:00:00Z"}}}}}}'
       expect: "paid:p1 1000 restates 2026-03-02T10:00:00Z"
+    - body: '{"event_id":"e5","type":"payment.created","data":{"id":"p2","object":{"payment":{"id":"p2","amount_money":{"amount":1000,"currency":"USD"},"status":"COMPLETED","reference_id":"A-7","created_at":"2026-03-01T10:00:00Z","source_type":"CASH"}}}}'
+      expect: "paid:p2 1000"
     - body: '{"event_id":"e3","type":"payment.updated","data":{"id":"p2","object":{"payment":{"id":"p2","amount_money":{"amount":1000,"currency":"USD"},"status":"COMPLETED","reference_id":"A-7","created_at":"2026-03-01T10:00:00Z","source_type":"CASH"}}}}'
       expect: "paid:p2 1000 restates 2026-03-01T10:00:00Z"
     - body: '{"event_id":"e4","type":"payment.updated","data":{"id":"p3","object":{"payment":{"id":"p3","amount_money":{"amount":1000,"currency":"USD"},"status":"COMPLETED","reference_id":"A-7","created_at":"2026-03-01T10:00:00Z","source_type":"BANK_ACCOUNT"}}}}'

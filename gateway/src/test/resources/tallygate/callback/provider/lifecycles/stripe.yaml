@@ -110,3 +110,27 @@
       expect: "paid:pi_1 4500"
     - body: '{"id":"e2","type":"charge.refund.updated","created":1790090000,"data":{"object":{"id":"re_1","object":"refund","created":1790000001,"amount":4500,"currency":"eur","status":"succeeded","payment_intent":"pi_1","balance_transaction":"txn_1","destination_details":{"card":{"type":"reversal"}}}}}'
       expect: "refunded:re_1 4500 restates 2026-09-21T14:13:21Z"
+- name: renewals take the order of their Checkout unless they name one
+  provider: stripe
+  net: {"A-7": 1100, "B-8": 700}
+  steps:
+    - body: '{"id":"evt_1","type":"checkout.session.completed","data":{"object":{"currency":"eur","id":"cs_1","payment_status":"paid","client_reference_id":"A-7","invoice":"in_1","subscription":"sub_1"}}}'
+      expect: "none"
+    - body: '{"id":"evt_2","type":"payment_intent.succeeded","data":{"object":{"currency":"eur","id":"pi_1","amount_received":500,"status":"succeeded"}}}'
+      expect: "paid:pi_1 500"
+    - body: '{"id":"evt_3","type":"invoice.paid","data":{"object":{"currency":"eur","id":"in_1","status":"paid","amount_paid":500,"parent":{"subscription_details":{"subscription":"sub_1"}}}}}'
+      expect: "none 500"
+    - body: '{"id":"evt_4","type":"invoice_payment.paid","data":{"object":{"currency":"eur","id":"inpay_1","invoice":"in_1","amount_paid":500,"payment":{"payment_intent":"pi_1"}}}}'
+      expect: "reported 500"
+    - body: '{"id":"evt_5","type":"payment_intent.succeeded","data":{"object":{"currency":"eur","id":"pi_2","amount_received":600,"status":"succeeded"}}}'
+      expect: "paid:pi_2 600"
+    - body: '{"id":"evt_6","type":"invoice.paid","data":{"object":{"currency":"eur","id":"in_2","status":"paid","amount_paid":600,"parent":{"subscription_details":{"subscription":"sub_1"}}}}}'
+      expect: "none 600"
+    - body: '{"id":"evt_7","type":"invoice_payment.paid","data":{"object":{"currency":"eur","id":"inpay_2","invoice":"in_2","amount_paid":600,"payment":{"payment_intent":"pi_2"}}}}'
+      expect: "reported 600"
+    - body: '{"id":"evt_8","type":"payment_intent.succeeded","data":{"object":{"currency":"eur","id":"pi_3","amount_received":700,"status":"succeeded"}}}'
+      expect: "paid:pi_3 700"
+    - body: '{"id":"evt_9","type":"invoice.paid","data":{"object":{"currency":"eur","id":"in_3","status":"paid","amount_paid":700,"parent":{"subscription_details":{"subscription":"sub_1"}},"metadata":{"order_id":"B-8"}}}}'
+      expect: "none 700"
+    - body: '{"id":"evt_10","type":"invoice_payment.paid","data":{"object":{"currency":"eur","id":"inpay_3","invoice":"in_3","amount_paid":700,"payment":{"payment_intent":"pi_3"}}}}'
+      expect: "reported 700"

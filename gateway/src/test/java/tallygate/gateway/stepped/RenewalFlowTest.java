@@ -1,0 +1,122 @@
+package tallygate.gateway.stepped;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import tallygate.gateway.audit.Actor;
+import tallygate.gateway.operations.OperatorAction;
+import tallygate.gateway.task.TaskId;
+
+/** A Stripe subscription whose order only its Checkout names. */
+@Tag("mysql")
+class RenewalFlowTest {
+    private SteppedGateway gateway;
+    private int events;
+
+    @BeforeEach
+    void start(@TempDir Path folder) throws Exception {
+        gateway = new SteppedGateway(folder, """
+            endpoints: [{ name: shop, provider: stripe, secrets: [SECRET], route: orders, additional-routes: [renewals] }]
+            routes:
+              orders: { handler: { kind: http, url: "RECEIVER/orders" } }
+              renewals: { select: "payload.data.object.metadata.order_id == 'B-2'", handler: { kind: http, url: "RECEIVER/renewals" } }
+            statements: { shop: { format: stripe } }
+            """);
+        gateway.advance(Duration.ofSeconds(5));
+        send(
+                "checkout.session.completed",
+                "'id':'cs_1','client_reference_id':'A-1','invoice':'in_1','subscription':'sub_1'");
+        pay(1, "");
+    }
+
+    @AfterEach
+    void stop() throws Exception {
+        try (var closing = gateway) {
+            assertThat(closing.command("ledger", "verify").exit()).isZero();
+        }
+    }
+
+    private void send(String type, String fields) throws Exception {
+        String json =
+                "{'id':'evt_%d','type':'%s','created':%d,'data':{'object':{'currency':'eur','customer':'cus_1',%s}}}"
+                        .formatted(++events, type, gateway.now().getEpochSecond(), fields);
+        assertThat(gateway.stripe("shop", json.replace('\'', '"'))).isEqualTo(200);
+    }
+
+    private void invoice(int period) throws Exception {
+        send(
+                "invoice.paid",
+                "'id':'in_%1$d','payment_intent':'pi_%1$d','subscription':'sub_1','status':'paid','amount_paid':500"
+                        .formatted(period));
+    }
+
+    private void pay(int period, String order) throws Exception {
+        send(
+                "payment_intent.succeeded",
+                "'id':'pi_%1$d','latest_charge':'ch_%1$d','amount_received':500,'metadata':{'order_id':'%2$s'}"
+                        .formatted(period, order));
+        invoice(period);
+        gateway.advance(Duration.ofMinutes(1));
+    }
+
+    @Test
+    void eachPeriodHasItsOwnOrderRouteAndStatementRow() throws Exception {
+        pay(2, "B-2");
+        gateway.restart();
+        pay(3, "");
+        var csv = new StringBuilder(
+                "balance_transaction_id,created_utc,currency,gross,fee,net,reporting_category,source_id\n");
+        for (int period = 3; period > 0; period--) {
+            csv.append("txn_%1$d,%2$s,eur,5.00,0,5.00,charge,ch_%1$d\n"
+                    .formatted(period, gateway.now().toString().substring(0, 19).replace('T', ' ')));
+        }
+        Path file = Files.writeString(gateway.configFile().resolveSibling("balance.csv"), csv);
+        gateway.command("reconcile", "run", "--account", "shop", file.toString());
+
+        assertThat(gateway.receiver().orders("/orders")).isEqualTo(Map.of("A-1", 1000L, "B-2", 500L));
+        assertThat(gateway.receiver().orders("/renewals")).isEqualTo(Map.of("B-2", 500L));
+        assertThat(gateway.column("SELECT CONCAT(r.txn, ' ', t.provider_txn_id) FROM statement_row r JOIN async_task t"
+                        + " ON t.id = r.task_id"))
+                .containsExactlyInAnyOrder("ch_1 pi_1", "ch_2 pi_2", "ch_3 pi_3");
+        assertThat(gateway.column("SELECT detail FROM discrepancy")).isEmpty();
+    }
+
+    @Test
+    void anEarlierPeriodDoesNotExplainAnInvoiceWhosePaymentIsMissing() throws Exception {
+        invoice(2);
+        gateway.advance(Duration.ofMinutes(2));
+        assertThat(gateway.column("SELECT CONCAT(kind, ' ', biz_id) FROM discrepancy"))
+                .containsExactly("unbooked-event A-1");
+    }
+
+    @Test
+    void eachPeriodIsListedFoundAndMovedAlone() throws Exception {
+        pay(2, "");
+        pay(3, "");
+        var second = new TaskId(
+                gateway.number("SELECT id FROM async_task WHERE source = 'shop' AND provider_txn_id = 'pi_2'"));
+        gateway.stores()
+                .approvals(false)
+                .request(new OperatorAction.AssignOrder(second, "C-3"), new Actor("operator", "cli"), "another plan");
+        gateway.advance(Duration.ofMinutes(1));
+
+        assertThat(gateway.receiver().orders("/orders")).isEqualTo(Map.of("A-1", 1000L, "C-3", 500L));
+        assertThat(listed("")).containsExactly("A-1", "C-3", "A-1");
+        assertThat(listed("?q=cus_1")).containsExactly("A-1", "C-3", "A-1");
+        assertThat(listed("?q=cus_1&limit=1")).hasSize(1);
+        assertThat(listed("?q=ch_2")).containsExactly("C-3");
+    }
+
+    private List<String> listed(String query) {
+        return gateway.get("/api/v1/payments" + query).json().findValuesAsText("orderId");
+    }
+}
