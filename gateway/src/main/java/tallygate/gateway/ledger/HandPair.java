@@ -59,7 +59,8 @@ public record HandPair(Movement movement, HandBooking booking) {
         if (isLinked()) {
             return true;
         }
-        if (hasEqualOrder()) {
+        if (hasEqualOrder()
+                || (movement.order().isEmpty() && movement.links().orders().contains(booking.order()))) {
             // An operator may have typed another amount, but an accepted one is the provider's own.
             return isWithin(ORDER_WINDOW)
                     && (booking.isAdjustment()

@@ -34,8 +34,9 @@ public record Movement(
      * What ties a hand booking to the movement's payment.
      *
      * @param adjustments those that were entered on the payment
+     * @param orders all that any event or adjustment of the payment names
      */
-    public record Links(Set<String> ids, Set<EffectKey> adjustments, boolean isTest) {}
+    public record Links(Set<String> ids, Set<EffectKey> adjustments, Set<String> orders, boolean isTest) {}
 
     /**
      * A payment's movements, as they would be without some of its adjustments.
@@ -47,7 +48,9 @@ public record Movement(
         // A refund takes the order of its payment, even of one that only an adjustment has entered.
         Balance withPayments = Balance.of(
                 facts.stream().filter(isLeftOut.negate().or(Fact::collects)).toList());
-        Map<EffectKey, Entry> standing = EntryRules.standing(EntryRules.enter(balance, entries));
+        // A move to another order would share a running total out anew among its entries.
+        List<Entry> unmoved = entries.stream().map(entry -> entry.withOrder("")).toList();
+        Map<EffectKey, Entry> standing = EntryRules.standing(EntryRules.enter(balance, unmoved));
         Map<String, Links> links = new HashMap<>();
         for (List<Fact> period : Subscriptions.periods(facts)) {
             Links own = links(period, balance.isTest());
@@ -96,7 +99,7 @@ public record Movement(
                 false,
                 Optional.empty(),
                 adjustment.id(),
-                new Links(Set.of(), Set.of(), false));
+                new Links(Set.of(), Set.of(), Set.of(), false));
     }
 
     private static Links links(List<Fact> facts, boolean isTest) {
@@ -106,6 +109,10 @@ public record Movement(
                         .filter(Fact::isAdjustment)
                         .flatMap(fact -> fact.report().stream())
                         .map(Report::effect)
+                        .collect(Collectors.toSet()),
+                facts.stream()
+                        .map(fact -> fact.reference().order())
+                        .filter(order -> !order.isEmpty())
                         .collect(Collectors.toSet()),
                 isTest);
     }

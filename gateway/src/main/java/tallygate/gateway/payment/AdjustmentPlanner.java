@@ -23,6 +23,7 @@ import tallygate.gateway.ledger.Money;
 import tallygate.gateway.ledger.Movement;
 import tallygate.gateway.ledger.Report;
 import tallygate.gateway.payment.HandQuestion.Outcome;
+import tallygate.gateway.task.PaymentInfo;
 import tallygate.gateway.task.TaskId;
 
 /** Fits a new hand booking to the stored payments, without I/O. */
@@ -119,7 +120,7 @@ public final class AdjustmentPlanner {
         if (twins.isEmpty()) {
             tasks.stream()
                     .filter(task -> !task.info().isIgnored() && !isDelivered(booking, task))
-                    .forEach(task -> actions.resolve(task, ""));
+                    .forEach(task -> actions.resolve(task, PaymentInfo.ByHand.NONE));
         } else {
             tasks.forEach(actions::hold);
             new HandAnswers(HandAnswers.Stored.NONE, actions)

@@ -53,9 +53,11 @@ final class CorrectionPlanner {
         }
     }
 
-    /** A person booked the movement on one order and the ledger has it on another, so the receiver may have it on either. */
+    /** A person booked the movement on an order that the provider has not confirmed, so the receiver may have it on another. */
     private static boolean isOrderInDoubt(@Nullable TaskDraft carrier, Entry reversal) {
-        return carrier != null && !List.of("", reversal.order()).contains(carrier.handOrder());
+        return carrier != null
+                && (carrier.info().ledger().byHand().isOrderInDoubt()
+                        || !List.of("", reversal.order()).contains(carrier.handOrder()));
     }
 
     /** The receiver has certainly not applied the entry, so neither it nor its reversal is delivered. */

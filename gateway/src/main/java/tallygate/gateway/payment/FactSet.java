@@ -227,8 +227,10 @@ final class FactSet {
                 Announcement.NOTHING));
     }
 
-    /** Gives an event the order that it was booked on by hand. Any reference of the provider outranks that. */
+    /** Gives an event the order that it was booked on by hand. The provider's reference for the payment outranks that. */
     private static Optional<Fact> handOrder(PaymentTask task) {
+        boolean isModification = task.fact().reference().tier() == OrderReference.Tier.MODIFICATION;
+        OrderReference.Tier tier = isModification ? OrderReference.Tier.MODIFICATION : OrderReference.Tier.CAPTURE;
         return Optional.of(task.info().ledger().byHand().order())
                 .filter(order -> !order.isEmpty())
                 .map(order -> new Fact(
@@ -236,7 +238,7 @@ final class FactSet {
                         task.event().account(),
                         task.fact().keys(),
                         Optional.empty(),
-                        new OrderReference(order, OrderReference.Tier.MODIFICATION, PaymentFacts.PROVISIONAL_RANK - 1),
+                        new OrderReference(order, tier, PaymentFacts.PROVISIONAL_RANK - 1),
                         task.event().time(),
                         PaymentFacts.Mode.UNKNOWN,
                         Fact.Source.RECOVERED,

@@ -41,14 +41,13 @@ public final class HandActions {
         take(task, Step.HOLD, PaymentInfo.ByHand.ASKED);
     }
 
-    /** @param order the one on which the receivers have the task's movement; may be empty */
-    void resolve(PaymentTask task, String order) {
-        take(task, task.info().isIgnored() ? Step.RELEASE : Step.RESOLVE, new PaymentInfo.ByHand(false, order));
+    void resolve(PaymentTask task, PaymentInfo.ByHand byHand) {
+        take(task, task.info().isIgnored() ? Step.RELEASE : Step.RESOLVE, byHand);
     }
 
     /** @param order the one that its movement takes unless the provider names another; may be empty */
     void release(PaymentTask task, String order) {
-        take(task, Step.RELEASE, new PaymentInfo.ByHand(false, order));
+        take(task, Step.RELEASE, PaymentInfo.ByHand.on(order));
     }
 
     void reject(PaymentTask task) {

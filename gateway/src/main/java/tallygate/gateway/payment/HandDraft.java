@@ -138,7 +138,7 @@ final class HandDraft {
     void release() {
         for (PaymentTask task : tasks()) {
             if (task.awaitsAnswer() && !AdjustmentPlanner.isDelivered(booking, task)) {
-                actions.resolve(task, "");
+                actions.resolve(task, PaymentInfo.ByHand.NONE);
             } else if (task.awaitsAnswer()) {
                 actions.release(task, "");
             }

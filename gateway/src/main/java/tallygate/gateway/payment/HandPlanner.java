@@ -19,6 +19,7 @@ import tallygate.gateway.ledger.HandPair.First;
 import tallygate.gateway.ledger.Movement;
 import tallygate.gateway.payment.HandQuestion.Answer;
 import tallygate.gateway.payment.HandQuestion.Outcome;
+import tallygate.gateway.task.PaymentInfo;
 
 /**
  * Keeps a booking from delivering what a person has booked by hand, without I/O. Of a {@link HandPair}, whichever came second
@@ -162,9 +163,10 @@ public final class HandPlanner {
             for (PaymentTask task :
                     booking.standsFor(movement.effect()) ? payment.unsentTasksOf(movement) : List.<PaymentTask>of()) {
                 if (!task.info().isIgnored()
+                        && actions.of(task).step() != HandActions.Step.RESOLVE
                         && payment.before().carriersOf(movement.effect()).stream()
                                 .noneMatch(carrier -> carrier.scope().equals(task.scope()))) {
-                    actions.resolve(task, booking.order());
+                    actions.resolve(task, PaymentInfo.ByHand.on(booking.order()));
                 }
             }
         }

@@ -10,6 +10,7 @@ import tallygate.gateway.ledger.Money;
 import tallygate.gateway.ledger.Movement;
 import tallygate.gateway.payment.HandQuestion.Answer;
 import tallygate.gateway.payment.HandQuestion.Outcome;
+import tallygate.gateway.task.PaymentInfo;
 
 /** Collects the pairs of one series of movements that are the same money, and applies them once no question is left. */
 final class HandSettlement {
@@ -49,9 +50,11 @@ final class HandSettlement {
         return same.stream().anyMatch(pair -> pair.booking().equals(booking));
     }
 
-    /** A movement is one hand booking, but a running total can include several. An entry under its own key must always give way. */
+    /** A movement is one hand booking, but a running total can include several. An adjustment with its reference is always asked about. */
     private boolean isExplained(HandPair pair) {
-        if (pair.sharesKey() && !draft(pair).isWaiting()) {
+        if (pair.booking().isAdjustment()
+                && pair.hasEqualReference()
+                && !draft(pair).isWaiting()) {
             return false;
         }
         List<HandPair> others = sameAs(pair.movement());
@@ -135,7 +138,11 @@ final class HandSettlement {
             case REPLACE, REPLACE_AND_CHECK -> {
                 own.forEach(HandDraft::replace);
                 if (movement.undoes().isEmpty()) {
-                    tasks.forEach(task -> actions.resolve(task, first.order()));
+                    boolean isOrderInDoubt = first.isAdjustment()
+                            && first.isInShop()
+                            && movement.order().isEmpty();
+                    tasks.forEach(task ->
+                            actions.resolve(task, new PaymentInfo.ByHand(false, first.order(), isOrderInDoubt)));
                     actions.bookings.add(first.standingFor(movement.effect()));
                 }
             }

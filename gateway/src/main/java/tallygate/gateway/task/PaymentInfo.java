@@ -128,10 +128,15 @@ public record PaymentInfo(
      *
      * @param isAsked it was held until an operator says whether its movement is booked already
      * @param order that of the hand booking which its movement has replaced
+     * @param isOrderInDoubt only a person has said that the receivers have it on that order
      */
-    public record ByHand(boolean isAsked, String order) {
-        public static final ByHand NONE = new ByHand(false, "");
-        public static final ByHand ASKED = new ByHand(true, "");
+    public record ByHand(boolean isAsked, String order, boolean isOrderInDoubt) {
+        public static final ByHand NONE = on("");
+        public static final ByHand ASKED = new ByHand(true, "", false);
+
+        public static ByHand on(String order) {
+            return new ByHand(false, order, false);
+        }
     }
 
     /** The bits are stored in {@code async_task.payment_flags} and never change. Other classes read them through named methods. */

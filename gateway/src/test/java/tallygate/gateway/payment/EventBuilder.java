@@ -16,6 +16,7 @@ public final class EventBuilder {
     private static final Instant START = Instant.now().minusSeconds(3600);
 
     private final String id;
+    private String currency = "EUR";
     private String order = "";
     private String transaction;
     private OptionalLong amount = OptionalLong.empty();
@@ -48,6 +49,11 @@ public final class EventBuilder {
 
     public EventBuilder amount(long minor) {
         amount = OptionalLong.of(minor);
+        return this;
+    }
+
+    public EventBuilder currency(String code) {
+        currency = code;
         return this;
     }
 
@@ -149,7 +155,7 @@ public final class EventBuilder {
                 transaction,
                 "",
                 amount,
-                amount.isPresent() ? "EUR" : "",
+                amount.isPresent() ? currency : "",
                 "",
                 Optional.of(time),
                 effect,

@@ -56,7 +56,9 @@ public final class PaymentColumns {
             lines.add(new Header("hold", HOLD_BY_HAND));
         }
         if (!ledger.byHand().order().isEmpty()) {
-            lines.add(new Header("hand-order", ledger.byHand().order()));
+            lines.add(new Header(
+                    ledger.byHand().isOrderInDoubt() ? "typed-order" : "hand-order",
+                    ledger.byHand().order()));
         }
         return lines.isEmpty() ? null : RequestBytes.headers(lines);
     }
@@ -92,8 +94,7 @@ public final class PaymentColumns {
         Announcement announcement =
                 (flags & PaymentInfo.Flag.ANNOUNCES.bit()) == 0 ? Announcement.NOTHING : Announcement.UNKNOWN;
         boolean isOpeningFact = false;
-        boolean isAsked = false;
-        String handOrder = "";
+        PaymentInfo.ByHand byHand = PaymentInfo.ByHand.NONE;
         String[] source = {"", ""};
         String[] assigned = {"0", ""};
         for (Header line : RequestBytes.headers(RowValues.bytes(row, column + 1))) {
@@ -110,8 +111,9 @@ public final class PaymentColumns {
                 case "announces" -> announcement = Announcement.decode(line.value());
                 case "assigned" -> assigned = pair(line);
                 case "opening" -> isOpeningFact = true;
-                case "hold" -> isAsked = line.value().equals(HOLD_BY_HAND);
-                case "hand-order" -> handOrder = line.value();
+                case "hold" -> byHand = line.value().equals(HOLD_BY_HAND) ? PaymentInfo.ByHand.ASKED : byHand;
+                case "hand-order" -> byHand = PaymentInfo.ByHand.on(line.value());
+                case "typed-order" -> byHand = new PaymentInfo.ByHand(false, line.value(), true);
                 default -> {
                     // Written by a newer version.
                 }
@@ -128,7 +130,7 @@ public final class PaymentColumns {
                 reported,
                 announcement,
                 isOpeningFact,
-                new PaymentInfo.ByHand(isAsked, handOrder));
+                byHand);
         return new PaymentInfo(flags, ids, reverses, uncaptured, batchId, formerAccounts, ledger);
     }
 

@@ -152,6 +152,12 @@ class MoneySimulationTest {
         a refund fails before it is adjusted | CHECKOUT | HTTP | false | SEND 715993, MISTYPE 819969, BOOK_DUE, LOSE 806806
         a refund is adjusted under the next one's reference | RUNNING_TOTALS | HTTP | false | MISTYPE 145749
         a refund has no order, then a cart, then the adjusted one | CHECKOUT | HTTP | false | SEND_UNBOOKED 954855, ACCEPT 843747, SEND 23784, MISTYPE 777284, SEND 194808
+        totals move from a mistyped order | RUNNING_TOTALS | HTTP | true | SEND_UNBOOKED 702854, MISTYPE 511136, MISTYPE 732919, ANSWER 1017047, CORRECT 311205, SEND 516669
+        a total without an order includes two adjustments | RUNNING_TOTALS | HTTP | false | MISTYPE 310298, SEND_UNBOOKED 638616, MISTYPE 821784, ANSWER 830395
+        or an adjustment and an acceptance | RUNNING_TOTALS | HTTP | false | MISTYPE 45247, MISTYPE 494981, SEND_UNBOOKED 507435, ANSWER 479128
+        only the gateway was told a wrong order | RUNNING_TOTALS | HTTP | false | MISTYPE 1004180, SEND 1046868, ANSWER 74783
+        a mistyped refund of a replaced payment | CHECKOUT | HTTP | false | ADJUST 924346, SEND_UNBOOKED 138530, MISTYPE 382966, ANSWER 281029, MISTYPE 986308, SEND 934181, REBUILD 279993
+        a failure names a mistyped reference | CHECKOUT | HTTP | true | MISTYPE 517285, MISTYPE 789188, CORRECT 932601, LOSE 172495, MISTYPE 549272, LOSE 815407
         a lost record of a reversal whose target was voided | FAILED_CAPTURE | NARROW | true | SEND 116895, SEND 912629, VOID 546646, REBUILD 44453
         """)
     void soDoTheseHistories(

@@ -41,6 +41,7 @@ import tallygate.gateway.task.TaskStatus;
  */
 final class SimulatedBookkeeper {
     private static final Actor PERSON = new Actor("bookkeeper", "simulation");
+    private static final String MISTYPED_ORDER = "A7";
     private static final Pattern QUESTION = Pattern.compile(
             "(?:Is|Does) (\\S+) EUR .*?\\(shop:(.*?)\\).*? the -?(\\S+) EUR .*?\\((?:adjustment (\\d+)|an accepted)");
 
@@ -129,7 +130,7 @@ final class SimulatedBookkeeper {
                 List.of("", effect.reference(), "ticket-" + real.minor()).get(choice / 4 % 3);
         var action = new OperatorAction.Adjust(
                 ACCOUNT,
-                typo == Typo.ORDER ? "A7" : ORDER,
+                typo == Typo.ORDER ? MISTYPED_ORDER : ORDER,
                 effect.collects() ? EffectKind.PAID : effect.kind().orElseThrow(),
                 typo != Typo.AMOUNT ? real.minor() : choice / 864 % 2 == 0 ? real.minor() * 10 : real.minor() - 9,
                 "EUR",
@@ -342,6 +343,11 @@ final class SimulatedBookkeeper {
                 resolve(row.id());
             }
         }
+        // Two typed orders can disagree. The advice is to assign the payment if it is on the wrong one, which the judge
+        // checks.
+        open("order-conflict").stream()
+                .filter(row -> row.finding().detail().contains(MISTYPED_ORDER))
+                .forEach(row -> resolve(row.id()));
         toCompare.forEach(effect -> receivers.forEach(receiver -> receiver.copyFamily(effect, ledger)));
     }
 }
