@@ -59,8 +59,7 @@ public record HandPair(Movement movement, HandBooking booking) {
         if (isLinked()) {
             return true;
         }
-        if (hasEqualOrder()
-                || (movement.order().isEmpty() && movement.links().orders().contains(booking.order()))) {
+        if (isOfOrder()) {
             // An operator may have typed another amount, but an accepted one is the provider's own.
             return isWithin(ORDER_WINDOW)
                     && (booking.isAdjustment()
@@ -118,6 +117,11 @@ public record HandPair(Movement movement, HandBooking booking) {
         return !booking.order().isEmpty() && booking.order().equals(movement.order());
     }
 
+    /** Which order a payment ends on can depend on events that still wait, so each one that it names counts. */
+    private boolean isOfOrder() {
+        return hasEqualOrder() || movement.links().orders().contains(booking.order());
+    }
+
     private boolean hasEqualAmount() {
         return movement.amount().equals(Optional.of(booking.amount()));
     }
@@ -145,7 +149,7 @@ public record HandPair(Movement movement, HandBooking booking) {
 
     /** Whether it is worth a question after a likelier pair was denied. An order can have years of equal renewals. */
     public boolean isClose() {
-        return isLinked() || (hasEqualOrder() && distance().compareTo(ORDER_WINDOW) < 0);
+        return isLinked() || (isOfOrder() && distance().compareTo(ORDER_WINDOW) < 0);
     }
 
     private boolean isWithin(Duration window) {

@@ -1,9 +1,11 @@
 package tallygate.gateway.payment;
 
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 import tallygate.gateway.discrepancy.DiscrepancyFinding;
@@ -36,6 +38,7 @@ public final class HandActions {
     final List<HandQuestion> questions = new ArrayList<>();
     final List<DiscrepancyFinding> findings = new ArrayList<>();
     final List<Closing> closings = new ArrayList<>();
+    final Set<TaskId> postponed = new HashSet<>();
 
     void hold(PaymentTask task) {
         take(task, Step.HOLD, PaymentInfo.ByHand.ASKED);
@@ -87,6 +90,11 @@ public final class HandActions {
 
     public List<DiscrepancyFinding> findings() {
         return List.copyOf(findings);
+    }
+
+    /** A task of each payment whose answers can be applied only after an attempt has ended. */
+    public Set<TaskId> postponed() {
+        return Set.copyOf(postponed);
     }
 
     public List<Closing> closings() {

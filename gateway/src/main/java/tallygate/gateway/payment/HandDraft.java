@@ -2,7 +2,6 @@ package tallygate.gateway.payment;
 
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Predicate;
 import tallygate.gateway.discrepancy.Sentence;
 import tallygate.gateway.ledger.Balance;
 import tallygate.gateway.ledger.Fact;
@@ -79,15 +78,18 @@ final class HandDraft {
         }
     }
 
-    /** Takes the order that the ledger enters it on, without the facts that are left out. */
-    void followOrder(Predicate<Fact> isLeftOut) {
+    /** Takes the order that the ledger has it on. An event that is new or waits may be its money, and must not move it unasked. */
+    void followOrder() {
         if (payment.isEmpty() || !booking.isOpen()) {
             return;
         }
         String own = fact().eventId();
+        Balance before = Balance.of(payment.get().before().facts());
         List<Fact> facts = payment.get().after().facts().stream()
                 .map(fact -> actions.adjustments.getOrDefault(fact.eventId(), fact))
-                .filter(fact -> fact.eventId().equals(own) || !isLeftOut.test(fact))
+                .filter(fact -> fact.eventId().equals(own)
+                        || before.admits(fact.eventId())
+                        || fact.source() == Fact.Source.OPERATOR)
                 .toList();
         String order = Balance.of(facts).orders().getOrDefault(own, "");
         if (!order.isEmpty() && !order.equals(booking.order())) {
@@ -112,6 +114,10 @@ final class HandDraft {
 
     boolean isWaiting() {
         return tasks().stream().anyMatch(PaymentTask::awaitsAnswer);
+    }
+
+    boolean isUnderWay() {
+        return payment.filter(PlannedPayment::isCorrecting).isPresent();
     }
 
     boolean canWait() {

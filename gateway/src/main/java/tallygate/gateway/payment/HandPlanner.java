@@ -12,7 +12,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import tallygate.gateway.ledger.Balance;
 import tallygate.gateway.ledger.HandBooking;
 import tallygate.gateway.ledger.HandPair;
 import tallygate.gateway.ledger.HandPair.First;
@@ -42,17 +41,7 @@ public final class HandPlanner {
                 .toList();
         this.answers = new HandAnswers(questions, actions);
         drafts.forEach(HandDraft::followPayment);
-        Set<String> counted = new HashSet<>();
-        payments.forEach(payment ->
-                counted.addAll(Balance.of(payment.before().facts()).orders().keySet()));
-        for (HandDraft draft : drafts) {
-            // An event that may be the adjustment's money must not move it before anybody is asked.
-            draft.followOrder(fact -> !counted.contains(fact.eventId())
-                    && fact.report()
-                            .filter(report ->
-                                    report.effect().isSameKind(draft.booking().effect()))
-                            .isPresent());
-        }
+        drafts.forEach(HandDraft::followOrder);
     }
 
     /** The adjustments whose neighbours {@link #plan} needs. */
@@ -101,13 +90,15 @@ public final class HandPlanner {
         List<HandPair> pairs = new ArrayList<>();
         for (HandPair pair : HandPair.propose(series, bookings, First.BOOKING)) {
             Movement movement = pair.movement();
-            // A waiting adjustment has its own questions about what the ledger has.
-            boolean isAskedElsewhere = draft(pair).isWaiting() && (isOld.test(movement) || movement.minor() == 0);
+            // An adjustment that is new or waits has its own questions about what the ledger has.
+            boolean isAskedElsewhere = draft(pair).isUncompared()
+                    && (isOld.test(movement)
+                            || (movement.minor() == 0 && draft(pair).isWaiting()));
             if (isAskedElsewhere
                     || bookings.stream()
                             .anyMatch(booking -> booking.state() == HandBooking.State.CONFIRMED
                                     && booking.effect().equals(movement.effect()))
-                    || (isOld.test(movement) && known.stream().anyMatch(other -> isUnchanged(other, pair)))) {
+                    || (isOld.test(movement) && !needsQuestion(pair, known))) {
                 continue;
             }
             if (pair.isCertain()
@@ -128,17 +119,21 @@ public final class HandPlanner {
         pairs.forEach(pair -> answers.read(pair, payment.tasksOf(pair.movement())));
         var settlement = new HandSettlement(payment, drafts, answers, actions);
         Optional<HandPair> open = settlement.firstOpen(pairs);
-        if (open.isEmpty()) {
+        if (open.isEmpty() && settlement.canApply(pairs)) {
             settlement.apply(pairs);
             return List.of();
         }
-        Movement asked = open.get().movement();
+        boolean holdsOld = open.map(HandPair::movement).filter(isOld).isPresent();
         List<Movement> waiting = series.stream()
-                .filter(movement -> isOld.test(asked) || !isOld.test(movement))
+                .filter(movement -> holdsOld || !isOld.test(movement))
                 .toList();
         waiting.forEach(movement -> payment.unsentTasksOf(movement).forEach(actions::hold));
-        answers.ask(
-                open.get(), payment.unsentTasksOf(asked).getFirst().id().value(), settlement.outcomeWith(open.get()));
+        open.ifPresentOrElse(
+                pair -> answers.ask(
+                        pair,
+                        payment.unsentTasksOf(pair.movement()).getFirst().id().value(),
+                        settlement.outcomeWith(pair)),
+                () -> actions.postponed.add(payment.tasks().getFirst().id()));
         return waiting;
     }
 
@@ -146,15 +141,14 @@ public final class HandPlanner {
         return payment.tasksOf(movement).stream().anyMatch(PaymentTask::awaitsAnswer);
     }
 
-    /** A pair that existed before this booking was compared then, unless a new order or amount makes it likely. */
-    private static boolean isUnchanged(HandPair before, HandPair now) {
-        Movement old = before.movement();
-        Movement movement = now.movement();
-        return before.booking().equals(now.booking())
-                && old.effect().equals(movement.effect())
-                && (!now.isLikely()
-                        || (old.amount().equals(movement.amount())
-                                && old.order().equals(movement.order())));
+    /** The person could see a movement that was entered, so only a likely pair, or one that its new order reveals, needs a question. */
+    private static boolean needsQuestion(HandPair pair, List<HandPair> before) {
+        return (pair.isLikely() && pair.isClose())
+                || before.stream()
+                        .noneMatch(old -> old.booking().equals(pair.booking())
+                                && old.movement()
+                                        .effect()
+                                        .equals(pair.movement().effect()));
     }
 
     /** The receivers have the movement by hand, so a route that hears of it only now does not get it either. */

@@ -108,6 +108,13 @@ final class HandSettlement {
                         || pair.booking().order().isEmpty());
     }
 
+    /** What the receivers have of an adjustment must be settled before an answer changes it. */
+    boolean canApply(List<HandPair> all) {
+        return all.stream()
+                .filter(pair -> answers.to(pair).isSame() || (answers.to(pair) == Answer.ANOTHER && pair.isMislinked()))
+                .noneMatch(pair -> draft(pair).isUnderWay() || payment.isCorrecting());
+    }
+
     void apply(List<HandPair> all) {
         all.stream()
                 .filter(pair -> answers.to(pair) == Answer.ANOTHER && !isTaken(pair.booking()) && pair.isMislinked())

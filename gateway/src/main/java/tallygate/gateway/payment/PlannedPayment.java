@@ -82,6 +82,20 @@ public record PlannedPayment(Payment before, Payment after, List<PaymentTask> ta
                 isLeftOut);
     }
 
+    /** Whether an attempt at an adjustment or a correction is running, or a reversal still waits for one that was. */
+    boolean isCorrecting() {
+        return tasks.stream()
+                        .anyMatch(task -> task.progress().status() == TaskStatus.PROCESSING
+                                && (task.fact().isAdjustment() || task.info().isFollowUp()))
+                || before.entries().stream()
+                        .filter(Entry::isReversal)
+                        .anyMatch(reversal -> before.carriers().stream()
+                                .anyMatch(carrier -> carrier.task().isPresent()
+                                        && carrier.key().toString().equals(reversal.reverses())
+                                        && before.carrier(carrier.scope(), reversal.key())
+                                                .isEmpty()));
+    }
+
     Fact factOf(PaymentTask task) {
         return after.factOf(task.id().value()).orElse(task.fact());
     }

@@ -35,6 +35,8 @@ final class HandComparison {
     private final Set<HandBooking> bookings = new LinkedHashSet<>();
     private final Set<String> seen = new HashSet<>();
 
+    private final Set<TaskId> toCompareAgain = new HashSet<>();
+
     HandComparison(JdbcSession session, BookingTransaction.Tools tools, boolean mayHaveHistory) {
         this.session = session;
         this.tools = tools;
@@ -58,6 +60,13 @@ final class HandComparison {
         List<PaymentTask> changed = new ArrayList<>(answered.taskRows().lock(tasks.keySet()));
         changed.addAll(given.read(answered.taskRows()));
         answered.plan(changed, mayHaveHistory);
+        toCompareAgain.addAll(actions.postponed());
+        // The comparison assumed that nothing waits, so what was really entered is compared too.
+        answered.planned().stream()
+                .filter(payment ->
+                        !payment.after().entries().equals(payment.before().entries())
+                                && payment.needsComparison(bookings))
+                .forEach(payment -> payment.tasks().stream().limit(1).forEach(task -> toCompareAgain.add(task.id())));
         return answered;
     }
 
@@ -141,7 +150,8 @@ final class HandComparison {
      *
      * @throws StoreException TRANSIENT if the written booking may concern a hand booking that it was not compared with
      */
-    void requireCompared(BookingTransaction written) throws SQLException {
+    void finish(BookingTransaction written) throws SQLException {
+        TaskUpdates.bookShortly(session, toCompareAgain);
         Set<String> compared = Set.copyOf(seen);
         List<HandBooking> fresh = near(written.planned()).stream()
                 .filter(booking -> !compared.contains(booking.id()))

@@ -84,7 +84,7 @@ public final class MySqlPaymentStore implements PaymentStore {
                 }
             }
             booking.write(tools, new TaskUpdates.Leases(leased, owner, duration));
-            new HandComparison(session, tools, false).requireCompared(booking);
+            new HandComparison(session, tools, false).finish(booking);
             return new Booked(changes, booking.hasFollowUps());
         });
     }
@@ -136,7 +136,7 @@ public final class MySqlPaymentStore implements PaymentStore {
         var comparison = new HandComparison(session, tools, mayHaveHistory);
         BookingTransaction booking = comparison.plan(given);
         booking.write(tools, TaskUpdates.Leases.NONE);
-        comparison.requireCompared(booking);
+        comparison.finish(booking);
         return new Booked(booking.changes(), booking.hasFollowUps());
     }
 

@@ -213,6 +213,10 @@ final class TaskUpdates {
         Batches.updateAll(session, BOOK_AGAIN, tasks);
     }
 
+    static void bookShortly(JdbcSession session, Collection<TaskId> tasks) throws SQLException {
+        Batches.updateAll(session, RECHECK, tasks);
+    }
+
     private void audit(TaskChange change) throws SQLException {
         String before = "status=" + change.task().progress().status();
         if (change.action() == Action.REOPEN) {

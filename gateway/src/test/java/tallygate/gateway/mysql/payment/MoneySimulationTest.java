@@ -158,6 +158,12 @@ class MoneySimulationTest {
         only the gateway was told a wrong order | RUNNING_TOTALS | HTTP | false | MISTYPE 1004180, SEND 1046868, ANSWER 74783
         a mistyped refund of a replaced payment | CHECKOUT | HTTP | false | ADJUST 924346, SEND_UNBOOKED 138530, MISTYPE 382966, ANSWER 281029, MISTYPE 986308, SEND 934181, REBUILD 279993
         a failure names a mistyped reference | CHECKOUT | HTTP | true | MISTYPE 517285, MISTYPE 789188, CORRECT 932601, LOSE 172495, MISTYPE 549272, LOSE 815407
+        a waiting cart hides the order of a refund | CHECKOUT | HTTP | true | SEND 683185, ADJUST 125925, MISTYPE 960197, SEND 719676
+        an answer gives earlier totals their order | RUNNING_TOTALS | HTTP | true | MISTYPE 855044, MISTYPE 343340, SEND 698111, MISTYPE 257414, SEND 1047443, SEND 653228, ANSWER 22600
+        an answer during the attempt at a voided typo | FAILED_CAPTURE | HTTP | false | SEND 885823, MISTYPE 526706, SEND 945146, MISTYPE 530049, SEND 322461, CLAIM 199775
+        a refund goes to a cart and back | CHECKOUT | HTTP | false | SEND_UNBOOKED 400187, MISTYPE 806107, ADJUST 108501, MISTYPE 425742, SEND_UNBOOKED 320896, SEND 657633, REBUILD 96183
+        an answer during the attempt at a mistyped reference | CHECKOUT | HTTP | true | MISTYPE 762864, MISTYPE 126737, ANSWER 772766, CLAIM 477291
+        a waiting payment does not move an adjustment | RUNNING_TOTALS | HTTP | false | MISTYPE 706967, ACCEPT 431333
         a lost record of a reversal whose target was voided | FAILED_CAPTURE | NARROW | true | SEND 116895, SEND 912629, VOID 546646, REBUILD 44453
         """)
     void soDoTheseHistories(

@@ -401,6 +401,9 @@ final class MoneyWorld {
     private String rebuild(String damage) {
         enterHistory();
         deliverAll();
+        for (int round = 0; round < 5 && !due().isEmpty(); round++) {
+            deliverAll();
+        }
         if (hasExpired || ledger().isEmpty()) {
             return "";
         }
@@ -576,7 +579,7 @@ final class MoneyWorld {
                 .forEach(event -> send(event, false));
         node.bookQueue(false);
         enterHistory();
-        for (String question = answer(0); !question.isEmpty(); question = answer(0)) {
+        for (String question = nextAnswer(); !question.isEmpty(); question = nextAnswer()) {
             log.add(question);
             assertThat(log).hasSizeLessThan(100);
         }
@@ -599,6 +602,17 @@ final class MoneyWorld {
         bookResolved();
         bookkeeper.compareReceivers(ledger());
         bookWhatDiscrepanciesName();
+    }
+
+    /** An answer can wait for an attempt to end, and the next question for that answer. */
+    private String nextAnswer() {
+        String question = answer(0);
+        for (int round = 0; question.isEmpty() && bookkeeper.hasBooked() && !due().isEmpty(); round++) {
+            assertThat(round).as("bookings that call for another").isLessThan(5);
+            deliverAll();
+            question = answer(0);
+        }
+        return question;
     }
 
     private void voidForged() {

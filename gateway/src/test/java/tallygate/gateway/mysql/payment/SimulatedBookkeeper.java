@@ -229,6 +229,10 @@ final class SimulatedBookkeeper {
         return booked.real().events().toString();
     }
 
+    boolean hasBooked() {
+        return !all.isEmpty();
+    }
+
     boolean isLost(String eventId) {
         return lost.stream().anyMatch(real -> real.events().contains(eventId));
     }
