@@ -14,6 +14,7 @@ CREATE TABLE hand_question (
   booking_minor     BIGINT         NOT NULL,
   booking_currency  VARCHAR(16)    NOT NULL,
   booking_time      DATETIME(3)    NOT NULL,
+  is_part           BOOLEAN        NOT NULL COMMENT 'the movement is a larger running total',
   outcome           VARCHAR(32)    NOT NULL COMMENT 'what the answer SAME does',
   answer            VARCHAR(32)    NOT NULL COMMENT 'NONE, SAME, SAME_UNDELIVERED, ANOTHER or NOT_NEEDED',
   overlong          BLOB           NULL,

@@ -108,9 +108,12 @@ public record HandPair(Movement movement, HandBooking booking) {
     }
 
     public boolean hasEqualReference() {
-        return booking.effect()
-                .reference()
-                .equals(movement.undoes().orElse(movement.effect()).reference());
+        EffectKey reported = movement.undoes().orElse(movement.effect());
+        String typed = booking.effect().reference();
+        // A number that the shop has chosen may be used for other payments too.
+        return typed.equals(reported.reference())
+                || (typed.equals(reported.localReference())
+                        && (isOfOrder() || (hasEqualAmount() && isWithin(ORDER_WINDOW))));
     }
 
     public boolean hasEqualOrder() {
@@ -133,7 +136,13 @@ public record HandPair(Movement movement, HandBooking booking) {
     /** If the two are different movements: whether the adjustment's reference or payment must have been mistyped. */
     public boolean isMislinked() {
         boolean isOtherOrder = !movement.order().isEmpty() && !hasEqualOrder();
-        return isOnPayment() && (hasEqualReference() || (movement.effect().collects() && isOtherOrder));
+        return isOnPayment()
+                && (booking.effect()
+                                .reference()
+                                .equals(movement.undoes()
+                                        .orElse(movement.effect())
+                                        .reference())
+                        || (movement.effect().collects() && isOtherOrder));
     }
 
     /** Whether the adjustment was entered on the movement's payment. */

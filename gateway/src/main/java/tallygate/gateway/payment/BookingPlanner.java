@@ -329,7 +329,7 @@ public final class BookingPlanner {
         }
     }
 
-    /** A rejected event takes its suppressed siblings with it, although one of them may be genuine. */
+    /** A rejected event takes its suppressed siblings with it, and a voided adjustment what has confirmed it. Those may be genuine. */
     private void reportWithdrawnSiblings(TaskDraft draft) {
         String event = draft.fact.eventId();
         if (!draft.fact.isVoided()
@@ -348,6 +348,12 @@ public final class BookingPlanner {
                 .toList();
         if (!siblings.isEmpty()) {
             findings.add(LedgerFindings.withdrawn(draft.task, draft.order, siblings));
+        } else if (draft.fact.isAdjustment() && !draft.info().isOnAdditionalRoute()) {
+            facts.all().stream()
+                    .filter(fact -> fact.admission().carrierEvent().equals(event))
+                    .limit(1)
+                    .forEach(confirming ->
+                            findings.add(LedgerFindings.voidedWithProvider(draft.task, confirming.eventId())));
         }
     }
 

@@ -1,5 +1,6 @@
 package tallygate.gateway.payment;
 
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import tallygate.gateway.discrepancy.DiscrepancyFinding;
@@ -17,9 +18,9 @@ public final class HandFindings {
     static DiscrepancyFinding of(HandQuestion question) {
         Side booked = question.booking();
         Sentence asked = Sentence.of(
-                booked.effect().isSameKind(question.movement().effect())
-                        ? "by-hand.question"
-                        : "by-hand.question-undoes",
+                question.isUndoing()
+                        ? "by-hand.question-undoes"
+                        : question.isPart() ? "by-hand.question-includes" : "by-hand.question",
                 describe(question.account(), question.movement()),
                 amount(booked),
                 order(booked),
@@ -48,10 +49,10 @@ public final class HandFindings {
         Side booked = question.booking();
         String reversal = booked.amount().orElseThrow().negated().text();
         String order = order(movement.order().isEmpty() ? booked : movement);
-        return switch (question.outcome()) {
+        Sentence result = switch (question.outcome()) {
             case REPLACE -> Sentence.of("by-hand.same-replaces", amount(movement), order);
             case REPLACE_AND_CHECK ->
-                booked.effect().isSameKind(movement.effect())
+                !question.isUndoing()
                         ? Sentence.of("by-hand.same-differs", amount(movement), order)
                         : Sentence.of("by-hand.same-undoes");
             case CORRECT -> Sentence.of("by-hand.same-corrects", reversal, order(booked), amount(movement), order);
@@ -60,6 +61,9 @@ public final class HandFindings {
             case DROP_ADJUSTMENT -> Sentence.of("by-hand.same-drops-adjustment");
             case NOTHING -> Sentence.of("by-hand.too-late");
         };
+        boolean mayAskAgain = question.isPart()
+                && List.of(Outcome.CORRECT, Outcome.REPLACE_AND_CHECK).contains(question.outcome());
+        return mayAskAgain ? result.then(Sentence.of("by-hand.same-asks-on")) : result;
     }
 
     /** What the answer "another movement" delivers. */
@@ -69,7 +73,7 @@ public final class HandFindings {
         if (question.outcome() == Outcome.DROP_ADJUSTMENT) {
             return Sentence.of("by-hand.another-adjustment", amount(booked), order(booked));
         }
-        return booked.effect().isSameKind(movement.effect())
+        return !question.isUndoing()
                 ? Sentence.of("by-hand.another-event", amount(movement), order(movement))
                 : Sentence.of("by-hand.another-reversal");
     }

@@ -90,14 +90,8 @@ public final class HandPlanner {
         List<HandPair> pairs = new ArrayList<>();
         for (HandPair pair : HandPair.propose(series, bookings, First.BOOKING)) {
             Movement movement = pair.movement();
-            // An adjustment that is new or waits has its own questions about what the ledger has.
-            boolean isAskedElsewhere = draft(pair).isUncompared()
-                    && (isOld.test(movement)
-                            || (movement.minor() == 0 && draft(pair).isWaiting()));
-            if (isAskedElsewhere
-                    || bookings.stream()
-                            .anyMatch(booking -> booking.state() == HandBooking.State.CONFIRMED
-                                    && booking.effect().equals(movement.effect()))
+            if (isAskedOfAdjustment(pair, isOld.test(movement))
+                    || isConfirmed(movement, bookings)
                     || (isOld.test(movement) && !needsQuestion(pair, known))) {
                 continue;
             }
@@ -135,6 +129,23 @@ public final class HandPlanner {
                         settlement.outcomeWith(pair)),
                 () -> actions.postponed.add(payment.tasks().getFirst().id()));
         return waiting;
+    }
+
+    /** An adjustment that is new or waits has its own questions about the money that the ledger has. */
+    private boolean isAskedOfAdjustment(HandPair pair, boolean isEntered) {
+        HandDraft draft = draft(pair);
+        return draft.isWaiting()
+                ? isEntered || pair.movement().minor() == 0
+                : isEntered && draft.isUncompared() && pair.isLikely();
+    }
+
+    /** The rest of a running total can still be another hand booking. */
+    private static boolean isConfirmed(Movement movement, List<HandBooking> bookings) {
+        return bookings.stream()
+                .anyMatch(booking -> booking.state() == HandBooking.State.CONFIRMED
+                        && booking.effect().equals(movement.effect())
+                        && (!movement.isTotal()
+                                || movement.minor() == booking.amount().minor()));
     }
 
     private static boolean isWaiting(PlannedPayment payment, Movement movement) {

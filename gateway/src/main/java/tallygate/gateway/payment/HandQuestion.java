@@ -17,6 +17,7 @@ import tallygate.signature.HashAlgorithm;
  * @param reference that of its discrepancy
  * @param task the delivery that waits for the answer
  * @param bookingId see {@link HandBooking#id}
+ * @param isPart the movement is a running total, of which the hand booking would be a part
  * @param outcome what "same money" does
  */
 public record HandQuestion(
@@ -26,6 +27,7 @@ public record HandQuestion(
         String bookingId,
         Side movement,
         Side booking,
+        boolean isPart,
         Outcome outcome,
         Answer answer) {
 
@@ -96,6 +98,7 @@ public record HandQuestion(
                 pair.booking().id(),
                 movement,
                 booking,
+                pair.mayBeIncluded(),
                 outcome,
                 outcome == Outcome.NOTHING ? Answer.NOT_NEEDED : Answer.NONE);
     }
@@ -124,6 +127,11 @@ public record HandQuestion(
                 && booking.text().equals(Side.of(pair.booking()).text());
     }
 
+    /** Whether the movement is a reversal that may undo the hand booking. */
+    public boolean isUndoing() {
+        return !booking.effect().isSameKind(movement.effect());
+    }
+
     public boolean isOfAdjustment() {
         return !bookingId.equals(booking.effect().toString());
     }
@@ -134,10 +142,10 @@ public record HandQuestion(
     }
 
     HandQuestion under(String other) {
-        return new HandQuestion(account, other, task, bookingId, movement, booking, outcome, answer);
+        return new HandQuestion(account, other, task, bookingId, movement, booking, isPart, outcome, answer);
     }
 
     HandQuestion with(Answer other) {
-        return new HandQuestion(account, reference, task, bookingId, movement, booking, outcome, other);
+        return new HandQuestion(account, reference, task, bookingId, movement, booking, isPart, outcome, other);
     }
 }

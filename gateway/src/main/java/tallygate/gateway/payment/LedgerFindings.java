@@ -142,6 +142,18 @@ public final class LedgerFindings {
                 Sentence.of("ledger.reported-after-void", task.event().id(), voidedEvent, task.id()));
     }
 
+    static DiscrepancyFinding voidedWithProvider(PaymentTask adjustment, String event) {
+        PaymentTask.Booking row = adjustment.booking();
+        return about(
+                adjustment,
+                UNBOOKED,
+                "voided " + adjustment.event().id(),
+                row.order(),
+                row.amountMinor(),
+                row.currency(),
+                Sentence.of("by-hand.voided-with-provider", adjustment.id(), event));
+    }
+
     /** Names the entries that a route could not take. Its amount is their sum, if they share a currency. */
     static DiscrepancyFinding undelivered(PaymentTask task, RouteTasks route, List<Entry> entries) {
         Entry first = entries.getFirst();

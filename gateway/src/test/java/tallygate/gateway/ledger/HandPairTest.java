@@ -53,6 +53,9 @@ class HandPairTest {
         but no money                   | refunded:r     | p | 0   | A  | 0       | INCREMENT     | ask  | ask  | no
         its own id, however late       | refunded:r     | p | 999 | B  | 9999999 | INCREMENT     | ask  | ask  | ask
         the payment that it names      | refunded:x     | r | 999 | B  | 9999999 | INCREMENT     | ask  | no   | ask
+        its number within the payment  | refunded:p:r   | p | 99  | A  | 0       | INCREMENT     | ask  | ask  | ask
+        that number on another order   | refunded:p:r   | p | 100 | B  | 0       | INCREMENT     | ask  | ask  | ask
+        and with another amount        | refunded:p:r   | p | 99  | B  | 0       | INCREMENT     | no   | no   | no
         another kind                   | charged-back:r | p | 100 | A  | 0       | INCREMENT     | no   | no   | no
         its order and amount           | refunded:x     | p | 100 | A  | 1209599 | INCREMENT     | ask  | ask  | ask
         the same two weeks later       | refunded:x     | p | 100 | A  | 1209600 | INCREMENT     | no   | no   | no
@@ -134,6 +137,19 @@ class HandPairTest {
         assertThat(Stream.of(movements(ADJUSTMENT, late), movements(late), movements(ADJUSTMENT, test), movements(test))
                         .map(found -> verdict(found, booking(1, "refunded:r", 100), First.BOOKING)))
                 .containsExactly("ask", "no", "ask", "no");
+    }
+
+    @Test
+    void anAdjustmentOfOnePeriodIsNotLinkedToTheNext() {
+        String subscription = PaymentFacts.SUBSCRIPTION + "s";
+        List<Movement> both = movements(
+                ADJUSTMENT,
+                effect("refunded:x", 5).ids("p", subscription).build(),
+                effect("refunded:y", 5).ids("q", subscription).build());
+
+        assertThat(HandPair.propose(both, List.of(booking(1, "refunded:r", 100)), First.BOOKING))
+                .extracting(pair -> pair.movement().effect().reference())
+                .containsExactly("x");
     }
 
     @Test

@@ -32,7 +32,6 @@ import tallygate.gateway.operations.Approval;
 import tallygate.gateway.operations.OperatorAction.Adjust;
 import tallygate.gateway.payment.AdjustmentPlanner;
 import tallygate.gateway.payment.HandActions;
-import tallygate.gateway.payment.HandQuestion;
 import tallygate.gateway.payment.Payment;
 import tallygate.gateway.payment.PaymentTask;
 import tallygate.gateway.task.EffectKeys;
@@ -68,22 +67,23 @@ final class AdjustHandler extends ActionHandler<Adjust> {
                 .map(NewTask::route)
                 .toList();
         var amount = new Money(action.kind().sign() * action.amountMinor(), action.currency());
+        Sentence delivery = plan.actions().questions().stream()
+                .map(question -> Sentence.of(
+                        "effect.adjust-waits",
+                        question.account() + ":" + question.movement().effect()))
+                .findFirst()
+                .orElse(
+                        routes.isEmpty()
+                                ? Sentence.of("effect.adjust-undelivered")
+                                : Sentence.of("effect.adjust-delivered", String.join(", ", routes)));
         Sentence summary = Sentence.of(
                         "effect.adjust",
                         amount.text(),
                         action.kind().code(),
                         action.order(),
                         action.time().toString())
-                .append(
-                        routes.isEmpty()
-                                ? Sentence.of("effect.adjust-undelivered")
-                                : Sentence.of("effect.adjust-delivered", String.join(", ", routes)));
-        if (!plan.actions().questions().isEmpty()) {
-            HandQuestion question = plan.actions().questions().getFirst();
-            summary = summary.append(Sentence.of(
-                    "effect.adjust-waits",
-                    question.account() + ":" + question.movement().effect()));
-        } else if (plan.tasks().getFirst().payment().isRestored()) {
+                .append(delivery);
+        if (plan.tasks().getFirst().payment().isRestored()) {
             summary = summary.append(
                     Sentence.of("effect.adjust-restores", plan.booking().effect()));
         }
@@ -105,9 +105,8 @@ final class AdjustHandler extends ActionHandler<Adjust> {
         HandBooking asTyped = booking(typed, tasks.of(typed, endpoint, false).getFirst());
         Set<Payment> named = new LinkedHashSet<>();
         for (String account : accounts) {
-            named.addAll(MySqlLedgerStore.payments(
-                            session, account, List.of(asTyped.effect().lookupKey(), typed.paymentId()))
-                    .values());
+            MySqlLedgerStore.payments(session, account, List.of(asTyped.effect().lookupKey(), typed.paymentId()))
+                    .forEach((id, payment) -> named.add(payment.periodOf(id)));
         }
         var planner = new AdjustmentPlanner(named, table.neighbours(asTyped, accounts));
         Set<HandBooking> earlier = table.beside(asTyped);

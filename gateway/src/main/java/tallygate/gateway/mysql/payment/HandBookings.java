@@ -184,7 +184,9 @@ public final class HandBookings {
         for (Fact fact :
                 payments.stream().flatMap(payment -> payment.facts().stream()).toList()) {
             references.addAll(fact.ids());
-            fact.report().ifPresent(report -> references.add(report.effect().reference()));
+            fact.report()
+                    .ifPresent(report -> references.addAll(
+                            List.of(report.effect().reference(), report.effect().localReference())));
             fact.report().flatMap(Report::reverses).ifPresent(target -> references.add(target.reference()));
             orders.add(fact.reference().order());
             since = Collections.min(List.of(since, fact.time().minus(HandPair.AMOUNT_WINDOW)));

@@ -52,10 +52,10 @@ final class HandQuestions {
             + " AND (d.status <> {discrepancy.resolved} OR " + IS_RESOLVED + ")";
 
     private static final String SAVE = """
-        INSERT INTO hand_question (account, reference, booking_id, overlong, task_id, outcome, answer,
+        INSERT INTO hand_question (account, reference, booking_id, overlong, task_id, is_part, outcome, answer,
                                    movement_effect, movement_order, movement_minor, movement_currency, movement_time,
                                    booking_effect, booking_order, booking_minor, booking_currency, booking_time)
-        VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)
+        VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)
         ON DUPLICATE KEY UPDATE task_id = VALUES(task_id), outcome = VALUES(outcome), answer = VALUES(answer)
         """;
     private static final String FORGET =
@@ -112,6 +112,7 @@ final class HandQuestions {
                 LongIds.text(row, "booking_id"),
                 side(row, "movement_"),
                 side(row, "booking_"),
+                row.getBoolean("is_part"),
                 HandQuestion.Outcome.valueOf(row.getString("outcome")),
                 HandQuestion.Answer.valueOf(row.getString("answer")));
     }
@@ -135,6 +136,7 @@ final class HandQuestions {
                 .addBlob(overlong.bytes())
                 .addAll(
                         question.task(),
+                        question.isPart(),
                         question.outcome().name(),
                         question.answer().name());
         for (Side side : List.of(question.movement(), question.booking())) {

@@ -16,7 +16,7 @@ import tallygate.gateway.task.TaskStatus;
 /** Holds tasks until an operator says whether their movement is booked already, and ends that wait. The caller has locked them. */
 final class WaitingTasks {
     /** For readers only. It differs from that of version 0.5.0, whose nodes would apply their own rules to the answer. */
-    private static final String ASKED = "may be booked by hand already: its discrepancy asks whether it is";
+    private static final String ASKED = "held because it may have been booked by hand";
 
     private static final String FLAGS =
             "UPDATE async_task SET payment_flags = ?, link_due = UTC_TIMESTAMP(3), %s WHERE id = ? AND payment_flags = ?"

@@ -164,6 +164,9 @@ class MoneySimulationTest {
         a refund goes to a cart and back | CHECKOUT | HTTP | false | SEND_UNBOOKED 400187, MISTYPE 806107, ADJUST 108501, MISTYPE 425742, SEND_UNBOOKED 320896, SEND 657633, REBUILD 96183
         an answer during the attempt at a mistyped reference | CHECKOUT | HTTP | true | MISTYPE 762864, MISTYPE 126737, ANSWER 772766, CLAIM 477291
         a waiting payment does not move an adjustment | RUNNING_TOTALS | HTTP | false | MISTYPE 706967, ACCEPT 431333
+        a settled total also includes an adjustment | RUNNING_TOTALS | HTTP | false | ADJUST 545421, ACCEPT 705327, MISTYPE 1044088, MISTYPE 848445, SEND_UNBOOKED 939090, ANSWER 151705
+        a lost record under a typed reference | FAILED_CAPTURE | HTTP | false | MISTYPE 692597, BOOK_DUE 558953, SEND 375268, SEND_UNBOOKED 180757, SEND 925026, REBUILD 304986
+        an order arrives while a typo is unbooked | CHECKOUT | HTTP | false | MISTYPE 905504, MISTYPE 369273, SEND 597279
         a lost record of a reversal whose target was voided | FAILED_CAPTURE | NARROW | true | SEND 116895, SEND 912629, VOID 546646, REBUILD 44453
         """)
     void soDoTheseHistories(

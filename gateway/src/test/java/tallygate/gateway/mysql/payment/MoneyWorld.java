@@ -422,6 +422,12 @@ final class MoneyWorld {
             return "refused after " + damage;
         }
         payments.forEach(key -> approvals.request(new OperatorAction.RebuildPayment(key, ""), OPERATOR, "damaged"));
+        // A typed reference can have made the payment part of a record from which no stored task leads back to it.
+        if (bookkeeper.hasBooked()
+                && !payments.contains(PAYMENT)
+                && check.check(PAYMENT, order).isPresent()) {
+            approvals.request(new OperatorAction.RebuildPayment(PAYMENT, order), OPERATOR, "still differs");
+        }
         bookDue();
         assertThat(orders(ledger(), _ -> true))
                 .as("the ledger after: %s", damage)

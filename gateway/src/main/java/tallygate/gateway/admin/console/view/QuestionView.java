@@ -24,11 +24,12 @@ public final class QuestionView {
             PageContext context, DiscrepancyRow discrepancy, HandQuestion question, Optional<TaskRow> waiting) {
         BiFunction<String, Function<Side, Cell>, Row> row = (label, cell) -> new Row(
                 "", "", Cell.of(context.text(label)), cell.apply(question.booking()), cell.apply(question.movement()));
-        boolean isUndoing =
-                !question.booking().effect().isSameKind(question.movement().effect());
         Listing list = new Listing(
                         context,
-                        context.text(isUndoing ? "question.title-undoes" : "question.title"),
+                        context.text(
+                                question.isUndoing()
+                                        ? "question.title-undoes"
+                                        : question.isPart() ? "question.title-includes" : "question.title"),
                         context.text("discrepancy.discrepancy-named", discrepancy.id()) + " · " + question.account(),
                         List.of(
                                 row.apply(
