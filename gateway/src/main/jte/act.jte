@@ -3,7 +3,7 @@
 @param PageContext context
 @param Listing.Form form
 <section class="card" aria-label="${form.title()}"><header><h2>${form.title()}</h2></header>
-<form class="in flow narrow" method="post" action="${form.action()}"><input type="hidden" name="form" value="${context.formToken()}"><input type="hidden" name="back" value="${context.path()}">
+<form class="in flow narrow" method="post" action="${form.action()}">@template.formFields(context)
 @if(!form.lead().isEmpty())<p>${form.lead()}</p>@endif
 @for(var field : form.fields())
 @if(!field.choices().isEmpty())<label><span>${field.label()}</span><select name="${field.name()}">@for(var choice : field.choices())<option value="${choice.value()}" selected="${choice.value().equals(field.value())}">${choice.text()}</option>@endfor</select></label>

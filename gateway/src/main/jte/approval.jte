@@ -22,8 +22,8 @@
 @else
 @if(isOwn)<p class="say wait">${context.text("approval.another-user-must-approve")}</p><p class="soft small">${context.text("approval.working-alone")}</p>
 @elseif(!approval.mayApprove(caller::may))<p class="soft">${context.text("approval.role-cannot-approve-requests")}</p>
-@else<form class="flow" method="post" action="/approvals/${approval.id()}/agree"><input type="hidden" name="form" value="${context.formToken()}"><input type="hidden" name="back" value="/approvals/${approval.id()}"><label><span>${context.text("common.note")}</span><input class="full" name="reason" maxlength="1000"></label><p class="line end"><button class="main">${context.text("approval.approve-execute")}</button></p></form>@endif
-<form class="line end" method="post" action="/approvals/${approval.id()}/refuse"><input type="hidden" name="form" value="${context.formToken()}"><button class="stop">${isOwn ? context.text("approval.withdraw") : context.text("approval.decline")}</button></form>
+@else<form class="flow" method="post" action="/approvals/${approval.id()}/agree">@template.formFields(context)<label><span>${context.text("common.note")}</span><input class="full" name="reason" maxlength="1000"></label><p class="line end"><button class="main">${context.text("approval.approve-execute")}</button></p></form>@endif
+<form class="line end" method="post" action="/approvals/${approval.id()}/refuse">@template.formFields(context)<button class="stop">${isOwn ? context.text("approval.withdraw") : context.text("approval.decline")}</button></form>
 @endif
 </div></aside></div>
 `)

@@ -16,6 +16,7 @@
 <body class="door">
 <header class="mark"><svg viewBox="0 0 20 20" aria-hidden="true"><path d="M4 4v12M8 4v12M12 4v12M16 4v12M2 14 18 6"/></svg>Tallygate</header>
 <main class="flow"><h1>${title}</h1>
+@template.notice(context)
 ${content}
 </main>
 </body>

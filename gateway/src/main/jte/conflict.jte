@@ -15,6 +15,6 @@
 @endfor
 </tbody></table></div></section>
 @if(conflict.resolvedAt().isEmpty() && context.may("operate"))
-<section class="card" aria-label="${context.text("conflict.resolution")}"><form class="in flow" method="post" action="/conflicts/${conflict.id()}/resolve"><input type="hidden" name="form" value="${context.formToken()}"><label><span>${context.text("common.resolution-note")}</span><textarea name="reason" required maxlength="1000"></textarea></label><p class="line end"><button class="main">${context.text("conflict.resolve-button")}</button></p></form></section>
+<section class="card" aria-label="${context.text("conflict.resolution")}"><form class="in flow" method="post" action="/conflicts/${conflict.id()}/resolve">@template.formFields(context)<label><span>${context.text("common.resolution-note")}</span><textarea name="reason" required maxlength="1000"></textarea></label><p class="line end"><button class="main">${context.text("conflict.resolve-button")}</button></p></form></section>
 @elseif(conflict.resolvedAt().isPresent())<p class="say good">${context.text("conflict.resolved-by-label")}${context.truncate(conflict.resolvedBy(), 64)}: <bdi>${context.truncate(conflict.resolution(), 1000)}</bdi></p>@endif
 `)

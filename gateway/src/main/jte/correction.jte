@@ -21,7 +21,7 @@
 @endfor
 </div>
 <aside class="card" aria-label="${context.text("common.actions")}"><form class="in flow" method="post" action="/tasks/${task}/${order.isPresent() ? "assign-order" : "void"}">
-<input type="hidden" name="form" value="${context.formToken()}"><input type="hidden" name="back" value="/tasks/${task}/order">@if(order.isPresent())<input type="hidden" name="orderId" value="${order.get()}">@endif
+@template.formFields(context)@if(order.isPresent())<input type="hidden" name="orderId" value="${order.get()}">@endif
 <label><span>${context.text(order.isPresent() ? "ledger.assign-reason" : "ledger.void-reason")}</span><input class="full" name="reason" required maxlength="1000"></label>
 <p class="small soft">${context.text(needsApproval ? "ledger.needs-approval" : "ledger.takes-effect")}</p>
 <p class="line end"><a class="button" href="/tasks/${task}/order">${context.text("ledger.cancel")}</a><button class="main">${needsApproval ? context.text("ledger.request-approval") : title}</button></p>

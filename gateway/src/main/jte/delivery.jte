@@ -9,7 +9,7 @@
 @param DeliveryView view
 @param List<TimelineEntry> history
 @param List<TasksApi.AttemptView> attempts
-!{var task = view.task(); String title = context.text(view.row().isDelivery() ? "order.delivery-named" : "order.event-named", task.id());}
+!{var task = view.task(); var row = view.row(); String title = context.text(view.row().isDelivery() ? "order.delivery-named" : "order.event-named", task.id());}
 @template.layout(context = context, title = title, content = @`
 <div class="lead"><div><h1>${title}</h1><p><bdi>${context.truncate(task.eventType(), 60)}</bdi> · ${PaymentWording.amount(context, task)}</p></div>
 @if(context.may("payload"))<a class="button" href="/tasks/${task.id()}/payload">${context.text("payments.webhook")}</a>@if(view.row().isDelivery())<a class="button" href="/tasks/${task.id()}/request">${context.text("payments.request")}</a>@endif@endif
@@ -36,6 +36,7 @@
 <dt>${context.text("order.transaction-id")}</dt><dd>@if(task.providerTxnId().isEmpty())–@else<code>${context.truncate(task.providerTxnId(), 300)}</code> <button type="button" class="copy" data-copy="${task.providerTxnId()}" aria-label="${context.text("order.copy-transaction-id")}"></button>@endif</dd>
 <dt>${context.text("common.received")}</dt><dd><time datetime="${task.createdAt().toString()}">${context.time(task.createdAt())}</time>, <span class="faint">${context.ago(task.createdAt())}</span></dd>
 <dt>${context.text("common.attempts")}</dt><dd>${task.attempts()} </dd>
+@if((row.payment().awaitsBooking() || task.status().equals("compensated")) && task.amountMinor().isPresent())<dt>${context.text("order.stated-amount")}</dt><dd>${context.money(task.amountMinor(), context.truncate(row.currency(), 16))}</dd>@endif
 @if(task.effectKey().isPresent())<dt>${context.text("order.effect")}</dt><dd><code>${context.truncate(task.effectKey().get(), 200)}</code></dd>@endif
 @if(task.effectOf().isPresent())<dt>${context.text("order.carried-by")}</dt><dd><a href="/tasks/${task.effectOf().get()}">${task.effectOf().get()}</a></dd>@endif
 @if(task.test())<dt>${context.text("order.environment")}</dt><dd>${context.text("order.test-event")}</dd>@endif

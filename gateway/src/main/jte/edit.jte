@@ -6,12 +6,12 @@
 <div class="lead"><div><p class="crumb"><a href="/tasks/${id}/payload">${context.text("payload.payload-task")} ${id}</a></p><h1>${context.text("payload.edit-erase-payload")}</h1><p>${context.text("payload.edit-lead")}</p></div></div>
 <section class="card" aria-label="${context.text("payload.current-payload")}"><header><h2>${context.text("payload.current-payload-masked")}</h2></header><pre class="code" tabindex="0" role="group" aria-label="${context.text("payload.current-payload")}"><bdi>${text}</bdi></pre></section>
 <section class="card" aria-label="${context.text("payload.new-payload")}"><header><h2>${context.text("payload.complete-new-payload")}</h2></header>
-<form class="in flow" method="post" action="/tasks/${id}/edit"><input type="hidden" name="form" value="${context.formToken()}"><input type="hidden" name="back" value="/tasks/${id}/edit">
+<form class="in flow" method="post" action="/tasks/${id}/edit">@template.formFields(context)
 <label><span>${context.text("common.payload")}</span><textarea class="full" name="content" rows="12" required maxlength="500000" spellcheck="false"></textarea></label>
 <label><span>${context.text("common.reason")}</span><input class="full" name="reason" required maxlength="1000"></label>
 <p class="line end"><button class="main">${context.text("payload.submit-edit")}</button></p></form></section>
 <section class="card" aria-label="${context.text("payload.erase")}"><header><h2>${context.text("payload.erase-permanently-finished-tasks")}</h2></header>
-<form class="in flow" method="post" action="/tasks/${id}/erase"><input type="hidden" name="form" value="${context.formToken()}"><input type="hidden" name="back" value="/tasks/${id}/edit">
+<form class="in flow" method="post" action="/tasks/${id}/erase">@template.formFields(context)
 <label><span>${context.text("common.reason")}</span><input class="full" name="reason" required maxlength="1000"></label>
 <p class="line end"><button class="stop">${context.text("payload.erase-payload")}</button></p></form></section>
 `)

@@ -29,7 +29,7 @@
 <section class="card" id="test" aria-labelledby="send"><header><h2 id="send">${context.text("endpoint.send-test")}</h2></header>
 @if(!view.use().canTest())<p class="in soft">${context.text("endpoint.only-provider-itself-can")}</p>
 @elseif(!context.may("configure"))<p class="in soft">${context.text("endpoint.role-cannot-send-tests")}</p>
-@else<form class="in flow" method="post" action="/endpoints/${view.name()}/test"><input type="hidden" name="form" value="${context.formToken()}"><input type="hidden" name="back" value="/endpoints/${view.name()}">
+@else<form class="in flow" method="post" action="/endpoints/${view.name()}/test">@template.formFields(context)
 <label><span>${context.text("endpoint.event-type-default-successful")}</span><input class="full" name="type" maxlength="100" autocomplete="off" spellcheck="false"></label>
 <label><span>${context.text("endpoint.tampering")}</span><select class="full" name="spoil"><option value="nothing">${context.text("endpoint.none-should-accepted")}</option><option value="body">${context.text("endpoint.body-changed-after-signing")}</option><option value="key">${context.text("endpoint.key-signed-wrong-key")}</option><option value="time">${context.text("endpoint.time-timestamp-in-future")}</option><option value="replay">${context.text("endpoint.replay-expired-timestamp")}</option></select></label>
 <label class="check"><input type="checkbox" name="deliver" value="yes"><span>${context.text("endpoint.deliver-handler-too")}</span></label>

@@ -32,7 +32,7 @@
 <details class="pop" id="me"><summary>${context.truncate(context.reader().name(), 32)}</summary><div class="flow">
 <p class="small soft">${context.text("common.role")}: ${context.roleName(context.reader().role().word())} · ${context.zone().getId()}</p>
 <p><a href="/account">${context.text("layout.language-theme-sessions")}</a></p>
-<form action="/logout" method="post"><input type="hidden" name="form" value="${context.formToken()}"><button>${context.text("layout.sign-out")}</button></form>
+<form action="/logout" method="post">@template.formFields(context)<button>${context.text("layout.sign-out")}</button></form>
 </div></details>
 </div>
 </header>
@@ -43,6 +43,7 @@
 </details></nav>
 <main id="main" tabindex="-1">
 @if(!menu.tabs().isEmpty())<nav aria-label="${context.text("menu.section")}"><ul class="section">@for(var tab : menu.tabs())@template.menu(context, tab.path(), tab.name(), tab.count(), menu.isCurrent(tab) ? "page" : null)@endfor</ul></nav>@endif
+@template.notice(context)
 ${content}
 </main>
 <footer class="foot"><span>${context.text("layout.times-in")} ${context.zone().getId()}</span><span>${context.text("layout.generated")} <time datetime="${context.now().toString()}">${context.time(context.now())}</time></span></footer>

@@ -4,6 +4,7 @@
 @import java.util.List
 @import java.util.Locale
 @import java.util.Optional
+@import tallygate.gateway.admin.api.BooksApi
 @import tallygate.gateway.admin.console.BookListings
 @import tallygate.gateway.admin.console.view.Listing
 @import tallygate.gateway.admin.console.view.PageContext
@@ -27,10 +28,10 @@
 <div class="lead"><div><p class="crumb"><a href="/books">${context.text("common.reconciliation")}</a></p><h1>${title}</h1><p>${text.get("lead", account, listings.say(period.sentence()), report.account().zoneName())}</p></div>
 <a class="button" href="${BookListings.address(account, "", Period.of(month.minusMonths(1)))}">${text.get("previous")}</a>
 <a class="button" href="${BookListings.address(account, "", Period.of(month.plusMonths(1)))}">${text.get("next")}</a>
-@if(context.may("reconcile"))<form method="post" action="/statements/run"><input type="hidden" name="form" value="${context.formToken()}"><input type="hidden" name="account" value="${account}"><input type="hidden" name="day" value="${period.first().toString()}"><input type="hidden" name="through" value="${period.last().toString()}"><button>${text.get("run")}</button></form>@endif
+@if(context.may("reconcile"))<form method="post" action="/statements/run">@template.formFields(context)<input type="hidden" name="account" value="${account}"><input type="hidden" name="day" value="${period.first().toString()}"><input type="hidden" name="through" value="${period.last().toString()}"><button>${text.get("run")}</button></form>@endif
 <a class="button" href="${BookListings.address(account, "/export", period)}&amp;format=csv">CSV</a>
 <a class="button" href="${BookListings.address(account, "/export", period)}">${text.get("workbook")}</a>
-@if(context.may("reconcile") && report.isComplete() && (report.closing().isEmpty() || !changes.rows.isEmpty() || !later.rows.isEmpty()))<form method="post" action="${BookListings.address(account, "/close", period)}"><input type="hidden" name="form" value="${context.formToken()}"><button class="main">${text.get(report.closing().isEmpty() ? "close" : "close-again")}</button></form>@endif</div>
+@if(context.may("reconcile") && report.isComplete() && (report.closing().isEmpty() || !changes.rows.isEmpty() || !later.rows.isEmpty()))<form method="post" action="${BookListings.address(account, "/close", period)}">@template.formFields(context)<input type="hidden" name="version" value="${BooksApi.version(report)}"><button class="main">${text.get(report.closing().isEmpty() ? "close" : "close-again")}</button></form>@endif</div>
 @if(report.closing().isPresent())<p class="say ${changes.rows.isEmpty() ? "good" : "wait"}">${text.get(changes.rows.isEmpty() ? "closed" : "closed-changed", report.closing().get().closedBy(), context.time(report.closing().get().closedAt()))}</p>@endif
 <p class="say ${report.isComplete() ? "good" : "wait"}" role="status">${text.get("verdict", report.completeDays(), report.days().size(), report.openDiscrepancies())}@if(!accepted.rows.isEmpty()) ${text.get("accepted-count", accepted.rows.size())}@endif@if(report.openDiscrepancies() > 0) <a href="${allDifferences}">${text.get("all-discrepancies")}</a>@endif</p>
 @if(!report.isLedgerComplete())<p class="say wait">${text.get("ledger-incomplete")}</p>@endif
@@ -53,7 +54,7 @@
 @endfor
 </tbody></table>
 <p class="note">${listings.say(balance.sentence())}</p>
-@if(context.may("reconcile"))<details class="in"><summary>${text.get("balance.enter")}</summary><form class="flow" method="post" action="${BookListings.address(account, "/balances", period)}"><input type="hidden" name="form" value="${context.formToken()}"><input type="hidden" name="currency" value="${currency}">
+@if(context.may("reconcile"))<details class="in"><summary>${text.get("balance.enter")}</summary><form class="flow" method="post" action="${BookListings.address(account, "/balances", period)}">@template.formFields(context)<input type="hidden" name="currency" value="${currency}">
 @for(var side : List.of("opening", "closing"))<label><span>${text.get("settled." + side)}</span><input name="${side}" inputmode="text" autocomplete="off" value="${settled.lines().get(side).map(amount -> amount.toPlainString()).orElse("")}"></label>@endfor
 <p class="line end"><button>${text.get("balance.check")}</button></p></form></details>@endif
 </section>

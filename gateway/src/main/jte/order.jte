@@ -17,14 +17,14 @@
 @endif
 @if(!view.events().isEmpty())
 <section class="card" aria-labelledby="deliveries"><header><h2 id="deliveries">${context.text("menu.deliveries")}</h2></header>
-@for(var delivery : view.events(true))@template.orderEvent(context, order.id(), delivery)@endfor
-@if(!view.events(false).isEmpty())<details class="note" open="${view.events(true).isEmpty()}"><summary>${context.text("order.not-sent", view.events(false).size())}</summary>@for(var event : view.events(false))@template.orderEvent(context, order.id(), event)@endfor</details>@endif
+@for(var delivery : view.events(true))@template.orderEvent(context, view, delivery)@endfor
+@if(!view.events(false).isEmpty())<details class="note" open="${view.events(true).isEmpty()}"><summary>${context.text("order.not-sent", view.events(false).size())}</summary>@for(var event : view.events(false))@template.orderEvent(context, view, event)@endfor</details>@endif
 </section>
 @endif
 @if(context.may("operate") && !view.movable().isEmpty())
 <section class="card" aria-labelledby="correct"><header><h2 id="correct">${context.text("ledger.correct")}</h2><span>${context.text("ledger.assign-hint")}</span></header>
 @for(var payment : view.movable().entrySet())
-<form class="filter" method="get" action="/tasks/${payment.getValue().toString()}/correction"><input type="hidden" name="action" value="assign-order">
+<form class="filter" method="get" action="/tasks/${payment.getValue().toString()}/correction"><input type="hidden" name="action" value="assign-order"><input type="hidden" name="back" value="${context.address()}">
 <label><span>${context.text("ledger.new-order")} · <bdi>${context.shortened(payment.getKey())}</bdi></span><input name="orderId" required maxlength="255"></label><button>${context.text("ledger.assign")}…</button></form>
 @endfor
 </section>

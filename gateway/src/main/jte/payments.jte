@@ -3,7 +3,7 @@
 @param PageContext context
 @param PaymentsView view
 @template.layout(context = context, title = context.text("payments.totals"), content = @`
-<div class="lead"><div><h1>${context.text("payments.totals")}</h1><p>${context.text("ledger.period", view.query().from(), view.query().through(), view.query().zone().getId())} ${context.text("ledger.lead")}</p></div>
+<div class="lead"><div><h1>${context.text("payments.totals")}@if(view.query().isTest()) · ${context.text("ledger.test")}@endif</h1><p>${context.text("ledger.period", view.query().from(), view.query().through(), view.query().zone().getId())} ${context.text("ledger.lead")}</p></div>
 <a class="button" href="${view.query().address("/payments/entries")}">${context.text("ledger.entries")}</a><a class="button" href="${view.query().address("/payments.csv")}">${context.text("common.export-csv")}</a></div>
 @if(!view.isComplete())<div class="say wait" role="status"><h2>${context.text("ledger.incomplete")}</h2><p>${context.text("ledger.incomplete-hint")}</p></div>@endif
 <section class="card" aria-label="${context.text("tasks.search-filter")}"><form class="filter" method="get" action="/payments/totals">
@@ -11,7 +11,7 @@
 <label><span>${context.text("ledger.from")}</span><input type="date" name="from" value="${view.query().from().toString()}"></label>
 <label><span>${context.text("ledger.through")}</span><input type="date" name="through" value="${view.query().through().toString()}"></label>
 <label><span>${context.text("ledger.account")}</span><select name="account"><option value="">${context.text("common.all")}</option>@for(String account : view.accounts())<option value="${account}" selected="${account.equals(view.query().account())}">${account}</option>@endfor</select></label>
-<label><span>${context.text("order.environment")}</span><select name="test"><option value="">${context.text("ledger.live")}</option><option value="true" selected="${view.query().isTest()}">${context.text("ledger.test")}</option></select></label>
+<label><span>${context.text("order.environment")}</span><select name="test"><option value="false">${context.text("ledger.live")}</option><option value="true" selected="${view.query().isTest()}">${context.text("ledger.test")}</option></select></label>
 <button class="main">${context.text("common.apply")}</button>
 </form>
 @if(view.lines().isEmpty())<div class="void"><h2>${context.text("ledger.empty")}</h2><p>${context.text("ledger.empty-hint")}</p></div>@endif

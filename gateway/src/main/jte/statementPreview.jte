@@ -12,7 +12,7 @@
 </div>
 <section class="card" aria-label="${text.get("preview.period")}">
 <header><h2>${text.get("preview.period")}</h2></header>
-<form class="in flow" method="post" action="/statements/jobs/${job.id()}/import"><input type="hidden" name="form" value="${context.formToken()}">
+<form class="in flow" method="post" action="/statements/jobs/${job.id()}/import">@template.formFields(context)
 @if(isOne)
 <p>${text.get(!first.coversDays() ? "preview.covers-no-day" : first.periodStated() ? "preview.period-stated" : "preview.period-confirm")}</p>
 @else

@@ -11,7 +11,7 @@
 @else
   <section class="card" aria-label="${text.get("upload.title")}">
     <form class="in flow" method="post" action="/statements/upload" enctype="multipart/form-data">
-      <input type="hidden" name="form" value="${context.formToken()}">
+      @template.formFields(context)
       <label><span>${text.get("account")}</span><select name="account" required>@for(var account : accounts)<option value="${account}">${account}</option>@endfor</select></label>
       <details><summary>${text.get("upload.more")}</summary><div class="flow">
 <p class="line"><label><span>${text.get("upload.day")}</span><input type="date" name="day"></label><label><span>${text.get("upload.through")}</span><input type="date" name="through"></label></p>

@@ -3,9 +3,12 @@
   "use strict";
   const root = document.documentElement;
   const messages = document.body.dataset;
-  const withTime = (message) => message.replace("{0}", new Date().toLocaleTimeString("en-GB", { timeZone: messages.zone }) + " " + messages.zone);
+  const withTime = (message) => message.replace("{0}", new Date().toLocaleTimeString("en-GB", { timeZone: messages.zone }));
   // The sign-in page sets it too, so the first page is already in the browser's zone.
   document.cookie = `tallygate-zone=${Intl.DateTimeFormat().resolvedOptions().timeZone}; Path=/; Max-Age=31536000; SameSite=Lax`;
+  // A reload must not repeat what the last form has done.
+  const notice = document.getElementById("notice");
+  if (notice) history.replaceState(null, "", notice.dataset.address);
   const GO = { o: "/", c: "/rejected", t: "/tasks", f: "/tasks?status=failed", r: "/discrepancies", s: "/sagas", e: "/endpoints", l: "/lanes", a: "/audit" };
   let waitsForPlace = false;
   // On a phone what can be folded away is; without this file it is open.

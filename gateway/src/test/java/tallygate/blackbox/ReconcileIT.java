@@ -158,7 +158,7 @@ class ReconcileIT {
         assertResult(reconcile("show"), 0, "nothing is open");
         assertResult(run(), 1, "NOT COMPLETE", "new discrepancies 1");
         assertResult(run(), 1, "new discrepancies 0");
-        assertResult(reconcile("show"), 1, "callback-missing shop-eu paid:pi_evt_2", "20.00 USD");
+        assertResult(reconcile("show"), 1, "callback-missing shop-eu paid:pi_evt_2", "USD 20.00");
         JsonNode open = new ObjectMapper().readTree(reconcile("show", "--json").out());
         assertThat(open).hasSize(1);
         api(
@@ -192,6 +192,6 @@ class ReconcileIT {
         // The late callback makes the day complete.
         paid("evt_2", 2000);
         await().atMost(Duration.ofSeconds(60)).until(() -> run().exit() == 0);
-        assertResult(reconcile("show", "--day", day), 0, "COMPLETE", "we booked 30.99 USD");
+        assertResult(reconcile("show", "--day", day), 0, "COMPLETE", "we booked USD 30.99");
     }
 }

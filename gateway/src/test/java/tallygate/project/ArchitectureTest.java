@@ -51,7 +51,7 @@ class ArchitectureTest {
                             "saga",
                             "selection",
                             "task")),
-            Map.entry("alert", Set.of()),
+            Map.entry("alert", Set.of("ledger")),
             Map.entry("audit", Set.of("alert")),
             Map.entry(
                     "bootstrap",
@@ -65,6 +65,7 @@ class ArchitectureTest {
                             "http",
                             "identity",
                             "ingest",
+                            "ledger",
                             "mysql",
                             "node",
                             "operations",

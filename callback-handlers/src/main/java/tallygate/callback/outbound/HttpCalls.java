@@ -5,6 +5,7 @@ import io.netty.handler.codec.http.FullHttpRequest;
 import java.io.Closeable;
 import java.io.IOException;
 import java.net.UnknownHostException;
+import java.security.cert.CertPathBuilderException;
 import java.security.cert.CertPathValidatorException;
 import java.security.cert.CertificateException;
 import java.time.Duration;
@@ -150,6 +151,12 @@ public final class HttpCalls implements Closeable {
         String reason = HttpConnector.reason(e);
         return switch (e) {
             case UnknownHostException _ -> new Called.NotSent("the host name is not known", true);
+            case SSLException _
+            when hasCause(e, CertPathBuilderException.class) ->
+                new Called.NotSent(
+                        "TLS handshake failed: the server's certificate is not trusted. If a receiver's is self-signed"
+                                + " or from a private CA, set its tls.ca",
+                        true);
             case SSLException _ -> new Called.NotSent("TLS handshake failed: " + reason, isAboutCertificate(e));
             case ConnectTimeoutException _ -> new Called.NotSent("no connection within the connect timeout", false);
             case HttpConnector.TunnelException tunnel -> new Called.NotSent(reason, tunnel.isDenied());
@@ -158,8 +165,12 @@ public final class HttpCalls implements Closeable {
     }
 
     private static boolean isAboutCertificate(Throwable e) {
+        return hasCause(e, CertificateException.class) || hasCause(e, CertPathValidatorException.class);
+    }
+
+    private static boolean hasCause(Throwable e, Class<? extends Throwable> type) {
         for (Throwable cause = e; cause != null; cause = cause.getCause()) {
-            if (cause instanceof CertificateException || cause instanceof CertPathValidatorException) {
+            if (type.isInstance(cause)) {
                 return true;
             }
         }

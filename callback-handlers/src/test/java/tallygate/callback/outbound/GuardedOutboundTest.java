@@ -126,7 +126,7 @@ class GuardedOutboundTest {
             URI url = URI.create("https://localhost:" + server.port() + "/");
             assertThat(send(new Destination.Configured(url), _ -> List.of(Canary.LOOPBACK)))
                     .isInstanceOfSatisfying(
-                            NotSent.class, n -> assertThat(n.why()).contains("TLS handshake failed"));
+                            NotSent.class, n -> assertThat(n.why()).contains("TLS handshake failed", "tls.ca"));
             assertThat(server.requests()).isZero();
         }
     }

@@ -20,4 +20,12 @@ class MessagesTest {
         assertThat(Language.fromEnvironment(Map.of("LANG", "zh_CN.UTF-8", "TALLYGATE_LANG", "en")))
                 .isEqualTo(Language.ENGLISH);
     }
+
+    @Test
+    void choosesTheSingularForOne() {
+        Messages messages = Messages.of("sample", Language.ENGLISH);
+        assertThat(messages.get("days", 1)).isEqualTo("1 day");
+        assertThat(messages.get("days", 0)).isEqualTo("0 days");
+        assertThat(messages.get("days", "1,001")).isEqualTo("1,001 days");
+    }
 }

@@ -38,7 +38,7 @@ public record AlertText(String node, Optional<URI> console, Language language) {
         message.raised().forEach(alert -> raised(alert, text, escape));
         for (Alert alert : message.resolved()) {
             text.append('\n')
-                    .append(translate("resolved", alert.kind(), escape.apply(alert.subject())))
+                    .append(translate("resolved", alert.kind(), escape.apply(subject(alert))))
                     .append('\n');
         }
         if (message.omitted() > 0) {
@@ -54,7 +54,7 @@ public record AlertText(String node, Optional<URI> console, Language language) {
                 .append("] ")
                 .append(alert.kind())
                 .append(' ')
-                .append(escape.apply(alert.subject()))
+                .append(escape.apply(subject(alert)))
                 .append('\n')
                 .append(escape.apply(wording.describe(alert.kind(), alert.subject(), alert.summary(), alert.facts())
                         .replaceAll("\\s+", " ")))
@@ -73,6 +73,17 @@ public record AlertText(String node, Optional<URI> console, Language language) {
         return console.map(base -> base.toString().replaceAll("/+$", "") + "/alerts/runbooks/" + alert.kind())
                 .orElseGet(() -> "config/docs/" + language.locale().getLanguage() + "/runbooks/"
                         + AlertKind.runbookOf(alert.kind()));
+    }
+
+    /** A route is often named after its provider, whom the bare name would seem to blame. */
+    private String subject(Alert alert) {
+        String receiver = alert.facts().getOrDefault(AlertWording.RECEIVER, "");
+        if (!receiver.isEmpty()) {
+            return translate("subject.receiver", receiver, alert.subject());
+        }
+        return AlertKind.of(alert.kind()).filter(AlertKind::delaysRoute).isPresent()
+                ? translate("subject.route", alert.subject())
+                : alert.subject();
     }
 
     private String severity(Alert.Severity severity) {

@@ -5,6 +5,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import tallygate.config.text.Language;
 import tallygate.config.text.Messages;
+import tallygate.gateway.ledger.Money;
 
 /** Words an alert for people, the same way for channels and the console. The log and the API keep its English summary. */
 public record AlertWording(Language language) {
@@ -42,7 +43,7 @@ public record AlertWording(Language language) {
         String receiver = facts.getOrDefault(RECEIVER, "");
         text = receiver.isEmpty() ? text : messages.get("receiver", receiver, text);
         String waiting = facts.getOrDefault(WAITING, "");
-        return waiting.isEmpty() ? text : messages.get("waiting", text, waiting);
+        return waiting.isEmpty() ? text : messages.get("waiting", text, Money.textOfPlain(waiting));
     }
 
     /** The facts that {@link #describe} leaves out, with their names in words. */

@@ -59,6 +59,7 @@ import tallygate.gateway.admin.console.ApiPage;
 import tallygate.gateway.admin.console.ApprovalPages;
 import tallygate.gateway.admin.console.BookPages;
 import tallygate.gateway.admin.console.ConflictPages;
+import tallygate.gateway.admin.console.DeliveryActions;
 import tallygate.gateway.admin.console.DeliveryPages;
 import tallygate.gateway.admin.console.DiscrepancyPages;
 import tallygate.gateway.admin.console.EndpointPages;
@@ -169,7 +170,11 @@ public final class AdminModule {
         this.alerts = new AlertsApi(stores::openAlerts, runtime.clock());
         this.overview =
                 new OverviewReader(stores.admin(), stores.operations(), runtime, endpoints, routeStatus, alerts);
-        this.views = new Views(stores.operations(), runtime.clock(), overview::attentionCount);
+        this.views = new Views(
+                stores.operations(),
+                runtime.clock(),
+                overview::attentionCount,
+                () -> config().routes().keySet());
         var random = new SecureRandom();
         this.passwords = new Passwords(random);
         this.secrets = new Secrets(random);
@@ -290,6 +295,7 @@ public final class AdminModule {
                 this::configSummary,
                 routeStatus);
         routes.addAll(taskPages.routes());
+        routes.addAll(new DeliveryActions(stores.admin(), operations, tasks, stores.discrepancies()).routes());
         routes.addAll(payments.routes());
         routes.addAll(new PaymentListPages(views, stores.paymentList(), taskPages::namesATask).routes());
         routes.addAll(new RequestPages(
@@ -309,8 +315,13 @@ public final class AdminModule {
                 .routes());
         routes.addAll(new RejectedPayloadPages(views, stores.rejected(), stores.admin(), this::configSummary).routes());
         routes.addAll(new ConflictPages(views, operations).routes());
-        routes.addAll(
-                new ReconciliationPage(views, stores.discrepancies(), stores.statements(), this::coverage).routes());
+        routes.addAll(new ReconciliationPage(
+                        views,
+                        stores.discrepancies(),
+                        stores.statements(),
+                        stores.reconciliation().reports(),
+                        this::coverage)
+                .routes());
         routes.addAll(new DiscrepancyPages(views, discrepancies, stores.ledger(), stores.admin()).routes());
         routes.addAll(new StatementPages(
                         views, stores.statements(), () -> configSummary().accounts())
@@ -328,9 +339,14 @@ public final class AdminModule {
         var submissions = new TaskSubmissionService(
                 stores.shopIntake(ids), ids, () -> config().routes().keySet());
         routes.addAll(new ShopApi(submissions, results, stores.arrivals()).routes());
-        routes.addAll(
-                new LanesApi(stores.lanes(), stores.nodes(), stores.probes(), stores.backoff(), stores.taskHealth())
-                        .routes());
+        routes.addAll(new LanesApi(
+                        stores.lanes(),
+                        stores.nodes(),
+                        stores.probes(),
+                        stores.backoff(),
+                        stores.taskHealth(),
+                        stores.admin())
+                .routes());
         routes.addAll(new PaymentsApi(orderLedger(), reconciliation.backfill()).routes());
         var ledger = new LedgerApi(
                 stores.ledger(),

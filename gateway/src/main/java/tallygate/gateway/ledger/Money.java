@@ -4,8 +4,11 @@ import static tallygate.callback.provider.read.Amounts.isoDecimals;
 
 import java.math.BigDecimal;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.regex.Pattern;
 
 /**
  * An amount in minor units. Negative amounts leave the merchant.
@@ -13,21 +16,47 @@ import java.util.TreeMap;
  * @param currency ISO 4217; empty if the provider named none
  */
 public record Money(long minor, String currency) {
+    private static final Pattern PLAIN = Pattern.compile("(-?\\d+(?:\\.\\d+)?) ([A-Z]{3})\\b");
+
     public Money withMinor(long other) {
         return new Money(other, currency);
     }
 
-    /** Such as {@code -25.00 EUR}. */
+    /** The format for people, such as {@code EUR -1,025.00}. */
     public String text() {
-        return (BigDecimal.valueOf(minor, isoDecimals(currency).orElse(0)).toPlainString() + " " + currency).strip();
+        return text(major(), currency);
+    }
+
+    public static String text(BigDecimal major, String currency) {
+        return String.format(Locale.ROOT, "%s %,." + Math.max(0, major.scale()) + "f", currency, major)
+                .strip();
+    }
+
+    /** Such as {@code -1025.00 EUR}. Stored fingerprints and released fields have this form, so it never changes. */
+    public String plain() {
+        return (major().toPlainString() + " " + currency).strip();
+    }
+
+    /** Formats a list of {@link #plain} amounts for people. */
+    public static String textOfPlain(String amounts) {
+        return PLAIN.matcher(amounts).replaceAll(found -> text(new BigDecimal(found.group(1)), found.group(2)));
+    }
+
+    private BigDecimal major() {
+        return BigDecimal.valueOf(minor, isoDecimals(currency).orElse(0));
     }
 
     /** One sum per currency, as text. */
     public static String sums(List<Money> amounts) {
+        return sums(amounts, Money::text);
+    }
+
+    public static String sums(List<Money> amounts, Function<Money, String> format) {
         Map<String, Long> sums = new TreeMap<>();
         amounts.forEach(amount -> sums.merge(amount.currency, amount.minor, Long::sum));
         return sums.entrySet().stream()
-                .map(sum -> new Money(sum.getValue(), sum.getKey()).text())
+                .map(sum -> new Money(sum.getValue(), sum.getKey()))
+                .map(format)
                 .reduce((one, other) -> one + ", " + other)
                 .orElse("0");
     }

@@ -3,6 +3,8 @@ package tallygate.gateway.order;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
 import tallygate.gateway.payment.LedgerRow;
 import tallygate.gateway.payment.LedgerStore.Cursor;
 
@@ -14,7 +16,7 @@ public interface PaymentList {
     /**
      * @param state the code of a state, which also selects its partial form
      * @param delivery the code of the state on any route
-     * @param from with {@code until}, the period of the payment's first entry
+     * @param from with {@code until}, the period of {@link #timeOf}
      */
     record Filter(Optional<String> state, Optional<String> delivery, Optional<Instant> from, Optional<Instant> until) {
         public boolean selects(PaymentLine line) {
@@ -25,8 +27,22 @@ public interface PaymentList {
             return state.map(summary.state().code()::endsWith).orElse(true)
                     && delivery.map(code -> deliveries.isEmpty() ? code.equals("none") : deliveries.contains(code))
                             .orElse(true)
-                    && !from.map(line.time()::isBefore).orElse(false)
-                    && until.map(line.time()::isBefore).orElse(true);
+                    && timeOf(line).isPresent();
+        }
+
+        /** When the payment counts for the period: at its first entry, or in a search for returned money, when some last went back. */
+        public Optional<Instant> timeOf(PaymentLine line) {
+            boolean seeksReturns = (from.isPresent() || until.isPresent())
+                    && state.filter(Set.of("refunded", "charged-back", "reversed")::contains)
+                            .isPresent();
+            Stream<Instant> times = seeksReturns
+                    ? line.movements().stream()
+                            .filter(movement -> movement.amount().minor() < 0)
+                            .map(PaymentSummary.Movement::time)
+                    : Stream.of(line.time());
+            return times.filter(time -> !from.map(time::isBefore).orElse(false)
+                            && until.map(time::isBefore).orElse(true))
+                    .max(Instant::compareTo);
         }
     }
 

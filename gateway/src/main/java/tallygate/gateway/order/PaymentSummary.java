@@ -1,5 +1,6 @@
 package tallygate.gateway.order;
 
+import java.time.Instant;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
@@ -23,7 +24,8 @@ import tallygate.gateway.payment.Sums;
 public record PaymentSummary(
         PaymentState state, List<Money> collected, List<Money> net, SortedMap<String, Delivery> deliveries) {
     /** One entry, with its delivery to each route that takes it. */
-    public record Movement(EffectKind kind, Money amount, String order, Map<String, Delivery> deliveries) {}
+    public record Movement(
+            Instant time, EffectKind kind, Money amount, String order, Map<String, Delivery> deliveries) {}
 
     /** @param movements not empty */
     public static PaymentSummary of(List<Movement> movements) {

@@ -47,7 +47,7 @@ public record HandQuestion(
         }
 
         private String text() {
-            return effect + " " + amount.map(Money::text).orElse("?") + " " + order;
+            return effect + " " + amount.map(Money::plain).orElse("?") + " " + order;
         }
     }
 

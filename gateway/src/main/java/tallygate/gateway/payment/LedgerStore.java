@@ -47,6 +47,9 @@ public interface LedgerStore {
 
     LedgerState state();
 
+    /** Whether there are test entries and no live ones. False if there are too many test entries to tell quickly. */
+    boolean hasOnlyTestEntries();
+
     /** Oldest first. */
     List<LedgerRow> ofOrder(String order);
 

@@ -17,12 +17,15 @@ import tallygate.gateway.ledger.Money;
 public record RebuildPreview(
         String payment, List<StoredEntry> before, List<StoredEntry> after, List<Entry> due, Optional<String> refusal) {
     public String netBefore() {
-        return Money.sums(before.stream().map(StoredEntry::amount).toList());
+        return Money.sums(before.stream().map(StoredEntry::amount).toList(), Money::plain);
     }
 
     public String netAfter() {
-        return Money.sums(Stream.concat(
-                        after.stream().map(StoredEntry::amount), due.stream().map(Entry::amount))
-                .toList());
+        return Money.sums(
+                Stream.concat(
+                                after.stream().map(StoredEntry::amount),
+                                due.stream().map(Entry::amount))
+                        .toList(),
+                Money::plain);
     }
 }

@@ -3,6 +3,7 @@ package tallygate.gateway.task;
 import java.time.Instant;
 import java.util.Locale;
 import java.util.Optional;
+import tallygate.callback.EffectKind;
 
 /**
  * A task as shown to operators, without its payload.
@@ -42,6 +43,14 @@ public record TaskRow(
     /** False for an event that is only stored: an ignored one, or a sibling that its route does not get. */
     public boolean isDelivery() {
         return !payment().isIgnored() && carrierStatus.isEmpty();
+    }
+
+    /** What the receiver books, with its sign; 0 for an event that carries no entry. */
+    public long deltaMinor() {
+        int sign = EffectKeys.kind(effectKey()).map(EffectKind::sign).orElse(0);
+        return effectOf.isEmpty() && payment().isBooked(amountMinor())
+                ? sign * payment().countedMinor(amountMinor())
+                : 0;
     }
 
     /** The task's state as written to the audit log. */

@@ -67,7 +67,7 @@ final class OutcomeReporter {
         switch (transition) {
             case TaskTransition.Done _ ->
                 AttemptSpan.recordWithExemplar(
-                        runtime, task, metrics.of(task.route()).createdToDone(), age);
+                        runtime, task, metrics.of(task.route()).createdToDone(), delay(task, age));
             case TaskTransition.Fail fail -> logFailure(task, fail.outcome(), fail.error());
             case TaskTransition.Lost lost -> logFailure(task, LastOutcome.UNKNOWN, lost.error());
             case TaskTransition.Retry retry ->
@@ -129,5 +129,10 @@ final class OutcomeReporter {
                 task.route(),
                 completion.transition().getClass().getSimpleName(),
                 cause);
+    }
+
+    /** The age of a task that was sent again says nothing about its receiver, so only its last attempt counts. */
+    private static Duration delay(LeasedTask task, Duration age) {
+        return task.history().isRestarted() && task.statusUrl().isEmpty() ? age.minus(task.age()) : age;
     }
 }

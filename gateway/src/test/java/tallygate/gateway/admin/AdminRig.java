@@ -232,7 +232,7 @@ public final class AdminRig implements AutoCloseable {
         return dispatcher;
     }
 
-    List<AdminRoute> routes() {
+    public List<AdminRoute> routes() {
         return admin.routes();
     }
 

@@ -151,7 +151,7 @@ class SessionAttacksTest {
         Browser browser = new Browser(rig);
         rig.change("UPDATE user_account SET failures = 0, locked_until = NULL");
         assertThat(browser.signIn("admin", first.get()).status()).isEqualTo(303);
-        assertThat(location(browser.get("/users"))).as("until it is replaced").isEqualTo("/password");
+        assertThat(location(browser.get("/users"))).as("until it is replaced").isEqualTo("/password?to=%2Fusers");
         rig.change("DELETE FROM user_account");
         assertThat(signIn(now).firstAdmin()).as("another every time").isNotEqualTo(first);
     }

@@ -64,7 +64,7 @@ class IncidentsTest {
             assertThat(AlertKind.of(kind)).isPresent();
             assertThat(new AlertWording(Language.CHINESE)
                             .describe(kind, "subject", "English", Map.of("waiting", "9.90 EUR")))
-                    .matches("(Saga )?(subject )?\\p{IsHan}.*未投递金额：9.90 EUR。");
+                    .matches("(Saga )?(subject )?\\p{IsHan}.*未投递金额：EUR 9.90。");
             assertThat(RunbookText.read(
                             Repository.root().resolve("docs"), AlertKind.runbookOf(kind), kind, Language.CHINESE))
                     .isPresent();

@@ -38,7 +38,7 @@ class MainTest {
         deliveries list --stauts failed     | Did you mean: --status
         deliveries list --limit many        | is not a valid value for --limit.
         deliveries list --limit 1 --limit 2 | Give --limit only once.
-        deliveries retry A-1                | --reason  Note for the audit log.
+        deliveries resolve A-1              | --reason  Note for the audit log.
         deliveries show A-1 A-2             | does not take "A-2"
         ledger adjust --order A-1           | --currency  ISO 4217 code.
         """)

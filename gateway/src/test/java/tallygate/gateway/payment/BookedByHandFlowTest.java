@@ -166,7 +166,7 @@ class BookedByHandFlowTest {
         assertThat(shop.open("booked-by-hand"))
                 .singleElement()
                 .asString()
-                .contains("get -97.10 EUR on order A", "100.00 EUR is delivered on order A");
+                .contains("get EUR -97.10 on order A", "EUR 100.00 is delivered on order A");
         shop.approved(
                 "ledger",
                 "void",

@@ -57,11 +57,11 @@ class CorrectionFlowTest {
         String task = shop.task("session_A");
 
         var preview = gateway.command("ledger", "void", task, "--dry-run");
-        assertThat(preview.out()).as(preview.err()).contains("payment-reversed", "-45.00 EUR");
+        assertThat(preview.out()).as(preview.err()).contains("payment-reversed", "EUR -45.00");
         assertThat(gateway.number("SELECT COUNT(*) FROM approval")).isZero();
         assertThat(shop.net("A")).isEqualTo(4500);
 
-        assertThat(shop.approved("ledger", "void", task)).contains("New entries: -45.00 EUR → A");
+        assertThat(shop.approved("ledger", "void", task)).contains("New entries: EUR -45.00 → A");
         assertThat(shop.net("A")).isZero();
         assertThat(received()).isEmpty();
         long reversal = gateway.number("SELECT MAX(id) FROM async_task WHERE event_type = 'tallygate.correction'");
@@ -144,7 +144,7 @@ class CorrectionFlowTest {
                 "ledger adjust --endpoint shop --order A --kind refunded --amount 5.25 --currency EUR --payment pi_A --reference re_1"
                         .split(" ");
 
-        assertThat(shop.approved(adjust)).contains("-5.25 EUR", "order A", "delivered to: orders");
+        assertThat(shop.approved(adjust)).contains("EUR -5.25", "order A", "delivered to: orders");
         assertThat(received()).isEqualTo(Map.of("A", 3975L));
 
         shop.refund("A", "re_1", 525);
@@ -242,7 +242,7 @@ class CorrectionFlowTest {
         assertThat(shop.open("correction-undelivered"))
                 .singleElement()
                 .asString()
-                .contains("route orders", "-45.00 EUR on order A", "45.00 EUR on order B");
+                .contains("route orders", "EUR -45.00 on order A", "EUR 45.00 on order B");
     }
 
     @Test
@@ -258,7 +258,7 @@ class CorrectionFlowTest {
         assertThat(shop.open("correction-undelivered"))
                 .singleElement()
                 .asString()
-                .contains("-45.00 EUR on order A");
+                .contains("EUR -45.00 on order A");
     }
 
     @Test

@@ -127,8 +127,8 @@ class LedgerCheckFlowTest {
         gateway.advance(Duration.ofSeconds(80));
         assertThat(shop.open("ledger-differs"))
                 .satisfiesExactlyInAnyOrder(
-                        detail -> assertThat(detail).contains("shop:pi_A", "route audit", "-5.00 EUR"),
-                        detail -> assertThat(detail).contains("shop:pi_B", "lacks 12.34 EUR"));
+                        detail -> assertThat(detail).contains("shop:pi_A", "route audit", "EUR -5.00"),
+                        detail -> assertThat(detail).contains("shop:pi_B", "lacks EUR 12.34"));
 
         gateway.execute("UPDATE async_task SET amount_minor = 500 WHERE route = 'audit' AND event_id = 'refund_re_1'");
         gateway.advance(Duration.ofSeconds(80));

@@ -175,4 +175,93 @@ class OrderConsoleFlowTest {
             order = next;
         }
     }
+
+    @Test
+    void anotherMovementAnswersOnlyTheQuestionThatWasShown() throws Exception {
+        shop.checkout("A", 4500);
+        shop.approved("ledger adjust --endpoint shop --order A --currency EUR --kind refunded --amount 7".split(" "));
+        shop.approved("ledger adjust --endpoint shop --order A --currency EUR --kind refunded --amount 6".split(" "));
+        shop.refund("A", "re_1", 700);
+        String page = "/discrepancies/" + gateway.number("SELECT id FROM discrepancy WHERE status = 0");
+        Browser.Form another = operator.form(page, "Another movement");
+        Browser.Form release = operator.form("/order?orderId=A", "Release");
+        assertThat(operator.press(another)).contains("is released");
+        assertThat(gateway.get("/order?orderId=A").body()).contains("not booked yet");
+        gateway.advance(Duration.ofSeconds(5));
+        List<String> next = shop.open("booked-by-hand");
+        assertThat(next).hasSize(1);
+
+        assertThat(operator.press(another)).startsWith(page).contains("answered or replaced");
+        assertThat(operator.press(release)).contains("answered or replaced");
+        gateway.advance(Duration.ofSeconds(5));
+        assertThat(shop.open("booked-by-hand")).isEqualTo(next);
+        assertThat(accepted).containsExactly(4500L, -700L, -600L);
+    }
+
+    @Test
+    void theListAddsUpAfterCorrectionsThatWereNeverDelivered() throws Exception {
+        shop.checkout("A", 4500);
+        gateway.receiver().respond("/orders", 400);
+        shop.checkout("B", 1000);
+        shop.approved("ledger", "assign", shop.task("intent_B"), "C");
+        shop.approved("ledger", "void", shop.task("intent_B"));
+
+        assertThat(find("/tasks", "EUR [^<]*")).map(MatchResult::group).containsExactly("EUR 45.00");
+        assertThat(gateway.command("deliveries", "list").out())
+                .containsOnlyOnce("EUR")
+                .contains("EUR 45.00");
+        assertThat(gateway.command("deliveries", "show", "A").out()).contains("status: delivered");
+        assertThat(gateway.command("deliveries", "show", "A", "--json").out()).contains("\"success\"");
+    }
+
+    @Test
+    void testPaymentsShowUntilThereAreLiveOnes() throws Exception {
+        gateway.stripe("shop", gateway.payment("T-1", 1234).replace("\"created\"", "\"livemode\":false,\"created\""));
+        gateway.runUntilIdle();
+        assertThat(gateway.get("/").body()).contains("· Test", "USD 12.34");
+        assertThat(gateway.command("payments", "list").out()).contains("Test", "12.34");
+        assertThat(gateway.command("ledger", "totals").out()).contains("Test", "12.34");
+        assertThat(gateway.command("ledger", "totals", "--json").out()).contains("\"totals\":[]");
+        assertThat(gateway.command("ledger", "export").out()).hasLineCount(1);
+
+        shop.checkout("A", 4500);
+        assertThat(List.of(
+                        gateway.get("/").body(),
+                        gateway.command("payments", "list").out(),
+                        gateway.command("ledger", "totals").out()))
+                .allSatisfy(text -> assertThat(text).contains("45.00").doesNotContain("Test", "12.34"));
+    }
+
+    @Test
+    void aRecentRefundOfAnOldPaymentIsAmongTheRecentlyRefunded() throws Exception {
+        shop.checkout("A", 4500);
+        shop.checkout("B", 4500);
+        shop.refund("B", "re_0", 100);
+        gateway.advance(Duration.ofDays(9));
+        shop.refund("A", "re_1", 700);
+        shop.refund("A", "re_2", 700);
+
+        assertThat(gateway.get("/payments?state=refunded&range=7d").body())
+                .containsOnlyOnce("data-id=")
+                .contains("data-id=\"A\"");
+    }
+
+    @Test
+    void theCommandsCountAndRetryWhatWaits() throws Exception {
+        gateway.receiver().respond("/orders", 503);
+        shop.checkout("A", 4500);
+        gateway.advance(Duration.ofSeconds(30));
+
+        assertThat(gateway.command("routes", "list").out()).contains("PENDING").containsPattern(" 0 +1 +HTTP 503");
+        assertThat(gateway.command("deliveries", "retry", "A").exit()).isZero();
+    }
+
+    @Test
+    void aRejectionNeedsAttentionUntilAValidWebhookFollows() throws Exception {
+        shop.checkout("A", 4500);
+        gateway.stripe(gateway.node(), "shop", gateway.payment("B", 100), "whsec_other");
+        assertThat(gateway.get("/").body()).contains("Webhooks rejected: 1");
+        shop.intent("B", 100);
+        assertThat(gateway.runUntilIdle().get("/").body()).doesNotContain("Webhooks rejected");
+    }
 }

@@ -84,7 +84,7 @@ class RebuildFlowTest {
             expire();
         }
         gateway.execute(olderRecord);
-        assertThat(shop.approved("ledger", "rebuild", "shop:pi_A")).contains("85.00 EUR before and 85.00 EUR after");
+        assertThat(shop.approved("ledger", "rebuild", "shop:pi_A")).contains("EUR 85.00 before and EUR 85.00 after");
         assertBooks(8500);
         assertThat(gateway.receiver().requests("/orders")).hasSize(2);
     }
@@ -99,7 +99,7 @@ class RebuildFlowTest {
 
         assertThat(gateway.command("ledger", "rebuild", "shop:pi_A", "--dry-run")
                         .out())
-                .contains("before: 0", "after: 85.00 EUR");
+                .contains("before: 0", "after: EUR 85.00");
         assertThat(gateway.command("ledger", "rebuild", "shop:pi_A", "--reason", "lost")
                         .out())
                 .doesNotContain("The payment adds up");
@@ -159,7 +159,7 @@ class RebuildFlowTest {
             expire();
         }
         gateway.execute(COPIED_ROW);
-        assertThat(shop.approved("ledger", "rebuild", "shop:pi_X")).contains("100.00 EUR before and 0 after");
+        assertThat(shop.approved("ledger", "rebuild", "shop:pi_X")).contains("EUR 100.00 before and 0 after");
         assertBooks(8500);
     }
 

@@ -60,7 +60,7 @@ class ImportCommandTest {
 
             assertThat(result.out())
                     .as(result.err())
-                    .contains("2.10 GBP", "31.50 GBP")
+                    .contains("GBP 2.10", "GBP 31.50")
                     .doesNotContain("EUR");
         }
     }

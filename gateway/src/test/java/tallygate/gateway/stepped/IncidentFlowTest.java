@@ -75,9 +75,9 @@ class IncidentFlowTest {
         assertThat(gateway.get("/").body())
                 .containsOnlyOnce("/alerts/runbooks/")
                 .containsOnlyOnce("Failed deliveries: 2")
-                .contains("Undelivered: 90.00 EUR");
+                .contains("Undelivered: EUR 90.00");
         assertThat(sent("alerts"))
-                .anySatisfy(alert -> assertThat(alert.path("text").asText()).contains("未投递金额：90.00 EUR"));
+                .anySatisfy(alert -> assertThat(alert.path("text").asText()).contains("未投递金额：EUR 90.00"));
     }
 
     @ParameterizedTest
@@ -147,7 +147,7 @@ class IncidentFlowTest {
                 .runUntilIdle();
         assertThat(gateway.get("/api/v1/alerts").body()).contains("receiver-away", "\"cause\":\"route-failing\"");
         assertThat(gateway.get("/alerts").body())
-                .contains("Undelivered: 180.00 EUR", "href=\"/alerts/runbooks/route-failing\"", "Its symptoms")
+                .contains("Undelivered: EUR 180.00", "href=\"/alerts/runbooks/route-failing\"", "Its symptoms")
                 .doesNotContain("runbooks/receiver-away", "biz_id=");
         assertThat(gateway.get("/").body())
                 .containsOnlyOnce("Deliveries on route orders keep failing")
@@ -174,7 +174,7 @@ class IncidentFlowTest {
 
         assertThat(sent("alerts")).singleElement().satisfies(alert -> {
             assertThat(alert.path("kind").asText()).isEqualTo("route-failing");
-            assertThat(alert.path("text").asText()).contains("持续失败", "180.00 EUR");
+            assertThat(alert.path("text").asText()).contains("持续失败", "EUR 180.00");
             assertThat(alert.path("runbook").asText())
                     .isEqualTo("https://console.example/alerts/runbooks/route-failing");
         });

@@ -282,7 +282,7 @@ class ListedEventFlowTest {
         assertThat(gateway.column("SELECT detail FROM discrepancy"))
                 .singleElement()
                 .asString()
-                .contains("150.00 USD", "A, B, C", "opened");
+                .contains("USD 150.00", "A, B, C", "opened");
         assertThat(books()).isEmpty();
 
         send(late);

@@ -414,7 +414,7 @@ class MonthCloseFlowTest {
                 .isEqualTo(400);
 
         json(gateway.post(books("/balances"), "{\"currency\":\"EUR\",\"opening\":\"5\",\"closing\":\"5.00\"}"));
-        assertThat(open()).singleElement().asString().contains("balance-gap", "44.00 EUR is not explained");
+        assertThat(open()).singleElement().asString().contains("balance-gap", "EUR 44.00 is not explained");
 
         json(gateway.post("/api/v1/books/shop/payouts/po_1", "{\"amount\":\"44.00\"}"));
         assertThat(openKinds()).isEmpty();
@@ -468,7 +468,7 @@ class MonthCloseFlowTest {
         assertThat(open())
                 .singleElement()
                 .asString()
-                .contains("calls its 30.00 EUR paid, but payments cover 10.00 EUR");
+                .contains("calls its EUR 30.00 paid, but payments cover EUR 10.00");
     }
 
     @Test
@@ -634,5 +634,16 @@ class MonthCloseFlowTest {
             """.formatted(first));
         assertThat(month().at("/settled/0/figures").toString())
                 .isEqualTo("{\"collected\":\"170.00\",\"fees\":\"-2.80\"}");
+    }
+
+    @Test
+    void aPageThatIsOutOfDateDoesNotCloseTheMonth() throws Exception {
+        pay("A", 4500, "eur", 0);
+        upload("activity", ACTIVITY + charge("A", 45, "45.00,eur", 0));
+        String close = books("/close").replace("/api/v1", "");
+
+        assertThat(gateway.post(close, "version=earlier").body()).contains("since the page was loaded");
+        assertThat(gateway.number("SELECT COUNT(*) FROM audit_log WHERE action = 'period-closed'"))
+                .isZero();
     }
 }

@@ -103,7 +103,7 @@ class StuckEntryFlowTest {
         assertThat(open()).singleElement().satisfies(report -> {
             assertThat(report.path("kind").asText()).isEqualTo("not-routed");
             assertThat(report.path("detail").asText())
-                    .contains("3, for 25.00 USD", "events", "payment_intent.suceeded");
+                    .contains("3, for USD 25.00", "events", "payment_intent.suceeded");
         });
 
         reload("", "events: [payment_intent.succeeded],");
@@ -157,7 +157,7 @@ class StuckEntryFlowTest {
         send(renewal("1", "cus_1"), renewal("2", "cus_1"), renewal("3", "cus_2"));
         assertThat(open()).singleElement().satisfies(report -> {
             assertThat(report.path("kind").asText()).isEqualTo("no-order");
-            assertThat(report.path("detail").asText()).contains("3, for 57.00 USD", "order-field");
+            assertThat(report.path("detail").asText()).contains("3, for USD 57.00", "order-field");
         });
 
         reload("order-field: customer,", "");
@@ -189,7 +189,7 @@ class StuckEntryFlowTest {
 
         assertThat(open()).singleElement().satisfies(report -> {
             assertThat(report.path("kind").asText()).isEqualTo("copy-held");
-            assertThat(report.path("detail").asText()).contains("1, for 12.00 USD", "needs the original callback");
+            assertThat(report.path("detail").asText()).contains("1, for USD 12.00", "needs the original callback");
         });
 
         send(gateway.payment("A", 1200));

@@ -249,7 +249,7 @@ class UploadFlowTest {
         Files.writeString(folder.resolve("bill.csv"), trade(2));
         Files.writeString(folder.resolve("bad.csv"), "not a bill");
 
-        assertThat(reconcile("import --account shop bill.csv", 0).out()).contains("bill.csv: 1 rows, 1 new");
+        assertThat(reconcile("import --account shop bill.csv", 0).out()).contains("bill.csv: 1 row, 1 new");
         assertThat(reconcile("run --account shop bill.csv", 0).out()).contains("already imported", "COMPLETE");
         JsonNode run = PlainJson.MAPPER.readTree(
                 reconcile("run --account shop --day 2026-05-03 --json", 1).out());

@@ -126,12 +126,12 @@ final class SampleService implements AutoCloseable {
 
     private SampleResponse refuse(HttpExchange exchange, byte[] body, boolean isForward) {
         if (!isForward) {
-            return new SampleResponse(409, "{\"reason\":\"switched to refuse\"}");
+            return new SampleResponse(409, "{\"reason\":\"declined (simulated)\"}");
         }
         try (Connection connection = connect()) {
-            guard.refuse(connection, header(exchange, "Idempotency-Key"), "switched to refuse");
+            guard.refuse(connection, header(exchange, "Idempotency-Key"), "declined (simulated)");
             connection.commit();
-            return new SampleResponse(409, "{\"reason\":\"switched to refuse\",\"bytes\":" + body.length + "}");
+            return new SampleResponse(409, "{\"reason\":\"declined (simulated)\",\"bytes\":" + body.length + "}");
         } catch (SQLException e) {
             return new SampleResponse(503, "{}");
         }

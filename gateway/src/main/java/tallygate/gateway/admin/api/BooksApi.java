@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -28,6 +29,7 @@ import tallygate.gateway.discrepancy.DiscrepancyStatus;
 import tallygate.gateway.discrepancy.DiscrepancyStore;
 import tallygate.gateway.discrepancy.Sentence;
 import tallygate.gateway.identity.Permission;
+import tallygate.gateway.identity.Secrets;
 import tallygate.gateway.operations.ApprovalStore;
 import tallygate.gateway.operations.OperatorAction.DeliverMissing;
 import tallygate.gateway.reconcile.Account;
@@ -230,7 +232,7 @@ public record BooksApi(
                         .responseType(PeriodView.class),
                 withPeriod(AdminRoute.post(
                                 "/api/v1/books/{account}/close", Permission.RECONCILE, "books.close", call -> {
-                                    close(call);
+                                    close(call, Optional.empty());
                                     return show(call);
                                 }))
                         .responseType(PeriodView.class),
@@ -342,13 +344,22 @@ public record BooksApi(
     }
 
     /** Keeps the totals of a complete period. It locks nothing, and may be repeated. */
-    public void close(AdminRequest call) {
+    public void close(AdminRequest call, Optional<String> version) {
         PeriodReport report = reports.refresh(account(call), period(call));
         if (!report.isComplete() || !report.isLedgerComplete()) {
             throw ProblemException.conflict(
                     "error.not-closable", report.completeDays(), report.days().size());
         }
+        if (version.filter(seen -> !seen.equals(version(report))).isPresent()) {
+            throw ProblemException.conflict("error.period-changed");
+        }
         reports.store().close(report.account().source(), report.period(), report.totals(), call.actor());
+    }
+
+    /** Changes with the period's totals and with each closing, so that nobody closes figures that their page did not show. */
+    public static String version(PeriodReport report) {
+        return Secrets.digest(
+                new TreeMap<>(report.totals()) + " " + report.closing().map(ReportStore.Closing::closedAt));
     }
 
     /** Stores the balances and reconciles the period's last day, which checks them. */

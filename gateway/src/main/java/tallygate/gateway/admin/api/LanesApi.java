@@ -14,16 +14,24 @@ import tallygate.gateway.admin.web.ProblemException;
 import tallygate.gateway.identity.Permission;
 import tallygate.gateway.node.LaneReading;
 import tallygate.gateway.node.NodeStore;
+import tallygate.gateway.task.AdminStore;
 import tallygate.gateway.task.BackoffStore;
 import tallygate.gateway.task.LaneStore;
 import tallygate.gateway.task.ProbeStore;
+import tallygate.gateway.task.TaskCounts;
 import tallygate.gateway.task.TaskHealthStore;
 import tallygate.gateway.task.TaskId;
 import tallygate.gateway.task.TaskRow;
+import tallygate.gateway.task.TaskStatus;
 
 /** Pauses and resumes routes, which the API calls lanes, and reports outcome probes. */
 public record LanesApi(
-        LaneStore lanes, NodeStore nodes, ProbeStore probes, BackoffStore backoff, TaskHealthStore health) {
+        LaneStore lanes,
+        NodeStore nodes,
+        ProbeStore probes,
+        BackoffStore backoff,
+        TaskHealthStore health,
+        AdminStore tasks) {
 
     /**
      * A route across all nodes.
@@ -40,8 +48,10 @@ public record LanesApi(
             Optional<String> why,
             List<PausedVersion> pausedVersions,
             List<OnNode> nodes,
-            Optional<String> lastError) {
-        static LaneView of(LaneStore.LaneRow lane, List<NodeStore.NodeRow> nodes, List<TaskRow> failing) {
+            Optional<String> lastError,
+            int pending) {
+        static LaneView of(
+                LaneStore.LaneRow lane, List<NodeStore.NodeRow> nodes, List<TaskRow> failing, TaskCounts counts) {
             return new LaneView(
                     lane.route(),
                     lane.pause().isPresent(),
@@ -66,7 +76,11 @@ public record LanesApi(
                     failing.stream()
                             .filter(task -> task.route().equals(lane.route()))
                             .map(TaskRow::lastError)
-                            .findFirst());
+                            .findFirst(),
+                    counts.counts().stream()
+                            .filter(count -> count.route().equals(lane.route()) && count.status() == TaskStatus.PENDING)
+                            .mapToInt(TaskCounts.Count::rows)
+                            .sum());
         }
     }
 
@@ -136,8 +150,9 @@ public record LanesApi(
     private AdminResponse list() {
         List<NodeStore.NodeRow> now = nodes.nodes();
         List<TaskRow> failing = health.failingFor(Duration.ZERO);
+        TaskCounts counts = tasks.counts();
         List<LaneView> all = lanes.lanes().stream()
-                .map(lane -> LaneView.of(lane, now, failing))
+                .map(lane -> LaneView.of(lane, now, failing, counts))
                 .toList();
         return AdminResponse.ok(Page.of(all, Math.max(1, all.size()), LaneView::route));
     }
@@ -150,7 +165,8 @@ public record LanesApi(
     }
 
     private AdminResponse view(String route) {
-        return AdminResponse.ok(LaneView.of(find(route), nodes.nodes(), health.failingFor(Duration.ZERO)));
+        return AdminResponse.ok(
+                LaneView.of(find(route), nodes.nodes(), health.failingFor(Duration.ZERO), tasks.counts()));
     }
 
     private AdminResponse pause(AdminRequest call) {

@@ -166,6 +166,10 @@ public final class LedgerApi {
         return accounts.get().keySet().stream().sorted().toList();
     }
 
+    public boolean hasOnlyTestEntries() {
+        return ledger.hasOnlyTestEntries();
+    }
+
     public boolean isComplete() {
         return ledger.state() == LedgerState.COMPLETE;
     }

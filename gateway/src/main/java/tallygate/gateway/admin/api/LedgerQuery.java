@@ -106,6 +106,10 @@ public record LedgerQuery(
                 entered);
     }
 
+    public LedgerQuery ofTests() {
+        return new LedgerQuery(from, through, zone, account, currency, true, entered);
+    }
+
     public LedgerQuery narrowed(LocalDate day, String toAccount, String toCurrency) {
         return new LedgerQuery(day, day, zone, toAccount, toCurrency, isTest, entered);
     }

@@ -103,7 +103,7 @@ public final class ReplayApi {
     private ReplayPlanner.Selection select(ReplayRequest request) {
         String from = request.from().orElseThrow(() -> ProblemException.badRequest("from", "error.required"));
         Optional<TaskStatus> status = request.status().map(name -> switch (name) {
-            case "success" -> TaskStatus.SUCCESS;
+            case "success", "delivered" -> TaskStatus.SUCCESS;
             case "failed" -> TaskStatus.FAILED;
             default -> throw ProblemException.badRequest("status", "error.replay-status");
         });

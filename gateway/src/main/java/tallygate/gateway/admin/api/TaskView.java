@@ -2,13 +2,14 @@ package tallygate.gateway.admin.api;
 
 import java.time.Instant;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import tallygate.gateway.task.DuplicateCount;
-import tallygate.gateway.task.EffectKeys;
 import tallygate.gateway.task.LastOutcome;
 import tallygate.gateway.task.TaskId;
 import tallygate.gateway.task.TaskRow;
+import tallygate.gateway.task.TaskStatus;
 import tallygate.gateway.task.WaitReason;
 
 /**
@@ -24,6 +25,7 @@ import tallygate.gateway.task.WaitReason;
  * @param approval the approval request, if a release needs one
  * @param followsCarrier the event is not delivered itself; its status is that of the task in {@code effectOf}
  * @param test whether it is a test event
+ * @param deltaMinor what the receiver books, with its sign; absent until that is known
  */
 public record TaskView(
         String id,
@@ -53,7 +55,8 @@ public record TaskView(
         Optional<Copies> copies,
         OptionalLong approval,
         boolean followsCarrier,
-        boolean test) {
+        boolean test,
+        OptionalLong deltaMinor) {
 
     /**
      * Duplicates of the stored event.
@@ -101,12 +104,25 @@ public record TaskView(
                 copies.map(Copies::of),
                 approval,
                 task.carrierStatus().isPresent(),
-                task.payment().isTest());
+                task.payment().isTest(),
+                deltaMinor(task));
     }
 
-    /** Whether a task's amount, which has no sign, is money that goes out. */
-    public static boolean isOutgoing(String effectKey, String bizType) {
-        return EffectKeys.kind(effectKey).map(kind -> kind.sign() < 0).orElse(bizType.equals("refund"));
+    private static OptionalLong deltaMinor(TaskRow task) {
+        if (!task.isDelivery() || task.status() == TaskStatus.COMPENSATED) {
+            return OptionalLong.of(0);
+        }
+        boolean lacksAmount = !task.effectKey().isEmpty()
+                && task.effectOf().isEmpty()
+                && task.amountMinor().isEmpty();
+        return task.deltaMinor() == 0 && (task.payment().awaitsBooking() || lacksAmount)
+                ? OptionalLong.empty()
+                : OptionalLong.of(task.deltaMinor());
+    }
+
+    /** What people read for a value of {@code status}. */
+    public static String statusName(String status) {
+        return Map.of("success", "delivered", "compensated", "resolved").getOrDefault(status, status);
     }
 
     private static Optional<String> nonEmpty(String text) {

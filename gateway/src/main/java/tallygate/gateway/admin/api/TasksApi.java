@@ -139,7 +139,8 @@ public record TasksApi(AdminStore store, ApprovalStore approvals, OperationsStor
                 page.items().stream()
                         .filter(task -> wanted.isEmpty()
                                 || task.followsCarrier()
-                                || wanted.stream().anyMatch(task.status()::equalsIgnoreCase))
+                                || wanted.stream().anyMatch(task.status()::equalsIgnoreCase)
+                                || wanted.stream().anyMatch(TaskView.statusName(task.status())::equalsIgnoreCase))
                         .toList(),
                 page.next()));
     }
@@ -150,9 +151,11 @@ public record TasksApi(AdminStore store, ApprovalStore approvals, OperationsStor
         for (String word : words) {
             try {
                 statuses.add(
-                        word.equalsIgnoreCase("ignored")
-                                ? TaskStatus.COMPENSATED
-                                : TaskStatus.valueOf(word.toUpperCase(Locale.ROOT)));
+                        switch (word.toLowerCase(Locale.ROOT)) {
+                            case "delivered" -> TaskStatus.SUCCESS;
+                            case "resolved", "ignored" -> TaskStatus.COMPENSATED;
+                            default -> TaskStatus.valueOf(word.toUpperCase(Locale.ROOT));
+                        });
             } catch (IllegalArgumentException e) {
                 throw ProblemException.badRequest("status", "error.invalid-status", word);
             }

@@ -36,6 +36,7 @@ public final class ActivityReader {
 
     Activity read(Instant now, ZoneId zone) {
         boolean isComplete = ledger.state() == LedgerState.COMPLETE;
+        boolean isTest = ledger.hasOnlyTestEntries();
         cache.values().removeIf(cached -> cached.until().isBefore(now));
         List<Activity.Day> days = new ArrayList<>();
         long rows = 0;
@@ -45,22 +46,22 @@ public final class ActivityReader {
             if (cached != null) {
                 days.addFirst(cached.day());
             } else if (isRecent || rows < ROW_BUDGET) {
-                Activity.Day day = read(date, zone);
+                Activity.Day day = read(date, zone, isTest);
                 days.addFirst(day);
                 rows += isRecent ? 0 : day.rows();
-                if (!isRecent && isComplete && day.rows() >= CACHED_FROM_ROWS) {
+                if (!isRecent && isComplete && !isTest && day.rows() >= CACHED_FROM_ROWS) {
                     cache.put(date.atStartOfDay(zone), new Cached(day, now.plus(CACHE_TIME)));
                 }
             } else {
                 break;
             }
         }
-        return new Activity(days, isComplete);
+        return new Activity(days, isComplete, isTest);
     }
 
-    private Activity.Day read(LocalDate date, ZoneId zone) {
+    private Activity.Day read(LocalDate date, ZoneId zone, boolean isTest) {
         Instant from = date.atStartOfDay(zone).toInstant();
         Instant until = date.plusDays(1).atStartOfDay(zone).toInstant();
-        return new Activity.Day(date, ledger.sums(from, until, false));
+        return new Activity.Day(date, ledger.sums(from, until, isTest));
     }
 }

@@ -10,6 +10,7 @@ import tallygate.gateway.admin.console.view.Views;
 import tallygate.gateway.admin.web.AdminRequest;
 import tallygate.gateway.admin.web.AdminResponse;
 import tallygate.gateway.admin.web.AdminRoute;
+import tallygate.gateway.admin.web.Notice;
 import tallygate.gateway.admin.web.ProblemException;
 import tallygate.gateway.identity.Permission;
 import tallygate.gateway.operations.Approval;
@@ -75,7 +76,8 @@ public record ApprovalPages(Views views, ApprovalStore approvals) {
     private AdminResponse decide(AdminRequest call, boolean isApproved) {
         ApprovalsApi.decide(
                 approvals, call, call.id("id"), isApproved, call.form("reason").orElse(""));
-        return AdminResponse.seeOther("/approvals/" + call.id("id"));
+        return Notice.done(isApproved ? "approval.approved-executed" : "approval.declined")
+                .showOn(call, "/approvals/" + call.id("id"));
     }
 
     public static String title(PageContext context, Approval approval) {

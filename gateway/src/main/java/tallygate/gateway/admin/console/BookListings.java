@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.function.BiPredicate;
 import java.util.stream.Stream;
 import tallygate.config.text.Messages;
 import tallygate.gateway.admin.api.Mentions;
@@ -221,14 +222,21 @@ public record BookListings(PageContext context, Messages text) {
         return new Row("", href, Stream.of(cells).map(Cell::of).toList());
     }
 
-    Listing months(Set<String> accounts, YearMonth current) {
+    Listing months(Set<String> accounts, YearMonth current, BiPredicate<String, Period> isClosed) {
         return listing(
                 text.get("months"),
-                "month account",
+                "month account status",
                 Stream.of(current.minusMonths(1), current)
                         .flatMap(month -> accounts.stream()
                                 .sorted()
-                                .map(account -> row(address(account, "", Period.of(month)), month.toString(), account)))
+                                .map(account -> new Row(
+                                        "",
+                                        address(account, "", Period.of(month)),
+                                        Cell.of(month.toString()),
+                                        Cell.of(account),
+                                        isClosed.test(account, Period.of(month))
+                                                ? Cell.withIcon("good", context.text("reconciliation.month-closed"))
+                                                : Cell.withIcon("idle", context.text("reconciliation.month-open")))))
                         .toList(),
                 "no-rows");
     }

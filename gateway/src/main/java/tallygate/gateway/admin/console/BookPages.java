@@ -20,6 +20,7 @@ import tallygate.gateway.admin.web.AdminRequest;
 import tallygate.gateway.admin.web.AdminResponse;
 import tallygate.gateway.admin.web.AdminRoute;
 import tallygate.gateway.admin.web.LocalUrls;
+import tallygate.gateway.admin.web.Notice;
 import tallygate.gateway.discrepancy.DiscrepancyQuery;
 import tallygate.gateway.identity.Permission;
 import tallygate.gateway.payment.LedgerRow;
@@ -47,11 +48,11 @@ public record BookPages(Views views, BooksApi books, PeriodReports reports) {
                             call,
                             new BooksApi.EnteredBalances(
                                     call.requiredField("currency"), call.form("opening"), call.form("closing")));
-                    return backToMonth(call);
+                    return backToMonth(call, "notice.saved");
                 }),
                 AdminRoute.post("/books/{account}/close", Permission.RECONCILE, call -> {
-                    books.close(call);
-                    return backToMonth(call);
+                    books.close(call, call.form("version"));
+                    return backToMonth(call, "notice.period-closed");
                 }),
                 AdminRoute.get("/books/{account}/rows", Permission.READ, this::rows),
                 AdminRoute.get("/books/{account}/entries", Permission.READ, this::entries),
@@ -66,15 +67,18 @@ public record BookPages(Views views, BooksApi books, PeriodReports reports) {
                 AdminRoute.post(
                         "/books/{account}/payouts/{payout}",
                         Permission.RECONCILE,
-                        call -> AdminResponse.seeOther(BookListings.address(
-                                call.path("account"),
-                                books.enterAmount(
+                        call -> Notice.done("notice.saved")
+                                .showOn(
                                         call,
-                                        new BooksApi.BankAmount(
-                                                call.requiredField("amount"),
-                                                call.query("currency"),
-                                                call.form("day"),
-                                                call.form("reference")))))),
+                                        BookListings.address(
+                                                call.path("account"),
+                                                books.enterAmount(
+                                                        call,
+                                                        new BooksApi.BankAmount(
+                                                                call.requiredField("amount"),
+                                                                call.query("currency"),
+                                                                call.form("day"),
+                                                                call.form("reference")))))),
                 AdminRoute.get(
                         "/discrepancies.csv",
                         Permission.READ,
@@ -82,17 +86,20 @@ public record BookPages(Views views, BooksApi books, PeriodReports reports) {
                 AdminRoute.post(
                         "/discrepancies/{id}/deliver",
                         Permission.RECONCILE,
-                        call -> AdminResponse.seeOther("/approvals/"
-                                + books.requestDelivery(
+                        call -> Notice.done("notice.requested")
+                                .showOn(
                                         call,
-                                        call.form("version")
-                                                .filter(text -> text.matches("\\d{1,9}"))
-                                                .map(Integer::valueOf),
-                                        call.requiredField("reason")))));
+                                        "/approvals/"
+                                                + books.requestDelivery(
+                                                        call,
+                                                        call.form("version")
+                                                                .filter(text -> text.matches("\\d{1,9}"))
+                                                                .map(Integer::valueOf),
+                                                        call.requiredField("reason")))));
     }
 
-    private static AdminResponse backToMonth(AdminRequest call) {
-        return AdminResponse.seeOther(BookListings.address(call.path("account"), "", BooksApi.period(call)));
+    private static AdminResponse backToMonth(AdminRequest call, String key) {
+        return Notice.done(key).showOn(call, BookListings.address(call.path("account"), "", BooksApi.period(call)));
     }
 
     private BookListings listings(AdminRequest call) {

@@ -15,6 +15,7 @@ import tallygate.gateway.admin.console.view.Views;
 import tallygate.gateway.admin.web.AdminRequest;
 import tallygate.gateway.admin.web.AdminResponse;
 import tallygate.gateway.admin.web.AdminRoute;
+import tallygate.gateway.admin.web.Notice;
 import tallygate.gateway.admin.web.ProblemException;
 import tallygate.gateway.identity.Permission;
 import tallygate.gateway.operations.ConflictRow;
@@ -111,6 +112,6 @@ public record ConflictPages(Views views, OperationsStore operations) {
         if (!operations.resolveConflict(call.id("id"), call.actor(), call.formReason())) {
             throw ProblemException.conflict("error.conflict-resolved");
         }
-        return AdminResponse.seeOther("/conflicts");
+        return Notice.done("notice.resolved").showOn(call, "/conflicts");
     }
 }

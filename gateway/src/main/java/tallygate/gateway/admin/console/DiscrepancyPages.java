@@ -21,6 +21,7 @@ import tallygate.gateway.admin.web.AdminRequest;
 import tallygate.gateway.admin.web.AdminResponse;
 import tallygate.gateway.admin.web.AdminRoute;
 import tallygate.gateway.admin.web.LocalUrls;
+import tallygate.gateway.admin.web.Notice;
 import tallygate.gateway.admin.web.ProblemException;
 import tallygate.gateway.discrepancy.DiscrepancyFinding;
 import tallygate.gateway.discrepancy.DiscrepancyKind;
@@ -28,7 +29,6 @@ import tallygate.gateway.discrepancy.DiscrepancyMove;
 import tallygate.gateway.discrepancy.DiscrepancyRow;
 import tallygate.gateway.discrepancy.DiscrepancyStatus;
 import tallygate.gateway.discrepancy.DiscrepancyStore;
-import tallygate.gateway.discrepancy.Sentence;
 import tallygate.gateway.identity.Permission;
 import tallygate.gateway.payment.HandQuestion;
 import tallygate.gateway.payment.LedgerFindings;
@@ -276,9 +276,14 @@ public final class DiscrepancyPages {
                 .orElse("0");
         return switch (moves.move(call.id("id"), Integer.parseInt(version), move, call.actor())) {
             case DiscrepancyStore.Moved.Made made ->
-                AdminResponse.seeOther("/discrepancies/" + made.after().id());
+                Notice.done(
+                                "notice.discrepancy-state",
+                                state(views.context(call), made.after()).text())
+                        .showOn(call, "/discrepancies/" + made.after().id());
             case DiscrepancyStore.Moved.Stale stale ->
-                throw ProblemException.conflict(Sentence.verbatim(stale.now().stateLine() + "."));
+                throw ProblemException.conflict(
+                        "error.discrepancy-changed",
+                        state(views.context(call), stale.now()).text());
             case DiscrepancyStore.Moved.Missing() -> throw ProblemException.notFound("error.no-discrepancy");
         };
     }

@@ -15,6 +15,7 @@ import tallygate.gateway.admin.console.view.Views;
 import tallygate.gateway.admin.web.AdminRequest;
 import tallygate.gateway.admin.web.AdminResponse;
 import tallygate.gateway.admin.web.AdminRoute;
+import tallygate.gateway.admin.web.Notice;
 import tallygate.gateway.admin.web.ProblemException;
 import tallygate.gateway.identity.Permission;
 import tallygate.gateway.operations.BulkJob;
@@ -55,28 +56,33 @@ public final class JobPages {
         PageContext context = views.context(call);
         var filters = TaskList.Filters.of(call::form, context);
         return planned(
-                plans.ofCause(call.path("cause"), filters.toSearchFilter(), filters.span(context), call.actor()));
+                call, plans.ofCause(call.path("cause"), filters.toSearchFilter(), filters.span(context), call.actor()));
     }
 
     /** Plans a job for the selected tasks, or for all failed tasks that match the filters. */
     private AdminResponse planOfList(AdminRequest call) {
         if (!call.form("match").orElse("").equals("all")) {
-            return AdminResponse.seeOther("/jobs/" + jobs.ofTasks(call.forms("task"), call.actor()));
+            return Notice.done("notice.planned")
+                    .showOn(call, "/jobs/" + jobs.ofTasks(call.forms("task"), call.actor()));
         }
         PageContext context = views.context(call);
         var filters = TaskList.Filters.of(call::form, context);
-        return planned(plans.ofFilter(filters.toSearchFilter(), filters.span(context), call.actor()));
+        return planned(call, plans.ofFilter(filters.toSearchFilter(), filters.span(context), call.actor()));
     }
 
     private AdminResponse planReplay(AdminRequest call) {
         PageContext context = views.context(call);
         var filters = TaskList.Filters.of(call::form, context);
-        return AdminResponse.seeOther(
-                "/jobs/" + replays.plan(replays.select(filters.toSearchFilter(), filters.span(context)), call.actor()));
+        return Notice.done("notice.planned")
+                .showOn(
+                        call,
+                        "/jobs/"
+                                + replays.plan(
+                                        replays.select(filters.toSearchFilter(), filters.span(context)), call.actor()));
     }
 
-    private static AdminResponse planned(OptionalLong job) {
-        return AdminResponse.seeOther("/jobs/" + JobsApi.requirePlanned(job));
+    private static AdminResponse planned(AdminRequest call, OptionalLong job) {
+        return Notice.done("notice.planned").showOn(call, "/jobs/" + JobsApi.requirePlanned(job));
     }
 
     private AdminResponse job(AdminRequest call) {
@@ -95,8 +101,8 @@ public final class JobPages {
                 call.form("pace").map(pace -> number(call, "pace", pace)),
                 Optional.of(!call.form("how").orElse("").equals("all")));
         OptionalLong approval = jobs.start(job, request, call.actor());
-        return AdminResponse.seeOther(
-                approval.isPresent() ? "/approvals/" + approval.getAsLong() : "/jobs/" + job.id());
+        return Notice.done(approval.isPresent() ? "notice.awaits-approval" : "notice.job-started")
+                .showOn(call, approval.isPresent() ? "/approvals/" + approval.getAsLong() : "/jobs/" + job.id());
     }
 
     private static int number(AdminRequest call, String name, String typed) {
@@ -109,8 +115,12 @@ public final class JobPages {
     }
 
     private AdminResponse move(AdminRequest call, BulkJob.State to) {
-        return AdminResponse.seeOther(
-                "/jobs/" + jobs.transition(call.id("id"), to, call.actor()).id());
+        return Notice.done("notice.job-state", state(views.context(call), to))
+                .showOn(
+                        call,
+                        "/jobs/"
+                                + jobs.transition(call.id("id"), to, call.actor())
+                                        .id());
     }
 
     private AdminResponse jobs(AdminRequest call) {

@@ -13,6 +13,7 @@ import tallygate.gateway.admin.web.AdminRequest;
 import tallygate.gateway.admin.web.AdminResponse;
 import tallygate.gateway.admin.web.AdminRoute;
 import tallygate.gateway.admin.web.LocalUrls;
+import tallygate.gateway.admin.web.Notice;
 import tallygate.gateway.admin.web.ProblemException;
 import tallygate.gateway.identity.Permission;
 import tallygate.gateway.node.LaneReading;
@@ -85,11 +86,7 @@ public record LanePages(Views views, LaneStore lanes, BackoffStore backoff, Rout
                 .parent(context.text("common.routes"), "/lanes")
                 .link(context.text("route.pending-tasks"), "/tasks?status=pending&route=" + route)
                 .link(context.text("route.failed-tasks"), "/tasks?status=failed&route=" + route);
-        call.query("retried")
-                .filter(count -> count.matches("\\d{1,9}"))
-                .map(count -> new Listing.Note(context.text("route.retried", count), "good"))
-                .or(() -> lane.note(context))
-                .ifPresent(note -> list.note(note.text(), note.tone()));
+        lane.note(context).ifPresent(note -> list.note(note.text(), note.tone()));
         if (lane.failure().isPresent()) {
             list.link(
                     context.text("route.last-attempt"),
@@ -140,8 +137,10 @@ public record LanePages(Views views, LaneStore lanes, BackoffStore backoff, Rout
 
     private AdminResponse pause(AdminRequest call) {
         String route = find(call).route();
-        lanes.pause(route, call.actor(), call.formReason());
-        return AdminResponse.seeOther(pathOf(route));
+        Notice notice = lanes.pause(route, call.actor(), call.formReason())
+                ? Notice.done("notice.paused")
+                : Notice.notDone("notice.already-paused");
+        return notice.showOn(call, pathOf(route));
     }
 
     private AdminResponse retryNow(AdminRequest call) {
@@ -150,12 +149,15 @@ public record LanePages(Views views, LaneStore lanes, BackoffStore backoff, Rout
                 .filter(text -> !text.isBlank())
                 .map(OperatorAction::checkedReason)
                 .orElse("no reason given");
-        return AdminResponse.seeOther(pathOf(route) + "?retried=" + backoff.retryNow(route, call.actor(), reason));
+        return Notice.done("route.retried", backoff.retryNow(route, call.actor(), reason))
+                .showOnFormPage(call, pathOf(route));
     }
 
     private AdminResponse resume(AdminRequest call) {
         String route = find(call).route();
-        lanes.resume(route, call.actor(), call.formReason());
-        return AdminResponse.seeOther(pathOf(route));
+        Notice notice = lanes.resume(route, call.actor(), call.formReason())
+                ? Notice.done("notice.resumed")
+                : Notice.notDone("notice.not-paused");
+        return notice.showOn(call, pathOf(route));
     }
 }

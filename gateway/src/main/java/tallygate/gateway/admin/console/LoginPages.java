@@ -17,6 +17,7 @@ import tallygate.gateway.admin.web.AdminRequest;
 import tallygate.gateway.admin.web.AdminResponse;
 import tallygate.gateway.admin.web.AdminRoute;
 import tallygate.gateway.admin.web.LocalUrls;
+import tallygate.gateway.admin.web.Notice;
 import tallygate.gateway.admin.web.PendingForms;
 import tallygate.gateway.admin.web.ProblemException;
 import tallygate.gateway.identity.Caller;
@@ -88,7 +89,11 @@ public record LoginPages(
 
     private AdminResponse password(AdminRequest call, int status, String fault) {
         boolean isFirst = currentUser(call).user().mustChange();
-        return views.page(status, views.context(call), "password", Map.of("fault", fault, "isFirst", isFirst));
+        return views.page(
+                status,
+                views.context(call),
+                "password",
+                Map.of("fault", fault, "isFirst", isFirst, "to", returnPath(call)));
     }
 
     private AdminResponse changePassword(AdminRequest call) {
@@ -99,7 +104,7 @@ public record LoginPages(
                 call.form("old").orElse(""),
                 call.form("fresh").orElse(""));
         return fault.isEmpty()
-                ? AdminResponse.seeOther("/")
+                ? Notice.done("notice.password-changed").showOn(call, returnPath(call))
                 : password(call, 422, fault(views.context(call), fault.get()));
     }
 
@@ -144,7 +149,7 @@ public record LoginPages(
         Listing list = new Listing(
                         context, context.text("login.settings-sessions"), context.text("login.active-sessions"), rows)
                 .columns("common.source", "common.signed-in", "login.last-request", "common.actions")
-                .link(context.text("login.change-password"), "/password");
+                .link(context.text("login.change-password"), "/password?to=/account");
         return views.table(call, withPreferences(context, list));
     }
 
@@ -219,7 +224,7 @@ public record LoginPages(
         }
         boolean hasKeys = call.form("keys").orElse("on").equals("on");
         store.preferences(currentUser(call).user().id(), new User.Preferences(language, theme, zone, hasKeys));
-        return AdminResponse.seeOther("/account");
+        return Notice.done("notice.saved").showOn(call, "/account");
     }
 
     private AdminResponse endSession(AdminRequest call) {
@@ -230,7 +235,7 @@ public record LoginPages(
         if (!isOwn || !store.end(call.path("key"), call.actor(), "ended by its user")) {
             throw ProblemException.notFound("error.no-session");
         }
-        return AdminResponse.seeOther("/account");
+        return Notice.done("notice.session-ended").showOn(call, "/account");
     }
 
     private static Caller.SessionUser currentUser(AdminRequest call) {

@@ -73,13 +73,15 @@ public final class OverviewReader {
         return new Attention(context, view).items().size();
     }
 
-    /** Rejections on this node by reason, without the providers' deliberate self-tests. */
+    /** Rejections on this node by reason, without the providers' deliberate self-tests and the endpoints that work again. */
     private Map<String, Long> rejections() {
         Map<String, Long> byReason = new TreeMap<>();
         for (Counter counter :
                 runtime.meters().find("tallygate.verify.failures").counters()) {
             String reason = String.valueOf(counter.getId().getTag("reason"));
-            if (counter.count() > 0 && !reason.equals("probe")) {
+            if (counter.count() > 0
+                    && !reason.equals("probe")
+                    && !endpoints.hasRecovered(String.valueOf(counter.getId().getTag("endpoint")))) {
                 byReason.merge(reason, (long) counter.count(), Long::sum);
             }
         }

@@ -13,6 +13,7 @@ import tallygate.gateway.admin.web.AdminRequest;
 import tallygate.gateway.admin.web.AdminResponse;
 import tallygate.gateway.admin.web.AdminRoute;
 import tallygate.gateway.admin.web.LocalUrls;
+import tallygate.gateway.admin.web.Notice;
 import tallygate.gateway.admin.web.ProblemException;
 import tallygate.gateway.identity.Permission;
 import tallygate.gateway.payment.Correction;
@@ -38,15 +39,22 @@ public record PaymentPages(Views views, LedgerApi ledger, AdjustmentsApi adjustm
         return ledger.query(call, views.context(call).zone());
     }
 
+    /** Pages show test payments until there are live ones. */
+    private LedgerQuery shown(AdminRequest call) {
+        return call.query("test").isEmpty() && ledger.hasOnlyTestEntries()
+                ? query(call).ofTests()
+                : query(call);
+    }
+
     private AdminResponse totals(AdminRequest call) {
-        LedgerQuery query = query(call);
+        LedgerQuery query = shown(call);
         boolean isComplete = ledger.isComplete();
         var view = new PaymentsView(query, ledger.totals(query), ledger.accounts(), isComplete);
         return views.page(call, "payments", Map.of("view", view));
     }
 
     private AdminResponse entries(AdminRequest call) {
-        LedgerQuery query = query(call);
+        LedgerQuery query = shown(call);
         LedgerApi.Entries page = ledger.entries(query, call.query("after"), ROWS);
         String next = page.next()
                 .map(cursor -> query.address("/payments/entries") + "&after=" + LocalUrls.encode(cursor))
@@ -80,13 +88,17 @@ public record PaymentPages(Views views, LedgerApi ledger, AdjustmentsApi adjustm
     private AdminResponse assign(AdminRequest call) {
         String order = call.requiredField("orderId").strip();
         long approval = ledger.requestAssignment(call, order, call.requiredField("reason"));
-        return AdminResponse.seeOther(
-                needsApproval ? "/approvals/" + approval : PaymentWording.address(order) + "&corrected=true");
+        return corrected(call, approval, PaymentWording.address(order) + "&corrected=true");
     }
 
     private AdminResponse voidEvent(AdminRequest call) {
         long approval = ledger.requestVoid(call, call.requiredField("reason"));
-        return AdminResponse.seeOther(
-                needsApproval ? "/approvals/" + approval : "/tasks/" + call.id("id") + "/order?corrected=true");
+        return corrected(call, approval, "/tasks/" + call.id("id") + "/order?corrected=true");
+    }
+
+    private AdminResponse corrected(AdminRequest call, long approval, String order) {
+        return needsApproval
+                ? Notice.done("notice.awaits-approval").showOn(call, "/approvals/" + approval)
+                : AdminResponse.seeOther(order);
     }
 }

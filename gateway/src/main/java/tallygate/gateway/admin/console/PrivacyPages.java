@@ -15,6 +15,7 @@ import tallygate.gateway.admin.console.view.Views;
 import tallygate.gateway.admin.web.AdminRequest;
 import tallygate.gateway.admin.web.AdminResponse;
 import tallygate.gateway.admin.web.AdminRoute;
+import tallygate.gateway.admin.web.Notice;
 import tallygate.gateway.admin.web.ProblemException;
 import tallygate.gateway.identity.Permission;
 import tallygate.gateway.operations.Approval;
@@ -166,7 +167,7 @@ public record PrivacyPages(
     }
 
     private AdminResponse request(AdminRequest call, OperatorAction action) {
-        return AdminResponse.seeOther(
-                "/approvals/" + approvals.request(action, call.actor(), call.requiredField("reason")));
+        return Notice.done(approvals.isRequired() ? "notice.awaits-approval" : "notice.executed")
+                .showOn(call, "/approvals/" + approvals.request(action, call.actor(), call.requiredField("reason")));
     }
 }

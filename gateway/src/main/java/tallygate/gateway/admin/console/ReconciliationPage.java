@@ -23,13 +23,18 @@ import tallygate.gateway.admin.web.LocalUrls;
 import tallygate.gateway.discrepancy.DiscrepancyKind;
 import tallygate.gateway.discrepancy.DiscrepancyStore;
 import tallygate.gateway.identity.Permission;
+import tallygate.gateway.reconcile.ReportStore;
 import tallygate.gateway.reconcile.StatementStore;
 import tallygate.gateway.reconcile.StoredCertificate;
 import tallygate.gateway.reconcile.books.Coverage;
 
 /** Each account's coverage, the last seven days, and open discrepancies. */
 public record ReconciliationPage(
-        Views views, DiscrepancyStore discrepancies, StatementStore statements, Supplier<List<Coverage>> accounts) {
+        Views views,
+        DiscrepancyStore discrepancies,
+        StatementStore statements,
+        ReportStore reports,
+        Supplier<List<Coverage>> accounts) {
     private static final int DAYS = 7;
 
     public List<AdminRoute> routes() {
@@ -68,7 +73,9 @@ public record ReconciliationPage(
                                                 .filter(Coverage::hasStatements)
                                                 .map(Coverage::account)
                                                 .collect(Collectors.toSet()),
-                                        YearMonth.from(today))));
+                                        YearMonth.from(today),
+                                        (account, month) ->
+                                                reports.closing(account, month).isPresent())));
     }
 
     private static Listing.Note verdict(

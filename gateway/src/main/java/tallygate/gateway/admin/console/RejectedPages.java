@@ -18,6 +18,7 @@ import tallygate.gateway.admin.web.AdminRequest;
 import tallygate.gateway.admin.web.AdminResponse;
 import tallygate.gateway.admin.web.AdminRoute;
 import tallygate.gateway.admin.web.LocalUrls;
+import tallygate.gateway.admin.web.Notice;
 import tallygate.gateway.admin.web.ProblemException;
 import tallygate.gateway.discrepancy.Sentence;
 import tallygate.gateway.identity.Permission;
@@ -33,7 +34,6 @@ public record RejectedPages(Views views, KeyService keys) {
     private static final int VERIFIED_MAX = 200;
 
     private static final Pattern TASK = Pattern.compile("task=(\\d{1,19})");
-    private static final Pattern COUNTS = Pattern.compile("(\\d{1,4})-(\\d{1,4})");
 
     public List<AdminRoute> routes() {
         return List.of(
@@ -59,19 +59,7 @@ public record RejectedPages(Views views, KeyService keys) {
                                 ? "/rejected?endpoint=" + LocalUrls.encode(endpoint) + "&after="
                                         + found.get(ROWS - 1).id()
                                 : "");
-        Listing noted = call.query("verified")
-                .map(counts -> counted(context, list, counts))
-                .orElse(list);
-        return views.table(call, context.may("operate") ? withForm(context, noted) : noted);
-    }
-
-    private static Listing counted(PageContext context, Listing list, String counts) {
-        Matcher both = COUNTS.matcher(counts);
-        return both.matches()
-                ? list.note(
-                        context.text("rejected.re-verified-now-valid", both.group(1), both.group(2)),
-                        both.group(2).equals("0") ? "wait" : "good")
-                : list;
+        return views.table(call, context.may("operate") ? withForm(context, list) : list);
     }
 
     /** The configured endpoints and the requested one. */
@@ -213,8 +201,10 @@ public record RejectedPages(Views views, KeyService keys) {
         long id = find(call).id();
         try {
             return switch (keys.reverification().verify(id, call.actor())) {
-                case ReverificationResult.Taken _, ReverificationResult.TakenBefore _, ReverificationResult.Refused _ ->
-                    AdminResponse.seeOther("/rejected/" + id);
+                case ReverificationResult.Taken _, ReverificationResult.TakenBefore _ ->
+                    Notice.done("notice.verified").showOn(call, "/rejected/" + id);
+                case ReverificationResult.Refused _ ->
+                    Notice.notDone("notice.still-rejected").showOn(call, "/rejected/" + id);
                 case ReverificationResult.NotStored(var why) ->
                     throw new ProblemException(503, "not-stored", Sentence.of("error.not-stored", why));
                 case ReverificationResult.Impossible(var why) ->
@@ -235,8 +225,8 @@ public record RejectedPages(Views views, KeyService keys) {
             long taken = results.values().stream()
                     .filter(ReverificationResult.Taken.class::isInstance)
                     .count();
-            return AdminResponse.seeOther(
-                    "/rejected?endpoint=" + LocalUrls.encode(endpoint) + "&verified=" + results.size() + "-" + taken);
+            return new Notice(taken > 0, Sentence.of("rejected.re-verified-now-valid", results.size(), taken))
+                    .showOn(call, "/rejected?endpoint=" + LocalUrls.encode(endpoint));
         } catch (InterruptedException e) {
             throw RejectedApi.interrupted();
         }

@@ -5,6 +5,7 @@ import tallygate.gateway.admin.api.ReleasesApi;
 import tallygate.gateway.admin.web.AdminRequest;
 import tallygate.gateway.admin.web.AdminResponse;
 import tallygate.gateway.admin.web.AdminRoute;
+import tallygate.gateway.admin.web.Notice;
 import tallygate.gateway.identity.Permission;
 
 /** Releases the held tasks selected in the task list. */
@@ -16,9 +17,15 @@ public record ReleasePages(ReleasesApi releases) {
 
     private AdminResponse release(AdminRequest call) {
         ReleasesApi.Released released = releases.release(call.forms("task"), call.actor(), call.formReason());
-        return AdminResponse.seeOther(
-                released.approval().isPresent()
-                        ? "/approvals/" + released.approval().getAsLong()
-                        : "/tasks?status=pending");
+        return Notice.done(
+                        "notice.released-many",
+                        released.due(),
+                        released.waiting(),
+                        released.unchanged().size())
+                .showOn(
+                        call,
+                        released.approval().isPresent()
+                                ? "/approvals/" + released.approval().getAsLong()
+                                : "/tasks?status=pending");
     }
 }

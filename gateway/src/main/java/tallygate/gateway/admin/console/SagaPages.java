@@ -18,6 +18,7 @@ import tallygate.gateway.admin.web.AdminRequest;
 import tallygate.gateway.admin.web.AdminResponse;
 import tallygate.gateway.admin.web.AdminRoute;
 import tallygate.gateway.admin.web.LocalUrls;
+import tallygate.gateway.admin.web.Notice;
 import tallygate.gateway.admin.web.ProblemException;
 import tallygate.gateway.identity.Permission;
 import tallygate.gateway.operations.ApprovalStore;
@@ -56,7 +57,11 @@ public record SagaPages(Views views, SagaAdminStore store, ApprovalStore approva
                     saga.id().value(),
                     "/sagas/" + LocalUrls.encode(saga.id().value()),
                     Cell.of(saga.id().value(), saga.type() + " " + saga.version()),
-                    Cell.of(context.shortened(saga.bizId())),
+                    Cell.link(
+                            context.shortened(saga.bizId()),
+                            saga.bizId().isEmpty()
+                                    ? ""
+                                    : "/sagas/" + LocalUrls.encode(saga.id().value())),
                     Cell.withIcon(
                             sign(saga.status()),
                             status(context, saga.status()),
@@ -122,6 +127,7 @@ public record SagaPages(Views views, SagaAdminStore store, ApprovalStore approva
         SagaAdminStore.Row saga =
                 store.find(id(call)).orElseThrow(() -> ProblemException.notFound("error.saga-not-found"));
         List<SagaAdminStore.Line> lines = store.timeline(saga.id());
+        List<SagaSteps.Step> steps = SagaSteps.of(context, lines);
         List<Row> rows = lines.stream()
                 .map(line -> new Row(
                         "",
@@ -139,7 +145,11 @@ public record SagaPages(Views views, SagaAdminStore store, ApprovalStore approva
                 .columns("common.time", "common.event", "saga.step", "saga.outcome")
                 .emptyText(context.text("saga.nothing-happened-yet"), "")
                 .parent(context.text("common.sagas"), "/sagas")
-                .note(saga.error(), saga.error().isEmpty() ? "" : "wait");
+                .note(
+                        saga.status() == SagaStatus.COMPENSATED
+                                ? SagaSteps.rollback(context, steps).orElse(saga.error())
+                                : saga.error(),
+                        "wait");
         if (context.may("operate")) {
             String path = "/sagas/" + LocalUrls.encode(saga.id().value()) + "/";
             if (saga.status() == SagaStatus.RUNNING) {
@@ -154,7 +164,7 @@ public record SagaPages(Views views, SagaAdminStore store, ApprovalStore approva
                 }
             }
         }
-        return views.page(call, "saga", Map.of("list", list, "steps", SagaSteps.of(context, lines)));
+        return views.page(call, "saga", Map.of("list", list, "steps", steps));
     }
 
     private static SagaId id(AdminRequest call) {
@@ -169,9 +179,9 @@ public record SagaPages(Views views, SagaAdminStore store, ApprovalStore approva
         list.form(title, action, title, Listing.Field.text(context.text("common.reason"), "reason"));
     }
 
-    private AdminResponse toResponse(SagaAdminStore.ActionResult result, String path) {
+    private AdminResponse toResponse(AdminRequest call, String key, SagaAdminStore.ActionResult result, String path) {
         return switch (result) {
-            case MADE -> AdminResponse.seeOther(path);
+            case MADE -> Notice.done(key).showOn(call, path);
             case STALE -> throw ProblemException.conflict("error.wrong-status");
             case MISSING -> throw ProblemException.notFound("error.saga-request-not-found");
         };
@@ -180,28 +190,44 @@ public record SagaPages(Views views, SagaAdminStore store, ApprovalStore approva
     private AdminResponse compensate(AdminRequest call) {
         SagaId id = id(call);
         return toResponse(
-                store.compensate(id, call.actor(), call.formReason()), "/sagas/" + LocalUrls.encode(id.value()));
+                call,
+                "notice.compensating",
+                store.compensate(id, call.actor(), call.formReason()),
+                "/sagas/" + LocalUrls.encode(id.value()));
     }
 
     private AdminResponse rerun(AdminRequest call) {
         SagaId id = id(call);
-        return toResponse(store.rerun(id, call.actor(), call.formReason()), "/sagas/" + id.rerun());
+        return toResponse(
+                call, "notice.saga-rerun", store.rerun(id, call.actor(), call.formReason()), "/sagas/" + id.rerun());
     }
 
     private AdminResponse acceptRollback(AdminRequest call) {
         SagaId id = id(call);
-        return toResponse(store.acceptRollback(id, call.actor(), call.formReason()), "/sagas/" + id);
+        return toResponse(
+                call,
+                "notice.rollback-accepted",
+                store.acceptRollback(id, call.actor(), call.formReason()),
+                "/sagas/" + id);
     }
 
     private AdminResponse settle(AdminRequest call) {
         SagaId id = id(call);
         OptionalLong pending = SagasApi.settle(store, approvals, call, id, call.formReason());
-        return AdminResponse.seeOther(
-                pending.isPresent() ? "/approvals/" + pending.getAsLong() : "/sagas/" + LocalUrls.encode(id.value()));
+        return Notice.done(pending.isPresent() ? "notice.awaits-approval" : "notice.executed")
+                .showOn(
+                        call,
+                        pending.isPresent()
+                                ? "/approvals/" + pending.getAsLong()
+                                : "/sagas/" + LocalUrls.encode(id.value()));
     }
 
     private AdminResponse retry(AdminRequest call) {
-        return toResponse(store.retry(call.path("request"), call.actor(), "retried in the console"), "/dead-letters");
+        return toResponse(
+                call,
+                "notice.retried",
+                store.retry(call.path("request"), call.actor(), "retried in the console"),
+                "/dead-letters");
     }
 
     private AdminResponse deadLetters(AdminRequest call) {

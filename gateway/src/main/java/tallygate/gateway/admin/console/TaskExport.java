@@ -4,12 +4,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
-import tallygate.callback.EffectKind;
 import tallygate.gateway.admin.api.Spreadsheets;
 import tallygate.gateway.admin.web.AdminResponse;
 import tallygate.gateway.operations.FoundTasks;
 import tallygate.gateway.privacy.Masking;
-import tallygate.gateway.task.EffectKeys;
 import tallygate.gateway.task.TaskRow;
 
 /** Tasks as CSV, with amounts in minor units. */
@@ -47,14 +45,6 @@ final class TaskExport {
                 task.createdAt(),
                 task.nextRetryTime(),
                 Masking.text(task.lastError()),
-                deltaMinor(task));
-    }
-
-    /** What the receiver books, with its sign. */
-    private static long deltaMinor(TaskRow task) {
-        int sign = EffectKeys.kind(task.effectKey()).map(EffectKind::sign).orElse(0);
-        return task.effectOf().isEmpty() && task.payment().isBooked(task.amountMinor())
-                ? sign * task.payment().countedMinor(task.amountMinor())
-                : 0;
+                task.deltaMinor());
     }
 }

@@ -19,7 +19,6 @@ import tallygate.gateway.admin.console.view.DeliveryView;
 import tallygate.gateway.admin.console.view.JsonIndenter;
 import tallygate.gateway.admin.console.view.LaneView;
 import tallygate.gateway.admin.console.view.OrderView;
-import tallygate.gateway.admin.console.view.PaymentWording;
 import tallygate.gateway.admin.console.view.Views;
 import tallygate.gateway.admin.web.AdminRequest;
 import tallygate.gateway.admin.web.AdminResponse;
@@ -30,7 +29,6 @@ import tallygate.gateway.discrepancy.DiscrepancyRow;
 import tallygate.gateway.discrepancy.DiscrepancyStore;
 import tallygate.gateway.identity.Permission;
 import tallygate.gateway.operations.OperationsStore;
-import tallygate.gateway.operations.OperatorAction;
 import tallygate.gateway.operations.TaskSearch;
 import tallygate.gateway.operations.TimelineEntry;
 import tallygate.gateway.payment.OrderLedger;
@@ -43,7 +41,7 @@ import tallygate.gateway.task.TaskRow;
 import tallygate.gateway.task.TaskStatus;
 import tallygate.signature.RawRequest;
 
-/** An order's page with its actions, and the pages of one delivery and its payload. */
+/** An order's page, and the pages of one delivery and its payload. */
 public record TaskPages(
         Views views,
         OperationsStore operations,
@@ -65,8 +63,7 @@ public record TaskPages(
                 AdminRoute.get("/tasks/{id}/payload", Permission.PAYLOAD, this::payload),
                 AdminRoute.get("/api/v1/tasks/{id}/payload", Permission.PAYLOAD, "payloads.get", this::content)
                         .query("view", "content, raw or headers; default content")
-                        .responseType(ContentView.class),
-                AdminRoute.post("/tasks/{id}/change", Permission.OPERATE, this::change));
+                        .responseType(ContentView.class));
     }
 
     /** Whether the text is exactly the order, event, transaction or id of some task. */
@@ -177,39 +174,5 @@ public record TaskPages(
                         .append(Masking.header(header.name(), header.value(), secretHeaders))
                         .append('\n'));
         return lines.toString();
-    }
-
-    private AdminResponse change(AdminRequest call) {
-        TaskRow task = find(call);
-        String version = call.requiredField("version");
-        if (!TaskView.of(task).version().equals(version)) {
-            throw ProblemException.conflict("error.stale-page", task.id());
-        }
-        String reason = switch (call.requiredField("to")) {
-            case "retry", "force" ->
-                call.form("reason")
-                        .filter(text -> !text.isBlank())
-                        .map(OperatorAction::checkedReason)
-                        .orElse("no reason given");
-            default -> call.formReason();
-        };
-        switch (call.requiredField("to")) {
-            case "retry" -> tasksApi.transition(task, TaskStatus.PENDING, call.actor(), reason);
-            case "settle" -> tasksApi.transition(task, TaskStatus.COMPENSATED, call.actor(), reason);
-            case "release" -> {
-                if (tasksApi.release(task, call.actor(), reason) instanceof TasksApi.Released.Asked asked) {
-                    return AdminResponse.seeOther("/approvals/" + asked.approval());
-                }
-            }
-            case "force" -> {
-                long approval = tasksApi.requestResend(task, call.actor(), reason);
-                if (tasksApi.requiresApproval()) {
-                    return AdminResponse.seeOther("/approvals/" + approval);
-                }
-            }
-            default -> throw ProblemException.badRequest("to", "error.invalid-action");
-        }
-        return AdminResponse.seeOther(
-                call.query("orderId").map(PaymentWording::address).orElse(PaymentWording.address(TaskView.of(task))));
     }
 }

@@ -16,6 +16,8 @@ import tallygate.gateway.admin.console.view.Views;
 import tallygate.gateway.admin.web.AdminRequest;
 import tallygate.gateway.admin.web.AdminResponse;
 import tallygate.gateway.admin.web.AdminRoute;
+import tallygate.gateway.admin.web.LocalUrls;
+import tallygate.gateway.admin.web.Notice;
 import tallygate.gateway.admin.web.ProblemException;
 import tallygate.gateway.discrepancy.Sentence;
 import tallygate.gateway.http.codec.HttpReply;
@@ -102,15 +104,12 @@ public record UploadPages(Views views, StatementService statementService, Statem
         List<String> digestAndAccount = List.of(call.requiredField("file").split(" ", 2));
         var removal = new StatementsApi.Removal(
                 call.form("reason"), call.form("changeClosed").map(Boolean::valueOf));
-        return follow(
-                call,
-                StatementsApi.remove(
-                        statementService,
-                        statements,
-                        digestAndAccount.getLast(),
-                        digestAndAccount.getFirst(),
-                        removal,
-                        call));
+        StatementJob job = StatementsApi.remove(
+                statementService, statements, digestAndAccount.getLast(), digestAndAccount.getFirst(), removal, call);
+        return StatementsApi.succeedsWithin(job, WAIT, StatementPages.language(views.context(call)))
+                ? Notice.done("notice.file-removed")
+                        .showOnFormPage(call, job.reports().isEmpty() ? "/statements" : result(job))
+                : progress(call, job);
     }
 
     private static ProblemException unknownAccount() {
@@ -125,7 +124,13 @@ public record UploadPages(Views views, StatementService statementService, Statem
     private AdminResponse follow(AdminRequest call, StatementJob job) {
         boolean reconciled = StatementsApi.succeedsWithin(job, WAIT, StatementPages.language(views.context(call)))
                 && !job.reports().isEmpty();
-        return AdminResponse.seeOther(reconciled ? result(job) : "/statements/jobs/" + job.id());
+        return reconciled ? Notice.done("notice.reconciled").showOn(call, result(job)) : progress(call, job);
+    }
+
+    /** Names the form's page, to which a job that fails later returns. */
+    private static AdminResponse progress(AdminRequest call, StatementJob job) {
+        return AdminResponse.seeOther("/statements/jobs/" + job.id()
+                + call.formPage().map(page -> "?back=" + LocalUrls.encode(page)).orElse(""));
     }
 
     /** One day's certificates, or the figures of a longer period. */

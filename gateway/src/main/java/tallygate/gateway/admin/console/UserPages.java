@@ -14,6 +14,7 @@ import tallygate.gateway.admin.web.AdminRequest;
 import tallygate.gateway.admin.web.AdminResponse;
 import tallygate.gateway.admin.web.AdminRoute;
 import tallygate.gateway.admin.web.LocalUrls;
+import tallygate.gateway.admin.web.Notice;
 import tallygate.gateway.admin.web.ProblemException;
 import tallygate.gateway.identity.AccessToken;
 import tallygate.gateway.identity.Permission;
@@ -97,7 +98,8 @@ public record UserPages(Views views, AccountService accounts) {
 
     private AdminResponse disable(AdminRequest call, boolean isDisabled) {
         accounts.disable(call.path("name"), isDisabled, call.actor(), "console");
-        return AdminResponse.seeOther("/users");
+        return Notice.done(isDisabled ? "notice.user-disabled" : "notice.user-enabled", call.path("name"))
+                .showOn(call, "/users");
     }
 
     private AdminResponse user(AdminRequest call) {
@@ -151,12 +153,12 @@ public record UserPages(Views views, AccountService accounts) {
         Role role = Role.of(call.requiredField("role"))
                 .orElseThrow(() -> ProblemException.badRequest("role", "error.invalid-role"));
         accounts.role(call.path("name"), role, call.actor(), call.formReason());
-        return AdminResponse.seeOther("/users/" + LocalUrls.encode(call.path("name")));
+        return Notice.done("notice.saved").showOn(call, "/users/" + LocalUrls.encode(call.path("name")));
     }
 
     private AdminResponse endSession(AdminRequest call) {
         accounts.endSession(call.path("name"), call.path("key"), call.actor());
-        return AdminResponse.seeOther("/users/" + LocalUrls.encode(call.path("name")));
+        return Notice.done("notice.session-ended").showOn(call, "/users/" + LocalUrls.encode(call.path("name")));
     }
 
     private AdminResponse tokens(AdminRequest call, String note) {
@@ -214,6 +216,6 @@ public record UserPages(Views views, AccountService accounts) {
 
     private AdminResponse revoke(AdminRequest call) {
         accounts.revoke(call.id("id"), call.actor());
-        return AdminResponse.seeOther("/tokens");
+        return Notice.done("notice.token-revoked").showOn(call, "/tokens");
     }
 }

@@ -10,11 +10,13 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import tallygate.gateway.discrepancy.Sentence;
 import tallygate.gateway.identity.Caller;
 import tallygate.gateway.identity.IdempotencyStore;
+import tallygate.gateway.identity.Permission;
 import tallygate.gateway.identity.Secrets;
 import tallygate.gateway.operations.InvalidArgumentException;
 import tallygate.gateway.task.StoreException;
@@ -73,32 +75,23 @@ public final class AdminDispatcher implements WebServer.Handler {
                 case AdminRouter.Match.OtherMethod(Set<String> allowed) -> notAllowed(allowed);
                 case AdminRouter.Match.Found found -> {
                     if (found.route().access().equals(AdminRoute.Access.OPEN) && skipsAuthentication(found.route())) {
-                        yield found.route()
-                                .action()
-                                .handle(new AdminRequest(
-                                        request, authentication.caller(), found.path(), "", Upload.NONE));
+                        var call = new AdminRequest(request, authentication.caller(), found.path(), "", Upload.NONE);
+                        yield refusalsAsProblems(() -> found.route().action().handle(call));
                     }
                     authentication = authenticator.authenticate(request);
                     try (Upload upload = found.route().isUpload() ? upload(request, body) : Upload.NONE) {
                         Caller caller = authentication.caller();
-                        AdminResponse reply = invoke(
+                        AdminResponse reply = respond(
                                 new AdminRequest(request, caller, found.path(), authentication.cookie(), upload),
                                 found.route());
                         yield reply.whileTrue(() -> authenticator.isStillAuthenticated(request, caller));
                     }
                 }
             };
-        } catch (InvalidArgumentException e) {
-            return problem(
-                    ProblemException.badRequest(e.field(), e.why()), request, authentication.caller(), List.of());
         } catch (ProblemException e) {
             return problem(e, request, authentication.caller(), List.of());
         } catch (StoreException e) {
-            if (e.kind() == StoreException.Kind.REFUSED) {
-                var problem = new ProblemException(
-                        409, "refused", Sentence.of("error.refused", String.valueOf(e.getMessage())));
-                return problem(problem, request, authentication.caller(), List.of());
-            }
+
             log.warn("kind={} path={} management request failed: {}", e.kind(), request.path(), e.getMessage());
             var problem = new ProblemException(503, "database-unavailable", Sentence.of("error.database-unavailable"));
             return problem(problem, request, authentication.caller(), List.of(new Header("Retry-After", "2")));
@@ -123,6 +116,32 @@ public final class AdminDispatcher implements WebServer.Handler {
         return !route.isApi()
                 || route.pattern().equals("/api/v1/openapi.json")
                 || route.pattern().equals("/api/v1/reload");
+    }
+
+    /** A console form that is refused returns to its page, which says why. */
+    private AdminResponse respond(AdminRequest call, AdminRoute route) {
+        try {
+            return refusalsAsProblems(() -> invoke(call, route));
+        } catch (ProblemException e) {
+            if (route.isApi() || call.cookie().isEmpty() || call.isCrossSite()) {
+                throw e;
+            }
+            return new Notice(false, e.detail()).showOn(call, call.formPage().orElseThrow(() -> e));
+        }
+    }
+
+    private static AdminResponse refusalsAsProblems(Supplier<AdminResponse> action) {
+        try {
+            return action.get();
+        } catch (InvalidArgumentException e) {
+            throw ProblemException.badRequest(e.field(), e.why());
+        } catch (StoreException e) {
+            if (e.kind() == StoreException.Kind.REFUSED) {
+                throw new ProblemException(
+                        409, "refused", Sentence.of("error.refused", String.valueOf(e.getMessage())));
+            }
+            throw e;
+        }
     }
 
     private AdminResponse invoke(AdminRequest call, AdminRoute route) {
@@ -157,11 +176,19 @@ public final class AdminDispatcher implements WebServer.Handler {
                                     call.request(),
                                     caller,
                                     List.of())
-                            : AdminResponse.seeOther(redirect.get()));
+                            : AdminResponse.seeOther(redirect.get()
+                                    + (returnPath(call).equals("/")
+                                            ? ""
+                                            : "?to=" + LocalUrls.encode(returnPath(call)))));
         }
         if (!route.access().admits(caller::may)) {
-            return Optional.of(
-                    caller instanceof Caller.Anonymous ? unauthenticated(call, route) : forbidden(call, route));
+            if (caller instanceof Caller.Anonymous) {
+                return Optional.of(unauthenticated(call, route));
+            }
+            throw ProblemException.forbidden(
+                    "error.forbidden",
+                    caller.name(),
+                    route.access().needs().map(Permission::word).orElse(""));
         }
         if (route.isWrite() && !call.cookie().isEmpty() && !passesCsrfCheck(call)) {
             throw new ProblemException(403, "foreign-form", Sentence.of("error.foreign-form"));
@@ -190,7 +217,7 @@ public final class AdminDispatcher implements WebServer.Handler {
     private static String returnPath(AdminRequest call) {
         return call.request().method().equals("GET")
                 ? call.request().target()
-                : call.form("back").orElse("/");
+                : call.formPage().orElse("/");
     }
 
     /** Requires the session's CSRF token, and that the browser does not report a cross-site request. */
@@ -215,13 +242,6 @@ public final class AdminDispatcher implements WebServer.Handler {
         }
         var problem = new ProblemException(401, "unknown-caller", Sentence.of("error.unknown-caller"));
         return problem(problem, call.request(), call.caller(), List.of(new Header("WWW-Authenticate", "Bearer")));
-    }
-
-    private AdminResponse forbidden(AdminRequest call, AdminRoute route) {
-        String needs = route.access().needs().map(p -> p.word()).orElse("");
-        var problem = new ProblemException(
-                403, "forbidden", Sentence.of("error.forbidden", call.caller().name(), needs));
-        return problem(problem, call.request(), call.caller(), List.of());
     }
 
     private static AdminResponse notAllowed(Set<String> allowed) {

@@ -74,6 +74,14 @@ public record AdminRequest(RawRequest request, Caller caller, Map<String, String
         return form(name).orElseThrow(() -> ProblemException.badRequest(name, "error.required"));
     }
 
+    /** The console page whose form was submitted. */
+    public Optional<String> formPage() {
+        return Optional.ofNullable(upload.fields().get("back"))
+                .or(() -> form("back"))
+                .or(() -> query("back"))
+                .map(LocalUrls::path);
+    }
+
     public String formReason() {
         return OperatorAction.checkedReason(requiredField("reason"));
     }

@@ -113,7 +113,7 @@ public record EndpointBindings(
                 : new Problem(placed.path() + problem.key().substring(bracket), placed.origin(), placed.text());
     }
 
-    private static Credentials credentials(EndpointConfig endpoint) {
+    static Credentials credentials(EndpointConfig endpoint) {
         Map<String, Credentials.Value> values = new LinkedHashMap<>();
         endpoint.credentials().values().forEach((key, value) -> values.put(key, value(value)));
         endpoint.replayWindow()

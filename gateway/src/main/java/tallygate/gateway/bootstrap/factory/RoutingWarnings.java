@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 import tallygate.callback.EffectKind;
 import tallygate.callback.handler.BodyExpression;
 import tallygate.callback.handler.SelectExpression;
@@ -26,6 +27,9 @@ public final class RoutingWarnings {
     private static final Set<String> WITH_SIBLINGS =
             Set.of("stripe", "paddle", "razorpay", "square", "paypal", "alipay", "midtrans");
 
+    /** Only for Stripe: Paystack signs its webhooks with a key of this form. */
+    private static final Pattern STRIPE_API_KEY = Pattern.compile("^[spr]k_(test|live)_");
+
     private RoutingWarnings() {}
 
     public static List<Problem> of(GatewayConfig config, EndpointBindings bindings) {
@@ -34,6 +38,15 @@ public final class RoutingWarnings {
             bindings.provider(endpoint.name()).stream()
                     .flatMap(provider -> provider.warnings().stream())
                     .forEach(text -> warnings.add(endpoint.credentials().problem("provider", text)));
+            if (endpoint.provider().equals("stripe")
+                    && EndpointBindings.credentials(endpoint).texts("secrets").stream()
+                            .anyMatch(STRIPE_API_KEY.asPredicate())) {
+                warnings.add(endpoint.credentials()
+                        .problem(
+                                "secrets",
+                                "has a Stripe API key, which verifies no webhook. Use the webhook endpoint's"
+                                        + " signing secret, which starts with whsec_"));
+            }
             for (RouteConfig route : config.routes().values()) {
                 if (endpoint.feeds(route.name())) {
                     about(route, endpoint.provider())

@@ -38,7 +38,7 @@ final class OpenDiscrepanciesJob {
                     ALERT,
                     "reconcile",
                     Alert.Severity.WARNING,
-                    open + " discrepancies between providers and tasks are not settled",
+                    "Open discrepancies: " + open,
                     Map.of("open", Long.toString(open))));
         }
     }

@@ -10,9 +10,9 @@ import java.util.stream.LongStream;
 import tallygate.gateway.alert.AlertKind;
 import tallygate.gateway.alert.AlertManager;
 import tallygate.gateway.alert.Alerts;
+import tallygate.gateway.ledger.Money;
 import tallygate.gateway.operations.OperationsStore;
 import tallygate.gateway.operations.TaskSearch;
-import tallygate.gateway.reconcile.statement.Amounts;
 import tallygate.gateway.task.BackoffStore;
 import tallygate.gateway.task.BackoffStore.Amount;
 
@@ -53,7 +53,7 @@ public record WaitingMoney(BackoffStore backoff, OperationsStore operations) {
         String amounts = waiting.amounts().stream()
                 .flatMap(amount -> LongStream.of(amount.incomingMinor(), -amount.outgoingMinor())
                         .filter(minor -> minor != 0)
-                        .mapToObj(minor -> Amounts.text(minor, amount.currency())))
+                        .mapToObj(minor -> new Money(minor, amount.currency()).plain()))
                 .collect(Collectors.joining(", "));
         return waiting.isCapped() && !amounts.isEmpty() ? "≥ " + amounts : amounts;
     }

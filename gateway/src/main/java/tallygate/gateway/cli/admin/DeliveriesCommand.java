@@ -9,6 +9,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -19,33 +20,35 @@ import tallygate.gateway.admin.web.LocalUrls;
 import tallygate.gateway.cli.support.AdminApiMixin;
 import tallygate.gateway.cli.support.AdminApiMixin.ApiCall;
 import tallygate.gateway.cli.support.Table;
+import tallygate.gateway.ledger.Money;
 
 /** Lists deliveries and changes their status through the management API. */
 @Command(name = "deliveries", mixinStandardHelpOptions = true)
 public final class DeliveriesCommand {
 
-    private static final Map<String, String> STATUS_NAMES = Map.of("success", "delivered", "compensated", "resolved");
-
     /** Scripts may read the output of {@code tasks}, so under that name it has the API's siblings, statuses and unsigned amounts. */
     static String rows(AdminApiMixin gateway, Stream<JsonNode> tasks) {
-        return table().rows((gateway.isCalledAs("tasks") ? tasks : tasks.map(DeliveriesCommand::worded)).toList());
+        return gateway.isCalledAs("tasks")
+                ? table(Money::plain).rows(tasks.toList())
+                : table(Money::text).rows(tasks.map(DeliveriesCommand::worded).toList());
     }
 
     private static JsonNode worded(JsonNode task) {
-        ObjectNode copy = task.deepCopy();
-        if (task.hasNonNull("amountMinor")
-                && TaskView.isOutgoing(
-                        task.path("effectKey").asText(""), task.path("bizType").asText())) {
-            copy.put("amountMinor", -Math.abs(task.get("amountMinor").asLong()));
-        }
-        String status = task.path("status").asText();
-        return copy.put("status", STATUS_NAMES.getOrDefault(status, status));
+        ObjectNode copy = withStatusName(task);
+
+        long delta = task.path("deltaMinor").asLong();
+        return delta == 0 ? copy.putNull("amountMinor") : copy.put("amountMinor", delta);
     }
 
-    private static Table table() {
+    static ObjectNode withStatusName(JsonNode task) {
+        return task.<ObjectNode>deepCopy()
+                .put("status", TaskView.statusName(task.path("status").asText()));
+    }
+
+    private static Table table(Function<Money, String> format) {
         return new Table()
                 .fields("id", "status", "endpoint", "route", "bizId", "eventType")
-                .amount()
+                .amount(format)
                 .fields("createdAt")
                 .column(
                         "lastError",
@@ -92,7 +95,9 @@ public final class DeliveriesCommand {
 
     @Command(mixinStandardHelpOptions = true)
     int show(@Mixin Target target) {
-        return target.gateway.run(target.get(""), AdminApiMixin::fields);
+        return target.gateway.run(
+                target.get(""),
+                task -> AdminApiMixin.fields(target.gateway.isCalledAs("tasks") ? task : withStatusName(task)));
     }
 
     @Command(mixinStandardHelpOptions = true)
@@ -114,15 +119,18 @@ public final class DeliveriesCommand {
     }
 
     @Command(mixinStandardHelpOptions = true)
-    int retry(@Mixin Target target, @Mixin ReasonOption why) {
+    int retry(
+            @Mixin Target target,
+            @Option(names = "--reason", paramLabel = "TEXT", defaultValue = "no reason given") String reason) {
         return target.gateway.run(
-                target.post(DeliveryLookup.ONLY_UNFINISHED, "/retry", why), task -> changed(target.gateway, task));
+                target.post(DeliveryLookup.ONLY_UNFINISHED, "/retry", reason), task -> changed(target.gateway, task));
     }
 
     @Command(mixinStandardHelpOptions = true)
     int resolve(@Mixin Target target, @Mixin ReasonOption why) {
         return target.gateway.run(
-                target.post(DeliveryLookup.ONLY_DELIVERY, "/settle", why), task -> changed(target.gateway, task));
+                target.post(DeliveryLookup.ONLY_DELIVERY, "/settle", why.reason),
+                task -> changed(target.gateway, task));
     }
 
     @Command(mixinStandardHelpOptions = true)
@@ -153,7 +161,7 @@ public final class DeliveriesCommand {
 
     @Command(mixinStandardHelpOptions = true)
     int resend(@Mixin Target target, @Mixin ReasonOption why) {
-        return target.gateway.request(target.post(DeliveryLookup.ONLY_DELIVERY, "/force", why));
+        return target.gateway.request(target.post(DeliveryLookup.ONLY_DELIVERY, "/force", why.reason));
     }
 
     private static String changed(AdminApiMixin gateway, JsonNode delivery) {
@@ -172,12 +180,12 @@ public final class DeliveriesCommand {
             return api -> api.get(DeliveryLookup.ONLY_DELIVERY.path(gateway, api, given) + below);
         }
 
-        ApiCall post(DeliveryLookup lookup, String below, ReasonOption why) {
-            return api -> api.post(lookup.path(gateway, api, given) + below, Map.of("reason", why.reason));
+        ApiCall post(DeliveryLookup lookup, String below, String reason) {
+            return api -> api.post(lookup.path(gateway, api, given) + below, Map.of("reason", reason));
         }
     }
 
-    /** The audit note that every manual change requires. */
+    /** The audit note of a manual change. */
     static final class ReasonOption {
         @Option(names = "--reason", required = true, paramLabel = "TEXT")
         String reason;

@@ -75,7 +75,8 @@ public final class ImportTasksCommand extends BaseCommand implements Callable<In
     }
 
     private String text(long seen, long added) {
-        return table + ": " + seen + " rows, " + added + (dryRun ? " would be new (dry run)" : " new");
+        return table + ": " + seen + (seen == 1 ? " row, " : " rows, ") + added
+                + (dryRun ? " would be new (dry run)" : " new");
     }
 
     private String json(long seen, long added) {

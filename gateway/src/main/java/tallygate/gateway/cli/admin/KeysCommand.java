@@ -13,6 +13,7 @@ import picocli.CommandLine.Option;
 import tallygate.gateway.admin.web.LocalUrls;
 import tallygate.gateway.cli.support.AdminApiMixin;
 import tallygate.gateway.cli.support.Table;
+import tallygate.gateway.ledger.Money;
 
 /** Lists, tests and revokes endpoint keys without revealing key material. */
 @Command(name = "keys", mixinStandardHelpOptions = true)
@@ -98,7 +99,7 @@ public final class KeysCommand {
     private static String callbacks(JsonNode response) {
         return new Table()
                         .fields("task", "storedAt", "eventId", "bizId")
-                        .amount()
+                        .amount(Money::text)
                         .flag("detail", "isProven", "", message("keys.uncertain"))
                         .rows(response.path("callbacks"))
                 + "\n"

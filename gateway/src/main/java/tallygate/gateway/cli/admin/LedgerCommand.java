@@ -14,6 +14,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import tallygate.gateway.cli.support.AdminApiMixin;
 import tallygate.gateway.cli.support.Table;
+import tallygate.gateway.ledger.Money;
 import tallygate.gateway.reconcile.statement.Amounts;
 
 /** Reads and corrects the ledger through the management API. */
@@ -24,7 +25,8 @@ import tallygate.gateway.reconcile.statement.Amounts;
 public final class LedgerCommand {
     @Command(mixinStandardHelpOptions = true)
     int totals(@Mixin AdminApiMixin gateway, @Mixin Period period) {
-        return gateway.run(api -> api.get(period.path("/api/v1/ledger/totals")), LedgerCommand::table);
+        return new TestFallback(gateway, period.isTest)
+                .print(period.path("/api/v1/ledger/totals"), LedgerCommand::table);
     }
 
     private static String table(JsonNode response) {
@@ -99,8 +101,8 @@ public final class LedgerCommand {
                                 response.path("refusal").asText())
                         : message(
                                 "ledger.rebuild-net",
-                                response.path("netBefore").asText(),
-                                response.path("netAfter").asText()));
+                                Money.textOfPlain(response.path("netBefore").asText()),
+                                Money.textOfPlain(response.path("netAfter").asText())));
         if (!response.path("entries").isEmpty()) {
             lines.add(message("ledger.rebuild-due") + "\n" + CorrectionOptions.table(response));
         }

@@ -13,6 +13,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import tallygate.gateway.cli.support.AdminApiMixin;
 import tallygate.gateway.cli.support.Table;
+import tallygate.gateway.ledger.Money;
 import tallygate.gateway.privacy.DisplayText;
 
 /** Finds payments and shows what became of an order. */
@@ -34,18 +35,18 @@ public final class PaymentsCommand {
                     Optional<String> text,
             @Option(names = "--test", descriptionKey = "ledger-test") boolean isTest,
             @Option(names = "--after", paramLabel = "CURSOR") Optional<String> after) {
-        String path =
-                AdminApiMixin.path("/api/v1/payments", Map.of("q", text, "test", Optional.of(isTest), "after", after));
+        String path = AdminApiMixin.path("/api/v1/payments", Map.of("q", text, "after", after));
         Table table = new Table()
                 .column("at", payment -> payment.path("occurredAt").asText())
                 .column("bizId", payment -> payment.path("orderId").asText())
                 .column("id", payment -> payment.path("paymentId").asText())
                 .column("state", PaymentsCommand::headline);
-        return gateway.run(
-                api -> api.get(path),
-                page -> page.path("items").isEmpty() && !page.hasNonNull("next") && text.isPresent()
-                        ? message("ledger.nothing-found")
-                        : table.page(page));
+        return new TestFallback(gateway, isTest)
+                .print(
+                        path,
+                        page -> page.path("items").isEmpty() && !page.hasNonNull("next") && text.isPresent()
+                                ? message("ledger.nothing-found")
+                                : table.page(page));
     }
 
     /** Of an order or a payment. */
@@ -53,9 +54,14 @@ public final class PaymentsCommand {
         var headline = new StringJoiner(" · ")
                 .add(order.path("state").asText() + (order.path("test").asBoolean() ? " (test)" : ""));
         order.path("net")
-                .forEach(net -> headline.add("net " + net.path("currency").asText() + " " + major(net, "netMinor")));
-        order.path("deliveries")
-                .forEach(route -> headline.add(route.path("route").asText() + ": "
+                .forEach(net -> headline.add("net "
+                        + new Money(
+                                        net.path("netMinor").asLong(),
+                                        net.path("currency").asText())
+                                .text()));
+        JsonNode routes = order.path("deliveries");
+        routes.forEach(route ->
+                headline.add((routes.size() == 1 ? "" : route.path("route").asText() + ": ")
                         + route.path("delivery").asText()));
         return headline.toString();
     }

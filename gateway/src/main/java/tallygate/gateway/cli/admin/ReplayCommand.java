@@ -90,7 +90,10 @@ public final class ReplayCommand implements Callable<Integer> {
         if (total > 0) {
             lines.add(new Table()
                     .fields("id", "status", "createdAt", "eventType", "bizId")
-                    .rows(preview.path("sample")));
+                    .rows(preview.path("sample")
+                            .valueStream()
+                            .<JsonNode>map(DeliveriesCommand::withStatusName)
+                            .toList()));
             lines.add(message("replay.not-started", total));
         }
         return String.join("\n", lines);

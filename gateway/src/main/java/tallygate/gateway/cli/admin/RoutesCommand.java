@@ -13,6 +13,7 @@ import picocli.CommandLine.Parameters;
 import tallygate.gateway.admin.web.LocalUrls;
 import tallygate.gateway.cli.support.AdminApiMixin;
 import tallygate.gateway.cli.support.Table;
+import tallygate.gateway.task.TaskCounts;
 
 /** Shows, pauses, resumes and retries routes, which the API calls lanes. */
 @Command(name = "routes", mixinStandardHelpOptions = true)
@@ -25,6 +26,7 @@ public final class RoutesCommand {
                 .column("running", lane -> sum(lane, "running"))
                 .column("limit", lane -> sum(lane, "limit"))
                 .column("waiting", lane -> sum(lane, "waiting"))
+                .column("pending", RoutesCommand::pending)
                 .column("detail", RoutesCommand::detail);
     }
 
@@ -74,6 +76,10 @@ public final class RoutesCommand {
                     version.path("why").asText()));
         }
         return pauses.isEmpty() ? lane.path("lastError").asText("") : String.join("; ", pauses);
+    }
+
+    private static String pending(JsonNode lane) {
+        return lane.path("pending").asText("") + (lane.path("pending").asInt() < TaskCounts.COUNT_MAX ? "" : "+");
     }
 
     private static String sum(JsonNode lane, String field) {

@@ -51,6 +51,6 @@ record PreviewPrinter(PrintWriter out, Messages text) {
     }
 
     private static String money(long minor, String currency) {
-        return currency.isEmpty() ? "-" : Amounts.major(minor, currency) + " " + currency;
+        return currency.isEmpty() ? "-" : Amounts.text(minor, currency);
     }
 }

@@ -13,6 +13,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import tallygate.gateway.cli.support.ApiAccess;
 import tallygate.gateway.cli.support.Exit;
+import tallygate.gateway.ledger.Money;
 
 /** Previews or delivers old events from a provider's event list. */
 @Command(name = "backfill", mixinStandardHelpOptions = true)
@@ -48,8 +49,8 @@ final class ReconcileBackfillCommand implements Callable<Integer> {
         if (common.asJson()) {
             out.println(report);
         } else {
-            String row = "%-32s %-32s %-20s %-32s %s %s%n";
-            out.printf(row, "EVENT", "TYPE", "ORDER", "EFFECT", "AMOUNT", "(minor units)");
+            String row = "%-32s %-32s %-20s %-32s %s%n";
+            out.printf(row, "EVENT", "TYPE", "ORDER", "EFFECT", "AMOUNT");
             for (JsonNode event : report.path("events")) {
                 out.printf(
                         row,
@@ -57,8 +58,12 @@ final class ReconcileBackfillCommand implements Callable<Integer> {
                         event.path("eventType").asText(),
                         event.path("bizId").asText(),
                         event.path("effect").asText(),
-                        event.path("amountMinor").asText("-"),
-                        event.path("currency").asText());
+                        event.hasNonNull("amountMinor")
+                                ? new Money(
+                                                event.path("amountMinor").asLong(),
+                                                event.path("currency").asText())
+                                        .text()
+                                : "-");
             }
             out.printf(
                     "Missing events from %s to %s: %s (%s shown).%n",

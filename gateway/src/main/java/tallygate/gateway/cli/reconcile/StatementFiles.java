@@ -97,7 +97,9 @@ final class StatementFiles {
                 : imported.known()
                         ? "already imported, nothing changed"
                         : imported.rowsNew() + " new, " + imported.rowsKnown() + " known already";
-        common.out().println(imported.file() + ": " + imported.rows() + " rows, " + outcome);
+        common.out()
+                .println(imported.file() + ": " + imported.rows() + (imported.rows() == 1 ? " row, " : " rows, ")
+                        + outcome);
         Messages text = ReconcileMixin.messages();
         StatementPreview preview = imported.preview();
         if (requested.isEmpty()) {

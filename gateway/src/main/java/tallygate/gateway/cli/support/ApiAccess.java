@@ -57,7 +57,7 @@ public final class ApiAccess {
         return access;
     }
 
-    boolean isJson() {
+    public boolean isJson() {
         return isJson;
     }
 

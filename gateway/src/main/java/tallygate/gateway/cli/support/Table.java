@@ -3,16 +3,15 @@ package tallygate.gateway.cli.support;
 import static tallygate.gateway.cli.support.Terminal.message;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.OptionalInt;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import tallygate.callback.provider.read.Amounts;
+import tallygate.gateway.ledger.Money;
 import tallygate.gateway.privacy.DisplayText;
 
 /** Prints JSON items as aligned columns under a header, one line per item. */
@@ -38,16 +37,15 @@ public final class Table {
     }
 
     /** Adds {@code amountMinor} and {@code currency} as a decimal amount. */
-    public Table amount() {
+    public Table amount(Function<Money, String> format) {
         return column("amount", item -> {
             if (!item.hasNonNull("amountMinor")) {
                 return "";
             }
             long minor = item.get("amountMinor").asLong();
             String currency = item.path("currency").asText("");
-            OptionalInt decimals = Amounts.isoDecimals(currency);
-            return decimals.isPresent()
-                    ? BigDecimal.valueOf(minor, decimals.getAsInt()).toPlainString() + " " + currency
+            return Amounts.isoDecimals(currency).isPresent()
+                    ? format.apply(new Money(minor, currency))
                     : message("list.minor-units", minor, currency);
         });
     }

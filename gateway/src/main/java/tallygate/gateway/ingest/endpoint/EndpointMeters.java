@@ -47,6 +47,7 @@ public final class EndpointMeters {
     public final Counter faults;
     public final Counter cvvRedactions;
     private final Map<String, KeyMeter> byKey;
+    private volatile long signedAtLastRejection;
     private final EnumCounters<ResponseKind> responses;
     private final EnumCounters<Reason> rejections;
 
@@ -143,10 +144,23 @@ public final class EndpointMeters {
 
     public void refused(Reason reason) {
         rejections.increment(reason);
+        signedAtLastRejection = signed();
+    }
+
+    /** Whether at least as many callbacks were accepted since the last rejection as were ever rejected. */
+    public boolean hasRecovered() {
+        return signed() - signedAtLastRejection >= Math.max(1, refused());
+    }
+
+    private long signed() {
+        return byKey.values().stream()
+                .mapToLong(key -> (long) key.callbacks().count())
+                .sum();
     }
 
     /** Keeps each key's last use across a reload; the counters live in the registry already. */
     public void continueFrom(EndpointMeters previous) {
+        signedAtLastRejection = signed() - (previous.signed() - previous.signedAtLastRejection);
         previous.byKey.forEach((id, before) -> {
             KeyMeter meter = byKey.get(id);
             if (meter != null) {

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import tallygate.gateway.discrepancy.Sentence;
 import tallygate.gateway.identity.Permission;
+import tallygate.gateway.ledger.Money;
 import tallygate.gateway.mysql.approval.ActionHandler.Change;
 import tallygate.gateway.mysql.approval.ActionHandler.Proposal;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
@@ -31,7 +32,11 @@ final class RebuildHandler extends ActionHandler<RebuildPayment> {
         if (preview.refusal().isPresent()) {
             throw refused(preview.refusal().get());
         }
-        Sentence summary = Sentence.of("effect.rebuild", preview.payment(), preview.netBefore(), preview.netAfter());
+        Sentence summary = Sentence.of(
+                "effect.rebuild",
+                preview.payment(),
+                Money.textOfPlain(preview.netBefore()),
+                Money.textOfPlain(preview.netAfter()));
         return new Proposal(
                 new Approval.Action(NAME, "payment", preview.payment()),
                 digest(preview) + " " + action.order(),

@@ -9,6 +9,7 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 import tallygate.gateway.task.StoreException;
 
 /**
@@ -117,7 +118,8 @@ public final class DedicatedConnection implements Transactor, AutoCloseable {
             session = fresh;
             generation++;
             lastConnectFailure = null;
-            log.info("connection={} generation={} open", name, generation);
+            log.atLevel(generation > 1 ? Level.INFO : Level.DEBUG)
+                    .log("connection={} generation={} open", name, generation);
             return fresh;
         } catch (SQLException e) {
             connectFailedAt = nanos.getAsLong();

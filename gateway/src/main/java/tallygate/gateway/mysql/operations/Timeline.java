@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import tallygate.gateway.ledger.Money;
 import tallygate.gateway.mysql.jdbc.Codes;
 import tallygate.gateway.mysql.jdbc.IdColumns;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
@@ -169,8 +170,9 @@ final class Timeline {
 
     private void statementRows(TaskRow task) throws SQLException {
         session.prepare(OperationsSql.STATEMENT_ROWS_OF, task.id()).forEach(row -> {
-            String line = row.getString("bill_day") + " " + row.getString("currency") + " " + row.getLong("gross_minor")
-                    + " " + row.getString("word");
+            String line = row.getString("bill_day") + " "
+                    + new Money(row.getLong("gross_minor"), row.getString("currency")).text() + " "
+                    + row.getString("word");
             add(
                     row.instant("occurred_at"),
                     Actor.PROVIDER,

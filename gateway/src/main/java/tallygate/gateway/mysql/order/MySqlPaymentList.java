@@ -11,6 +11,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import tallygate.gateway.mysql.encryption.CustomerDigests;
@@ -70,14 +71,16 @@ public final class MySqlPaymentList implements PaymentList {
         return database.read("list payments", session -> {
             var scan = new EntryScan(session, SearchText.of(""), isTest, start, entries)
                     .backTo(filter.from().orElse(EntryScan.OLDEST));
-            // A payment stands on the page of its first entry.
+            // A payment stands on the page of one entry only.
+            Function<PaymentLine, Instant> time = line -> filter.timeOf(line).orElseThrow();
             Set<Instant> times = scan.hits().stream().map(Hit::time).collect(Collectors.toSet());
             List<PaymentLine> lines = lines(session, scan.hits()).stream()
-                    .filter(line -> times.contains(line.time()) && filter.selects(line))
+                    .filter(line -> filter.selects(line) && times.contains(time.apply(line)))
+                    .sorted(Comparator.comparing(time).reversed())
                     .toList();
             for (int end = limit; end < lines.size(); end++) {
-                Instant last = lines.get(end - 1).time();
-                if (lines.get(end).time().isBefore(last)) {
+                Instant last = time.apply(lines.get(end - 1));
+                if (time.apply(lines.get(end)).isBefore(last)) {
                     return new Found(lines.subList(0, end), Optional.of(new Cursor(last, "")));
                 }
             }

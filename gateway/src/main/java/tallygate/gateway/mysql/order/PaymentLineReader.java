@@ -145,6 +145,7 @@ final class PaymentLineReader {
                 entries.getLast().order(),
                 entries.stream()
                         .map(entry -> new Movement(
+                                entry.time(),
                                 entry.key().kind().orElseThrow(),
                                 entry.amount(),
                                 entry.order(),
@@ -205,7 +206,7 @@ final class PaymentLineReader {
                 first.paymentId(),
                 first.order(),
                 rows.stream()
-                        .map(row -> new Movement(row.kind(), row.amount(), row.order(), Map.of()))
+                        .map(row -> new Movement(row.time(), row.kind(), row.amount(), row.order(), Map.of()))
                         .toList(),
                 Optional.empty());
     }

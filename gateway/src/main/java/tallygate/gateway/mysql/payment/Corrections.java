@@ -80,7 +80,7 @@ public final class Corrections {
         }
         Payment payment = BookingTransaction.dryRun(session, task.get());
         Stream<String> entries = payment.entries().stream()
-                .map(entry -> entry.key() + " " + entry.amount().text() + " " + entry.order());
+                .map(entry -> entry.key() + " " + entry.amount().plain() + " " + entry.order());
         Stream<String> corrections = payment.facts().stream()
                 .filter(fact -> fact.isVoided() || fact.source() == Fact.Source.OPERATOR)
                 .map(fact -> fact.eventId() + " " + fact.time() + " "

@@ -31,6 +31,12 @@ import tallygate.gateway.task.WaitReason;
 
 /** Reads the ledger. Entries are clustered by time, so a period costs only its own rows. */
 public final class MySqlLedgerStore implements LedgerStore {
+    private static final int TEST_ENTRIES_MAX = 50_000;
+    private static final String NEWEST_IS_TEST = "SELECT is_test FROM ledger_entry ORDER BY occurred_at DESC LIMIT 1";
+    private static final String ALL_ARE_TESTS =
+            "SELECT MIN(is_test) = 1 AND COUNT(*) < ? AS is_test FROM (SELECT is_test FROM ledger_entry ORDER BY"
+                    + " occurred_at DESC LIMIT ?) newest";
+
     private static final String SELECT = """
         SELECT e.occurred_at, e.effect_key, e.account, e.provider, e.kind, e.delta_minor, e.currency, e.order_id, e.payment_id,
                e.corrects, e.task_id, e.is_test, e.is_unverified, e.entered_at, e.overlong, t.status, t.wait_reason, t.payment_flags
@@ -74,6 +80,17 @@ public final class MySqlLedgerStore implements LedgerStore {
 
     public MySqlLedgerStore(Transactor database) {
         this.database = database;
+    }
+
+    @Override
+    public boolean hasOnlyTestEntries() {
+        return database.read(
+                "look for live entries",
+                session -> session.prepare(NEWEST_IS_TEST)
+                                .first(row -> row.getBoolean("is_test"))
+                                .orElse(false)
+                        && session.prepare(ALL_ARE_TESTS, TEST_ENTRIES_MAX, TEST_ENTRIES_MAX)
+                                .one(row -> row.getBoolean("is_test")));
     }
 
     @Override

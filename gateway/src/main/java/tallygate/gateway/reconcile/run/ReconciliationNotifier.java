@@ -48,8 +48,8 @@ public record ReconciliationNotifier(
                 CAPPED,
                 account.source(),
                 Alert.Severity.WARNING,
-                "a run found " + notOpened + " discrepancies more than the " + max
-                        + " it may open; check the account's settings and the file",
+                "a run found " + notOpened + (notOpened == 1 ? " discrepancy" : " discrepancies") + " more than the "
+                        + max + " it may open; check the account's settings and the file",
                 Map.of("day", day.toString(), "not opened", Long.toString(notOpened))));
     }
 
@@ -63,7 +63,8 @@ public record ReconciliationNotifier(
                 TESTS,
                 account.source(),
                 Alert.Severity.WARNING,
-                rows + " statement rows are test data; check that the account uses production credentials",
+                rows + (rows == 1 ? " statement row is" : " statement rows are")
+                        + " test data; check that the account uses production credentials",
                 Map.of("day", day.toString(), "rows", Long.toString(rows))));
     }
 }

@@ -4,6 +4,7 @@ import static tallygate.callback.provider.read.Amounts.isoDecimals;
 
 import java.math.BigDecimal;
 import java.math.RoundingMode;
+import tallygate.gateway.ledger.Money;
 
 /** Converts between minor and major units. */
 public final class Amounts {
@@ -34,12 +35,12 @@ public final class Amounts {
         return stripped.setScale(Math.max(stripped.scale(), decimals(currency)));
     }
 
-    /** Such as {@code 25.00 EUR}. */
+    /** Such as {@code EUR 25.00}. */
     public static String text(long minor, String currency) {
         return text(major(minor, currency), currency);
     }
 
     public static String text(BigDecimal major, String currency) {
-        return (scaled(major, currency).toPlainString() + " " + currency).strip();
+        return Money.text(scaled(major, currency), currency);
     }
 }

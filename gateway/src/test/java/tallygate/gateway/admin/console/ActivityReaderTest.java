@@ -68,7 +68,9 @@ class ActivityReaderTest {
                 new Class<?>[] {LedgerStore.class},
                 (_, method, _) -> method.getName().equals("state")
                         ? LedgerState.COMPLETE
-                        : List.of(new LedgerStore.Sum("shop", EffectKind.PAID, new Money(1, "EUR"), 100_000)));
+                        : method.getName().equals("hasOnlyTestEntries")
+                                ? false
+                                : List.of(new LedgerStore.Sum("shop", EffectKind.PAID, new Money(1, "EUR"), 100_000)));
         var reader = new ActivityReader(busy);
 
         assertThat(reader.read(NOW, ZoneOffset.UTC).days()).hasSize(4);

@@ -53,7 +53,7 @@ class ConsoleAccessTest {
         Browser browser = new Browser(rig);
         rig.change("UPDATE user_account SET must_change = 1");
         browser.signIn("lin", "correct horse battery");
-        assertThat(location(browser.get("/tasks"))).isEqualTo("/password");
+        assertThat(location(browser.get("/tasks"))).isEqualTo("/password?to=%2Ftasks");
         Map<String, String> weak = Map.of("old", "correct horse battery", "fresh", "short");
         assertThat(browser.post("/password", weak).status()).isEqualTo(422);
         Map<String, String> good = Map.of("old", "correct horse battery", "fresh", "another horse battery");

@@ -15,6 +15,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
+import tallygate.gateway.admin.web.Notice;
 
 /**
  * Checks every screen in Chromium, in both languages, themes and sizes, for accessibility (axe), script and CSP errors.
@@ -219,7 +220,7 @@ class ConsoleBrowserTest {
         page.navigate("/failed");
         page.click("text=Retry all…");
         page.waitForURL("**/jobs/*");
-        return page.url().replaceAll(".*/", "");
+        return Notice.removeFrom(page.url()).replaceAll(".*/", "");
     }
 
     @Test
@@ -251,7 +252,7 @@ class ConsoleBrowserTest {
         String delivery = page.getAttribute(".delivery:has([value=retry]) a", "href");
         page.click("text=Retry now");
         page.waitForSelector("text=Cancel delivery…");
-        assertThat(page.url()).isEqualTo(order);
+        assertThat(Notice.removeFrom(page.url())).isEqualTo(order);
         assertThat(column("SELECT CONCAT('/tasks/', object_id) FROM audit_log WHERE action = 'task-reopen'"))
                 .contains(delivery);
         page.context().close();

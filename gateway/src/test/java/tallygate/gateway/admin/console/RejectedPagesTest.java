@@ -86,7 +86,7 @@ class RejectedPagesTest {
         refused("two");
         rig.refusing().putRight(true);
         Browser lin = rig.signIn("lin", Role.OPERATOR);
-        String to = location(lin.post("/rejected/verify", Map.of("endpoint", "shop")));
+        String to = location(lin.post("/rejected/verify", Map.of("endpoint", "shop", "back", "/rejected")));
         assertThat(body(lin.get(to))).contains("Re-verified: 2. Now valid: 2.");
         assertThat(audited()).containsExactly("lin", "lin");
         assertThat(lin.post("/rejected/verify", Map.of("endpoint", "nowhere")).status())

@@ -73,7 +73,7 @@ class WithoutScriptTest {
         page.click("button:has-text('Preview')");
         page.waitForSelector("text=Stripe itemized report");
         page.click("text=Import and reconcile");
-        page.waitForURL("**/statements?day=2026-05-09");
+        page.waitForURL("**/statements?day=2026-05-09&notice=*");
         assertThat(page.content()).contains("may.csv", "incomplete");
         String digest = rig.column(
                         "SELECT LOWER(HEX(digest)) FROM completeness_certificate WHERE bill_day = '2026-05-09'"

@@ -163,4 +163,18 @@ class RoutingWarningsTest {
         assertThat(warnings("handler: { kind: saga, saga: order }, events: ['effect:paid']"))
                 .isEmpty();
     }
+
+    @ParameterizedTest
+    @CsvSource({"stripe, sk_test_, 1", "stripe, rk_live_, 1", "stripe, pk_test_, 1", "paystack, sk_test_, 0"})
+    void warnsAboutAnApiKeyInPlaceOfTheSigningSecret(String provider, String prefix, int count) {
+        GatewayConfig config = ((Loading.Loaded)
+                        GatewayConfig.parse("""
+                            endpoints: [{ name: shop, provider: %s, secrets: [%s0123456789abcdef], route: r }]
+                            routes: { r: { handler: { kind: log } } }
+                            """.formatted(provider, prefix), Path.of("/"), Map.of()))
+                .config();
+        assertThat(RoutingWarnings.of(config, EndpointBindings.of(config.endpoints(), Providers.builtIn())))
+                .filteredOn(warning -> warning.toString().contains("whsec_"))
+                .hasSize(count);
+    }
 }

@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import org.junit.jupiter.api.Test;
 import tallygate.gateway.cli.support.Table;
 import tallygate.gateway.cli.verify.VerdictText;
+import tallygate.gateway.ledger.Money;
 
 /** How commands format API responses. */
 class CommandTextTest {
@@ -76,7 +77,7 @@ class CommandTextTest {
     void alignsColumnsAndKeepsEachItemOnOneLine() throws JsonProcessingException {
         JsonNode items = json("[{'bizId': '订单', 'amountMinor': 1099, 'currency': 'USD'}, {'bizId': 'a\\n"
                 + "b', 'amountMinor': 500, 'currency': 'JPY'}, {}]");
-        assertThat(new Table().fields("bizId").amount().rows(items).lines())
-                .containsExactly("ORDER  AMOUNT", "订单   10.99 USD", "a b    500 JPY", "-      -");
+        assertThat(new Table().fields("bizId").amount(Money::text).rows(items).lines())
+                .containsExactly("ORDER  AMOUNT", "订单   USD 10.99", "a b    JPY 500", "-      -");
     }
 }

@@ -18,7 +18,7 @@ class CertificateTextTest {
         String reason = MatchResult.label("before-opening").in(ReconcileMixin.language());
 
         assertThat(CertificateText.of(certificate, ""))
-                .containsSubsequence("75.00 EUR", "10.00 EUR", "65.00 EUR", reason)
+                .containsSubsequence("EUR 75.00", "EUR 10.00", "EUR 65.00", reason)
                 .containsOnlyOnce("10.00");
     }
 }

@@ -147,7 +147,7 @@ class EveryCommandIT {
                 .hasSize(1);
         assertThat(runForText("deliveries", "list", "--to", "2026-01-01")).isEqualTo("none");
         assertThat(runForText("deliveries", "show", task("evt_done")))
-                .contains("status: success", "copies.count: 1", "copies.lastAddress: 127.0.0.1");
+                .contains("status: delivered", "copies.count: 1", "copies.lastAddress: 127.0.0.1");
         assertThat(json("deliveries", "show", task("evt_done"))
                         .path("copies")
                         .path("count")
@@ -181,7 +181,7 @@ class EveryCommandIT {
         refused(Exit.DATA, "deliveries", "show", "4711");
         refused(Exit.REFUSED, "deliveries", "resolve", task("evt_1"), "--reason", "again");
         refused(Exit.REFUSED, "deliveries", "release", task("evt_1"), "--reason", "not held");
-        refused(Exit.USAGE, "deliveries", "retry", task("evt_2"));
+        refused(Exit.USAGE, "deliveries", "resolve", task("evt_2"));
     }
 
     @Test
@@ -256,7 +256,7 @@ class EveryCommandIT {
                 .asText();
         assertThat(runForText("keys", "list", "--endpoint", "idle")).contains(key);
         assertThat(runForText("keys", "signed", "--endpoint", "idle", "--key", key))
-                .contains("evt_done", "1 webhooks signed");
+                .contains("evt_done", "1 webhook signed");
         assertThat(runForText("keys", "try", "--endpoint", "idle")).startsWith("SAFE");
         assertThat(runForText(
                         "keys",

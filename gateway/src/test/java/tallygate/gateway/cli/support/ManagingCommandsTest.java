@@ -134,7 +134,7 @@ class ManagingCommandsTest {
         String task = rig.failed("evt-1", "x");
         assertThat(run("tasks", "show", "999999999").exit()).isEqualTo(Exit.DATA);
         assertThat(run("tasks", "show", "abc").exit()).isEqualTo(Exit.USAGE);
-        assertThat(run("tasks", "retry", task).exit()).as("no reason").isEqualTo(Exit.USAGE);
+        assertThat(run("tasks", "resolve", task).exit()).as("no reason").isEqualTo(Exit.USAGE);
         assertThat(run("tasks", "retry", task, "--reason", " ").exit()).isEqualTo(Exit.DATA);
         assertThat(run("tasks", "list", "--status", "lost").exit()).isEqualTo(Exit.DATA);
         assertThat(run("tasks", "release", task, "--reason", "r").exit()).isEqualTo(Exit.REFUSED);

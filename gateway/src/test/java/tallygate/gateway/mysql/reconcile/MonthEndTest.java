@@ -200,7 +200,7 @@ class MonthEndTest extends ReconcileRig {
         PeriodReport report = close(reconciliation(), STRIPE, content);
         assertThat(report.isComplete()).isFalse();
         assertThat(report.payouts().getLast().sentence().english())
-                .isEqualTo("Payout po_1: 15.00 EUR was paid out, but its rows add up to 45.00 EUR. 30.00 EUR is not"
+                .isEqualTo("Payout po_1: EUR 15.00 was paid out, but its rows add up to EUR 45.00. EUR 30.00 is not"
                         + " explained.");
     }
 
@@ -218,7 +218,7 @@ class MonthEndTest extends ReconcileRig {
                 .extracting(Payout::status)
                 .containsExactly(Payout.Status.EXPLAINED);
         assertThat(report(payPal).payouts().getFirst().sentence().english())
-                .contains("50.00 EUR was taken from the balance");
+                .contains("EUR 50.00 was taken from the balance");
 
         assertThat(close(reconciliation(), payPal, content.formatted("34.00"))
                         .settled()
@@ -486,7 +486,7 @@ class MonthEndTest extends ReconcileRig {
 
         assertThat(closeMonth().days().get(1).reasons())
                 .map(Sentence::english)
-                .anyMatch(reason -> reason.contains("20.00 EUR"));
+                .anyMatch(reason -> reason.contains("EUR 20.00"));
         assertThat(discrepancies()).containsExactly("bank-miss paid:pi_9");
     }
 
@@ -568,7 +568,7 @@ class MonthEndTest extends ReconcileRig {
         closeMonth();
 
         assertThat(discrepancies()).containsExactly("amount-short paid:pi_3");
-        assertThat(rig().number("SELECT COUNT(*) FROM discrepancy WHERE detail LIKE '%13.00 EUR%13.50 EUR%'"))
+        assertThat(rig().number("SELECT COUNT(*) FROM discrepancy WHERE detail LIKE '%EUR 13.00%EUR 13.50%'"))
                 .isOne();
     }
 

@@ -62,7 +62,7 @@ class ReconciliationTest extends ReconcileRig {
                 .contains(
                         "more than we booked",
                         "Deliveries that have failed: 1.",
-                        "Payments: the statement has 88.00 CNY, we booked 0.00 CNY.");
+                        "Payments: the statement has CNY 88.00, we booked CNY 0.00.");
         assertThat(discrepancies()).containsExactly("amount-over paid:420001");
     }
 

@@ -185,7 +185,7 @@ class RowMatcherTest {
     void reportsTwoAmountsForOneMovement() {
         RelatedMovements other = new RelatedMovements(OptionalLong.of(99), "T1", OptionalLong.empty(), 0, NO_PARTS);
         assertThat(judge.match(paid(100), known(other, local("paid:T1", 100, "CNY", TaskStatus.SUCCESS))))
-                .isEqualTo(new MatchResult.Contradiction(Sentence.of("contradiction.row", "0.99 CNY")));
+                .isEqualTo(new MatchResult.Contradiction(Sentence.of("contradiction.row", "CNY 0.99")));
     }
 
     @Test

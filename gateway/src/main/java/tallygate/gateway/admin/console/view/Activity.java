@@ -10,12 +10,13 @@ import tallygate.gateway.admin.web.LocalUrls;
 import tallygate.gateway.payment.LedgerStore;
 
 /**
- * The live takings of the whole installation by day, for the overview.
+ * The takings of the whole installation by day, for the overview.
  *
  * @param days oldest first; the last two are yesterday and today
  * @param isComplete the ledger holds all earlier payments
+ * @param isTest these are test payments, because there are no live ones yet
  */
-public record Activity(List<Day> days, boolean isComplete) {
+public record Activity(List<Day> days, boolean isComplete, boolean isTest) {
     private static final int CURRENCIES_MAX = 4;
 
     public record Day(LocalDate date, List<LedgerStore.Sum> totals) {

@@ -31,6 +31,12 @@ public record DeliveryView(
                 && (task.effectKey().isPresent() || !payment.ledger().effect().isEmpty());
     }
 
+    /** Where an event came from that no webhook brought. */
+    public String recovery(PageContext context) {
+        return context.text(
+                task.eventType().equals("recovered") ? "order.recovered-statement" : "order.recovered-query");
+    }
+
     public String tone() {
         return task.followsCarrier()
                 ? ""

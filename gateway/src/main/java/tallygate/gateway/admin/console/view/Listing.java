@@ -48,7 +48,7 @@ public final class Listing {
 
         /** Timestamps do not wrap if there is room. */
         public boolean isTime() {
-            return text.matches("\\d{4}-\\d\\d-\\d\\d \\d\\d:\\d\\d:\\d\\d \\S{1,40}");
+            return text.matches("\\d{4}-\\d\\d-\\d\\d \\d\\d:\\d\\d:\\d\\d");
         }
 
         public static Cell of(String text) {

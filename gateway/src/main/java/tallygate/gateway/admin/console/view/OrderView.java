@@ -3,6 +3,7 @@ package tallygate.gateway.admin.console.view;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import tallygate.config.text.Language;
 import tallygate.gateway.admin.api.PaymentListApi;
 import tallygate.gateway.discrepancy.DiscrepancyRow;
@@ -46,5 +47,15 @@ public record OrderView(
                     .forEach(task -> tasks.putIfAbsent(task.payment().paymentId(), task.id()));
         }
         return tasks;
+    }
+
+    /** The ids of the open discrepancies about this delivery. */
+    public List<Long> discrepanciesOf(DeliveryView delivery) {
+        return discrepancies.stream()
+                .filter(open -> open.finding()
+                        .task()
+                        .equals(OptionalLong.of(delivery.row().id().value())))
+                .map(DiscrepancyRow::id)
+                .toList();
     }
 }

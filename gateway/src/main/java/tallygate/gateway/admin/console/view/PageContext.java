@@ -1,6 +1,5 @@
 package tallygate.gateway.admin.console.view;
 
-import java.math.BigDecimal;
 import java.text.DecimalFormat;
 import java.text.DecimalFormatSymbols;
 import java.text.NumberFormat;
@@ -9,18 +8,20 @@ import java.time.Instant;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.util.Locale;
-import java.util.OptionalInt;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.ToIntFunction;
 import tallygate.callback.provider.read.Amounts;
 import tallygate.config.text.Language;
 import tallygate.config.text.Messages;
 import tallygate.gateway.admin.api.TaskView;
+import tallygate.gateway.admin.web.Notice;
 import tallygate.gateway.alert.AlertWording;
 import tallygate.gateway.discrepancy.Sentence;
 import tallygate.gateway.identity.Permission;
 import tallygate.gateway.identity.Role;
 import tallygate.gateway.identity.User;
+import tallygate.gateway.ledger.Money;
 import tallygate.gateway.operations.OperationsStore;
 import tallygate.gateway.privacy.DisplayText;
 
@@ -30,6 +31,9 @@ import tallygate.gateway.privacy.DisplayText;
  * @param isChinese Simplified Chinese instead of English
  * @param formToken what the page's forms must carry; empty when nobody is signed in
  * @param path of this page, for the menu
+ * @param address the path and query that the page's forms return to
+ * @param notice what the last form has done
+ * @param onlyRoute the configuration's route if it has just one, whose name then says nothing; otherwise empty
  * @param attention counts what needs attention; only a page with the menu asks
  */
 public record PageContext(
@@ -38,6 +42,9 @@ public record PageContext(
         OperationsStore.Waiting waiting,
         String formToken,
         String path,
+        String address,
+        Optional<Notice> notice,
+        String onlyRoute,
         Instant now,
         ToIntFunction<PageContext> attention) {
     private static final DateTimeFormatter SECONDS = DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm:ss");
@@ -93,9 +100,9 @@ public record PageContext(
         return reader.zone();
     }
 
-    /** Always with its zone. */
+    /** In the reader's zone, which the footer names. */
     public String time(Instant at) {
-        return SECONDS.format(at.atZone(zone())) + " " + zone();
+        return SECONDS.format(at.atZone(zone()));
     }
 
     /** What becomes of a task next, and when. */
@@ -157,15 +164,9 @@ public record PageContext(
     }
 
     public String money(long minor, String currency) {
-        OptionalInt decimals = Amounts.isoDecimals(currency);
-        if (decimals.isEmpty()) {
-            return text("format.minor-units", currency, number(minor));
-        }
-        int digits = decimals.getAsInt();
-        String pattern = digits == 0 ? "#,##0" : "#,##0." + "0".repeat(digits);
-        DecimalFormat format = new DecimalFormat(pattern, DecimalFormatSymbols.getInstance(Locale.ROOT));
-        String amount = format.format(BigDecimal.valueOf(Math.abs(minor), digits));
-        return currency + " " + (minor < 0 ? "\u2212" : "") + amount;
+        return Amounts.isoDecimals(currency).isEmpty()
+                ? text("format.minor-units", currency, number(minor))
+                : new Money(minor, currency).text().replace('-', '\u2212');
     }
 
     /** For the axis of a chart, such as 1.5K. */

@@ -2,7 +2,6 @@ package tallygate.gateway.admin.console.view;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.OptionalLong;
 import java.util.stream.Collectors;
 import tallygate.gateway.admin.api.PaymentListApi;
 import tallygate.gateway.admin.api.TaskView;
@@ -33,13 +32,15 @@ public final class PaymentWording {
         return task.bizId().isEmpty() ? "/tasks/" + task.id() + "/order" : address(task.bizId());
     }
 
-    /** Negative if the money goes out. */
+    /** What the receiver books, so that the amounts of a list add up to its books. */
     public static String amount(PageContext context, TaskView task) {
-        boolean isOut = TaskView.isOutgoing(task.effectKey().orElse(""), task.bizType());
-        OptionalLong minor = task.amountMinor().stream()
-                .map(amount -> isOut ? -Math.abs(amount) : amount)
-                .findFirst();
-        return context.money(minor, context.truncate(task.currency().orElse(""), 16));
+        if (task.status().equals("compensated")) {
+            return context.text("payments.closed");
+        }
+        if (task.deltaMinor().orElse(0) == 0) {
+            return context.text(task.deltaMinor().isEmpty() ? "payments.not-booked-yet" : "payments.nothing-to-book");
+        }
+        return context.money(task.deltaMinor(), context.truncate(task.currency().orElse(""), 16));
     }
 
     public static String headline(PageContext context, PaymentListApi.Order order) {
@@ -54,8 +55,10 @@ public final class PaymentWording {
         parts.add(context.label("payment-state", summary.state().code()));
         parts.add(context.text("payments.net", amounts(context, summary.net())));
         summary.deliveries()
-                .forEach((route, delivery) ->
-                        parts.add(context.text("route-delivery." + delivery.code(), context.truncate(route, 64))));
+                .forEach((route, delivery) -> parts.add(
+                        route.equals(context.onlyRoute())
+                                ? context.label("route-delivery", "only-" + delivery.code())
+                                : context.text("route-delivery." + delivery.code(), context.truncate(route, 64))));
         if (summary.deliveries().isEmpty()) {
             parts.add(context.text("payments.no-route"));
         }

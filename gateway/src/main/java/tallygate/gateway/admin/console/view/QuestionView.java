@@ -71,6 +71,7 @@ public final class QuestionView {
                     "/tasks/" + task.id() + "/change",
                     Field.preset("", "version", TaskView.of(task).version()),
                     Field.preset("", "to", "release"),
+                    Field.preset("", "discrepancy", Long.toString(discrepancy.id())),
                     reason));
         }
         // Whoever cannot give both answers still reads what they are.

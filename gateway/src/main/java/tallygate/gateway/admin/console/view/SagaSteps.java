@@ -3,6 +3,7 @@ package tallygate.gateway.admin.console.view;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -42,6 +43,23 @@ public final class SagaSteps {
                 box,
                 back.getOrDefault(number, new Box("idle", context.text("saga.no-compensation-sent"), "")))));
         return steps;
+    }
+
+    /** Which step failed and which were undone for it; empty unless both happened. */
+    public static Optional<String> rollback(PageContext context, List<Step> steps) {
+        List<String> undone = steps.reversed().stream()
+                .filter(step -> step.back().sign().equals("compensated"))
+                .map(step -> step.forward().name())
+                .toList();
+        return steps.stream()
+                .map(Step::forward)
+                .filter(box -> box.sign().equals("failed") && !undone.isEmpty())
+                .findFirst()
+                .map(failed -> context.text(
+                        "saga.rolled-back",
+                        failed.name(),
+                        failed.text(),
+                        String.join(context.text("common.comma"), undone)));
     }
 
     private static Box box(PageContext context, SagaAdminStore.Line line) {

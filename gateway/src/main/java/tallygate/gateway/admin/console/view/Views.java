@@ -7,10 +7,14 @@ import java.time.InstantSource;
 import java.time.ZoneId;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
 import java.util.function.ToIntFunction;
 import tallygate.gateway.admin.account.Cookies;
 import tallygate.gateway.admin.web.AdminRequest;
 import tallygate.gateway.admin.web.AdminResponse;
+import tallygate.gateway.admin.web.Notice;
 import tallygate.gateway.admin.web.Problem;
 import tallygate.gateway.discrepancy.Sentence;
 import tallygate.gateway.identity.Caller;
@@ -27,19 +31,30 @@ public final class Views {
     private final TemplateEngine engine = TemplateEngine.createPrecompiled(ContentType.Html);
     private final OperationsStore store;
     private final InstantSource clock;
+    private final Supplier<Set<String>> routes;
     private final ToIntFunction<PageContext> attention;
 
-    public Views(OperationsStore store, InstantSource clock, ToIntFunction<PageContext> attention) {
+    public Views(
+            OperationsStore store,
+            InstantSource clock,
+            ToIntFunction<PageContext> attention,
+            Supplier<Set<String>> routes) {
+        this.routes = routes;
         this.attention = attention;
         this.store = store;
         this.clock = clock;
     }
 
     public PageContext context(AdminRequest call) {
-        return context(call.request(), call.caller());
+        // A form that shows its result in place, such as a new token, has no address of its own.
+        String target = Notice.removeFrom(call.request().target());
+        return context(
+                call.request(),
+                call.caller(),
+                call.request().method().equals("POST") ? call.formPage().orElse(target) : target);
     }
 
-    private PageContext context(RawRequest request, Caller caller) {
+    private PageContext context(RawRequest request, Caller caller, String address) {
         if (!(caller instanceof Caller.SessionUser person)) {
             return new PageContext(
                     wantsChinese(request, ""),
@@ -47,6 +62,9 @@ public final class Views {
                     NOTHING_KNOWN,
                     "",
                     request.path(),
+                    address,
+                    Optional.empty(),
+                    "",
                     clock.instant(),
                     _ -> 0);
         }
@@ -55,6 +73,7 @@ public final class Views {
                 person.user().role(),
                 person.user().preferences(),
                 zone(request, person.user().preferences().zone()));
+        Set<String> names = routes.get();
         String token = Cookies.session(request).map(Secrets::formToken).orElse("");
         return new PageContext(
                 wantsChinese(request, reader.preferences().language()),
@@ -62,6 +81,9 @@ public final class Views {
                 waiting(),
                 token,
                 request.path(),
+                address,
+                Cookies.session(request).flatMap(cookie -> Notice.read(request.target(), cookie)),
+                names.size() == 1 ? names.iterator().next() : "",
                 clock.instant(),
                 this::attentionCount);
     }
@@ -121,6 +143,9 @@ public final class Views {
     /** Renders the error page. */
     public AdminResponse problem(Problem problem, Sentence detail, RawRequest request, Caller caller) {
         return page(
-                problem.status(), context(request, caller), "problem", Map.of("problem", problem, "detail", detail));
+                problem.status(),
+                context(request, caller, Notice.removeFrom(request.target())),
+                "problem",
+                Map.of("problem", problem, "detail", detail));
     }
 }

@@ -8,6 +8,7 @@ import java.time.Instant;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -21,7 +22,16 @@ class DiscrepancyKindsTest {
 
     private static PageContext look(boolean isChinese) {
         return new PageContext(
-                isChinese, PageContext.Reader.NOBODY, Views.NOTHING_KNOWN, "", "/", Instant.EPOCH, _ -> 0);
+                isChinese,
+                PageContext.Reader.NOBODY,
+                Views.NOTHING_KNOWN,
+                "",
+                "/",
+                "/",
+                Optional.empty(),
+                "",
+                Instant.EPOCH,
+                _ -> 0);
     }
 
     private static List<String> verdicts(String language) throws IOException {

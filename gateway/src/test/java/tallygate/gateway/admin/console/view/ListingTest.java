@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -35,7 +36,17 @@ class ListingTest {
                 .map(text -> new Listing.Row("", "", List.of(Listing.Cell.of("1"), Listing.Cell.of(text))))
                 .toList();
         return new Listing(
-                new PageContext(false, PageContext.Reader.NOBODY, Views.NOTHING_KNOWN, "", "/", Instant.EPOCH, _ -> 0),
+                new PageContext(
+                        false,
+                        PageContext.Reader.NOBODY,
+                        Views.NOTHING_KNOWN,
+                        "",
+                        "/",
+                        "/",
+                        Optional.empty(),
+                        "",
+                        Instant.EPOCH,
+                        _ -> 0),
                 "",
                 "",
                 rows);

@@ -67,7 +67,7 @@ class AlipayBillTest {
                         ALIPAY,
                         StatementFixtures.alipay(List.of(PAID, BACK_1), TOTALS).getBytes(StatementFixtures.GBK),
                         DAY)
-                .hasMessageContaining("退款合计 states 2 rows and -29.90, but 1 rows sum to -20.00");
+                .hasMessageContaining("退款合计 states 2 rows and -29.90, but 1 row sums to -20.00");
     }
 
     @Test

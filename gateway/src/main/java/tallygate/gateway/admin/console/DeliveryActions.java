@@ -1,0 +1,123 @@
+package tallygate.gateway.admin.console;
+
+import java.util.List;
+import tallygate.gateway.admin.api.TaskView;
+import tallygate.gateway.admin.api.TasksApi;
+import tallygate.gateway.admin.console.view.PaymentWording;
+import tallygate.gateway.admin.console.view.TaskList;
+import tallygate.gateway.admin.web.AdminRequest;
+import tallygate.gateway.admin.web.AdminResponse;
+import tallygate.gateway.admin.web.AdminRoute;
+import tallygate.gateway.admin.web.Notice;
+import tallygate.gateway.admin.web.ProblemException;
+import tallygate.gateway.discrepancy.DiscrepancyStatus;
+import tallygate.gateway.discrepancy.DiscrepancyStore;
+import tallygate.gateway.discrepancy.Sentence;
+import tallygate.gateway.identity.Permission;
+import tallygate.gateway.operations.OperationsStore;
+import tallygate.gateway.operations.OperatorAction;
+import tallygate.gateway.task.AdminStore;
+import tallygate.gateway.task.TaskId;
+import tallygate.gateway.task.TaskRow;
+import tallygate.gateway.task.TaskStatus;
+
+/** The buttons of one delivery: retry, resend, release and resolve. */
+public final class DeliveryActions {
+    private final AdminStore store;
+    private final OperationsStore operations;
+    private final TasksApi tasks;
+    private final DiscrepancyStore discrepancies;
+
+    public DeliveryActions(
+            AdminStore store, OperationsStore operations, TasksApi tasks, DiscrepancyStore discrepancies) {
+        this.store = store;
+        this.operations = operations;
+        this.tasks = tasks;
+        this.discrepancies = discrepancies;
+    }
+
+    public List<AdminRoute> routes() {
+        return List.of(AdminRoute.post("/tasks/{id}/change", Permission.OPERATE, this::change));
+    }
+
+    private AdminResponse change(AdminRequest call) {
+        TaskRow task = store.find(new TaskId(call.id("id")))
+                .orElseThrow(() -> ProblemException.notFound("error.no-task", call.path("id")));
+        String order =
+                call.query("orderId").map(PaymentWording::address).orElse(PaymentWording.address(TaskView.of(task)));
+        String action = call.requiredField("to");
+        if (action.equals("retry")) {
+            return retry(call, task).showOnFormPage(call, order);
+        }
+        call.forms("discrepancy").forEach(this::requireOpen);
+        if (isOutdated(call, TaskView.of(task), action)) {
+            throw ProblemException.conflict("error.stale-page", task.id());
+        }
+        return switch (action) {
+            case "settle" -> {
+                tasks.transition(task, TaskStatus.COMPENSATED, call.actor(), call.formReason());
+                yield Notice.done("notice.delivery-closed").showOnFormPage(call, order);
+            }
+            case "release" ->
+                tasks.release(task, call.actor(), call.formReason()) instanceof TasksApi.Released.Asked asked
+                        ? awaitApproval(call, asked.approval())
+                        : Notice.done("notice.released").showOn(call, order);
+            case "force" -> {
+                long approval = tasks.requestResend(task, call.actor(), optionalReason(call));
+                yield tasks.requiresApproval()
+                        ? awaitApproval(call, approval)
+                        : Notice.done("notice.resent").showOnFormPage(call, order);
+            }
+            default -> throw ProblemException.badRequest("to", "error.invalid-action");
+        };
+    }
+
+    /** A hold leaves the version as it is, but pages offer only a release during one. */
+    private static boolean isOutdated(AdminRequest call, TaskView task, String action) {
+        return !task.version().equals(call.requiredField("version"))
+                || (call.formPage().isPresent() && TaskList.isOnHold(task) != action.equals("release"));
+    }
+
+    /** Ignores the version, which every attempt changes: a retry is right for as long as the delivery is unfinished. */
+    private Notice retry(AdminRequest call, TaskRow task) {
+        String reason = optionalReason(call);
+        return switch (task.status()) {
+            case FAILED -> {
+                tasks.transition(task, TaskStatus.PENDING, call.actor(), reason);
+                yield Notice.done("notice.retried");
+            }
+            case PENDING ->
+                operations.skipBackoff(task.id(), call.actor(), reason)
+                        ? Notice.done("notice.retried")
+                        : TaskView.of(task)
+                                .waits()
+                                .map(why -> Notice.notDone("notice.waits", Sentence.of("wait-reason." + why)))
+                                .orElse(Notice.done("notice.under-way"));
+            case PROCESSING -> Notice.done("notice.under-way");
+            case SUCCESS -> Notice.done("notice.delivered-meanwhile");
+            case COMPENSATED -> throw ProblemException.conflict("error.stale-page", task.id());
+        };
+    }
+
+    /** A release answers the delivery's current question, which must be the one that the page showed. */
+    private void requireOpen(String discrepancy) {
+        if (!discrepancy.matches("\\d{1,18}")
+                || discrepancies
+                        .find(Long.parseLong(discrepancy))
+                        .filter(row -> row.status() != DiscrepancyStatus.RESOLVED)
+                        .isEmpty()) {
+            throw ProblemException.conflict("error.question-closed");
+        }
+    }
+
+    private static String optionalReason(AdminRequest call) {
+        return call.form("reason")
+                .filter(text -> !text.isBlank())
+                .map(OperatorAction::checkedReason)
+                .orElse("no reason given");
+    }
+
+    private static AdminResponse awaitApproval(AdminRequest call, long approval) {
+        return Notice.done("notice.awaits-approval").showOn(call, "/approvals/" + approval);
+    }
+}
