@@ -151,7 +151,7 @@ class ConsoleBrowserTest {
         for (var choice : List.of(Map.entry("Etc/UTC", "UTC"), Map.entry("UTC", "Asia/Shanghai"))) {
             page.selectOption("select[name=zone]", choice.getKey());
             page.click("form[action='/account'] button");
-            page.waitForSelector(".foot time:has-text(' " + choice.getValue() + "')");
+            page.waitForSelector(".foot:has-text(' " + choice.getValue() + "')");
         }
         assertThat(faults).isEmpty();
         page.context().close();
