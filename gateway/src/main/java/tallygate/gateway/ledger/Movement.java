@@ -111,6 +111,7 @@ public record Movement(
                         .map(Report::effect)
                         .collect(Collectors.toSet()),
                 facts.stream()
+                        .filter(fact -> !fact.reference().isProvisional() && !(fact.isAdjustment() && fact.isVoided()))
                         .map(fact -> fact.reference().order())
                         .filter(order -> !order.isEmpty())
                         .collect(Collectors.toSet()),

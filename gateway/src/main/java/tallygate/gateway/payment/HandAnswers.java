@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import tallygate.gateway.ledger.HandBooking;
 import tallygate.gateway.ledger.HandPair;
 import tallygate.gateway.payment.HandQuestion.Answer;
@@ -98,6 +99,15 @@ public final class HandAnswers {
                 .map(HandQuestion::answer)
                 .findFirst()
                 .orElse(Answer.NONE);
+    }
+
+    /** The orders of the hand bookings that an operator has called the same money as a movement without one. */
+    Stream<String> confirmedOrders() {
+        return questions.values().stream()
+                .filter(question -> question.answer().isSame()
+                        && question.movement().order().isEmpty())
+                .map(question -> question.booking().order())
+                .filter(order -> !order.isEmpty());
     }
 
     private List<HandQuestion> about(HandBooking booking) {

@@ -12,6 +12,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import tallygate.gateway.ledger.EffectKey;
+import tallygate.gateway.ledger.Entry;
+import tallygate.gateway.ledger.EntryRules;
 import tallygate.gateway.ledger.HandBooking;
 import tallygate.gateway.ledger.HandPair;
 import tallygate.gateway.ledger.HandPair.First;
@@ -86,13 +89,12 @@ public final class HandPlanner {
         Predicate<Movement> isOld = movement -> !isWaiting(payment, movement)
                 && old.stream().anyMatch(known -> known.effect().equals(movement.effect()));
         boolean canHoldOld = series.stream().filter(isOld).allMatch(payment::canHold);
-        List<HandPair> known = HandPair.propose(old, bookings, First.BOOKING);
         List<HandPair> pairs = new ArrayList<>();
         for (HandPair pair : HandPair.propose(series, bookings, First.BOOKING)) {
             Movement movement = pair.movement();
             if (isAskedOfAdjustment(pair, isOld.test(movement))
                     || isConfirmed(movement, bookings)
-                    || (isOld.test(movement) && !needsQuestion(pair, known))) {
+                    || (isOld.test(movement) && !needsQuestion(pair, payment, old))) {
                 continue;
             }
             if (pair.isCertain()
@@ -117,7 +119,8 @@ public final class HandPlanner {
             settlement.apply(pairs);
             return List.of();
         }
-        boolean holdsOld = open.map(HandPair::movement).filter(isOld).isPresent();
+        boolean holdsOld = pairs.stream()
+                .anyMatch(pair -> isOld.test(pair.movement()) && answers.to(pair) == Answer.NONE && !pair.isCertain());
         List<Movement> waiting = series.stream()
                 .filter(movement -> holdsOld || !isOld.test(movement))
                 .toList();
@@ -152,14 +155,18 @@ public final class HandPlanner {
         return payment.tasksOf(movement).stream().anyMatch(PaymentTask::awaitsAnswer);
     }
 
-    /** The person could see a movement that was entered, so only a likely pair, or one that its new order reveals, needs a question. */
-    private static boolean needsQuestion(HandPair pair, List<HandPair> before) {
+    /** The person could see a movement that was on the order already, so only a likely pair needs a question. */
+    private static boolean needsQuestion(HandPair pair, PlannedPayment payment, List<Movement> old) {
+        EffectKey effect = pair.movement().effect();
+        Optional<String> shownOn = Optional.ofNullable(
+                        EntryRules.standing(payment.before().entries()).get(effect))
+                .map(Entry::order)
+                .or(() -> old.stream()
+                        .filter(known -> known.effect().equals(effect))
+                        .map(Movement::order)
+                        .findFirst());
         return (pair.isLikely() && pair.isClose())
-                || before.stream()
-                        .noneMatch(old -> old.booking().equals(pair.booking())
-                                && old.movement()
-                                        .effect()
-                                        .equals(pair.movement().effect()));
+                || !shownOn.equals(Optional.of(pair.booking().order()));
     }
 
     /** The receivers have the movement by hand, so a route that hears of it only now does not get it either. */

@@ -104,8 +104,15 @@ final class HandSettlement {
     private boolean isWithReceivers(HandPair pair) {
         return (pair.booking().isInShop() || !draft(pair).isWaiting())
                 && (pair.hasEqualOrder()
-                        || pair.movement().order().isEmpty()
+                        || takesOrder(pair)
                         || pair.booking().order().isEmpty());
+    }
+
+    /** A movement without an order is entered on the hand booking's, unless another hand booking gives its payment a different one. */
+    private boolean takesOrder(HandPair pair) {
+        return pair.movement().order().isEmpty()
+                && Stream.concat(pair.movement().links().orders().stream(), answers.confirmedOrders())
+                        .allMatch(pair.booking().order()::equals);
     }
 
     /** What the receivers have of an adjustment must be settled before an answer changes it. */

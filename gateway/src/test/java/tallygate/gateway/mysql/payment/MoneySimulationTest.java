@@ -167,6 +167,10 @@ class MoneySimulationTest {
         a settled total also includes an adjustment | RUNNING_TOTALS | HTTP | false | ADJUST 545421, ACCEPT 705327, MISTYPE 1044088, MISTYPE 848445, SEND_UNBOOKED 939090, ANSWER 151705
         a lost record under a typed reference | FAILED_CAPTURE | HTTP | false | MISTYPE 692597, BOOK_DUE 558953, SEND 375268, SEND_UNBOOKED 180757, SEND 925026, REBUILD 304986
         an order arrives while a typo is unbooked | CHECKOUT | HTTP | false | MISTYPE 905504, MISTYPE 369273, SEND 597279
+        two answers give a payment two orders | RUNNING_TOTALS | HTTP | false | MISTYPE 489207, BOOK_DUE 530206, CLAIM 787301, SEND_UNBOOKED 164310, SEND 228838, ACCEPT 902992, ANSWER 307772, SEND 187059, ANSWER 1001950, DELIVER_ALL 658437
+        an entered total waits for the question about a later one | RUNNING_TOTALS | HTTP | false | MISTYPE 674293, MISTYPE 618064, BOOK_DUE 356512, SEND 753735
+        the same for an acceptance | RUNNING_TOTALS | HTTP | false | ACCEPT 655510, SEND_UNBOOKED 76891, ANSWER 412931
+        an adjustment has given the payment another order | CHECKOUT | HTTP | true | MISTYPE 265342, MISTYPE 831397, SEND 1036060, ANSWER 552581
         a lost record of a reversal whose target was voided | FAILED_CAPTURE | NARROW | true | SEND 116895, SEND 912629, VOID 546646, REBUILD 44453
         """)
     void soDoTheseHistories(

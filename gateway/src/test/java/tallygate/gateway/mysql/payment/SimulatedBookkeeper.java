@@ -43,7 +43,7 @@ final class SimulatedBookkeeper {
     private static final Actor PERSON = new Actor("bookkeeper", "simulation");
     private static final String MISTYPED_ORDER = "A7";
     private static final Pattern QUESTION = Pattern.compile(
-            "(?:Is|Does) (\\S+) EUR .*?\\(shop:(.*?)\\).*? the -?(\\S+) EUR .*?\\((?:adjustment (\\d+)|an accepted)");
+            "(?:Is|Does) EUR (\\S+) .*?\\(shop:(.*?)\\).*? the EUR (\\S+) .*?\\((?:adjustment (\\d+)|an accepted)");
 
     private enum Typo {
         NONE,
@@ -329,7 +329,7 @@ final class SimulatedBookkeeper {
     }
 
     private static long minor(String amount) {
-        return new BigDecimal(amount).abs().movePointRight(2).longValueExact();
+        return new BigDecimal(amount.replace(",", "")).abs().movePointRight(2).longValueExact();
     }
 
     /** Where a discrepancy says so, it makes the receivers agree with the order's page for that kind of movement. */
