@@ -35,12 +35,17 @@ enum Safeguard {
     AMBIGUOUS_FRAMING_CHECK(
             "gateway:gateway/http/codec/HeadFields",
             "(lengths == 1 && (transferCodings > 0 || !lengthIsNumber))",
-            "(lengths == 1 && !lengthIsNumber)",
+            "(lengths == 1 && transferCodings > 0)",
             "gateway.http.RefusedRequestsTest#rejectsAmbiguousRequestAndCloses"),
+    CLOSE_AFTER_CHUNKED_REQUEST(
+            "gateway:gateway/http/codec/HeadFields",
+            "!close && !chunked &&",
+            "!close &&",
+            "gateway.http.AcceptedRequestsTest#readsNoRequestAfterAChunkedOne"),
     LOOKALIKE_HEADER_CHECK(
-            "gateway:gateway/http/codec/HeadParser",
-            "if (imitatesControlHeader(at, nameEnd)) {",
-            "if (indexOf((byte) ':', at, nameEnd) >= 0) {",
+            "gateway:gateway/http/codec/HeadFields",
+            "if (imitatesControlHeader(header.name())) {",
+            "if (header.name().isEmpty()) {",
             "gateway.http.RefusedRequestsTest#rejectsAmbiguousRequestAndCloses"),
     SLOW_CLIENT_EVICTION(
             "gateway:gateway/http/Connection",
@@ -53,9 +58,9 @@ enum Safeguard {
             "case HEAD -> Duration.ofDays(1);",
             "gateway.http.DeadlinesTest#tricklingDoesNotExtendHeadTimeout"),
     HEADER_COUNT_LIMIT(
-            "gateway:gateway/http/codec/HeadParser",
-            "if (headers.size() == headersMax) {",
-            "if (headers.size() > headersMax + 10_000) {",
+            "gateway:gateway/http/codec/HeadScanner",
+            "if (headers > limits.headers()) {",
+            "if (headers > limits.headers() + 10_000) {",
             "gateway.http.RefusedRequestsTest#rejectsAmbiguousRequestAndCloses"),
     NO_DECOMPRESSION(
             "gateway:gateway/http/codec/HeadFields",

@@ -5,6 +5,7 @@ import io.netty.channel.ChannelDuplexHandler;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelPromise;
 import io.netty.channel.socket.ChannelInputShutdownEvent;
+import io.netty.handler.codec.http.FullHttpResponse;
 import io.netty.util.ReferenceCountUtil;
 import java.net.InetAddress;
 import java.util.Optional;
@@ -12,8 +13,8 @@ import tallygate.config.ConnectionLimits;
 import tallygate.gateway.http.Connection.Phase;
 import tallygate.gateway.http.codec.HttpRejection;
 import tallygate.gateway.http.codec.HttpReply;
-import tallygate.gateway.http.codec.ResponseEncoder;
-import tallygate.gateway.http.codec.ResponseEncoder.ConnectionHeader;
+import tallygate.gateway.http.codec.Responses;
+import tallygate.gateway.http.codec.Responses.ConnectionHeader;
 import tallygate.gateway.http.proxy.Peer;
 
 /**
@@ -113,13 +114,10 @@ final class ConnectionLimitHandler extends ChannelDuplexHandler {
         connection.begin(Phase.LINGER);
         connection.loop().add(connection);
         HttpReply reply = listener.rejections().reply(rejection);
-        ByteBuf bytes = ResponseEncoder.encode(
-                ctx.alloc(),
-                reply,
-                ConnectionHeader.CLOSE,
-                true,
-                connection.loop().date());
-        ctx.writeAndFlush(bytes).addListener(_ -> connection.shutOutput());
+        FullHttpResponse response = Responses.of(
+                reply, ConnectionHeader.CLOSE, true, connection.loop().date());
+        // Written from the end of the pipeline, so that it passes the encoder.
+        ctx.channel().writeAndFlush(response).addListener(_ -> connection.shutOutput());
     }
 
     @Override

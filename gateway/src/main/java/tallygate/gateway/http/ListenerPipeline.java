@@ -3,6 +3,7 @@ package tallygate.gateway.http;
 import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelPipeline;
 import io.netty.channel.socket.SocketChannel;
+import io.netty.handler.codec.http.HttpResponseEncoder;
 import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslHandler;
 import tallygate.config.ProxyProtocol;
@@ -34,6 +35,7 @@ final class ListenerPipeline extends ChannelInitializer<SocketChannel> {
             pipeline.addLast("tls", tls(tls, channel));
             pipeline.addLast("handshake", new TlsHandshakeHandler(connection));
         });
+        pipeline.addLast("encoder", new HttpResponseEncoder());
         pipeline.addLast("requests", requests);
         pipeline.addLast("answers", new RequestDispatchHandler(connection, requests));
     }

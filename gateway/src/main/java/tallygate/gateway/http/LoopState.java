@@ -1,7 +1,7 @@
 package tallygate.gateway.http;
 
 import io.netty.channel.EventLoop;
-import java.nio.charset.StandardCharsets;
+import io.netty.util.AsciiString;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -17,7 +17,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import tallygate.gateway.http.codec.HeadParser;
 
 /**
  * State shared by the connections of one event loop. Confined to that loop, except for {@link #lag}.
@@ -34,7 +33,6 @@ final class LoopState {
     private static final Logger log = LoggerFactory.getLogger(LoopState.class);
 
     private final EventLoop loop;
-    private final HeadParser parser = new HeadParser();
     private final Clock clock;
     private final LongSupplier nanos;
     private final ResponseQueue responses;
@@ -42,8 +40,7 @@ final class LoopState {
     private final Deque<Orphan> orphans = new ArrayDeque<>();
     private final UnusedConnections unused;
     private long dateSecond = Long.MIN_VALUE;
-    private byte[] date = {};
-    private byte[] scratch = new byte[8 << 10];
+    private AsciiString date = AsciiString.EMPTY_STRING;
     private volatile long tickedAt;
     private volatile long lagNanos;
 
@@ -69,18 +66,6 @@ final class LoopState {
 
     ResponseQueue responses() {
         return responses;
-    }
-
-    HeadParser parser() {
-        return parser;
-    }
-
-    /** A reusable buffer for request heads. */
-    byte[] scratch(int length) {
-        if (scratch.length < length) {
-            scratch = new byte[Math.max(length, 2 * scratch.length)];
-        }
-        return scratch;
     }
 
     long now() {
@@ -111,11 +96,11 @@ final class LoopState {
     }
 
     /** The Date header's value. */
-    byte[] date() {
+    AsciiString date() {
         Instant now = clock.instant();
         if (now.getEpochSecond() != dateSecond) {
             dateSecond = now.getEpochSecond();
-            date = HTTP_DATE.format(now).getBytes(StandardCharsets.US_ASCII);
+            date = new AsciiString(HTTP_DATE.format(now));
         }
         return date;
     }

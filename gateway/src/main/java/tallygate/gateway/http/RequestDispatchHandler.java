@@ -1,10 +1,10 @@
 package tallygate.gateway.http;
 
-import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.handler.codec.DecoderException;
+import io.netty.handler.codec.http.FullHttpResponse;
 import io.netty.handler.ssl.SslHandler;
 import java.io.IOException;
 import java.util.List;
@@ -16,8 +16,8 @@ import tallygate.gateway.http.Connection.Phase;
 import tallygate.gateway.http.codec.HttpRejection;
 import tallygate.gateway.http.codec.HttpReply;
 import tallygate.gateway.http.codec.RequestHead;
-import tallygate.gateway.http.codec.ResponseEncoder;
-import tallygate.gateway.http.codec.ResponseEncoder.ConnectionHeader;
+import tallygate.gateway.http.codec.Responses;
+import tallygate.gateway.http.codec.Responses.ConnectionHeader;
 import tallygate.gateway.http.proxy.Origin;
 import tallygate.signature.RawRequest;
 
@@ -145,11 +145,11 @@ final class RequestDispatchHandler extends ChannelInboundHandlerAdapter {
                 : head.get().isHttp11() ? ConnectionHeader.NONE : ConnectionHeader.KEEP_ALIVE;
         boolean withBody = head.isEmpty() || !head.get().isMethod("HEAD");
         ChannelHandlerContext ctx = context();
-        ByteBuf bytes = ResponseEncoder.encode(
-                ctx.alloc(), reply, afterwards, withBody, connection.loop().date());
+        FullHttpResponse response =
+                Responses.of(reply, afterwards, withBody, connection.loop().date());
         listener.metrics().responded(reply.status());
         connection.writeStarted();
-        ChannelFuture written = ctx.write(bytes);
+        ChannelFuture written = ctx.write(response);
         written.addListener(done -> {
             if (!done.isSuccess()) {
                 listener.metrics().clientGone();

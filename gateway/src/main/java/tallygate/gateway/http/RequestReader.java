@@ -6,7 +6,6 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.socket.ChannelInputShutdownEvent;
 import io.netty.handler.codec.ByteToMessageDecoder;
-import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import tallygate.gateway.http.Connection.Phase;
@@ -15,25 +14,25 @@ import tallygate.gateway.http.codec.ChunkedBody;
 import tallygate.gateway.http.codec.FixedBody;
 import tallygate.gateway.http.codec.HeadScanner;
 import tallygate.gateway.http.codec.HttpRejection;
+import tallygate.gateway.http.codec.RequestDecoder;
 import tallygate.gateway.http.codec.RequestHead;
 import tallygate.gateway.http.codec.RequestHead.Expects;
 import tallygate.gateway.http.codec.RequestLimits;
+import tallygate.gateway.http.codec.Responses;
 import tallygate.gateway.http.codec.Scan;
 
 /**
- * Parses bytes into requests, one at a time. The next stays unread until the response is written, which keeps responses
+ * Feeds the decoder one request at a time. The next stays unread until the response is written, which keeps responses
  * in order and limits buffering to one request plus one read.
  */
 final class RequestReader extends ChannelInboundHandlerAdapter {
-    private static final ByteBuf CONTINUE = Unpooled.unreleasableBuffer(Unpooled.directBuffer()
-            .writeBytes("HTTP/1.1 100 Continue\r\n\r\n".getBytes(StandardCharsets.US_ASCII))
-            .asReadOnly());
     /** A rejected body up to this size is skipped; a larger one closes the connection. */
     private static final int SKIP_MAX = 64 << 10;
 
     private final Connection connection;
     private final ListenerState listener;
     private final HeadScanner scanner = new HeadScanner();
+    private final RequestDecoder decoder = new RequestDecoder();
     private @Nullable ChannelHandlerContext context;
     private ByteBuf buffer = Unpooled.EMPTY_BUFFER;
     private @Nullable RequestHead head;
@@ -138,11 +137,9 @@ final class RequestReader extends ChannelInboundHandlerAdapter {
                 yield false;
             }
             case HttpRejection rejection -> reject(ctx, rejection, Optional.empty());
-            case Scan.Found(int length) -> {
+            case Scan.Found found -> {
                 scanner.reset();
-                byte[] bytes = connection.loop().scratch(length);
-                buffer.readBytes(bytes, 0, length);
-                yield switch (connection.loop().parser().parse(bytes, length, limits.headers())) {
+                yield switch (decoder.readHead(buffer, found)) {
                     case HttpRejection rejection -> reject(ctx, rejection, Optional.empty());
                     case RequestHead read -> begin(ctx, read, limits);
                 };
@@ -159,11 +156,11 @@ final class RequestReader extends ChannelInboundHandlerAdapter {
         RequestHead.Framing framing = read.framing();
         head = read;
         body = framing.chunked()
-                ? new ChunkedBody(limits, listener.bodyBytes())
-                : new FixedBody((int) framing.length(), listener.bodyBytes(), limits.bodyBytesInFlight());
+                ? new ChunkedBody(decoder, limits, listener.bodyBytes())
+                : new FixedBody(decoder, (int) framing.length(), listener.bodyBytes(), limits.bodyBytesInFlight());
         connection.begin(Phase.BODY);
         if (read.expects() == Expects.CONTINUE && framing.hasBody() && !buffer.isReadable()) {
-            ctx.writeAndFlush(CONTINUE.duplicate());
+            ctx.writeAndFlush(Responses.interimContinue());
         }
         return true;
     }
@@ -266,9 +263,10 @@ final class RequestReader extends ChannelInboundHandlerAdapter {
     }
 
     @Override
-    public void handlerRemoved(ChannelHandlerContext ctx) {
+    public void handlerRemoved(ChannelHandlerContext ctx) throws Exception {
         dropBody();
         dropBuffer();
+        decoder.handlerRemoved(ctx);
     }
 
     private void dropBody() {

@@ -126,6 +126,47 @@ class AcceptedRequestsTest {
         assertThat(fixture.requests.getFirst().headerValues("Content-Length")).isEmpty();
     }
 
+    /** A proxy could find another end in all but the first of these bodies. */
+    @ParameterizedTest
+    @Tag("T-10")
+    @ValueSource(
+            strings = {
+                "2\r\nhi\r\n0\r\n\r\n",
+                "00000000000000002\r\nhi\r\n0\r\n\r\n",
+                "2 ;a\r\nhi\r\n0\r\n\r\n",
+                "2;a=\"b c\"\r\nhi\r\n0\r\n\r\n",
+                "2\r\nhi\r\n0\r\nContent-Length:\r\n 5\r\n\r\n"
+            })
+    void readsNoRequestAfterAChunkedOne(String chunks) {
+        client.send(POST + "Connection: keep-alive\r\nTransfer-Encoding: chunked\r\n\r\n" + chunks + POST + "\r\n");
+        RawResponse response = client.response();
+        assertThat(response.status()).isEqualTo(200);
+        assertThat(response.header("Connection")).isEqualTo("close");
+        assertThat(client.isClosedByListener()).isTrue();
+        assertThat(fixture.requests).hasSize(1);
+        assertThat(fixture.body(0)).isEqualTo("hi");
+    }
+
+    /** Netty alone can take the next eight bytes for its body, which no proxy does. */
+    @Test
+    @Tag("T-10")
+    void aDraftWebSocketHandshakeHasNoBody() {
+        client.send("GET /a HTTP/1.1\r\nHost: a\r\nUpgrade: WebSocket\r\nConnection: Upgrade\r\nOrigin: b\r\n"
+                + "Sec-WebSocket-Key1: 1\r\nSec-WebSocket-Key2: 2\r\n\r\n" + POST + "\r\n");
+        assertThat(client.response().body()).isEqualTo("/a 0");
+        assertThat(client.response().body()).isEqualTo("/callbacks/shop 0");
+    }
+
+    @Test
+    void keepsEveryByteAboveAsciiAtTheEndsOfAHeaderValue() {
+        for (char c = 0x80; c <= 0xFF; c++) {
+            String value = c + " \t" + c;
+            assertThat(client.send(POST + "X: " + value + "\r\n\r\n").response().status())
+                    .isEqualTo(200);
+            assertThat(fixture.requests.getLast().headerValues("X")).containsExactly(value);
+        }
+    }
+
     @Test
     void parsesRequestSentByteByByte() {
         String request = POST + "X: y\r\nContent-Length: 3\r\n\r\nabc";

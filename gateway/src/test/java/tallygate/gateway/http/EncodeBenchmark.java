@@ -1,7 +1,9 @@
 package tallygate.gateway.http;
 
 import io.netty.buffer.ByteBuf;
-import io.netty.buffer.ByteBufAllocator;
+import io.netty.channel.embedded.EmbeddedChannel;
+import io.netty.handler.codec.http.HttpResponseEncoder;
+import io.netty.util.AsciiString;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -15,7 +17,7 @@ import org.openjdk.jmh.annotations.Scope;
 import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.Warmup;
 import tallygate.gateway.http.codec.HttpReply;
-import tallygate.gateway.http.codec.ResponseEncoder;
+import tallygate.gateway.http.codec.Responses;
 
 /** Encodes an acknowledgement with a body. */
 @State(Scope.Thread)
@@ -25,16 +27,19 @@ import tallygate.gateway.http.codec.ResponseEncoder;
 @Measurement(iterations = 5, time = 1)
 @Fork(1)
 public class EncodeBenchmark {
-    private final byte[] date = "Mon, 30 Nov 2026 12:00:00 GMT".getBytes(StandardCharsets.US_ASCII);
+    private final EmbeddedChannel channel = new EmbeddedChannel(new HttpResponseEncoder());
+    private final AsciiString date = new AsciiString("Mon, 30 Nov 2026 12:00:00 GMT");
     private final HttpReply reply = new HttpReply(
             200, List.of(), "application/json", "{\"code\":\"SUCCESS\"}".getBytes(StandardCharsets.US_ASCII));
 
     @Benchmark
     public int encode() {
-        ByteBuf bytes = ResponseEncoder.encode(
-                ByteBufAllocator.DEFAULT, reply, ResponseEncoder.ConnectionHeader.NONE, true, date);
-        int length = bytes.readableBytes();
-        bytes.release();
+        channel.writeOutbound(Responses.of(reply, Responses.ConnectionHeader.NONE, true, date));
+        int length = 0;
+        for (ByteBuf bytes = channel.readOutbound(); bytes != null; bytes = channel.readOutbound()) {
+            length += bytes.readableBytes();
+            bytes.release();
+        }
         return length;
     }
 }

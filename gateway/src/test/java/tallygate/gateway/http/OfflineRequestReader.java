@@ -9,9 +9,8 @@ import tallygate.gateway.http.codec.Body;
 import tallygate.gateway.http.codec.Budget;
 import tallygate.gateway.http.codec.ChunkedBody;
 import tallygate.gateway.http.codec.FixedBody;
-import tallygate.gateway.http.codec.Head;
-import tallygate.gateway.http.codec.HeadParser;
 import tallygate.gateway.http.codec.HeadScanner;
+import tallygate.gateway.http.codec.RequestDecoder;
 import tallygate.gateway.http.codec.RequestHead;
 import tallygate.gateway.http.codec.RequestLimits;
 import tallygate.gateway.http.codec.Scan;
@@ -23,18 +22,19 @@ final class OfflineRequestReader {
 
     private final RequestLimits limits = RequestLimits.defaults();
     private final Budget budget = new Budget();
-    private final HeadParser parser = new HeadParser();
+    private final RequestDecoder decoder = new RequestDecoder();
 
     /** The requests up to the first refusal, or to the end of the bytes. */
     List<Read> read(byte[] bytes) {
         List<Read> requests = new ArrayList<>();
         ByteBuf in = Unpooled.wrappedBuffer(bytes);
         while (in.isReadable()
-                && new HeadScanner().scan(in, limits) instanceof Scan.Found(int length)
-                && parsed(in, length) instanceof RequestHead head) {
+                && new HeadScanner().scan(in, limits) instanceof Scan.Found found
+                && decoder.readHead(in, found) instanceof RequestHead head) {
             Body body = head.framing().chunked()
-                    ? new ChunkedBody(limits, budget)
-                    : new FixedBody((int) Math.min(head.framing().length(), limits.bodyBytes()), budget, 1 << 30);
+                    ? new ChunkedBody(decoder, limits, budget)
+                    : new FixedBody(
+                            decoder, (int) Math.min(head.framing().length(), limits.bodyBytes()), budget, 1 << 30);
             if (body.read(in) != Body.State.COMPLETE) {
                 return requests;
             }
@@ -45,11 +45,5 @@ final class OfflineRequestReader {
             requests.add(new Read(head.method(), head.target(), headers, text));
         }
         return requests;
-    }
-
-    private Head parsed(ByteBuf in, int length) {
-        byte[] head = new byte[length];
-        in.readBytes(head);
-        return parser.parse(head, length, limits.headers());
     }
 }

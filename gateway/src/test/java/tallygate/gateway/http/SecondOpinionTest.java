@@ -21,8 +21,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * Whatever our reader takes for a request, Netty's strict decoder takes for the same one: another implementation never
- * sees other boundaries, headers or bodies than we do. (It accepts more than we do; that direction is not compared.)
+ * The listener feeds Netty's decoder in parts and adds its own checks. Whatever it accepts, the plain decoder in a pipeline
+ * reads with the same boundaries, headers and body. (That one accepts more; this direction is not compared.)
  */
 class SecondOpinionTest {
     private static final List<String> SEEDS = List.of(
@@ -77,22 +77,6 @@ class SecondOpinionTest {
         String all = String.join("", SEEDS);
         byte[] bytes = all.getBytes(StandardCharsets.ISO_8859_1);
         assertThat(new OfflineRequestReader().read(bytes)).hasSize(SEEDS.size()).isEqualTo(netty(bytes));
-    }
-
-    /** Why the listener keeps its own parser: a validating handler behind Netty's decoder could not tell these from valid requests. */
-    @Test
-    void nettyHidesAmbiguousChunkFramingThatWeRefuse() {
-        String head = "POST / HTTP/1.1\r\nHost: a\r\nTransfer-Encoding: chunked\r\n\r\n";
-        List<OfflineRequestReader.Read> valid =
-                netty((head + "2\r\nhi\r\n0\r\n\r\n").getBytes(StandardCharsets.ISO_8859_1));
-        for (String body : List.of(
-                "00000000000000002\r\nhi\r\n0\r\n\r\n",
-                "2 ;a\r\nhi\r\n0\r\n\r\n",
-                "2\r\nhi\r\n0\r\nContent-Length:\r\n 5\r\n\r\n")) {
-            byte[] request = (head + body).getBytes(StandardCharsets.ISO_8859_1);
-            assertThat(new OfflineRequestReader().read(request)).as(body).isEmpty();
-            assertThat(netty(request)).as(body).hasSize(1).isEqualTo(valid);
-        }
     }
 
     @RepeatedTest(40)

@@ -37,13 +37,8 @@ public final class Ascii {
     }
 
     /** Visible ASCII: what a request-target is made of. */
-    static boolean isVisible(byte b) {
-        return b > 0x20 && b < 0x7F;
-    }
-
-    /** What a header value may hold: visible ASCII, blank, tab and the bytes above ASCII (negative in Java). */
-    static boolean isFieldByte(byte b) {
-        return b < 0 || (b >= 0x20 && b != 0x7F) || b == TAB;
+    static boolean isVisible(char c) {
+        return c > 0x20 && c < 0x7F;
     }
 
     /** What we write into a header ourselves: no control and nothing above ASCII. */

@@ -1,15 +1,22 @@
 package tallygate.gateway.http.codec;
 
+import io.netty.handler.codec.http.HttpMessage;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import tallygate.gateway.http.codec.RequestHead.Coding;
 import tallygate.gateway.http.codec.RequestHead.Expects;
 import tallygate.gateway.http.codec.RequestHead.Framing;
 import tallygate.signature.Header;
 
-/** Validates the headers that determine framing, and reports the first error. */
+/** Checks the headers that Netty has decoded, and refuses those that two servers could read differently. */
 final class HeadFields {
     /** More digits than any body we take, few enough for a long. */
     private static final int LENGTH_DIGITS_MAX = 18;
+
+    private static final Set<String> CONTROL_HEADERS =
+            Set.of("content-length", "content-encoding", "content-type", "transfer-encoding", "x-real-ip");
 
     private final boolean isHttp11;
     private String host = "";
@@ -24,11 +31,49 @@ final class HeadFields {
     private Expects expects = Expects.NOTHING;
     private Coding coding = Coding.PLAIN;
 
-    HeadFields(boolean isHttp11) {
+    private HeadFields(boolean isHttp11) {
         this.isHttp11 = isHttp11;
     }
 
-    void accept(Header header) {
+    /** @param headerLines the number of headers that were sent */
+    static Head check(RequestLine line, HttpMessage message, int headerLines) {
+        boolean failed = message.decoderResult().isFailure();
+        if (message.headers().size() != headerLines) {
+            // Netty stops at an invalid header, and may merge the repeated lengths of an HTTP/1.0 request.
+            return failed ? HttpRejection.HEADER : HttpRejection.LENGTH;
+        }
+        var fields = new HeadFields(line.isHttp11());
+        List<Header> headers = new ArrayList<>(headerLines);
+        for (var entries = message.headers().iteratorCharSequence(); entries.hasNext(); ) {
+            Map.Entry<CharSequence, CharSequence> entry = entries.next();
+            var header = new Header(entry.getKey().toString(), entry.getValue().toString());
+            if (imitatesControlHeader(header.name())) {
+                return HttpRejection.HEADER_NAME;
+            }
+            headers.add(header);
+            fields.accept(header);
+        }
+        // Where Netty has refused the framing, these checks name the cause.
+        Head head = fields.head(line.method(), line.target(), headers);
+        if (failed && head instanceof RequestHead) {
+            return fields.length == Long.MAX_VALUE ? HttpRejection.BODY_TOO_LARGE : HttpRejection.HEADER;
+        }
+        return head;
+    }
+
+    /**
+     * Underscores are legal (RFC 9110 5.6.2), and PayPal sends {@code cal_poolstack}. But some servers treat them as hyphens, so a
+     * name that would then frame the request or name its client is refused.
+     */
+    private static boolean imitatesControlHeader(String name) {
+        if (name.indexOf('_') < 0) {
+            return false;
+        }
+        String hyphenated = Ascii.lower(name).replace('_', '-');
+        return CONTROL_HEADERS.contains(hyphenated) || hyphenated.startsWith("x-forwarded-");
+    }
+
+    private void accept(Header header) {
         switch (header.name().length()) {
             case 4 -> host(header);
             case 6 -> expect(header);
@@ -41,7 +86,7 @@ final class HeadFields {
         }
     }
 
-    Head head(String method, String target, List<Header> headers) {
+    private Head head(String method, String target, List<Header> headers) {
         if (hosts > 1 || (isHttp11 && hosts == 0) || (hosts == 1 && !Authority.isValid(host))) {
             return HttpRejection.HOST;
         }
@@ -52,7 +97,8 @@ final class HeadFields {
             return HttpRejection.LENGTH;
         }
         Framing framing = chunked ? Framing.CHUNKED : length == 0 ? Framing.NO_BODY : new Framing(false, length);
-        boolean staysOpen = !close && (isHttp11 || keepAlive);
+        // A proxy may see another end of a chunked body, so nothing after it is read as a request.
+        boolean staysOpen = !close && !chunked && (isHttp11 || keepAlive);
         return new RequestHead(method, target, isHttp11, headers, host, framing, staysOpen, expects, coding);
     }
 

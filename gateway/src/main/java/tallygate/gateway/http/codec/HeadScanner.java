@@ -2,10 +2,14 @@ package tallygate.gateway.http.codec;
 
 import io.netty.buffer.ByteBuf;
 
-/** Incrementally finds the end of a request head and enforces its size limits, reading each byte once. */
+/**
+ * Holds a request head back until it is complete and within its limits. It also refuses folded headers and repeated
+ * empty lines, which Netty's decoder would silently repair.
+ */
 public final class HeadScanner {
     private int scanned;
     private int lineStart;
+    private int headers;
     private boolean skippedBlankLine;
 
     /** Skips one empty line before the request line (RFC 9112, 2.2), nothing else. */
@@ -32,7 +36,7 @@ public final class HeadScanner {
             }
             boolean empty = seen == lineStart + 2;
             if (empty && lineStart > 0) {
-                return new Scan.Found(seen);
+                return new Scan.Found(seen, headers);
             }
             if (empty && skippedBlankLine) {
                 return HttpRejection.REQUEST_LINE;
@@ -43,6 +47,16 @@ public final class HeadScanner {
                 scanned = 0;
                 return bytes.isReadable() ? scan(bytes, limits) : Scan.More.MORE;
             }
+            if (lineStart > 0) {
+                byte first = bytes.getByte(start + lineStart);
+                if (first == Ascii.SP || first == Ascii.TAB) {
+                    return HttpRejection.HEADER_FOLDED;
+                }
+                headers++;
+                if (headers > limits.headers()) {
+                    return HttpRejection.HEAD_TOO_LARGE;
+                }
+            }
             lineStart = seen;
         }
     }
@@ -50,6 +64,7 @@ public final class HeadScanner {
     public void reset() {
         scanned = 0;
         lineStart = 0;
+        headers = 0;
         skippedBlankLine = false;
     }
 

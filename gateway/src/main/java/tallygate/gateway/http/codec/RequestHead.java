@@ -9,7 +9,7 @@ import tallygate.signature.Header;
  * @param isHttp11 false for HTTP/1.0
  * @param host the Host header, empty when there is none (HTTP/1.0 only)
  * @param framing how the body's end is found
- * @param keepAlive the sender wants to go on with this connection
+ * @param keepAlive the connection may carry another request
  * @param expects what Expect asks for
  * @param coding a coding or type of the body that is not accepted
  */

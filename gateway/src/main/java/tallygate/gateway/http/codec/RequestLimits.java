@@ -12,7 +12,7 @@ package tallygate.gateway.http.codec;
  */
 public record RequestLimits(
         int lineBytes, int headBytes, int headers, int bodyBytes, long bodyBytesInFlight, int inFlight) {
-    private static final int HEAD_BYTES_MAX = 1 << 20;
+    static final int HEAD_BYTES_MAX = 1 << 20;
 
     public RequestLimits {
         SettingChecks.require("lineBytes", lineBytes, 64, HEAD_BYTES_MAX);

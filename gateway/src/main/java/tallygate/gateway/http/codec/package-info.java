@@ -1,4 +1,4 @@
-/** Strict HTTP/1.1 request decoding and response encoding. */
+/** Netty's HTTP/1.1 codec, with the listener's limits and refusals. */
 @NullMarked
 package tallygate.gateway.http.codec;
 

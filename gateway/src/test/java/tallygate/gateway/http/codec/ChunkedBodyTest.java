@@ -12,6 +12,7 @@ import org.junit.jupiter.api.Test;
 /** Bodies in pieces: where the network cuts must make no difference. */
 class ChunkedBodyTest {
     private static final String TEXT = "{\"note\":\"m\u00e2nec\u0103 \u652f\u4ed8 \ud83d\ude00\"}";
+    private static final String CHUNKED = "Transfer-Encoding: chunked";
     private final Budget budget = new Budget();
 
     @Test
@@ -21,7 +22,7 @@ class ChunkedBodyTest {
         byte[] body = TEXT.getBytes(StandardCharsets.UTF_8);
         for (int round = 0; round < 500; round++) {
             byte[] wire = chunked(body, random);
-            var chunks = new ChunkedBody(RequestLimits.defaults(), budget);
+            var chunks = new ChunkedBody(decoderAfter(CHUNKED), RequestLimits.defaults(), budget);
             ByteBuf buffer = Unpooled.buffer();
             Body.Progress progress = Body.State.MORE;
             int sent = 0;
@@ -44,7 +45,7 @@ class ChunkedBodyTest {
     @Test
     void leavesBytesOfNextRequest() {
         ByteBuf buffer = Unpooled.copiedBuffer("2\r\nhi\r\n0\r\n\r\nGET /", StandardCharsets.US_ASCII);
-        var chunks = new ChunkedBody(RequestLimits.defaults(), budget);
+        var chunks = new ChunkedBody(decoderAfter(CHUNKED), RequestLimits.defaults(), budget);
         assertThat(chunks.read(buffer)).isEqualTo(Body.State.COMPLETE);
         assertThat(buffer.toString(StandardCharsets.US_ASCII)).isEqualTo("GET /");
     }
@@ -52,15 +53,15 @@ class ChunkedBodyTest {
     @Test
     void extensionsAndTrailersAreBounded() {
         var limits = RequestLimits.defaults();
-        var extensions = new ChunkedBody(limits, budget);
+        var extensions = new ChunkedBody(decoderAfter(CHUNKED), limits, budget);
         String chunk = "1;" + "x".repeat(200) + "\r\na\r\n";
         assertThat(extensions.read(Unpooled.copiedBuffer(chunk.repeat(50), StandardCharsets.US_ASCII)))
                 .isEqualTo(HttpRejection.CHUNK);
-        var trailers = new ChunkedBody(limits, budget);
+        var trailers = new ChunkedBody(decoderAfter(CHUNKED), limits, budget);
         assertThat(trailers.read(
                         Unpooled.copiedBuffer("0\r\n" + "A: b\r\n".repeat(65) + "\r\n", StandardCharsets.US_ASCII)))
                 .isEqualTo(HttpRejection.CHUNK);
-        var large = new ChunkedBody(limits, budget);
+        var large = new ChunkedBody(decoderAfter(CHUNKED), limits, budget);
         assertThat(large.read(Unpooled.copiedBuffer("0\r\nA: " + "b".repeat(9_000), StandardCharsets.US_ASCII)))
                 .isEqualTo(HttpRejection.CHUNK);
     }
@@ -68,7 +69,7 @@ class ChunkedBodyTest {
     @Test
     void aBodyOfKnownLengthEndsUpInAnArrayOfItsSize() {
         byte[] wire = "x".repeat(100_000).getBytes(StandardCharsets.US_ASCII);
-        var body = new FixedBody(wire.length, budget, Long.MAX_VALUE);
+        var body = new FixedBody(decoderAfter("Content-Length: " + wire.length), wire.length, budget, Long.MAX_VALUE);
         ByteBuf buffer = Unpooled.buffer();
         for (int sent = 0; sent < wire.length; sent += 1_000) {
             buffer.writeBytes(wire, sent, 1_000);
@@ -82,11 +83,20 @@ class ChunkedBodyTest {
     @Test
     void stopsAllocatingWhenBudgetIsExhausted() {
         assertThat(budget.tryAcquire(90, 100)).isTrue();
-        var body = new FixedBody(50, budget, 100);
+        var body = new FixedBody(decoderAfter("Content-Length: 50"), 50, budget, 100);
         assertThat(body.read(Unpooled.copiedBuffer("x".repeat(50), StandardCharsets.US_ASCII)))
                 .isEqualTo(HttpRejection.BODY_MEMORY);
         body.gathered().release();
         assertThat(budget.used()).isEqualTo(90);
+    }
+
+    private static RequestDecoder decoderAfter(String framing) {
+        ByteBuf head = Unpooled.copiedBuffer(
+                "POST / HTTP/1.1\r\nHost: a\r\n" + framing + "\r\n\r\n", StandardCharsets.US_ASCII);
+        var decoder = new RequestDecoder();
+        assertThat(decoder.readHead(head, new Scan.Found(head.readableBytes(), 2)))
+                .isInstanceOf(RequestHead.class);
+        return decoder;
     }
 
     private static byte[] chunked(byte[] body, SplittableRandom random) {
