@@ -35,6 +35,9 @@ public record DiscrepancyFinding(
         Optional<LocalDate> day,
         Sentence sentence,
         Delivery delivery) {
+    /** The sentence about an unpaid order whose total, its only argument, has no currency. */
+    public static final String UNPAID_TOTAL = "finding.order-unpaid-total";
+
     /** Whether an operator can have the missing movement delivered. The ordinals are stored. */
     public enum Delivery {
         UNAVAILABLE,
@@ -80,6 +83,14 @@ public record DiscrepancyFinding(
         if (currency.length() > 16) {
             throw new IllegalArgumentException("a currency has at most 16 characters, got " + currency.length());
         }
+    }
+
+    /** An order's total that {@link #theirsMinor} cannot hold, because minor units depend on the currency. */
+    public Optional<Sentence> totalWithoutCurrency() {
+        return sentence.arguments().stream()
+                .filter(part -> part.key().equals(UNPAID_TOTAL))
+                .flatMap(part -> part.arguments().stream())
+                .findFirst();
     }
 
     /** A finding without amounts, such as an effect that a probe reports missing. */

@@ -13,6 +13,8 @@ public sealed interface MatchResult {
     /** Stored instead of the code of a difference that a user has accepted. */
     String ACCEPTED = "accepted";
 
+    String SPLIT_INCOMPLETE = "split-incomplete";
+
     /** A result about the task that the row lists. */
     sealed interface OfTask extends MatchResult {
         TaskId task();
@@ -50,7 +52,7 @@ public sealed interface MatchResult {
     /** The order was already paid through another account. */
     record PaidElsewhere(Optional<TaskId> task, String account, String transaction) implements OfOrder {}
 
-    /** Paid after the shop had closed the order. */
+    /** The shop closed the order before the payment, or does not say when. */
     record PaidAfterClose(Optional<TaskId> task) implements OfOrder {}
 
     /** The task succeeded, but the shop still reports the order as open. */
@@ -173,7 +175,7 @@ public sealed interface MatchResult {
             case RefundUnderWay _ -> "refund-under-way";
             case RefundFailed _ -> "refund-failed";
             case RefundedTooMuch _ -> "refunded-too-much";
-            case SplitIncomplete _ -> "split-incomplete";
+            case SplitIncomplete _ -> SPLIT_INCOMPLETE;
             case StatusOver _ -> "status-over";
             case Reversed _ -> "reversed";
             case DisputeUnknown _ -> "dispute-unknown";

@@ -138,6 +138,73 @@ class OrderListFlowTest {
         assertThat(String.join(" ", openKinds())).isEqualTo(kind);
     }
 
+    @ParameterizedTest
+    @CsvSource({"120.00,'',120.00 EUR", "120.00,EUR,120.00 EUR", "100.00,USD,cannot be compared"})
+    void anAcceptedDifferenceFromTheTotalLetsTheDayClose(String total, String currency, String detail)
+            throws Exception {
+        upload("orderId,status,amount,currency,paidAt\nA,paid,%s,%s,%s 09:00\n".formatted(total, currency, first));
+        pay(0, 10_000, "100.00", "eur");
+        assertThat(openKinds()).containsExactly("order-unpaid");
+        assertThat(openField("detail")).contains(detail, "100.00 EUR");
+        assertThat(isComplete(0)).isFalse();
+
+        accept();
+        run(0);
+        assertThat(isComplete(0)).isTrue();
+        post("books/shop/close?from=" + first, "{}");
+    }
+
+    @Test
+    void aDayNamesTheOrderThatItWaitsFor() throws Exception {
+        list("Partially paid", "45.00", 0);
+        pay(0, 1500, "15.00", "eur");
+        assertThat(gateway.get("/api/v1/books/shop?from=" + first).body())
+                .contains("Order A is partly paid", "order list");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"Partially paid", "Completed"})
+    void aPartPaymentWithoutItsWebhookIsReported(String status) {
+        list(status, "45.00", 0);
+        upload(ACTIVITY + "txn_0," + first + " 10:00:00,eur,15.00,0,15.00,charge,ch_0,pi_0,A\n");
+        run(0);
+        assertThat(openKinds()).containsExactly("callback-missing");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"Cancelled", "Failed", "On hold"})
+    void anUnpaidOrderSaysWhatRemainsOfItsPayment(String status) throws Exception {
+        list(status, "100.00", 0);
+        pay(0, 10_000, "100.00", "eur");
+        refund(1, 1000);
+        run(1);
+        assertThat(openField("detail")).contains("90.00 EUR remains").doesNotContain("after");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"amount,50,50.00", "amount,4.125,4.125", "amountMinor,5000,5000 minor units"})
+    void anOrderWithoutAPaymentShowsItsListedTotal(String column, String total, String shown) throws Exception {
+        upload("orderId,status,%s,paidAt\nA,paid,%s,%s 09:00\n".formatted(column, total, first));
+        upload(ACTIVITY + "txn_0," + first + " 10:00:00,eur,-1.00,0,-1.00,fee,,,\n");
+        run(0);
+        assertThat(openField("detail")).contains(shown);
+        accept();
+        assertThat(gateway.get("/books/shop?from=" + first).body()).contains(shown);
+    }
+
+    private String openField(String name) {
+        return gateway.get("/api/v1/discrepancies?status=open")
+                .json()
+                .findPath(name)
+                .asText();
+    }
+
+    private void accept() {
+        post(
+                "discrepancies/" + openField("id") + "/resolve",
+                "{\"version\":" + openField("version") + ",\"reason\":\"agreed\"}");
+    }
+
     /** Order A is of the first day, and another order of the last. */
     private String list(String status, String total, int lastDay) {
         return upload("Order Number,Order Status,Order Date,Order Total\nA,%s,%s 09:00,%s\nB,Cancelled,%s 09:00,1.00\n"

@@ -69,7 +69,8 @@ public final class Journal {
             }
         }
         lines.addFirst(new Line(lastDay, "net", "balance", posted.subtract(start), ""));
-        if (settled.figure(Category.PAYOUTS).isPresent()) {
+        // Each withdrawal in a fund bill is known, even while their sum is not.
+        if (settled.figure(Category.PAYOUTS).isPresent() || balance.gaps().lacksFundBills()) {
             for (Balance.Transfer payout : balance.transfers()) {
                 lines.add(new Line(
                         payout.day(), "payouts", "bank", payout.amount().negate(), payout.payout()));

@@ -3,6 +3,7 @@ package tallygate.gateway.reconcile.books;
 import java.math.BigDecimal;
 import java.time.Instant;
 import java.time.LocalDate;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.HashMap;
@@ -30,6 +31,7 @@ import tallygate.gateway.payment.LedgerStore;
 import tallygate.gateway.reconcile.Account;
 import tallygate.gateway.reconcile.Category;
 import tallygate.gateway.reconcile.CompletenessCertificate;
+import tallygate.gateway.reconcile.MatchResult;
 import tallygate.gateway.reconcile.ReportStore;
 import tallygate.gateway.reconcile.RowGroup;
 import tallygate.gateway.reconcile.StatementStore;
@@ -48,6 +50,7 @@ import tallygate.gateway.reconcile.statement.RowKind;
 /** Puts the ledger, the statements and the results of an account's period side by side. */
 public final class PeriodReports {
     private static final int PAGE = 1000;
+    private static final int NAMED_ORDERS_MAX = 5;
 
     private final Reconciliation.Stores stores;
     private final LedgerStore ledger;
@@ -75,12 +78,15 @@ public final class PeriodReports {
                                 && one.currency().equals(FundLines.CURRENCY)
                         ? new FundLines(stores, account, period).addTo(one, groups)
                         : one)
+                .map(one -> one.withoutPartialPayouts(closing))
                 .map(one -> closing.map(one::asClosed).orElse(one))
                 .toList();
         return new PeriodReport(
                 account,
                 period,
-                days(account, period, files, open),
+                days(account, period, files, open).stream()
+                        .map(day -> withPartlyPaidOrders(account, day, groups))
+                        .toList(),
                 settled,
                 figures(account, period, groups),
                 ResultSum.of(groups),
@@ -262,6 +268,25 @@ public final class PeriodReports {
                 reasons.isEmpty() ? PeriodReport.DayStatus.COMPLETE : PeriodReport.DayStatus.INCOMPLETE,
                 open,
                 reasons);
+    }
+
+    /** No discrepancy names the orders whose remainder a day waits for. */
+    private PeriodReport.Day withPartlyPaidOrders(Account account, PeriodReport.Day day, List<RowGroup> groups) {
+        Predicate<RowGroup> isWaiting =
+                group -> group.day().equals(day.day()) && group.result().equals(MatchResult.SPLIT_INCOMPLETE);
+        long waiting =
+                groups.stream().filter(isWaiting).mapToLong(RowGroup::count).sum();
+        if (waiting == 0) {
+            return day;
+        }
+        List<Sentence> reasons = new ArrayList<>(day.reasons());
+        rows(account, Period.of(day.day()), isWaiting)
+                .limit(Math.min(waiting, NAMED_ORDERS_MAX))
+                .map(stored -> Sentence.of("day.partly-paid", stored.row().ids().order()))
+                .distinct()
+                .forEach(reasons::add);
+        reasons.add(Sentence.of("day.partly-paid-remedy"));
+        return new PeriodReport.Day(day.day(), day.status(), day.openDiscrepancies(), reasons);
     }
 
     /** The ledger's live sums by currency. */

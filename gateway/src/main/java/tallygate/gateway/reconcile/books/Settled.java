@@ -2,6 +2,7 @@ package tallygate.gateway.reconcile.books;
 
 import java.math.BigDecimal;
 import java.util.EnumMap;
+import java.util.EnumSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -102,6 +103,19 @@ public record Settled(
                         && shown.compareTo(closed.getOrDefault(FundLine.FUNDS, BigDecimal.ZERO)) == 0
                 ? new Settled(sums, unknown, balance, closed, fundItems)
                 : this;
+    }
+
+    /** A missing fund bill may have withdrawals. A period that was closed with a sum of them keeps it. */
+    Settled withoutPartialPayouts(Optional<ReportStore.Closing> closing) {
+        boolean wasClosedWithSum = closing.filter(
+                        closed -> closed.totals().containsKey(currency() + " settled.payouts"))
+                .isPresent();
+        if (!balance.gaps().lacksFundBills() || wasClosedWithSum) {
+            return this;
+        }
+        Set<Category> withPayouts = EnumSet.of(Category.PAYOUTS);
+        withPayouts.addAll(unknown);
+        return new Settled(sums, withPayouts, balance, fundLines, fundItems);
     }
 
     /** From the opening to the closing balance, by code. An unknown figure is empty. */

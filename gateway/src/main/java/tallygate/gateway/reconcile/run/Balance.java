@@ -13,7 +13,7 @@ import tallygate.gateway.reconcile.statement.StatedBalance;
 /**
  * Opening balance + net + payouts = closing balance, for one currency and any days. Amounts are signed major units.
  *
- * @param firstGap the first day between the two balances that no statement shows
+ * @param gaps the days between the two balances that no statement shows
  */
 public record Balance(
         String currency,
@@ -21,7 +21,7 @@ public record Balance(
         BigDecimal net,
         List<Transfer> transfers,
         Optional<StatedBalance> closing,
-        Optional<LocalDate> firstGap) {
+        StatementGaps gaps) {
 
     /** A payout or withdrawal. Its amount is negative if money went to the bank. */
     public record Transfer(LocalDate day, String payout, BigDecimal amount) {}
@@ -45,7 +45,7 @@ public record Balance(
                 transfers,
                 closing.filter(end ->
                         end.origin() != StatedBalance.Origin.COLUMN || end.day().isAfter(day)),
-                firstGap.filter(day::isAfter).or(() -> Optional.of(day)));
+                gaps.withSalesOn(day));
     }
 
     public BigDecimal payouts() {
@@ -62,7 +62,7 @@ public record Balance(
     /** Positive if the provider has more than the rows explain. */
     public Optional<BigDecimal> difference() {
         return expected()
-                .filter(_ -> firstGap.isEmpty())
+                .filter(_ -> gaps.days().isEmpty())
                 .flatMap(expected -> closing.map(end -> end.amount().subtract(expected)));
     }
 
@@ -75,10 +75,7 @@ public record Balance(
     public Sentence sentence() {
         return switch (status()) {
             case AGREES -> Sentence.of("balance.agrees");
-            case UNCHECKED ->
-                firstGap.isPresent() && (opening.isPresent() || closing.isPresent())
-                        ? Sentence.of("balance.not-covered", firstGap.orElseThrow())
-                        : Sentence.of("balance.unknown");
+            case UNCHECKED -> gaps.advice(opening.isPresent() || closing.isPresent());
             case DIFFERS ->
                 Sentence.of(
                         "balance.differs",

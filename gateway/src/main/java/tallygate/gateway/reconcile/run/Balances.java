@@ -24,6 +24,7 @@ import tallygate.gateway.reconcile.statement.PayoutRecord;
 import tallygate.gateway.reconcile.statement.Period;
 import tallygate.gateway.reconcile.statement.RowKind;
 import tallygate.gateway.reconcile.statement.StatedBalance;
+import tallygate.gateway.reconcile.statement.StatementFormat;
 
 /** An account's stated balances around a period, and what its statements say moved between them. */
 public final class Balances {
@@ -45,11 +46,14 @@ public final class Balances {
     private final Map<String, List<StatedBalance>> stated = new TreeMap<>();
     private final Map<String, List<Flow>> flows = new TreeMap<>();
     private final Set<LocalDate> covered;
+    private final Set<LocalDate> salesDays = new HashSet<>();
+    private final StatementFormat format;
     private final boolean isOfFunds;
     private final List<Balance> steps;
 
     public Balances(Reconciliation.Stores stores, Account account, Period period) {
         this.period = period;
+        this.format = account.format();
         stores.reports().balances(account.source(), period.widened(Period.DAYS_MAX, Period.DAYS_MAX)).stream()
                 .sorted(IN_TIME)
                 .collect(Collectors.groupingBy(StatedBalance::currency))
@@ -73,6 +77,12 @@ public final class Balances {
                 if (sums.isEmpty() && new TradeFunds(stores, account).lacksMovements(day)) {
                     covered.remove(day);
                 }
+            }
+            if (!covered.containsAll(period.days())) {
+                stores.reports().groups(account.source(), period).stream()
+                        .filter(group -> group.kind().isPaymentOrRefund())
+                        .map(RowGroup::day)
+                        .forEach(salesDays::add);
             }
         } else {
             addRows(stores.reports(), account.source(), reach);
@@ -176,7 +186,7 @@ public final class Balances {
                     Balance between = day.isBefore(balance.start())
                             ? balance(currency, Optional.empty(), Optional.empty(), day, balance.start())
                             : balance(currency, Optional.empty(), Optional.empty(), balance.start(), day);
-                    return between.firstGap().isEmpty()
+                    return between.gaps().days().isEmpty()
                             && between.net().signum() == 0
                             && between.payouts().signum() == 0;
                 })
@@ -222,7 +232,13 @@ public final class Balances {
                 Amounts.scaled(net, currency),
                 transfers,
                 closing,
-                from.datesUntil(until).filter(day -> !covered.contains(day)).findFirst());
+                new StatementGaps(
+                        format,
+                        isOfFunds,
+                        from.datesUntil(until)
+                                .filter(day -> !covered.contains(day))
+                                .toList(),
+                        salesDays));
     }
 
     /** Whether each of the days lies between two balances that agree. */

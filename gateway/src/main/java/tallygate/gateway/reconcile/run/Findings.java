@@ -2,8 +2,10 @@ package tallygate.gateway.reconcile.run;
 
 import java.time.LocalDate;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.stream.Collectors;
 import tallygate.gateway.discrepancy.DiscrepancyFinding;
 import tallygate.gateway.discrepancy.DiscrepancyKind;
 import tallygate.gateway.discrepancy.Sentence;
@@ -13,6 +15,7 @@ import tallygate.gateway.reconcile.OrderStore;
 import tallygate.gateway.reconcile.ShopOrder;
 import tallygate.gateway.reconcile.StatementStore.UnlistedPayment;
 import tallygate.gateway.reconcile.statement.Amounts;
+import tallygate.gateway.reconcile.statement.OrderRow;
 import tallygate.gateway.reconcile.statement.RowKind;
 import tallygate.gateway.reconcile.statement.StatedBalance;
 import tallygate.gateway.reconcile.statement.StatementRow;
@@ -37,7 +40,12 @@ record Findings(String source, LocalDate day) {
      * @param why a second sentence that explains the first
      * @param isDeliverable whether an operator may deliver the row as a missing payment
      */
-    DiscrepancyFinding of(StatementRow row, MatchResult result, Optional<Sentence> why, boolean isDeliverable) {
+    DiscrepancyFinding of(
+            StatementRow row,
+            RowMatcher.Context known,
+            MatchResult result,
+            Optional<Sentence> why,
+            boolean isDeliverable) {
         OptionalLong ours = switch (result) {
             case MatchResult.AmountShort differs -> OptionalLong.of(differs.localMinor());
             case MatchResult.AmountOver differs -> OptionalLong.of(differs.localMinor());
@@ -45,7 +53,7 @@ record Findings(String source, LocalDate day) {
             when currency.equals(row.currency()) -> minor;
             default -> OptionalLong.empty();
         };
-        Sentence sentence = about(row.ids().order(), row.ids().transaction(), describe(row, result));
+        Sentence sentence = about(row.ids().order(), row.ids().transaction(), describe(row, known, result));
         Sentence whole = why.map(sentence::then).orElse(sentence);
         return new DiscrepancyFinding(
                 result.code(),
@@ -69,7 +77,7 @@ record Findings(String source, LocalDate day) {
                 : Sentence.of("finding.of-order", order, finding);
     }
 
-    private static Sentence describe(StatementRow row, MatchResult result) {
+    private static Sentence describe(StatementRow row, RowMatcher.Context known, MatchResult result) {
         String key = "finding." + result.code();
         String currency = row.currency();
         String theirs = Amounts.text(row.grossMinor(), currency);
@@ -78,6 +86,10 @@ record Findings(String source, LocalDate day) {
             case MatchResult.AmountOver(var _, long ours) -> Sentence.of(key, theirs, Amounts.text(ours, currency));
             case MatchResult.CurrencyOrUnit(var _, var ours, var ourCurrency) ->
                 Sentence.of(key, theirs, Amounts.text(ours.orElse(0), ourCurrency));
+            case MatchResult.PaidAfterClose _
+            when !hasClosingTime(row, known) -> withRefunds(Sentence.of("finding.order-closed", theirs), row, known);
+            case MatchResult.PaidAfterClose _, MatchResult.OrderFailed _, MatchResult.EffectMissing _ ->
+                withRefunds(Sentence.of(key, theirs), row, known);
             case MatchResult.PaidTwice(var first) -> Sentence.of(key, theirs, first);
             case MatchResult.PaidElsewhere(var _, var account, var transaction) ->
                 Sentence.of(key, theirs, account, transaction);
@@ -92,6 +104,21 @@ record Findings(String source, LocalDate day) {
                 Sentence.of(key, Amounts.text(row.details().disputedMinor(), currency));
             default -> Sentence.of(key, theirs, row.status());
         };
+    }
+
+    private static boolean hasClosingTime(StatementRow row, RowMatcher.Context known) {
+        ShopOrder order = known.orders().get(row.ids().order());
+        return order != null && order.closedAt().isPresent();
+    }
+
+    private static Sentence withRefunds(Sentence finding, StatementRow row, RowMatcher.Context known) {
+        long refunded = OrderMatcher.refundedMinor(row, known);
+        return refunded <= 0
+                ? finding
+                : finding.then(Sentence.of(
+                        "finding.remains",
+                        Amounts.text(refunded, row.currency()),
+                        Amounts.text(Math.max(0, OrderMatcher.remainingMinor(row, known)), row.currency())));
     }
 
     /** A payout whose amount differs from the sum of its rows. */
@@ -136,13 +163,13 @@ record Findings(String source, LocalDate day) {
                 step.sentence());
     }
 
-    DiscrepancyFinding unpaid(OrderStore.Unverified order, Optional<ShopOrder.Due> due) {
+    DiscrepancyFinding unpaid(
+            OrderStore.Unverified order, Optional<ShopOrder.Due> due, Optional<OrderRow.Total> totalWithoutCurrency) {
         String currency = due.map(ShopOrder.Due::currency).orElse("");
         long collected = order.collected().getOrDefault(currency, 0L);
-        Sentence detail = due.map(total -> Sentence.of(
-                        "finding.order-underpaid",
-                        Amounts.text(total.amountMinor(), currency),
-                        Amounts.text(collected, currency)))
+        Sentence detail = due.map(total -> describeUnpaid(total, order.collected()))
+                .or(() -> totalWithoutCurrency.map(
+                        total -> Sentence.of(DiscrepancyFinding.UNPAID_TOTAL, total.sentence())))
                 .orElse(Sentence.of("finding.order-unpaid"));
         return finding(
                 DiscrepancyKind.ORDER_UNPAID,
@@ -154,6 +181,21 @@ record Findings(String source, LocalDate day) {
                 due.stream().mapToLong(ShopOrder.Due::amountMinor).findAny(),
                 currency,
                 about(order.order(), "", detail));
+    }
+
+    private static Sentence describeUnpaid(ShopOrder.Due due, Map<String, Long> collected) {
+        String total = Amounts.text(due.amountMinor(), due.currency());
+        if (collected.keySet().stream().allMatch(due.currency()::equals)) {
+            return Sentence.of(
+                    "finding.order-underpaid",
+                    total,
+                    Amounts.text(collected.getOrDefault(due.currency(), 0L), due.currency()));
+        }
+        String paid = collected.entrySet().stream()
+                .sorted(Map.Entry.comparingByKey())
+                .map(sum -> Amounts.text(sum.getValue(), sum.getKey()))
+                .collect(Collectors.joining(" + "));
+        return Sentence.of("finding.order-currency", total, paid);
     }
 
     private DiscrepancyFinding finding(

@@ -33,13 +33,14 @@ record OrderCheck(Reconciliation.Stores stores, Account account, DiscrepancyTrac
             Set<String> listed = paidOnlyInStatements(page);
             List<String> verified = new ArrayList<>();
             for (OrderStore.Unverified order : page) {
-                Optional<ShopOrder.Due> due = Optional.ofNullable(reported.get(order.order()))
-                        .flatMap(shop -> due(shop, order.collected().keySet()));
+                Optional<ShopOrder> report = Optional.ofNullable(reported.get(order.order()));
+                Optional<ShopOrder.Due> due =
+                        report.flatMap(shop -> due(shop, order.collected().keySet()));
                 if (isCovered(order, due) || listed.contains(order.order())) {
                     verified.add(order.order());
                 } else if (claim(order) && !order.paidAt().isBefore(openedAt)) {
-                    DiscrepancyFinding finding =
-                            new Findings(account.source(), account.dayOf(order.paidAt())).unpaid(order, due);
+                    DiscrepancyFinding finding = new Findings(account.source(), account.dayOf(order.paidAt()))
+                            .unpaid(order, due, report.flatMap(ShopOrder::totalWithoutCurrency));
                     found.add(finding.reference());
                     tracker.open(finding);
                 }
@@ -55,15 +56,15 @@ record OrderCheck(Reconciliation.Stores stores, Account account, DiscrepancyTrac
                 .or(() -> paidIn.size() == 1 ? order.dueIn(paidIn.iterator().next()) : Optional.empty());
     }
 
-    /** Another currency, and instalments with a deadline, are judged with the payment's row. */
+    /** Instalments with a deadline are judged with the payment's row. */
     private static boolean isCovered(OrderStore.Unverified order, Optional<ShopOrder.Due> due) {
-        if (due.isEmpty()
-                || due.get().until().isPresent()
-                || !order.collected().containsKey(due.get().currency())) {
+        if (due.isEmpty()) {
             return !order.collected().isEmpty();
         }
-        return order.collected().getOrDefault(due.get().currency(), 0L)
-                >= due.get().amountMinor();
+        long collected = order.collected().getOrDefault(due.get().currency(), 0L);
+        return due.get().until().isPresent()
+                ? collected > 0
+                : collected >= due.get().amountMinor();
     }
 
     /** A payment that only a statement has is reported by its row. */

@@ -21,7 +21,7 @@ final class OrderMatcher {
             DiscrepancyKind.EFFECT_MISSING.code(),
             DiscrepancyKind.AMOUNT_SHORT.code(),
             DiscrepancyKind.AMOUNT_OVER.code(),
-            new MatchResult.SplitIncomplete(Optional.empty(), 0, 0).code());
+            MatchResult.SPLIT_INCOMPLETE);
 
     private OrderMatcher() {}
 
@@ -74,12 +74,19 @@ final class OrderMatcher {
         };
     }
 
-    /** In full, by the ledger or by the statements. A refund that only one of them has is a discrepancy of its own. */
     private static boolean isPaidBack(StatementRow row, RowMatcher.Context known) {
+        return known.related().parts().isUndone() || remainingMinor(row, known) <= 0;
+    }
+
+    /** By the ledger or by the statements. A refund that only one of them has is a discrepancy of its own. */
+    static long refundedMinor(StatementRow row, RowMatcher.Context known) {
+        return Math.max(known.related().refundedMinor(), known.link().bookedRefundsIn(row.currency()));
+    }
+
+    /** What is left of the row's payment after its refunds. */
+    static long remainingMinor(StatementRow row, RowMatcher.Context known) {
         RelatedMovements.Parts parts = known.related().parts();
-        long paid = Math.max(parts.capturedMinor(), row.grossMinor() - parts.notCapturedMinor());
-        return parts.isUndone()
-                || Math.max(known.related().refundedMinor(), known.link().bookedRefundsIn(row.currency())) >= paid;
+        return Math.max(parts.capturedMinor(), row.grossMinor() - parts.notCapturedMinor()) - refundedMinor(row, known);
     }
 
     /** Whether the rest of the total was paid after the last day of the order's list. */
@@ -104,7 +111,10 @@ final class OrderMatcher {
             return Optional.empty();
         }
         if (paid < wanted && !due.get().isOver(now)) {
-            return Optional.of(new MatchResult.SplitIncomplete(local, wanted, paid));
+            // Nothing more will come for an order that the shop calls paid, and OrderCheck reports what it lacks.
+            boolean awaitsRest =
+                    order.state() == ShopOrder.State.OPEN || due.get().until().isPresent();
+            return local.filter(_ -> awaitsRest).map(_ -> new MatchResult.SplitIncomplete(local, wanted, paid));
         }
         return local.map(task ->
                 paid < wanted ? new MatchResult.AmountShort(task, wanted) : new MatchResult.AmountOver(task, wanted));

@@ -164,12 +164,17 @@ final class ReconciliationRun {
         List<RowResult> results = new ArrayList<>();
         for (BatchMatcher.Match found : load(disagreeing).match(now)) {
             BatchMatcher.Match match = found.withOpening(openedAt);
-            if (!match.result().code().equals(match.stored().result())) {
+            // A partial refund leaves the result as it is, but changes what its discrepancy says.
+            if (!match.result().code().equals(match.stored().result())
+                    || OrderMatcher.refundedMinor(match.row(), match.known()) > 0) {
                 results.add(conclude(match, new RowRecovery.Outcome(match.result(), Optional.empty())));
             }
         }
         store.saveResults(results);
-        return results.stream().map(result -> result.stored().day()).toList();
+        return results.stream()
+                .filter(RowResult::isChanged)
+                .map(result -> result.stored().day())
+                .toList();
     }
 
     /** Webhooks are booked after their acknowledgement. One that has just arrived gets a moment, so that its row finds it. */
@@ -322,7 +327,7 @@ final class ReconciliationRun {
         boolean isFollowed = result instanceof MatchResult.RefundUnderWay && outcome.isInconclusive();
         if (!isFollowed && (result.action() == MatchResult.Action.HOLD || result.action() == MatchResult.Action.ASK)) {
             tracker.open(new Findings(source, day)
-                    .of(row, result, outcome.why(), recovery.isDeliverable(row, result, match.known())));
+                    .of(row, match.known(), result, outcome.why(), recovery.isDeliverable(row, result, match.known())));
         }
         tracker.settle(row, result, day);
         Optional<LocalPayment> listed = match.listed();

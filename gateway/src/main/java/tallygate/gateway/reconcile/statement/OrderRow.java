@@ -1,8 +1,10 @@
 package tallygate.gateway.reconcile.statement;
 
 import java.math.BigDecimal;
+import java.math.RoundingMode;
 import java.time.Instant;
 import java.util.Optional;
+import tallygate.gateway.discrepancy.Sentence;
 
 /**
  * A row of the shop's order list.
@@ -19,6 +21,14 @@ public record OrderRow(
         Optional<Instant> time) {
     /** A positive total in the currency of whichever payment it is compared with. */
     public record Total(BigDecimal amount, boolean isMinor) {
+        public Sentence sentence() {
+            int decimals = Math.max(2, amount.stripTrailingZeros().scale());
+            return isMinor
+                    ? Sentence.of("text.minor-units", amount.longValue())
+                    : Sentence.verbatim(
+                            amount.setScale(decimals, RoundingMode.UNNECESSARY).toPlainString());
+        }
+
         public long minorIn(String currency) {
             return Math.max(1, isMinor ? amount.longValue() : Amounts.minor(amount, currency));
         }

@@ -18,6 +18,7 @@ import tallygate.gateway.audit.Actor;
 import tallygate.gateway.discrepancy.DiscrepancyQuery;
 import tallygate.gateway.reconcile.Account;
 import tallygate.gateway.reconcile.FundStore;
+import tallygate.gateway.reconcile.Progress;
 import tallygate.gateway.reconcile.SampleAccounts;
 import tallygate.gateway.reconcile.books.Journal;
 import tallygate.gateway.reconcile.books.PeriodReport;
@@ -90,6 +91,61 @@ class FundCheckTest extends ReconcileRig {
         assertThat(settled.lines().values())
                 .map(amount -> amount.orElseThrow().toPlainString())
                 .containsExactly("1000.00", "88.00", "0.00", "0.00", "-0.06", "0.00", "87.94", "-1000.00", "87.94");
+    }
+
+    @Test
+    void namesTheMissingFundBillsUntilTheBalanceCanBeChecked() throws Exception {
+        Period days = new Period(DAY.minusDays(1), DAY.plusDays(3));
+        onePaid();
+        importStatement(DAY.plusDays(1), List.of(paid("2026-05-03", "420002", "PG-2")), ONE_PAID);
+        assertThat(reconciled(days).balance().sentence().english()).contains("Import the fund bills");
+
+        fund(DAY, List.of(PAID, FEE), "2", "1", "88.00", "1", "0.06");
+        Settled partial = reconciled(days);
+        assertThat(partial.lines().get("payouts")).isEmpty();
+        assertThat(partial.balance().sentence().english())
+                .contains("Import the complete fund bill of 2026-05-03.", "2026-05-01; 2026-05-04 to 2026-05-05");
+
+        Path last = Files.writeString(
+                folder.resolve("last.csv"),
+                StatementFixtures.wechatFund(
+                        List.of(
+                                StatementFixtures.wechatMoved(
+                                        "2026-05-03 09:12:45", "420002", "F3", "交易", "收入", "88.00 1175.94"),
+                                StatementFixtures.wechatMoved(
+                                        "2026-05-03 09:12:45", "420002", "F4", "扣除交易手续费", "支出", "0.06 1175.88")),
+                        "2",
+                        "1",
+                        "88.00",
+                        "1",
+                        "0.06"));
+        Account account = account(Account.RecoveryMode.NEVER);
+        importer()
+                .importFile(
+                        account,
+                        new StatementImport.Request(last, Optional.empty(), "", "test", "last.csv", false),
+                        false);
+        assertThat(reconciled(days).balance().sentence().english())
+                .contains("whole period")
+                .doesNotContain("2026-05-03");
+
+        importer()
+                .importFile(
+                        account,
+                        new StatementImport.Request(last, Optional.of(days), "", "test", "last.csv", false),
+                        false);
+        Settled whole = reconciled(days);
+        assertThat(whole.balance().status().code()).isEqualTo("agrees");
+        assertThat(whole.lines().get("payouts").orElseThrow()).isZero();
+    }
+
+    private Settled reconciled(Period days) throws Exception {
+        Account account = account(Account.RecoveryMode.NEVER);
+        reconciliation().run(account, days, false, Progress.NONE);
+        return new PeriodReports(rig().stores().reconciliation(), rig().stores().ledger())
+                .refresh(account, days)
+                .settled()
+                .getFirst();
     }
 
     @Test
