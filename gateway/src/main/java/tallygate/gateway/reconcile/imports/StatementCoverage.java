@@ -23,7 +23,7 @@ import tallygate.gateway.reconcile.statement.StatementRow;
  * @param isSingleDay the user named one day, and all rows count for it
  * @param fileDays the days that the file itself names
  * @param rowDays the statement days of its rows
- * @param range the time that selected its rows, if its name gives a period and a zone
+ * @param exportWindow the start and end of the export, if the file name gives a period and a time zone
  */
 record StatementCoverage(
         Account account,
@@ -31,7 +31,7 @@ record StatementCoverage(
         boolean isSingleDay,
         FileDays fileDays,
         SortedSet<LocalDate> rowDays,
-        Optional<StatementFormat.Day> range) {
+        Optional<StatementFormat.Day> exportWindow) {
 
     static StatementCoverage of(
             Account account,
@@ -40,27 +40,20 @@ record StatementCoverage(
             SortedSet<LocalDate> rowDays,
             LocalDate today)
             throws BadStatementException {
-        Optional<Period> requested = request.period();
         FileName name = new FileName(request.name());
-        Optional<Period> named = name.period(rowDays);
         Set<Contents> contents = name.contents(read.contents());
-        FileDays fileDays =
-                new FileDays(read.stated().or(() -> named.filter(_ -> requested.isEmpty())), read.rows(), contents);
-        Period period = requested
-                .or(fileDays::stated)
-                .or(() -> rowDays.isEmpty() ? read.rows() : Optional.of(new Period(rowDays.first(), rowDays.last())))
-                .or(() -> Optional.of(Period.of(today)).filter(_ -> contents.contains(Contents.ORDERS)))
-                .orElseThrow(() -> new BadStatementException(Sentence.of("file.no-period")));
-        boolean isOfDays = contents.contains(Contents.ACTIVITY)
-                || (contents.contains(Contents.PAYOUT_ROWS) && account.format().isDatedByPayout());
-        Optional<StatementFormat.Day> range =
-                named.flatMap(days -> name.zone().map(zone -> account.format().days(days, zone)));
-        if (contents.contains(Contents.BALANCES) && range.isPresent() && !range.equals(named.map(account::days))) {
-            throw new BadStatementException(
-                    Sentence.of("file.summary-zone", name.zone().orElseThrow(), account.zoneName()));
-        }
-        StatementCoverage coverage = new StatementCoverage(
-                account, period, isOfDays && requested.filter(Period::isOneDay).isPresent(), fileDays, rowDays, range);
+        Optional<Period> requested = request.period();
+        Optional<Period> inName = name.period(rowDays);
+
+        // The user can overrule the file's name, but not what the file itself states.
+        Optional<Period> stated =
+                requested.isPresent() ? read.stated() : read.stated().or(() -> inName);
+        FileDays fileDays = new FileDays(stated, read.rows(), contents);
+        Period period = requested.isPresent() ? requested.get() : ownPeriod(fileDays, rowDays, today);
+        boolean isSingleDay = requested.isPresent() && period.isOneDay() && canBeDailyStatement(account, contents);
+
+        var coverage = new StatementCoverage(
+                account, period, isSingleDay, fileDays, rowDays, exportWindow(account, name, inName, contents));
         if (coverage.span().isTooLong()) {
             throw new BadStatementException(
                     Sentence.of("file.long-period", coverage.span().sentence()));
@@ -68,9 +61,53 @@ record StatementCoverage(
         return coverage;
     }
 
-    /** Whether time selected the upload's rows. */
+    /** The period of an upload for which the user named none. */
+    private static Period ownPeriod(FileDays file, SortedSet<LocalDate> rowDays, LocalDate today)
+            throws BadStatementException {
+        if (file.stated().isPresent()) {
+            return file.stated().get();
+        }
+        if (!rowDays.isEmpty()) {
+            return new Period(rowDays.first(), rowDays.last());
+        }
+        if (file.rows().isPresent()) {
+            return file.rows().get();
+        }
+        if (file.contents().contains(Contents.ORDERS)) {
+            return Period.of(today);
+        }
+        throw new BadStatementException(Sentence.of("file.no-period"));
+    }
+
+    /** A day's statement lists its activity or, at some providers, the rows of its payout. */
+    private static boolean canBeDailyStatement(Account account, Set<Contents> contents) {
+        return contents.contains(Contents.ACTIVITY)
+                || (contents.contains(Contents.PAYOUT_ROWS) && account.format().isDatedByPayout());
+    }
+
+    /** @throws BadStatementException if the file has balances, and its days begin at another time than the account's */
+    private static Optional<StatementFormat.Day> exportWindow(
+            Account account, FileName name, Optional<Period> inName, Set<Contents> contents)
+            throws BadStatementException {
+        if (inName.isEmpty() || name.zone().isEmpty()) {
+            return Optional.empty();
+        }
+        var zone = name.zone().orElseThrow();
+        StatementFormat.Day window = account.format().days(inName.get(), zone);
+        if (contents.contains(Contents.BALANCES) && !window.equals(account.days(inName.get()))) {
+            throw new BadStatementException(Sentence.of("file.summary-zone", zone, account.zoneName()));
+        }
+        return Optional.of(window);
+    }
+
+    /** Whether the upload lists all activity between two times, unlike the report of a payout. */
     boolean isByTime() {
         return fileDays.contents().contains(Contents.ACTIVITY);
+    }
+
+    /** Whether the upload has the rows of a payout, which all count for the day that the user named. */
+    private boolean isPayoutOfDay() {
+        return isSingleDay && !isByTime();
     }
 
     /** The period and any other days that have rows. */
@@ -95,7 +132,7 @@ record StatementCoverage(
      * of a payout batch move together, if the batch's dates include the day.
      */
     boolean belongsTo(LocalDate day, StatementRow row) {
-        return isSingleDay && !isByTime()
+        return isPayoutOfDay()
                 ? rowsReach(day, 0)
                 : account.dayOf(row.occurredAt()).equals(day);
     }
@@ -107,25 +144,33 @@ record StatementCoverage(
      */
     boolean covers(StatementStore.StoredFile part, Instant now) {
         LocalDate day = part.day();
-        StatementFormat.Day time = account.day(day);
-        // Payouts are final, but an export made during its day lacks the rest of it.
-        boolean isWhole = isByTime()
-                ? !now.isBefore(time.to())
-                        && range.map(shown -> !time.from().isBefore(shown.from())
-                                        && !time.to().isAfter(shown.to()))
-                                .orElse(true)
-                : isSingleDay;
-        if (!period.contains(day) || !isWhole) {
+        boolean isFinal = isPayoutOfDay() || (isByTime() && wasExportedInFull(day, now));
+        if (!period.contains(day) || !isFinal) {
             return false;
         }
         if (fileDays.stated().isPresent()) {
             return fileDays.stated().get().contains(day);
         }
-        if (!isSingleDay || fileDays.rows().isEmpty() || rowsReach(day, 0)) {
+        return !isSingleDay || rowsFitNamedDay(part);
+    }
+
+    /** An export lacks part of a day that has not ended, or that its time zone cuts off. */
+    private boolean wasExportedInFull(LocalDate day, Instant now) {
+        StatementFormat.Day wanted = account.day(day);
+        StatementFormat.Day exported = exportWindow.orElse(wanted);
+        boolean hasEnded = !now.isBefore(wanted.to());
+        return hasEnded
+                && !wanted.from().isBefore(exported.from())
+                && !wanted.to().isAfter(exported.to());
+    }
+
+    /** Guards against a file that the user uploaded under the wrong day. */
+    private boolean rowsFitNamedDay(StatementStore.StoredFile part) {
+        if (fileDays.rows().isEmpty() || rowsReach(part.day(), 0)) {
             return true;
         }
         // Some providers date a statement after its last row. If no row is new, it is an earlier day's file again.
-        return part.rowsNew() > 0 && rowsReach(day, account.format().daysLate());
+        return part.rowsNew() > 0 && rowsReach(part.day(), account.format().daysLate());
     }
 
     /** Whether the day lies between the first row and the last, or at most so many days after the last. */

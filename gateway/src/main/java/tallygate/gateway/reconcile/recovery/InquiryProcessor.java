@@ -3,12 +3,10 @@ package tallygate.gateway.reconcile.recovery;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import tallygate.callback.PaymentEvent;
@@ -18,14 +16,10 @@ import tallygate.callback.provider.StateQuery.Standing;
 import tallygate.gateway.discrepancy.DiscrepancyFinding;
 import tallygate.gateway.discrepancy.DiscrepancyKind;
 import tallygate.gateway.discrepancy.DiscrepancyStore;
-import tallygate.gateway.discrepancy.Sentence;
-import tallygate.gateway.reconcile.Account;
-import tallygate.gateway.reconcile.LocalPayment;
 import tallygate.gateway.reconcile.StatementStore;
 import tallygate.gateway.reconcile.recovery.InquiryStore.Leased;
 import tallygate.gateway.reconcile.recovery.InquiryStore.Outcome;
 import tallygate.gateway.task.AccountOpenings;
-import tallygate.gateway.task.OpeningFacts;
 
 /**
  * Queries providers about payments of unknown outcome. The schedule is stored, so any node can continue it. A definite
@@ -118,6 +112,7 @@ public record InquiryProcessor(
     }
 
     private void handleStatus(Leased leased, Standing standing, List<PaymentEvent> events, PaymentHistory history) {
+        var queried = new QueriedEventRecovery(stores, recovery, providerClients);
         Inquiry inquiry = leased.inquiry();
         switch (standing) {
             case PAID, PAID_THEN_REFUNDED -> {
@@ -130,7 +125,7 @@ public record InquiryProcessor(
                     retryLater(leased, code(standing), "the provider does not report the refund as completed");
                     return;
                 }
-                int recovered = recover(
+                int recovered = queried.recover(
                         inquiry, events.stream().map(history::afterFailures).toList());
                 answered(leased, code(standing), recovered + " recovered");
                 if (inquiry.reason() == Inquiry.Reason.CALLBACK_MISSING && recovered > 0) {
@@ -145,7 +140,7 @@ public record InquiryProcessor(
                     }
                     case CALLBACK_MISSING -> contradict(leased, "that it ended unpaid");
                     case UNFINISHED, HELD -> {
-                        recoverFailure(inquiry, events, history);
+                        queried.recoverFailure(inquiry, events, history);
                         answered(leased, code(standing), "the payment has ended unpaid");
                     }
                 }
@@ -170,45 +165,6 @@ public record InquiryProcessor(
         }
     }
 
-    private void recoverFailure(Inquiry inquiry, List<PaymentEvent> events, PaymentHistory history) {
-        if (events.stream().anyMatch(event -> event.effect().isPresent())) {
-            recover(inquiry, events);
-            return;
-        }
-        Optional<Account.Target> target = providerClients.target(inquiry.endpoint());
-        if (target.isEmpty() || history.hasFailure(events)) {
-            return;
-        }
-        // Where there is an event list, the gap check forwards or reports the lost webhook.
-        if (target.get().routing().forwardsOriginals()
-                && providerClients.events(inquiry.endpoint()).isEmpty()) {
-            reportLostFailure(inquiry);
-        }
-        for (PaymentEvent event : withOpeningFacts(inquiry, target.get(), events)) {
-            recovery.recoverState(inquiry.source(), target.get(), event);
-        }
-    }
-
-    private void reportLostFailure(Inquiry inquiry) {
-        Sentence why = Sentence.of(
-                "webhook.failure-missing", inquiry.order().isEmpty() ? inquiry.transaction() : inquiry.order());
-        stores.discrepancies()
-                .open(new DiscrepancyFinding(
-                        DiscrepancyKind.WEBHOOK_MISSING.code(),
-                        inquiry.source(),
-                        inquiry.reference(),
-                        "inquiry: " + inquiry.reason().code(),
-                        OptionalLong.empty(),
-                        inquiry.order(),
-                        OptionalLong.empty(),
-                        OptionalLong.empty(),
-                        "",
-                        why.english(),
-                        Optional.empty(),
-                        why,
-                        DiscrepancyFinding.Delivery.UNAVAILABLE));
-    }
-
     /** The provider's amount for this effect, if it differs from the expected one. */
     private static Optional<String> otherAmount(Inquiry inquiry, List<PaymentEvent> events) {
         return events.stream()
@@ -220,46 +176,6 @@ public record InquiryProcessor(
                                 || !inquiry.currency().equals(event.currency())))
                 .map(event -> event.amountMinor().getAsLong() + " " + event.currency())
                 .findFirst();
-    }
-
-    private int recover(Inquiry inquiry, List<PaymentEvent> events) {
-        Optional<Account.Target> target = providerClients.target(inquiry.endpoint());
-        Map<String, LocalPayment> booked = stores.tasks()
-                .byEffects(
-                        inquiry.source(),
-                        events.stream()
-                                .flatMap(event -> event.effect().stream())
-                                .map(PaymentEvent.Effect::key)
-                                .collect(Collectors.toSet()));
-        int fresh = 0;
-        for (PaymentEvent event :
-                target.map(to -> withOpeningFacts(inquiry, to, events)).orElse(List.of())) {
-            boolean exists = event.effect()
-                    .map(effect -> booked.containsKey(effect.key())
-                            || stores.tasks().isIgnored(inquiry.source(), effect.key()))
-                    .orElse(false);
-            if (!exists
-                    && recovery.recover(inquiry.source(), target.get(), event, "query")
-                            instanceof Recovery.Result.Fresh(var task)
-                    && !OpeningFacts.isOpeningFact(event.eventId())) {
-                fresh++;
-                log.warn(
-                        "task={} account={} eventId={} reason={} recovered by a provider query",
-                        task,
-                        inquiry.source(),
-                        event.eventId(),
-                        inquiry.reason().code());
-            }
-        }
-        return fresh;
-    }
-
-    /** The movement that the inquiry is about was announced, by a notification or a statement. */
-    private List<PaymentEvent> withOpeningFacts(Inquiry inquiry, Account.Target target, List<PaymentEvent> events) {
-        return OpeningFacts.mark(
-                events,
-                stores.openings().openedAt(inquiry.source(), target.routing()),
-                event -> events.size() == 1 || inquiry.isAbout(event));
     }
 
     private void answered(Leased leased, String response, String detail) {

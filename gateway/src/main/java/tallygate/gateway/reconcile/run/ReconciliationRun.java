@@ -15,7 +15,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Gatherers;
@@ -24,7 +23,6 @@ import org.jspecify.annotations.Nullable;
 import tallygate.callback.EffectKind;
 import tallygate.gateway.discrepancy.Sentence;
 import tallygate.gateway.ledger.EffectKey;
-import tallygate.gateway.ledger.Money;
 import tallygate.gateway.reconcile.Account;
 import tallygate.gateway.reconcile.CompletenessCertificate;
 import tallygate.gateway.reconcile.DayTotals;
@@ -34,27 +32,20 @@ import tallygate.gateway.reconcile.Progress;
 import tallygate.gateway.reconcile.StatementStore;
 import tallygate.gateway.reconcile.StatementStore.RowResult;
 import tallygate.gateway.reconcile.StatementStore.StoredFile;
-import tallygate.gateway.reconcile.StatementStore.UnlistedPayment;
 import tallygate.gateway.reconcile.StoredStatementRow;
-import tallygate.gateway.reconcile.recovery.Inquiry;
 import tallygate.gateway.reconcile.recovery.SkippedMoney;
 import tallygate.gateway.reconcile.recovery.SkippedStore;
 import tallygate.gateway.reconcile.statement.Period;
-import tallygate.gateway.reconcile.statement.RowKind;
 import tallygate.gateway.reconcile.statement.StatementRow;
 import tallygate.gateway.task.TaskId;
 
 /**
  * One run over a period. Every day's rows are matched before anything is recovered or reported missing, because a movement can be
  * listed on another day than its callback's, or under another id.
- *
- * <p>A booking that no statement lists waits in the <em>pool</em> for later statements. It is reported as missing once the
- * account's {@code pool-bills} statements have passed without it.
  */
 final class ReconciliationRun {
     private static final int CHUNK = 256;
     private static final int PAGES_AHEAD = 2;
-    private static final int POOL_MAX = 10_000;
     private static final Duration RECENT = Duration.ofSeconds(10);
     private static final Duration POLL = Duration.ofMillis(100);
     private static final int POLLS_MAX = 20;
@@ -71,6 +62,7 @@ final class ReconciliationRun {
     private final Reconciliation.Listener listener;
     private final Instant now;
     private final DiscrepancyTracker tracker;
+    private final BookingPool pool;
     private final Instant openedAt;
     private final Optional<SkippedStore.Interval> skipped;
     private final SkippedMoney skippedMoney;
@@ -80,9 +72,6 @@ final class ReconciliationRun {
     private final Set<StoredStatementRow> pagesWithMissing = new LinkedHashSet<>();
 
     private final Set<LocalDate> fullyRead = new HashSet<>();
-    private final Map<LocalDate, Long> unlisted = new HashMap<>();
-    private final Map<LocalDate, List<DayTotals.Booked>> unlistedSums = new HashMap<>();
-    private final Map<LocalDate, Long> pooled = new HashMap<>();
     private @Nullable UnlistedAmounts unlistedAmounts;
     /** Whether any row has matched by its effect key, which shows that statements and webhooks use the same ids. */
     private boolean idsAgree;
@@ -100,6 +89,7 @@ final class ReconciliationRun {
         this.now = owner.providerClients().tools().clock().instant();
         this.tracker = new DiscrepancyTracker(
                 stores.discrepancies(), account, stores.reports().accepted(source));
+        this.pool = new BookingPool(store, account, tracker);
         this.openedAt = stores.openings()
                 .openedAt(source, account.endpoints().getFirst().routing());
         this.skipped = stores.openings()
@@ -129,7 +119,7 @@ final class ReconciliationRun {
     /** Returns the days to certify: those of the period, and the certified days outside it that this run has changed. */
     private SortedSet<LocalDate> reportDifferences() throws InterruptedException {
         fullyRead.forEach(tracker::settleVanished);
-        SortedSet<LocalDate> days = unpoolCorrected();
+        SortedSet<LocalDate> days = pool.removeCorrected();
         tracker.ordersWith(OrderMatcher.RESULTS)
                 .gather(Gatherers.windowFixed(CHUNK))
                 .forEach(orders -> days.addAll(rematchOrders(orders)));
@@ -137,10 +127,10 @@ final class ReconciliationRun {
             checkInterrupt();
             tracker.settleUnsupported(day, store.files(source, day));
             new FundCheck(stores, account, day, tracker, code -> count(day, code)).run();
-            pool(day);
+            pool.add(day, this::notListedElsewhere);
         }
         days.addAll(store.removeMatchedFromPool(source));
-        reportMisses();
+        pool.reportMisses(period, listener, this::count);
         new Payouts(stores, account).check(period, tracker);
         new Balances(stores, account, period).check(source, tracker);
         new OrderCheck(stores, account, tracker).run(period, openedAt);
@@ -151,7 +141,7 @@ final class ReconciliationRun {
         days.addAll(tracker.changedDays());
         days.removeIf(day -> store.certificates(day).stream()
                 .noneMatch(certificate -> certificate.source().equals(source)));
-        days.stream().filter(day -> !period.contains(day)).forEach(this::pool);
+        days.stream().filter(day -> !period.contains(day)).forEach(day -> pool.add(day, this::notListedElsewhere));
         days.addAll(period.days());
         stores.reports().dateDiscrepancies(source, account::dayOf);
         return days;
@@ -343,40 +333,6 @@ final class ReconciliationRun {
                 listed.flatMap(LocalPayment::occurredAt).map(account::dayOf).filter(booked -> !booked.equals(day)));
     }
 
-    /** Ends the wait for the pooled bookings that the ledger has corrected, and returns their days. */
-    private SortedSet<LocalDate> unpoolCorrected() {
-        Map<String, LocalDate> removed = store.removeCorrectedFromPool(source, POOL_MAX);
-        removed.forEach((effect, day) ->
-                tracker.settle(effect, kind -> kind.endsWith("-miss"), "corrected in the ledger", day));
-        return new TreeSet<>(removed.values());
-    }
-
-    /** Sums the day's bookings that no statement lists, and adds them to the pool if the day has a statement. */
-    private void pool(LocalDate day) {
-        boolean hasStatement = store.files(source, day).stream().anyMatch(StoredFile::isStatementOfDay);
-        store.unlisted(source, account.day(day), batch -> {
-            List<LocalPayment> rest = batch;
-            if (hasStatement) {
-                rest = notListedElsewhere(rest);
-                store.addToPool(source, day, rest);
-                rest = rest.stream()
-                        .filter(local -> !tracker.isAccepted(miss(local, 0).code(), local.effect()))
-                        .toList();
-                unlisted.merge(day, (long) rest.size(), Long::sum);
-            }
-            sumUnlisted(day, rest.stream().filter(LocalPayment::collects), RowKind.PAY);
-            sumUnlisted(day, rest.stream().filter(local -> local.is(EffectKind.REFUNDED)), RowKind.REFUND);
-        });
-    }
-
-    private void sumUnlisted(LocalDate day, Stream<LocalPayment> bookings, RowKind kind) {
-        bookings.flatMap(local -> local.delivered().stream())
-                .collect(Collectors.groupingBy(Money::currency, Collectors.summingLong(Money::minor)))
-                .forEach((currency, sum) -> unlistedSums
-                        .computeIfAbsent(day, _ -> new ArrayList<>())
-                        .add(new DayTotals.Booked(kind, currency, sum)));
-    }
-
     /** Matches the rows of other days that name these tasks and have not been run, and returns the tasks that are left. */
     private List<LocalPayment> notListedElsewhere(List<LocalPayment> tasks) {
         Set<String> ids = new LinkedHashSet<>();
@@ -408,37 +364,12 @@ final class ReconciliationRun {
         return tasks.stream().filter(task -> rest.contains(task.id())).toList();
     }
 
-    private static MatchResult miss(LocalPayment local, int statementCount) {
-        return local.collects() ? new MatchResult.BankMiss(statementCount) : new MatchResult.RefundMiss(statementCount);
-    }
-
-    private void reportMisses() {
-        for (UnlistedPayment one : store.pooled(source, POOL_MAX)) {
-            LocalDate reportDay = period.contains(one.day()) ? one.day() : period.last();
-            pooled.merge(reportDay, 1L, Long::sum);
-            if (one.statementCount() < account.rules().poolBills()) {
-                count(reportDay, new MatchResult.InPool().code());
-                continue;
-            }
-            MatchResult miss = miss(one.local(), one.statementCount());
-            tracker.open(new Findings(source, one.day()).unlisted(one, miss));
-            if (tracker.isAccepted(miss.code(), one.local().effect())) {
-                continue;
-            }
-            count(reportDay, miss.code());
-            boolean hasEndpoint = !one.local().endpoint().isEmpty();
-            if (hasEndpoint && (one.local().collects() || one.local().is(EffectKind.REFUNDED))) {
-                listener.scheduleInquiry(Inquiry.notBooked(source, one.local()));
-            }
-        }
-    }
-
     private List<CompletenessCertificate> certify(LocalDate day) {
         DayTotals totals = store.dayTotals(source, day, account.day(day));
         var facts = new CompletenessCertificate.Outstanding(
                 !now.isBefore(account.day(day).to()),
-                unlisted.getOrDefault(day, 0L),
-                unlistedSums.getOrDefault(day, List.of()),
+                pool.unlisted(day),
+                pool.unlistedSums(day),
                 stores.reports().openDiscrepancies(source, Period.of(day)).getOrDefault(day, 0L)
                         + tracker.notOpened(day::equals));
         List<CompletenessCertificate> certificates = account.endpoints().stream()
@@ -468,7 +399,7 @@ final class ReconciliationRun {
                 dryRun,
                 rows,
                 rows.getOrDefault("recovered", 0L),
-                pooled.getOrDefault(day, 0L),
+                pool.size(day),
                 tracker.opened(reported),
                 tracker.notOpened(reported),
                 certificates);

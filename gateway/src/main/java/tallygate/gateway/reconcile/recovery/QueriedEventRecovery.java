@@ -1,0 +1,111 @@
+package tallygate.gateway.reconcile.recovery;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import tallygate.callback.PaymentEvent;
+import tallygate.gateway.discrepancy.DiscrepancyFinding;
+import tallygate.gateway.discrepancy.DiscrepancyKind;
+import tallygate.gateway.discrepancy.Sentence;
+import tallygate.gateway.reconcile.Account;
+import tallygate.gateway.reconcile.LocalPayment;
+import tallygate.gateway.task.OpeningFacts;
+
+/** Stores the events that a provider's response to an inquiry has and no webhook brought. */
+final class QueriedEventRecovery {
+    private static final Logger log = LoggerFactory.getLogger(QueriedEventRecovery.class);
+
+    private final InquiryProcessor.Stores stores;
+    private final Recovery recovery;
+    private final ProviderClients providerClients;
+
+    QueriedEventRecovery(InquiryProcessor.Stores stores, Recovery recovery, ProviderClients providerClients) {
+        this.stores = stores;
+        this.recovery = recovery;
+        this.providerClients = providerClients;
+    }
+
+    /** Returns how many of the events were new. */
+    int recover(Inquiry inquiry, List<PaymentEvent> events) {
+        Optional<Account.Target> target = providerClients.target(inquiry.endpoint());
+        Map<String, LocalPayment> booked = stores.tasks()
+                .byEffects(
+                        inquiry.source(),
+                        events.stream()
+                                .flatMap(event -> event.effect().stream())
+                                .map(PaymentEvent.Effect::key)
+                                .collect(Collectors.toSet()));
+        int fresh = 0;
+        for (PaymentEvent event :
+                target.map(to -> withOpeningFacts(inquiry, to, events)).orElse(List.of())) {
+            boolean exists = event.effect()
+                    .map(effect -> booked.containsKey(effect.key())
+                            || stores.tasks().isIgnored(inquiry.source(), effect.key()))
+                    .orElse(false);
+            if (!exists
+                    && recovery.recover(inquiry.source(), target.get(), event, "query")
+                            instanceof Recovery.Result.Fresh(var task)
+                    && !OpeningFacts.isOpeningFact(event.eventId())) {
+                fresh++;
+                log.warn(
+                        "task={} account={} eventId={} reason={} recovered by a provider query",
+                        task,
+                        inquiry.source(),
+                        event.eventId(),
+                        inquiry.reason().code());
+            }
+        }
+        return fresh;
+    }
+
+    /** The movement that the inquiry is about was announced, by a notification or a statement. */
+    private List<PaymentEvent> withOpeningFacts(Inquiry inquiry, Account.Target target, List<PaymentEvent> events) {
+        return OpeningFacts.mark(
+                events,
+                stores.openings().openedAt(inquiry.source(), target.routing()),
+                event -> events.size() == 1 || inquiry.isAbout(event));
+    }
+
+    void recoverFailure(Inquiry inquiry, List<PaymentEvent> events, PaymentHistory history) {
+        if (events.stream().anyMatch(event -> event.effect().isPresent())) {
+            recover(inquiry, events);
+            return;
+        }
+        Optional<Account.Target> target = providerClients.target(inquiry.endpoint());
+        if (target.isEmpty() || history.hasFailure(events)) {
+            return;
+        }
+        // Where there is an event list, the gap check forwards or reports the lost webhook.
+        if (target.get().routing().forwardsOriginals()
+                && providerClients.events(inquiry.endpoint()).isEmpty()) {
+            reportLostFailure(inquiry);
+        }
+        for (PaymentEvent event : withOpeningFacts(inquiry, target.get(), events)) {
+            recovery.recoverState(inquiry.source(), target.get(), event);
+        }
+    }
+
+    private void reportLostFailure(Inquiry inquiry) {
+        Sentence why = Sentence.of(
+                "webhook.failure-missing", inquiry.order().isEmpty() ? inquiry.transaction() : inquiry.order());
+        stores.discrepancies()
+                .open(new DiscrepancyFinding(
+                        DiscrepancyKind.WEBHOOK_MISSING.code(),
+                        inquiry.source(),
+                        inquiry.reference(),
+                        "inquiry: " + inquiry.reason().code(),
+                        OptionalLong.empty(),
+                        inquiry.order(),
+                        OptionalLong.empty(),
+                        OptionalLong.empty(),
+                        "",
+                        why.english(),
+                        Optional.empty(),
+                        why,
+                        DiscrepancyFinding.Delivery.UNAVAILABLE));
+    }
+}
