@@ -95,7 +95,7 @@ public record ReportSheets(PeriodReports reports, Language language) {
                                 orEmpty(row.finding().day()),
                                 row.finding().bizId(),
                                 signed(row.finding().oursMinor(), row.finding()),
-                                signed(row.finding().theirsMinor(), row.finding()),
+                                theirs(row.finding()),
                                 row.finding().currency(),
                                 row.resolvedBy(),
                                 orEmpty(row.resolvedAt().map(time -> local(time, account))),
@@ -306,7 +306,7 @@ public record ReportSheets(PeriodReports reports, Language language) {
                             finding.bizId(),
                             finding.kind(),
                             signed(finding.oursMinor(), finding),
-                            signed(finding.theirsMinor(), finding),
+                            theirs(finding),
                             finding.currency(),
                             finding.sentence().in(language),
                             finding.reference(),
@@ -316,6 +316,10 @@ public record ReportSheets(PeriodReports reports, Language language) {
                             group(finding));
                 });
     }
+
+private Object theirs(DiscrepancyFinding finding) {
+return finding.totalWithoutCurrency().<Object>map(total -> total.in(language)).orElseGet(() -> signed(finding.theirsMinor(), finding));
+}
 
     private static Object signed(OptionalLong minor, DiscrepancyFinding finding) {
         int sign = EffectKey.parse(finding.reference()).sign() < 0 ? -1 : 1;

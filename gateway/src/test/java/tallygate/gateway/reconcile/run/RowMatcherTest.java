@@ -235,7 +235,7 @@ class RowMatcherTest {
                 .doesNotContain(MatchResult.Action.NOTE, MatchResult.Action.WAIT);
         Findings findings = new Findings("shop", LocalDate.EPOCH);
         assertThat(held)
-                .extracting(result -> findings.of(paid(100), result, Optional.empty(), false)
+                .extracting(result -> findings.of(paid(100), known(NOTHING), result, Optional.empty(), false)
                         .sentence()
                         .in(Language.CHINESE))
                 .doesNotHaveDuplicates();
