@@ -189,7 +189,9 @@ class OrderListFlowTest {
         run(0);
         assertThat(openField("detail")).contains(shown);
         accept();
-        assertThat(gateway.get("/books/shop?from=" + first).body()).contains(shown);
+        assertThat(gateway.get("/api/v1/books/shop/export?format=csv&sheet=accepted&from=" + first)
+                        .body())
+                .contains("," + shown + ",");
     }
 
     private String openField(String name) {

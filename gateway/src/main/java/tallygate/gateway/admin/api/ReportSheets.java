@@ -317,9 +317,11 @@ public record ReportSheets(PeriodReports reports, Language language) {
                 });
     }
 
-private Object theirs(DiscrepancyFinding finding) {
-return finding.totalWithoutCurrency().<Object>map(total -> total.in(language)).orElseGet(() -> signed(finding.theirsMinor(), finding));
-}
+    private Object theirs(DiscrepancyFinding finding) {
+        return finding.totalWithoutCurrency()
+                .<Object>map(total -> total.in(language))
+                .orElseGet(() -> signed(finding.theirsMinor(), finding));
+    }
 
     private static Object signed(OptionalLong minor, DiscrepancyFinding finding) {
         int sign = EffectKey.parse(finding.reference()).sign() < 0 ? -1 : 1;

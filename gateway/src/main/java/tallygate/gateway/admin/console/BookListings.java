@@ -106,7 +106,10 @@ public record BookListings(PageContext context, Messages text) {
                                     Cell.of(subject(finding), DiscrepancyKinds.of(context, finding.kind())),
                                     Cell.of(finding.day().orElseThrow().toString()),
                                     Cell.of(
-                                            ours.isEmpty() && theirs.isEmpty() ? finding.totalWithoutCurrency().map(this::say).orElse("–")
+                                            ours.isEmpty() && theirs.isEmpty()
+                                                    ? finding.totalWithoutCurrency()
+                                                            .map(this::say)
+                                                            .orElse("–")
                                                     : context.money(
                                                             Math.abs(theirs.orElse(0) - ours.orElse(0)),
                                                             finding.currency())),

@@ -16,6 +16,7 @@ import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
+import tallygate.gateway.mysql.jdbc.MultiRowSql;
 import tallygate.gateway.mysql.jdbc.Row;
 import tallygate.gateway.reconcile.RelatedMovements;
 import tallygate.gateway.reconcile.StoredStatementRow;
@@ -58,40 +59,23 @@ final class RelatedMovementQueries {
 
     private void load(JdbcSession session, String source, List<StoredStatementRow> rows) throws SQLException {
         Set<String> ids = new HashSet<>();
-        Set<String> orders = new HashSet<>();
+        Map<String, StoredStatementRow> byTransaction = new HashMap<>();
+        Map<String, StoredStatementRow> byOrder = new HashMap<>();
         for (StoredStatementRow stored : rows) {
             StatementRow row = stored.row();
             if (row.kind().isSummed() || row.kind() == RowKind.REVERSED) {
                 Collections.addAll(ids, row.ids().transaction(), row.ids().original());
             }
             if (row.kind() == RowKind.PAY) {
-                orders.add(row.ids().order());
+                byTransaction.put(row.ids().transaction(), stored);
+                byOrder.put(row.ids().order(), stored);
             }
         }
-        AccountKeys.forEach(
-                session,
-                StatementSql.SAME_MOVEMENT,
-                source,
-                ids,
-                row -> amountsByMovement
-                        .computeIfAbsent(row.getInt("kind") + ":" + row.text("txn"), _ -> new ArrayList<>())
-                        .add(new Listing(
-                                row.getLong("gross_minor"),
-                                row.text("refund_no"),
-                                row.getLong("file_id"),
-                                row.getLong("line"))));
-        AccountKeys.forEach(session, StatementSql.PAYMENTS, source, orders, row -> {
-            Payment payment = new Payment(
-                    row.text("txn"),
-                    row.text("original"),
-                    row.instant("occurred_at"),
-                    row.getLong("gross_minor"),
-                    row.getString("currency"));
-            paymentsByOrder
-                    .computeIfAbsent(row.text("order_no"), _ -> new ArrayList<>())
-                    .add(payment);
-            Collections.addAll(ids, payment.transaction(), payment.original());
-        });
+        loadListings(session, source, ids, unique(session, StatementSql.REPEATED_TRANSACTIONS, source, byTransaction));
+        loadPayments(session, source, byOrder.keySet(), unique(session, StatementSql.REPEATED_ORDERS, source, byOrder));
+        paymentsByOrder.values().stream()
+                .flatMap(List::stream)
+                .forEach(payment -> Collections.addAll(ids, payment.transaction(), payment.original()));
         AccountKeys.forEach(session, StatementSql.BY_ORIGINAL, source, ids, this::addDependent);
         Set<String> otherRefunds = dependents.values().stream()
                 .flatMap(List::stream)
@@ -103,6 +87,67 @@ final class RelatedMovementQueries {
                 .values()
                 .forEach(payments -> payments.removeIf(
                         payment -> isReversed(payment.transaction(), payment.original(), payment.amount())));
+    }
+
+    /** The rows whose id no other stored row has. Most payments are such, and need not be read again. */
+    private static Map<String, StoredStatementRow> unique(
+            JdbcSession session, MultiRowSql repeated, String source, Map<String, StoredStatementRow> byId)
+            throws SQLException {
+        Map<String, StoredStatementRow> unique = new HashMap<>(byId);
+        unique.remove("");
+        AccountKeys.forEach(session, repeated, source, byId.keySet(), row -> unique.remove(row.text("id")));
+        return unique;
+    }
+
+    private void loadListings(
+            JdbcSession session, String source, Set<String> ids, Map<String, StoredStatementRow> unique)
+            throws SQLException {
+        unique.forEach((transaction, stored) -> {
+            StatementRow row = stored.row();
+            addListing(
+                    row.kind().code(),
+                    transaction,
+                    new Listing(row.grossMinor(), row.ids().refund(), stored.file(), row.line()));
+        });
+        List<String> others = ids.stream().filter(id -> !unique.containsKey(id)).toList();
+        AccountKeys.forEach(session, StatementSql.SAME_MOVEMENT, source, others, row -> {
+            var listing = new Listing(
+                    row.getLong("gross_minor"), row.text("refund_no"), row.getLong("file_id"), row.getLong("line"));
+            addListing(row.getInt("kind"), row.text("txn"), listing);
+        });
+    }
+
+    private void addListing(int kind, String transaction, Listing listing) {
+        amountsByMovement
+                .computeIfAbsent(kind + ":" + transaction, _ -> new ArrayList<>())
+                .add(listing);
+    }
+
+    private void loadPayments(
+            JdbcSession session, String source, Set<String> orders, Map<String, StoredStatementRow> unique)
+            throws SQLException {
+        unique.forEach((order, stored) -> {
+            StatementRow row = stored.row();
+            RowIds ids = row.ids();
+            addPayment(
+                    order,
+                    new Payment(ids.transaction(), ids.original(), row.occurredAt(), row.grossMinor(), row.currency()));
+        });
+        List<String> others =
+                orders.stream().filter(order -> !unique.containsKey(order)).toList();
+        AccountKeys.forEach(session, StatementSql.PAYMENTS, source, others, row -> {
+            var payment = new Payment(
+                    row.text("txn"),
+                    row.text("original"),
+                    row.instant("occurred_at"),
+                    row.getLong("gross_minor"),
+                    row.getString("currency"));
+            addPayment(row.text("order_no"), payment);
+        });
+    }
+
+    private void addPayment(String order, Payment payment) {
+        paymentsByOrder.computeIfAbsent(order, _ -> new ArrayList<>()).add(payment);
     }
 
     private void addDependent(Row row) throws SQLException {

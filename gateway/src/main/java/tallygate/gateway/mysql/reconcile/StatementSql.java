@@ -84,6 +84,17 @@ public final class StatementSql {
          WHERE id >= ? AND id < ? AND source = ? AND status IN ({task.pending}, {task.processing}) AND wait_reason <> {wait.held} LIMIT 1
         """;
 
+    /** These two read only an index. */
+    static final MultiRowSql REPEATED_TRANSACTIONS = MultiRowSql.of("""
+        SELECT txn AS id FROM statement_row FORCE INDEX (k_txn) WHERE source = ? AND txn IN ((…)) GROUP BY txn HAVING COUNT(*) > 1
+        """, "?");
+
+    static final MultiRowSql REPEATED_ORDERS = MultiRowSql.of("""
+        SELECT order_no AS id FROM statement_row FORCE INDEX (k_order)
+         WHERE source = ? AND order_no IN ((…))
+         GROUP BY order_no HAVING COUNT(*) > 1
+        """, "?");
+
     public static final MultiRowSql SAME_MOVEMENT = MultiRowSql.of("""
         SELECT txn, kind, gross_minor, refund_no, file_id, line FROM statement_row FORCE INDEX (k_txn)
          WHERE source = ? AND kind IN ({row.pay}, {row.refund}, {row.chargeback}, {row.chargeback_reversed}) AND txn IN ((…))

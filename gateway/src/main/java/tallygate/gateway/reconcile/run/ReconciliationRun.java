@@ -44,7 +44,7 @@ import tallygate.gateway.task.TaskId;
  * listed on another day than its callback's, or under another id.
  */
 final class ReconciliationRun {
-    private static final int CHUNK = 256;
+    private static final int CHUNK = 1024;
     private static final int PAGES_AHEAD = 2;
     private static final Duration RECENT = Duration.ofSeconds(10);
     private static final Duration POLL = Duration.ofMillis(100);

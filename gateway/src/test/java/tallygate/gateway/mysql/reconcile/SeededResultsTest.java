@@ -60,6 +60,9 @@ class SeededResultsTest extends ReconcileRig {
     private static final long FIRST_TASK = TaskIds.firstOf(NOON);
     private static final Fee AGREED = Fee.charged(new BigDecimal("0.30"), "EUR");
 
+    /** Empty fee rows after each row, which spread the first day over three pages. */
+    private static final int FILLERS = 4;
+
     private final Random random = new Random();
     private final List<StatementRow> rows = new ArrayList<>();
     private final List<String> tasks = new ArrayList<>();
@@ -268,9 +271,16 @@ class SeededResultsTest extends ReconcileRig {
                         new byte[] {(byte) name},
                         "test",
                         Set.of(Contents.ACTIVITY)));
-        List<StatementRow> numbered = IntStream.range(0, part.size())
-                .mapToObj(i -> part.get(i).at(i + 2L, part.get(i).occurredAt()))
-                .toList();
+        List<StatementRow> numbered = new ArrayList<>();
+        for (StatementRow row : part) {
+            numbered.add(row.at(numbered.size() + 2L, row.occurredAt()));
+            for (int i = 0; i < FILLERS; i++) {
+                long line = numbered.size() + 2L;
+                RowIds ids = RowIds.of("filler_" + name + "_" + line, "", "");
+                numbered.add(new StatementRow(
+                        line, RowKind.FEE, ids, 0, "EUR", Fee.NOT_STATED, "", NOON, Settlement.NOT_STATED));
+            }
+        }
         statements().add(file, "shop", numbered, _ -> true);
         statements().finishImport(Map.of(file.id(), true));
     }
@@ -304,6 +314,7 @@ class SeededResultsTest extends ReconcileRig {
             SELECT CONCAT_WS(' ', r.txn, r.kind, r.gross_minor, r.verdict, t.provider_txn_id, COALESCE(r.booked_minor, r.gross_minor),
                              NULLIF(COALESCE(r.booked_currency, r.currency), ''), r.booked_day)
               FROM statement_row r LEFT JOIN async_task t ON t.id = r.task_id
+             WHERE r.txn NOT LIKE 'filler%'
              ORDER BY r.file_id, r.line
             """));
         lines.addAll(query("SELECT CONCAT('pooled ', effect) FROM statement_pool ORDER BY effect"));
