@@ -139,13 +139,13 @@ class OrderListFlowTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"120.00,'',120.00 EUR", "120.00,EUR,120.00 EUR", "100.00,USD,cannot be compared"})
+    @CsvSource({"120.00,'',EUR 120.00", "120.00,EUR,EUR 120.00", "100.00,USD,cannot be compared"})
     void anAcceptedDifferenceFromTheTotalLetsTheDayClose(String total, String currency, String detail)
             throws Exception {
         upload("orderId,status,amount,currency,paidAt\nA,paid,%s,%s,%s 09:00\n".formatted(total, currency, first));
         pay(0, 10_000, "100.00", "eur");
         assertThat(openKinds()).containsExactly("order-unpaid");
-        assertThat(openField("detail")).contains(detail, "100.00 EUR");
+        assertThat(openField("detail")).contains(detail, "EUR 100.00");
         assertThat(isComplete(0)).isFalse();
 
         accept();
@@ -178,7 +178,7 @@ class OrderListFlowTest {
         pay(0, 10_000, "100.00", "eur");
         refund(1, 1000);
         run(1);
-        assertThat(openField("detail")).contains("90.00 EUR remains").doesNotContain("after");
+        assertThat(openField("detail")).contains("EUR 90.00 remains").doesNotContain("after");
     }
 
     @ParameterizedTest

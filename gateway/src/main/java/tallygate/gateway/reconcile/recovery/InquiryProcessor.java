@@ -7,8 +7,6 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import tallygate.callback.PaymentEvent;
 import tallygate.callback.provider.StateQuery;
 import tallygate.callback.provider.StateQuery.Found;
@@ -33,7 +31,6 @@ public record InquiryProcessor(
         ProviderClients providerClients,
         Supplier<Schedule> schedule,
         Consumer<InquiryStore.Candidate> reports) {
-    private static final Logger log = LoggerFactory.getLogger(InquiryProcessor.class);
 
     /** The type of Adyen's report notification. Its transaction id is the report's name. */
     public static final String REPORT_TYPE = "REPORT_AVAILABLE";
