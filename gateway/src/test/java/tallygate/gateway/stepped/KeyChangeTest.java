@@ -65,7 +65,7 @@ class KeyChangeTest {
         gateway.writeConfig(config("secrets: [\"" + NEW + "\"]"));
         CommandResult tooSoon = command("keys", "try", "--endpoint", "shop");
         assertThat(tooSoon.exit()).as("without the old key evt_1 is lost").isEqualTo(1);
-        assertThat(tooSoon.out()).startsWith("NOT SAFE").contains("1 of 1 accepted webhooks would be rejected");
+        assertThat(tooSoon.out()).startsWith("NOT SAFE").contains("1 of 1 accepted webhook would be rejected");
 
         gateway.writeConfig(config("secrets: [\"" + OLD + "\", \"" + NEW + "\"]"));
         CommandResult safe = command("keys", "try", "--endpoint", "shop");
@@ -91,7 +91,7 @@ class KeyChangeTest {
         assertThat(send("1", OLD)).isEqualTo(200);
         CommandResult signed = command("keys", "signed", "--endpoint", "shop", "--key", "secrets[0]");
         assertThat(signed.exit()).as(signed.err()).isZero();
-        assertThat(signed.out()).contains("evt_1").contains("1 webhooks signed with key:");
+        assertThat(signed.out()).contains("evt_1").contains("1 webhook signed with key:");
         gateway.writeConfig(config("secrets: [\"" + OLD + "\", \"" + NEW
                 + "\"]\n    revoke-from: { \"secrets[0]\": \"2026-01-01T00:00:00Z\" }"));
         assertThat(gateway.post("/api/v1/reload", "").status()).isEqualTo(200);

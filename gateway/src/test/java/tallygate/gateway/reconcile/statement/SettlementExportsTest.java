@@ -33,9 +33,9 @@ class SettlementExportsTest {
             2026-05-02,11:00:00,Pacific Time (US & Canada),-$10.00,$0.00,$0.29,-$9.71,T1,P1,Refund,D1
             """))
                 .containsExactly(
-                        "pay 22.50 USD 21.55 D1 [paid:P1]",
-                        "pay 5.00 USD 0.00  [paid:P2]",
-                        "refund -10.00 USD -9.71 D1 []");
+                        "pay USD 22.50 21.55 D1 [paid:P1]",
+                        "pay USD 5.00 0.00  [paid:P2]",
+                        "refund USD -10.00 -9.71 D1 []");
     }
 
     @ParameterizedTest
@@ -55,10 +55,10 @@ class SettlementExportsTest {
             ,,EUR,-0.35,,,Withheld fees,,,,EUR,-0.35,77.2605.01,
             """))
                 .containsExactly(
-                        "pay 25.00 EUR 25.00 77.2605.01 [paid:tr_1]",
-                        "refund -5.00 EUR -5.00 77.2605.01 [refunded:re_1]",
-                        "other -2.00 EUR -2.00 77.2605.01 []",
-                        "fee -0.35 EUR -0.35 77.2605.01 []");
+                        "pay EUR 25.00 25.00 77.2605.01 [paid:tr_1]",
+                        "refund EUR -5.00 -5.00 77.2605.01 [refunded:re_1]",
+                        "other EUR -2.00 -2.00 77.2605.01 []",
+                        "fee EUR -0.35 -0.35 77.2605.01 []");
     }
 
     @Test
@@ -67,7 +67,7 @@ class SettlementExportsTest {
             id,Amount,Created (UTC),Currency,Livemode,Arrival Date (UTC),Source Type,Destination,Status,Type,Method,Description,\
             Balance Transaction,Failure Balance Transaction,Failure Message,Failure Code,Statement Descriptor,Trace ID,Trace ID Status
             po_1,43.21,2026-04-30 00:18,eur,true,2026-05-02 00:00,card,ba_1,paid,bank_account,standard,STRIPE PAYOUT,txn_1,,,,Shop,T1,supported
-            """)).containsExactly("payout -43.21 EUR -43.21 po_1 []");
+            """)).containsExactly("payout EUR -43.21 -43.21 po_1 []");
     }
 
     @Test
@@ -76,7 +76,7 @@ class SettlementExportsTest {
             Type,ID,Created,Description,Amount,Currency,Converted Amount,Fees,Net,Converted Currency,Details,Customer ID,Customer Email
             Charge,ch_1,2026-05-02 10:00,,50.00,eur,30.00,0.50,29.50,eur,,,
             """))
-                .containsExactly("pay 30.00 EUR 29.50 with-ch_1 [paid:ch_1]");
+                .containsExactly("pay EUR 30.00 29.50 with-ch_1 [paid:ch_1]");
     }
 
     @Test
@@ -88,7 +88,7 @@ class SettlementExportsTest {
             2026-05-02,11:00:00,Europe/Warsaw,Zwrot,PLN,"-9,00","0,00","-9,00","38,14",R1,,,,,,,A-1,S1
             """))
                 .containsExactly(
-                        "pay 49.00 PLN 47.14  [paid:S1]", "other -9.00 PLN -9.00  [refunded:R1, charged-back:R1]");
+                        "pay PLN 49.00 47.14  [paid:S1]", "other PLN -9.00 -9.00  [refunded:R1, charged-back:R1]");
     }
 
     @Test
@@ -96,7 +96,7 @@ class SettlementExportsTest {
         assertThat(read(new StatementFormat.PayPal(), """
             Data,Orario,Fuso orario,Nome,Tipo,Stato,Valuta,Lordo,Tariffa,Netto,Codice transazione,Saldo,Città,Stato,CAP
             2026-05-02,10:00:00,CEST,,Pagamento Express Checkout,Completata,EUR,"49,00","-1,86","47,14",S1,"47,14",Roma,RM,00100
-            """)).containsExactly("pay 49.00 EUR 47.14  [paid:S1]");
+            """)).containsExactly("pay EUR 49.00 47.14  [paid:S1]");
     }
 
     @Test
@@ -107,8 +107,8 @@ class SettlementExportsTest {
             adjustment,adj_1,200.00,INR,0,0,200.00,0,2026-05-02 11:00:00,disp_1,setl_1
             """))
                 .containsExactly(
-                        "pay 1000.00 INR 976.40 setl_1 [paid:pay_1]",
-                        "chargeback -200.00 INR -200.00 setl_1 [charged-back:disp_1]");
+                        "pay INR 1,000.00 976.40 setl_1 [paid:pay_1]",
+                        "chargeback INR -200.00 -200.00 setl_1 [charged-back:disp_1]");
     }
 
     @Test
@@ -117,7 +117,7 @@ class SettlementExportsTest {
             Type,ID,Created,Amount,Currency,Converted Amount,Fees,Net,Converted Currency
             Charge,ch_1,2026-05-02 10:00,50.00,usd,45.00,0.50,44.50,eur
             """))
-                .containsExactly("pay 50.00 USD 44.50 with-ch_1 [paid:ch_1]");
+                .containsExactly("pay USD 50.00 44.50 with-ch_1 [paid:ch_1]");
     }
 
     @Test
@@ -125,7 +125,7 @@ class SettlementExportsTest {
         assertThat(read(new StatementFormat.PayPal(), """
             Date;Heure;Fuseau horaire;Type;État;Devise;Avant commission;Commission;Net;Numéro de transaction
             02.05.2026;10:02:11;Europe/Paris;Paiement Express Checkout;Terminé;EUR;12,00;-0,77;11,23;T1
-            """)).containsExactly("pay 12.00 EUR 11.23  [paid:T1]");
+            """)).containsExactly("pay EUR 12.00 11.23  [paid:T1]");
     }
 
     @ParameterizedTest
