@@ -12,6 +12,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import tallygate.gateway.ledger.Entry;
+import tallygate.gateway.ledger.EntryRules;
 import tallygate.gateway.ledger.HandBooking;
 import tallygate.gateway.mysql.jdbc.IdColumns;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
@@ -82,7 +83,7 @@ public final class LedgerRebuild {
                     .distinct()
                     .map(this::readable)
                     .reduce(Payment.EMPTY, Payment::merge);
-            Set<TaskId> candidates = ledger.candidates(record);
+            Set<TaskId> candidates = ledger.candidates(record, tasks.values());
             candidates.addAll(record.taskIds());
             candidates.addAll(LedgerHistory.allRelated(session, tasks.values()));
             for (String key : keys) {
@@ -90,13 +91,25 @@ public final class LedgerRebuild {
             }
             candidates.removeAll(tasks.keySet());
             for (PaymentTask task : taskRows.read(candidates)) {
-                if (record.taskIds().contains(task.id()) || !Collections.disjoint(keys, PaymentRows.keys(task))) {
+                if (record.taskIds().contains(task.id())
+                        || !Collections.disjoint(keys, PaymentRows.keys(task))
+                        || correctsOwnEffect(task)) {
                     keys.addAll(PaymentRows.keys(task));
                     tasks.put(task.id(), task);
                 }
             }
         }
         return record;
+    }
+
+    /** The correction of a movement that names no payment has no id but its effect key. */
+    private boolean correctsOwnEffect(PaymentTask task) {
+        return task.info().isFollowUp()
+                && task.carriedKey()
+                        .filter(key -> keys.contains(PaymentRows.key(
+                                task.fact().account(),
+                                EntryRules.correctedEffect(key).lookupKey())))
+                        .isPresent();
     }
 
     private Payment readable(String root) {

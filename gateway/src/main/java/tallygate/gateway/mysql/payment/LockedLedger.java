@@ -2,6 +2,7 @@ package tallygate.gateway.mysql.payment;
 
 import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -66,14 +67,14 @@ final class LockedLedger {
     }
 
     /** The orders lead to tasks that no indexed id does, such as those of an account that was renamed since. */
-    Set<TaskId> candidates(Payment payment) throws SQLException {
+    Set<TaskId> candidates(Payment payment, Collection<PaymentTask> known) throws SQLException {
         Set<String> ids = new HashSet<>(List.of(id()));
         payment.facts().forEach(fact -> ids.addAll(fact.ids()));
         Set<TaskId> candidates = new HashSet<>();
         for (String id : ids) {
             candidates.addAll(LedgerHistory.allNaming(session, account(), id));
         }
-        for (String named : orders(payment)) {
+        for (String named : orders(payment, known)) {
             if (!named.isEmpty()) {
                 session.prepare(TASKS_OF_ORDER, IdColumns.column(named))
                         .forEach(row -> candidates.add(row.taskId("id")));
@@ -83,7 +84,7 @@ final class LockedLedger {
     }
 
     private List<PaymentTask> unlisted(Payment payment) throws SQLException {
-        Set<TaskId> candidates = candidates(payment);
+        Set<TaskId> candidates = candidates(payment, List.of());
         payment.taskIds().forEach(candidates::remove);
         return UnlistedTask.among(session, candidates).stream()
                 .filter(found -> found.payments().contains(key))
@@ -91,9 +92,10 @@ final class LockedLedger {
                 .toList();
     }
 
-    private Set<String> orders(Payment payment) {
+    private Set<String> orders(Payment payment, Collection<PaymentTask> tasks) {
         Set<String> orders = new HashSet<>(List.of(order));
         payment.entries().forEach(entry -> orders.add(entry.order()));
+        tasks.forEach(task -> orders.add(task.booking().order()));
         return orders;
     }
 
@@ -105,16 +107,12 @@ final class LockedLedger {
      */
     List<StoredEntry> rows(Payment payment, List<PaymentTask> tasks, boolean searches) throws SQLException {
         List<Fact> facts = new ArrayList<>(payment.facts());
-        Set<String> orders = orders(payment);
-        for (PaymentTask task : tasks) {
-            facts.add(task.fact());
-            orders.add(task.booking().order());
-        }
+        tasks.forEach(task -> facts.add(task.fact()));
         if (searches) {
             return own(EntryRows.search(session, ids(facts)), facts);
         }
         Set<StoredEntry> rows = EntryRows.byKey(session, StoredEntry.of(payment));
-        for (String named : orders) {
+        for (String named : orders(payment, tasks)) {
             rows.addAll(own(EntryRows.ofOrder(session, named, ids(facts)), facts));
         }
         return List.copyOf(rows);

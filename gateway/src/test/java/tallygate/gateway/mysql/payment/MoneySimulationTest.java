@@ -171,6 +171,9 @@ class MoneySimulationTest {
         an entered total waits for the question about a later one | RUNNING_TOTALS | HTTP | false | MISTYPE 674293, MISTYPE 618064, BOOK_DUE 356512, SEND 753735
         the same for an acceptance | RUNNING_TOTALS | HTTP | false | ACCEPT 655510, SEND_UNBOOKED 76891, ANSWER 412931
         an adjustment has given the payment another order | CHECKOUT | HTTP | true | MISTYPE 265342, MISTYPE 831397, SEND 1036060, ANSWER 552581
+        an older record of a voided adjustment without a payment | CHECKOUT | HTTP | true | MISTYPE 122893, DELIVER_ALL 951982, CORRECT 505121, REBUILD 898250
+        the same on the right order | RUNNING_TOTALS | HTTP | false | MISTYPE 734359, MISTYPE 441841, REBUILD 219471, CORRECT 58879, REBUILD 336227
+        an acceptance of a capture that no task has delivered | FAILED_CAPTURE | HTTP | true | SEND_UNBOOKED 916590, BOOK_DUE 130567, SEND_UNBOOKED 802557, MISTYPE 797577, SEND 980267, SEND 546631, MISTYPE 661772
         a lost record of a reversal whose target was voided | FAILED_CAPTURE | NARROW | true | SEND 116895, SEND 912629, VOID 546646, REBUILD 44453
         """)
     void soDoTheseHistories(

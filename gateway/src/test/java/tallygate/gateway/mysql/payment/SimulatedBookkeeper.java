@@ -309,7 +309,6 @@ final class SimulatedBookkeeper {
                 .findFirst()
                 .orElseThrow(() -> new AssertionError("nobody has booked this: " + question));
         boolean isSame = payment.covers(EffectKey.parse(named.group(2)), minor(named.group(1)), booked.real());
-        var task = new TaskId(row.finding().task().orElseThrow());
         if (question.contains("too late")) {
             if (isSame && booked.adjustment() != null) {
                 voidAdjustment(booked);
@@ -318,14 +317,20 @@ final class SimulatedBookkeeper {
             }
             resolve(row.id());
         } else if (!isSame) {
-            rig.admin().release(task, PERSON, "another movement");
+            rig.admin().release(waiting(row), PERSON, "another movement");
         } else if (choice % 4 == 1) {
-            rig.admin().change(new StateChange(task, TaskStatus.PENDING, TaskStatus.COMPENSATED, PERSON, "the same"));
+            rig.admin()
+                    .change(new StateChange(
+                            waiting(row), TaskStatus.PENDING, TaskStatus.COMPENSATED, PERSON, "the same"));
             hasResolvedDelivery = true;
         } else {
             resolve(row.id());
         }
         return (isSame ? "same: " : "another: ") + question;
+    }
+
+    private static TaskId waiting(DiscrepancyRow question) {
+        return new TaskId(question.finding().task().orElseThrow());
     }
 
     private static long minor(String amount) {
