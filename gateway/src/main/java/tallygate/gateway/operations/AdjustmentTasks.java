@@ -28,7 +28,7 @@ public record AdjustmentTasks(Function<String, Optional<Target>> endpoints, Supp
     });
 
     /** What an adjustment needs of its endpoint. */
-    public record Target(String account, String provider, EventRouting routing) {}
+    public record Target(String account, String provider, EventRouting routing, boolean isTest) {}
 
     /**
      * That of the main route first.

@@ -13,6 +13,7 @@ import java.util.Set;
 import tallygate.callback.EffectKind;
 import tallygate.gateway.discrepancy.DiscrepancyFinding;
 import tallygate.gateway.discrepancy.DiscrepancyRow;
+import tallygate.gateway.ledger.Balance;
 import tallygate.gateway.ledger.EffectKey;
 import tallygate.gateway.ledger.Entry;
 import tallygate.gateway.ledger.EntryRules;
@@ -41,18 +42,33 @@ public final class AdjustmentPlanner {
         near.addAll(others);
     }
 
-    /** The id of the order's payment; empty unless it has exactly one. */
-    public String solePayment(String order) {
-        List<String> paid = near.stream()
+    /**
+     * The id of the order's payment; empty unless it has exactly one.
+     *
+     * @param acceptsTest whether a test payment will do, if the order has no live one
+     */
+    public String solePayment(String order, boolean acceptsTest) {
+        List<Entry> all = near.stream()
                 .flatMap(payment -> EntryRules.standing(payment.entries()).values().stream())
-                .filter(entry -> !entry.isTest()
-                        && entry.amount().minor() != 0
+                .filter(entry -> entry.amount().minor() != 0
                         && entry.effect().collects()
                         && entry.order().equals(order))
+                .toList();
+        boolean isTest = acceptsTest && all.stream().allMatch(Entry::isTest);
+        List<String> paid = all.stream()
+                .filter(entry -> entry.isTest() == isTest)
                 .map(Entry::paymentId)
                 .distinct()
                 .toList();
         return paid.size() == 1 ? paid.getFirst() : "";
+    }
+
+    /** An adjustment is a test only as part of a test payment. */
+    public boolean isTestPayment(String paymentId) {
+        return near.stream()
+                .filter(payment -> named.contains(payment)
+                        || payment.facts().stream().anyMatch(fact -> fact.ids().contains(paymentId)))
+                .anyMatch(payment -> Balance.of(payment.facts()).isTest());
     }
 
     /** The provider's voided movement that counts again if it is entered as booked in the shop. The approval names it. */

@@ -49,6 +49,54 @@ class CorrectionFlowTest {
         return gateway.receiver().orders("/orders");
     }
 
+    private String adjustRefund(String order, String amount) throws Exception {
+        return shop.approved("ledger adjust --endpoint shop --kind refunded --currency EUR --order %s --amount %s"
+                .formatted(order, amount)
+                .split(" "));
+    }
+
+    @Test
+    void adjustmentsWithoutAPaymentAreListedApartWithTheirDeliveries() throws Exception {
+        start("");
+        adjustRefund("A", "7.00");
+        adjustRefund("B", "9.00");
+
+        assertThat(received()).isEqualTo(Map.of("A", -700L, "B", -900L));
+        assertThat(gateway.command("payments", "list").out().lines().filter(line -> line.contains("EUR")))
+                .satisfiesExactly(
+                        line -> assertThat(line).contains("EUR -9.00").containsIgnoringCase("delivered"),
+                        line -> assertThat(line).contains("EUR -7.00").containsIgnoringCase("delivered"));
+    }
+
+    /** Elsewhere the order's number may have been used again, by a live payment whose webhook is lost. */
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void anAdjustmentJoinsATestPaymentOnlyOnATestEndpoint(boolean isTest) throws Exception {
+        gateway = new SteppedGateway(
+                folder,
+                CONFIG.formatted("orders", "")
+                        .replace("secrets:", isTest ? "environment: test, secrets:" : "secrets:"));
+        shop = new StripeShop(gateway);
+        gateway.stripe("shop", """
+            {"id":"evt_1","type":"payment_intent.succeeded","livemode":false,"created":%d,"data":{"object":
+              {"id":"pi_1","object":"payment_intent","amount_received":5000,"currency":"eur","metadata":{"order_id":"A"}}}}
+            """.formatted(gateway.now().getEpochSecond()));
+        gateway.advance(Duration.ofSeconds(4));
+
+        assertThat(adjustRefund("A", "7.00")).doesNotContain("live money");
+
+        assertThat(gateway.number("SELECT SUM(delta_minor) FROM ledger_entry WHERE is_test"))
+                .isEqualTo(isTest ? 4300 : 5000);
+        assertThat(gateway.receiver()
+                        .requests("/orders")
+                        .getLast()
+                        .json()
+                        .path("test")
+                        .asBoolean())
+                .isEqualTo(isTest);
+        assertThat(adjustRefund("B", "9.00").contains("live money")).isEqualTo(isTest);
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"once", "every-event"})
     void oneVoidReversesAPaymentOfThreeEventsAndCanBeUndone(String effects) throws Exception {

@@ -97,7 +97,8 @@ class HandPlannerTest {
         script.run("void r1, void r2");
         var planner = new AdjustmentPlanner(List.of(), List.of(script.fixture.payment));
 
-        assertThat(Stream.of("A", "B").map(planner::solePayment)).containsExactly("p", "");
+        assertThat(Stream.of("A", "B").map(order -> planner.solePayment(order, false)))
+                .containsExactly("p", "");
         assertThat(planner.restored(typed("refunded:2", 7, "A", true))).contains(EffectKey.parse("refunded:2"));
         assertThat(Stream.of(
                         typed("refunded:2", 7, "A", false),

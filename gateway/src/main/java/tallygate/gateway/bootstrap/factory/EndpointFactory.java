@@ -16,6 +16,7 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import tallygate.callback.handler.DeliveryMark;
 import tallygate.callback.provider.BoundProvider;
+import tallygate.config.Credential;
 import tallygate.config.EndpointConfig;
 import tallygate.config.GatewayConfig;
 import tallygate.config.HttpHandlerConfig;
@@ -76,9 +77,17 @@ public final class EndpointFactory {
                             .filter(endpoint -> endpoint.name().equals(name))
                             .findFirst()
                             .map(endpoint -> new AdjustmentTasks.Target(
-                                    endpoint.account(), endpoint.provider(), routing(config, endpoint)));
+                                    endpoint.account(),
+                                    endpoint.provider(),
+                                    routing(config, endpoint),
+                                    isTest(endpoint)));
                 },
                 newIds);
+    }
+
+    private static boolean isTest(EndpointConfig endpoint) {
+        return endpoint.credentials().value("environment").orElse(null) instanceof Credential.Text text
+                && text.secret().reveal().equals("test");
     }
 
     static EventRouting routing(GatewayConfig config, EndpointConfig endpoint) {

@@ -43,7 +43,12 @@ final class AdjustHandler extends ActionHandler<Adjust> {
     private static final String NAME = "ledger-adjust";
 
     /** @param obstacle why the adjustment is refused */
-    private record Plan(List<NewTask> tasks, HandBooking booking, HandActions actions, Optional<String> obstacle) {}
+    private record Plan(
+            List<NewTask> tasks,
+            HandBooking booking,
+            HandActions actions,
+            Optional<String> obstacle,
+            boolean isLiveOnTestEndpoint) {}
 
     private final AdjustmentTasks tasks;
     private final LaneIds lanes;
@@ -87,6 +92,9 @@ final class AdjustHandler extends ActionHandler<Adjust> {
             summary = summary.append(
                     Sentence.of("effect.adjust-restores", plan.booking().effect()));
         }
+        if (plan.isLiveOnTestEndpoint()) {
+            summary = summary.append(Sentence.of("effect.adjust-live"));
+        }
         return new Proposal(new Approval.Action(NAME, "endpoint", action.endpoint()), encode(action), summary);
     }
 
@@ -112,7 +120,7 @@ final class AdjustHandler extends ActionHandler<Adjust> {
         Set<HandBooking> earlier = table.beside(asTyped);
         String payment = asTyped.effect().collects() || !typed.paymentId().isEmpty()
                 ? typed.paymentId()
-                : planner.solePayment(typed.order());
+                : planner.solePayment(typed.order(), endpoint.isTest());
         Function<Optional<EffectKey>, Plan> restoring = restored -> {
             var completed = new Adjust(
                     typed.endpoint(),
@@ -133,7 +141,8 @@ final class AdjustHandler extends ActionHandler<Adjust> {
                     routed,
                     booking,
                     planner.adjust(booking, unbooked, earlier),
-                    planner.obstacle(booking, restored.isPresent(), earlier));
+                    planner.obstacle(booking, restored.isPresent(), earlier),
+                    endpoint.isTest() && !planner.isTestPayment(payment));
         };
         Plan plain = restoring.apply(Optional.empty());
         Optional<EffectKey> restored = planner.restored(asTyped);

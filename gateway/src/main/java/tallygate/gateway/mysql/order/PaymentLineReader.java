@@ -16,7 +16,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import tallygate.callback.Announcement;
 import tallygate.callback.EffectKind;
+import tallygate.gateway.ledger.EffectKey;
 import tallygate.gateway.ledger.Entry;
+import tallygate.gateway.ledger.EntryRules;
 import tallygate.gateway.ledger.Money;
 import tallygate.gateway.mysql.jdbc.Batches;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
@@ -28,6 +30,7 @@ import tallygate.gateway.order.PaymentLine;
 import tallygate.gateway.order.PaymentSummary.Movement;
 import tallygate.gateway.payment.LedgerRow.Delivery;
 import tallygate.gateway.payment.Payment;
+import tallygate.gateway.task.EffectKeys;
 import tallygate.gateway.task.PaymentInfo;
 import tallygate.gateway.task.TaskId;
 
@@ -51,6 +54,14 @@ final class PaymentLineReader {
             SELECT occurred_at, effect_key, account, provider, payment_id, order_id, kind, delta_minor, currency, is_test, overlong
               FROM ledger_entry FORCE INDEX (%s)
             """;
+
+        /** An entry that names no payment, such as some adjustments, is stored under its effect. */
+        String storedId() {
+            return paymentId.isEmpty()
+                    ? EntryRules.correctedEffect(EffectKey.parse(EffectKeys.effect(effectKey)))
+                            .lookupKey()
+                    : paymentId;
+        }
 
         static Hit read(Row row) throws SQLException {
             return new Hit(
@@ -79,7 +90,7 @@ final class PaymentLineReader {
     List<PaymentLine> read(List<Hit> hits) throws SQLException {
         Map<Id, List<Hit>> byPayment = hits.stream()
                 .collect(Collectors.groupingBy(
-                        hit -> new Id(hit.account(), hit.paymentId()), LinkedHashMap::new, Collectors.toList()));
+                        hit -> new Id(hit.account(), hit.storedId()), LinkedHashMap::new, Collectors.toList()));
         Map<Id, Payment> payments = payments(byPayment.keySet());
         Map<TaskId, RouteDelivery> tasks = tasks(payments.values().stream()
                 .flatMap(payment -> Stream.concat(

@@ -131,7 +131,7 @@ class BookingTest {
     }
 
     private void adjust(String order) {
-        var endpoint = new AdjustmentTasks.Target("shop", "stripe", EventRouting.to("orders", false, false));
+        var endpoint = new AdjustmentTasks.Target("shop", "stripe", EventRouting.to("orders", false, false), false);
         rig.stores()
                 .approvals(false, new AdjustmentTasks(_ -> Optional.of(endpoint), rig.ids()::next))
                 .request(

@@ -132,7 +132,8 @@ final class MoneyWorld {
                 .approvals(
                         false,
                         new AdjustmentTasks(
-                                _ -> Optional.of(new AdjustmentTasks.Target(ACCOUNT, "stripe", routes.routing())),
+                                _ -> Optional.of(
+                                        new AdjustmentTasks.Target(ACCOUNT, "stripe", routes.routing(), false)),
                                 rig.ids()::next));
         this.main = new SimulatedReceiver(routes.main() == SimulatedRoutes.Kind.SAGA);
         this.node = new SimulatedNode(rig, payments, this::receiver);
