@@ -21,11 +21,18 @@ import tallygate.gateway.task.OpeningFacts;
 /**
  * A query dates every state of a refund by its creation, so one that began before the opening looks old even if it has just completed
  * or failed. It is reported if nothing else explains the notification.
- *
- * @param stored which of these event ids an account has
  */
-public record OlderRefunds(
-        BiFunction<String, Collection<String>, Set<String>> stored, Consumer<DiscrepancyFinding> discrepancies) {
+public final class OlderRefunds {
+    private final BiFunction<String, Collection<String>, Set<String>> stored;
+    private final Consumer<DiscrepancyFinding> discrepancies;
+
+    /** @param stored which of these event ids an account has */
+    public OlderRefunds(
+            BiFunction<String, Collection<String>, Set<String>> stored, Consumer<DiscrepancyFinding> discrepancies) {
+        this.stored = stored;
+        this.discrepancies = discrepancies;
+    }
+
     /** @param fetched with their opening facts marked, and not stored yet */
     void report(Endpoint endpoint, List<PaymentEvent> claimed, List<PaymentEvent> fetched) {
         boolean isOnlyInformation = !claimed.isEmpty()

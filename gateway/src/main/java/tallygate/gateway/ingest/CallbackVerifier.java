@@ -12,13 +12,27 @@ import tallygate.gateway.task.Rejection;
 import tallygate.signature.Reason;
 
 /** Has the provider verify a callback, then submits its events or records the rejection. Every path leads to a response. */
-record CallbackVerifier(
-        EventSubmitter submitter,
-        UnsignedNotifications unsignedNotifications,
-        RejectionRecorder rejections,
-        RejectionRateLimiter rateLimiter,
-        CertificateRequests certificates) {
+final class CallbackVerifier {
     private static final Logger log = LoggerFactory.getLogger(CallbackVerifier.class);
+
+    private final EventSubmitter submitter;
+    private final UnsignedNotifications unsignedNotifications;
+    private final RejectionRecorder rejections;
+    private final RejectionRateLimiter rateLimiter;
+    private final CertificateRequests certificates;
+
+    CallbackVerifier(
+            EventSubmitter submitter,
+            UnsignedNotifications unsignedNotifications,
+            RejectionRecorder rejections,
+            RejectionRateLimiter rateLimiter,
+            CertificateRequests certificates) {
+        this.submitter = submitter;
+        this.unsignedNotifications = unsignedNotifications;
+        this.rejections = rejections;
+        this.rateLimiter = rateLimiter;
+        this.certificates = certificates;
+    }
 
     /** True while the sender has had too many rejections. */
     boolean isRateLimited(CallbackExchange exchange) {

@@ -19,7 +19,7 @@ import tallygate.gateway.task.TaskId;
 import tallygate.signature.RawRequest;
 
 /** Turns an adjustment into an event, with a task for each route that an event of its endpoint would have now. */
-public record AdjustmentTasks(Function<String, Optional<Target>> endpoints, Supplier<TaskId> newIds) {
+public final class AdjustmentTasks {
     public static final String EVENT_TYPE = "tallygate.adjustment";
 
     /** For a process that has no endpoints. */
@@ -29,6 +29,18 @@ public record AdjustmentTasks(Function<String, Optional<Target>> endpoints, Supp
 
     /** What an adjustment needs of its endpoint. */
     public record Target(String account, String provider, EventRouting routing, boolean isTest) {}
+
+    private final Function<String, Optional<Target>> endpoints;
+    private final Supplier<TaskId> newIds;
+
+    public AdjustmentTasks(Function<String, Optional<Target>> endpoints, Supplier<TaskId> newIds) {
+        this.endpoints = endpoints;
+        this.newIds = newIds;
+    }
+
+    public Function<String, Optional<Target>> endpoints() {
+        return endpoints;
+    }
 
     /**
      * That of the main route first.

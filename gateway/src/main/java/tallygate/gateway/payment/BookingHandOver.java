@@ -8,7 +8,15 @@ import tallygate.gateway.task.LeasedTask;
 import tallygate.gateway.task.NewTask;
 
 /** Passes the events of payments from intake to the ledger, and all other tasks to the worker. */
-public record BookingHandOver(HandOver worker, Consumer<List<NewTask>> ledger) implements HandOver {
+public final class BookingHandOver implements HandOver {
+    private final HandOver worker;
+    private final Consumer<List<NewTask>> ledger;
+
+    public BookingHandOver(HandOver worker, Consumer<List<NewTask>> ledger) {
+        this.worker = worker;
+        this.ledger = ledger;
+    }
+
     @Override
     public boolean booksPayments() {
         return true;

@@ -22,9 +22,25 @@ import tallygate.gateway.task.TaskIds;
 import tallygate.gateway.task.TaskStatus;
 
 /** Chooses a damaged payment's entries. Its record and its rows each offer a version of an entry, and its tasks decide between them. */
-record EntryEvidence(Payment record, List<StoredEntry> rows, List<PaymentTask> tasks, long expiredThrough) {
+final class EntryEvidence {
     /** An event that names no time is dated by its node's clock in memory, and by the database's in its row. */
     private static final Duration CLOCK_TOLERANCE = Duration.ofMinutes(1);
+
+    private final Payment record;
+    private final List<StoredEntry> rows;
+    private final List<PaymentTask> tasks;
+    private final long expiredThrough;
+
+    EntryEvidence(Payment record, List<StoredEntry> rows, List<PaymentTask> tasks, long expiredThrough) {
+        this.record = record;
+        this.rows = rows;
+        this.tasks = tasks;
+        this.expiredThrough = expiredThrough;
+    }
+
+    long expiredThrough() {
+        return expiredThrough;
+    }
 
     /** @param balance that of the payment's events, which dates an entry that only its task still has */
     List<Entry> entries(Balance balance) throws Refusal {

@@ -34,17 +34,8 @@ import tallygate.gateway.task.TaskRow;
 import tallygate.gateway.task.TaskStatus;
 import tallygate.gateway.task.WaitReason;
 
-/**
- * Tells whether a task's entry cannot reach a receiver, and lets it go if the present configuration allows that.
- *
- * @param endpoints the present settings, by name
- */
-public record StuckEntries(
-        StoredPayments payments,
-        StuckEntryStore store,
-        IntakeStore intake,
-        Supplier<TaskId> newIds,
-        Function<String, Optional<Endpoint>> endpoints) {
+/** Tells whether a task's entry cannot reach a receiver, and lets it go if the present configuration allows that. */
+public final class StuckEntries {
     private static final String NOT_ROUTED = DiscrepancyKind.NOT_ROUTED.code();
     private static final String NO_ORDER = DiscrepancyKind.NO_ORDER.code();
     private static final String COPY_HELD = DiscrepancyKind.COPY_HELD.code();
@@ -66,6 +57,26 @@ public record StuckEntries(
             Money amount,
             Endpoint endpoint,
             DiscrepancyFinding finding) {}
+
+    private final StoredPayments payments;
+    private final StuckEntryStore store;
+    private final IntakeStore intake;
+    private final Supplier<TaskId> newIds;
+    private final Function<String, Optional<Endpoint>> endpoints;
+
+    /** @param endpoints the present settings, by name */
+    public StuckEntries(
+            StoredPayments payments,
+            StuckEntryStore store,
+            IntakeStore intake,
+            Supplier<TaskId> newIds,
+            Function<String, Optional<Endpoint>> endpoints) {
+        this.payments = payments;
+        this.store = store;
+        this.intake = intake;
+        this.newIds = newIds;
+        this.endpoints = endpoints;
+    }
 
     Optional<TaskRow> task(TaskId id) {
         return payments.task(id);

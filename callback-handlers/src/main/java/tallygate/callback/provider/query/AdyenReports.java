@@ -14,7 +14,7 @@ import tallygate.callback.provider.StatementSource;
  * {@code REPORT_AVAILABLE} notification names the report. The URL is built from that name rather than taken from the
  * notification, so the API key is sent only to Adyen.
  */
-record AdyenReports(Api api, String account) implements StatementSource {
+final class AdyenReports implements StatementSource {
     /** Names can include a date or an identifier. A format that the importer cannot read raises an alert there. */
     private static final Pattern SETTLEMENT = Pattern.compile("(?i)[\\w .-]*settlement_details?_report[\\w .-]*");
 
@@ -31,6 +31,14 @@ record AdyenReports(Api api, String account) implements StatementSource {
                                 api.withHeader("X-API-Key", keys.text("report-api-key")), keys.text("report-account")))
                         : Queries.NONE;
             });
+
+    private final Api api;
+    private final String account;
+
+    AdyenReports(Api api, String account) {
+        this.api = api;
+        this.account = account;
+    }
 
     @Override
     public Duration readyAfter() {

@@ -23,17 +23,31 @@ import tallygate.signature.WireText;
 /**
  * Client for Alipay's open API, signed with RSA2 (alipay-sdk-java, AlipaySignature). A response signature covers the
  * raw bytes of its result node. {@code sign_type} is signed in requests but not in notifications.
- *
- * @param common {@code app_id}, plus certificate serials in certificate mode
- * @param verifiers all valid Alipay keys
  */
-record AlipayApi(Api api, Map<String, String> common, SignatureMaker key, List<SignatureVerifier> verifiers) {
+final class AlipayApi {
     /** Alipay's codes for a missing parameter, an invalid parameter, an unmet condition and a missing permission. */
     static final Set<String> CREDENTIAL_ERRORS = Set.of("40001", "40002", "40003", "40006");
 
-    AlipayApi {
+    private final Api api;
+    private final Map<String, String> common;
+    private final SignatureMaker key;
+    private final List<SignatureVerifier> verifiers;
+
+    /**
+     * @param common {@code app_id}, plus certificate serials in certificate mode
+     * @param verifiers all valid Alipay keys
+     */
+    AlipayApi(Api api, Map<String, String> common, SignatureMaker key, List<SignatureVerifier> verifiers) {
         common = Map.copyOf(common);
         verifiers = List.copyOf(verifiers);
+        this.api = api;
+        this.common = common;
+        this.key = key;
+        this.verifiers = verifiers;
+    }
+
+    Api api() {
+        return api;
     }
 
     /**

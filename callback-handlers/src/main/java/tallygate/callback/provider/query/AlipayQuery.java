@@ -17,12 +17,18 @@ import tallygate.callback.provider.read.JsonWriter;
 import tallygate.callback.provider.read.Times;
 
 /** Queries Alipay for the state of a trade (its word for a payment) or of one refund. */
-record AlipayQuery(AlipayApi alipay) implements StateQuery {
+final class AlipayQuery implements StateQuery {
     private static final Amounts AMOUNTS = Amounts.in(AmountUnit.MAJOR);
     private static final Set<String> PAID = Set.of("TRADE_SUCCESS", "TRADE_FINISHED");
 
     /** The code of a call that succeeded, whatever the state of the trade or refund. */
     private static final String CALL_SUCCEEDED = "10000";
+
+    private final AlipayApi alipay;
+
+    AlipayQuery(AlipayApi alipay) {
+        this.alipay = alipay;
+    }
 
     @Override
     public boolean reportsFailure(String eventType, byte[] content) {

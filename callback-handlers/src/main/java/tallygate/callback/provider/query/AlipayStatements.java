@@ -21,7 +21,7 @@ import tallygate.callback.provider.read.UnreadableException;
  * on an Alipay host, valid for 30 seconds, which is always fetched over TLS. There is no hash, so the file's own totals
  * validate it.
  */
-record AlipayStatements(AlipayApi alipay) implements StatementSource {
+final class AlipayStatements implements StatementSource {
     private static final String METHOD = "alipay.data.dataservice.bill.downloadurl.query";
     private static final String NODE = "alipay_data_dataservice_bill_downloadurl_query_response";
     private static final String FUND = "fund";
@@ -29,6 +29,12 @@ record AlipayStatements(AlipayApi alipay) implements StatementSource {
     private static final Set<String> NOT_READY_CODES =
             Set.of("isp.bill_not_exist", "isv.bill_not_exist", "bill_not_exist");
     private static final Duration POLL_INTERVAL = Duration.ofMinutes(30);
+
+    private final AlipayApi alipay;
+
+    AlipayStatements(AlipayApi alipay) {
+        this.alipay = alipay;
+    }
 
     @Override
     public Duration readyAfter() {

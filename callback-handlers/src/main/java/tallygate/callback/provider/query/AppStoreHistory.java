@@ -20,12 +20,8 @@ import tallygate.callback.provider.read.Moments;
 import tallygate.callback.provider.read.UnreadableException;
 import tallygate.signature.SigningKey;
 
-/**
- * Lists the notifications that Apple has sent or tried to send (App Store Server API, Get Notification History).
- *
- * @param bundleIds each app has a history of its own
- */
-record AppStoreHistory(Api api, ApiKey key, List<String> bundleIds, Duration retention) implements EventList {
+/** Lists the notifications that Apple has sent or tried to send (App Store Server API, Get Notification History). */
+final class AppStoreHistory implements EventList {
     private static final String PRIVATE_KEY = "api-private-key";
     private static final Duration TOKEN_LIFETIME = Duration.ofMinutes(5);
 
@@ -56,6 +52,19 @@ record AppStoreHistory(Api api, ApiKey key, List<String> bundleIds, Duration ret
         }
     }
 
+    private final Api api;
+    private final ApiKey key;
+    private final List<String> bundleIds;
+    private final Duration retention;
+
+    /** @param bundleIds each app has a history of its own */
+    AppStoreHistory(Api api, ApiKey key, List<String> bundleIds, Duration retention) {
+        this.api = api;
+        this.key = key;
+        this.bundleIds = bundleIds;
+        this.retention = retention;
+    }
+
     private static Queries bind(ApiKeys keys) {
         Api api = keys.api("https://api.storekit.itunes.apple.com", "https://api.storekit-sandbox.itunes.apple.com");
         if (!keys.has("issuer-id", "key-id", PRIVATE_KEY)) {
@@ -76,6 +85,11 @@ record AppStoreHistory(Api api, ApiKey key, List<String> bundleIds, Duration ret
     }
 
     /** Apple sends every type. */
+    @Override
+    public Duration retention() {
+        return retention;
+    }
+
     @Override
     public Set<String> assumedTypes() {
         return Set.of("*");

@@ -20,7 +20,7 @@ import tallygate.callback.provider.read.UnreadableException;
  * Completes Authorize.Net's webhooks. A refund's does not name its payment, a void's does not say whether a payment or a
  * refund was voided, and an approval after a fraud review does not say whether it is a sale.
  */
-record AuthorizeNetQuery(Api api, String loginId, String transactionKey) implements StateQuery {
+final class AuthorizeNetQuery implements StateQuery {
     private static final String REFUND = "net.authorize.payment.refund.created";
     private static final String VOID = "net.authorize.payment.void.created";
 
@@ -41,6 +41,16 @@ record AuthorizeNetQuery(Api api, String loginId, String transactionKey) impleme
                                 new AuthorizeNetQuery(api, keys.text("api-login-id"), keys.text("transaction-key")))
                         : Queries.NONE;
             });
+
+    private final Api api;
+    private final String loginId;
+    private final String transactionKey;
+
+    AuthorizeNetQuery(Api api, String loginId, String transactionKey) {
+        this.api = api;
+        this.loginId = loginId;
+        this.transactionKey = transactionKey;
+    }
 
     @Override
     public boolean completes(PaymentEvent signed) {
@@ -126,11 +136,5 @@ record AuthorizeNetQuery(Api api, String loginId, String transactionKey) impleme
                         Announcement.NOTHING,
                         Customer.NONE,
                         Optional.empty()));
-    }
-
-    /** Omits the credentials. */
-    @Override
-    public String toString() {
-        return "AuthorizeNetQuery[" + api.base() + "]";
     }
 }

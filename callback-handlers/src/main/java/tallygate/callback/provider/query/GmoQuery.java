@@ -22,7 +22,7 @@ import tallygate.callback.provider.read.UnreadableException;
  * Queries GMO trades by order ({@code SearchTrade} for cards, otherwise {@code SearchTradeMulti}). The access id must
  * match the notification's. An amount change keeps the status, so the event id includes the amount.
  */
-record GmoQuery(Api api, String shopId, String shopPassword) implements StateQuery {
+final class GmoQuery implements StateQuery {
     private static final Amounts AMOUNTS = Amounts.in(AmountUnit.MAJOR);
     private static final Charset SHIFT_JIS = Charset.forName("Windows-31J");
     private static final String CARD = "0";
@@ -52,6 +52,16 @@ record GmoQuery(Api api, String shopId, String shopPassword) implements StateQue
                         ? Queries.of(new GmoQuery(api, keys.text("shop-id"), keys.text("shop-password")))
                         : Queries.NONE;
             });
+
+    private final Api api;
+    private final String shopId;
+    private final String shopPassword;
+
+    GmoQuery(Api api, String shopId, String shopPassword) {
+        this.api = api;
+        this.shopId = shopId;
+        this.shopPassword = shopPassword;
+    }
 
     @Override
     public Found ask(Subject subject, QueryTools tools) throws InterruptedException {
@@ -141,11 +151,5 @@ record GmoQuery(Api api, String shopId, String shopPassword) implements StateQue
         return amount.matches("[0-9]{1,15}") && tax.matches("[0-9]{1,15}")
                 ? Long.toString(Long.parseLong(amount) + Long.parseLong(tax))
                 : "";
-    }
-
-    /** Omits the credentials. */
-    @Override
-    public String toString() {
-        return "GmoQuery[" + api.base() + "]";
     }
 }

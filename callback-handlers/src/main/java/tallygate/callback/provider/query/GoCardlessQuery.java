@@ -24,7 +24,7 @@ import tallygate.callback.provider.read.UnreadableException;
  * Queries GoCardless for payments and refunds, and lists its events, which it keeps for 18 months
  * (developer.gocardless.com/api-reference).
  */
-record GoCardlessQuery(Api api) implements StateQuery, EventList {
+final class GoCardlessQuery implements StateQuery, EventList {
     private static final Amounts AMOUNTS = Amounts.in(AmountUnit.MINOR);
     private static final String VERSION = "2015-07-06";
     private static final Set<String> PAID = Set.of("confirmed", "paid_out");
@@ -42,6 +42,12 @@ record GoCardlessQuery(Api api) implements StateQuery, EventList {
                         api.withBearer(keys.text("access-token")).withHeader("GoCardless-Version", VERSION));
                 return Queries.of(query, query);
             });
+
+    private final Api api;
+
+    GoCardlessQuery(Api api) {
+        this.api = api;
+    }
 
     @Override
     public Duration retention() {

@@ -13,7 +13,13 @@ import tallygate.signature.RawRequest;
 import tallygate.signature.UnusableKeyException;
 
 /** Downloads the certificates with which Google signs OpenID Connect tokens. They are self-signed and trusted through TLS. */
-record GoogleCertificates(Api api) implements CertificateSource {
+final class GoogleCertificates implements CertificateSource {
+    private final Api api;
+
+    GoogleCertificates(Api api) {
+        this.api = api;
+    }
+
     @Override
     public String slot() {
         return "certificate";

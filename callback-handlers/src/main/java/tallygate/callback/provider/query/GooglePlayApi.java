@@ -7,8 +7,7 @@ import tallygate.callback.provider.read.JsonValue;
 import tallygate.callback.provider.read.UnreadableException;
 
 /** Reads objects of the Play Developer API. */
-record GooglePlayApi(Api api, AccessTokenCache tokens) {
-
+final class GooglePlayApi {
     /** Aborts a query that consists of several API calls. */
     static final class QueryFailure extends Exception {
         private static final long serialVersionUID = 1;
@@ -22,6 +21,14 @@ record GooglePlayApi(Api api, AccessTokenCache tokens) {
         Found.Failed result() {
             return result;
         }
+    }
+
+    private final Api api;
+    private final AccessTokenCache tokens;
+
+    GooglePlayApi(Api api, AccessTokenCache tokens) {
+        this.api = api;
+        this.tokens = tokens;
     }
 
     JsonValue purchase(String packageName, String token, boolean isSubscription, QueryTools tools)

@@ -16,7 +16,7 @@ import tallygate.callback.provider.read.JsonValue;
 import tallygate.callback.provider.read.UnreadableException;
 
 /** Completes a Google Play notification with its purchase and orders from the Play Developer API. */
-record GooglePlayQuery(GooglePlayApi api) implements StateQuery {
+final class GooglePlayQuery implements StateQuery {
     private static final String KEY = "service-account-key";
     private static final String SCOPE = "https://www.googleapis.com/auth/androidpublisher";
     private static final String VOIDED = "/voidedPurchaseNotification";
@@ -31,6 +31,12 @@ record GooglePlayQuery(GooglePlayApi api) implements StateQuery {
                             KEY, "the JSON key of a service account that may view financial data in the Play Console"),
                     QueryDefinition.DOWNLOAD),
             GooglePlayQuery::bind);
+
+    private final GooglePlayApi api;
+
+    GooglePlayQuery(GooglePlayApi api) {
+        this.api = api;
+    }
 
     private static Queries bind(ApiKeys keys) {
         Optional<CertificateSource> certificates = keys.downloadsCertificates()

@@ -22,9 +22,17 @@ import tallygate.callback.provider.read.UnreadableException;
  * Lists the refunds and chargebacks of the last 30 days (purchases.voidedpurchases.list). The list has no amounts, so each
  * entry's order is fetched. Google keeps no list of purchases.
  */
-record GooglePlayVoidedPurchases(GooglePlayApi api, List<String> packageNames) implements EventList {
+final class GooglePlayVoidedPurchases implements EventList {
     /** Each entry costs two more calls, and a page must end well within the gap check's lease. */
     private static final int PAGE = 50;
+
+    private final GooglePlayApi api;
+    private final List<String> packageNames;
+
+    GooglePlayVoidedPurchases(GooglePlayApi api, List<String> packageNames) {
+        this.api = api;
+        this.packageNames = packageNames;
+    }
 
     @Override
     public Duration retention() {

@@ -26,7 +26,7 @@ import tallygate.signature.WireText;
  * Queries LINE Pay requests and payments (Online API v3). Buyer approval (0110) is not a payment: the receiver must
  * still confirm it with the amount.
  */
-record LinePayQuery(Api api, String channelId, String channelSecret) implements StateQuery {
+final class LinePayQuery implements StateQuery {
     private static final Amounts AMOUNTS = Amounts.in(AmountUnit.MAJOR);
     private static final String DONE = "0000";
     /** Return codes: awaiting approval, approved, cancelled, failed, paid. */
@@ -58,6 +58,16 @@ record LinePayQuery(Api api, String channelId, String channelSecret) implements 
                         ? Queries.of(new LinePayQuery(api, keys.text("channel-id"), keys.text("channel-secret")))
                         : Queries.NONE;
             });
+
+    private final Api api;
+    private final String channelId;
+    private final String channelSecret;
+
+    LinePayQuery(Api api, String channelId, String channelSecret) {
+        this.api = api;
+        this.channelId = channelId;
+        this.channelSecret = channelSecret;
+    }
 
     @Override
     public Found ask(Subject subject, QueryTools tools) throws InterruptedException {
@@ -186,11 +196,5 @@ record LinePayQuery(Api api, String channelId, String channelSecret) implements 
             sum = sum.add(new BigDecimal(amount));
         }
         return sum.toPlainString();
-    }
-
-    /** Omits the credentials. */
-    @Override
-    public String toString() {
-        return "LinePayQuery[" + api.base() + "]";
     }
 }

@@ -16,7 +16,7 @@ import tallygate.callback.provider.read.Moments;
 import tallygate.callback.provider.read.UnreadableException;
 
 /** Completes Mercado Pago's webhooks, which carry only an id, with the payment, its refunds and its chargeback. */
-record MercadoPagoQuery(Api api, List<String> collectorIds) implements StateQuery {
+final class MercadoPagoQuery implements StateQuery {
     private static final Amounts AMOUNTS = Amounts.in(AmountUnit.MAJOR);
     private static final String APPROVED = "approved";
     private static final Set<String> AFTER_APPROVAL = Set.of("refunded", "charged_back", "in_mediation");
@@ -33,6 +33,14 @@ record MercadoPagoQuery(Api api, List<String> collectorIds) implements StateQuer
                                 keys.options().merchantIds()))
                         : Queries.NONE;
             });
+
+    private final Api api;
+    private final List<String> collectorIds;
+
+    MercadoPagoQuery(Api api, List<String> collectorIds) {
+        this.api = api;
+        this.collectorIds = collectorIds;
+    }
 
     @Override
     public boolean completes(PaymentEvent signed) {

@@ -20,7 +20,7 @@ import tallygate.callback.provider.read.UnreadableException;
  * Queries Mollie for payments and orders (docs.mollie.com/reference/get-payment). A refunded payment stays
  * {@code paid}, so its refunds and chargebacks are fetched with it and become separate events.
  */
-record MollieQuery(Api api) implements StateQuery {
+final class MollieQuery implements StateQuery {
     private static final Amounts AMOUNTS = Amounts.in(AmountUnit.MAJOR);
     private static final Set<String> ENDED = Set.of("canceled", "expired", "failed");
     /** The rank of {@code orderId}, after {@code metadata.order_id} and an order's {@code orderNumber}. */
@@ -30,6 +30,12 @@ record MollieQuery(Api api) implements StateQuery {
 
     static final QueryDefinition DEFINITION = definition("mollie-legacy");
     static final QueryDefinition DEFINITION_SIGNED = definition("mollie");
+
+    private final Api api;
+
+    MollieQuery(Api api) {
+        this.api = api;
+    }
 
     private static QueryDefinition definition(String provider) {
         return new QueryDefinition(

@@ -30,19 +30,25 @@ import tallygate.signature.UnusableKeyException;
  * Downloads the certificate named by {@code PAYPAL-CERT-URL}. The URL is untrusted, so it is limited to one path on
  * PayPal's hosts, without redirects, 64 KiB and 3 s. The certificate must chain to a trusted root and be issued to a
  * PayPal signing host.
- *
- * @param hosts of the endpoint's environment
- * @param roots the configured roots, or the JVM's
  */
-record PayPalCertificates(Set<String> hosts, List<ProviderCertificate> roots) implements CertificateSource {
+final class PayPalCertificates implements CertificateSource {
     private static final String HEADER = "PAYPAL-CERT-URL";
     private static final String PATH = "/v1/notifications/certs/";
     private static final Duration TOTAL = Duration.ofSeconds(3);
     private static final int BYTES_MAX = 64 * 1024;
 
-    PayPalCertificates {
+    private final Set<String> hosts;
+    private final List<ProviderCertificate> roots;
+
+    /**
+     * @param hosts of the endpoint's environment
+     * @param roots the configured roots, or the JVM's
+     */
+    PayPalCertificates(Set<String> hosts, List<ProviderCertificate> roots) {
         hosts = Set.copyOf(hosts);
         roots = List.copyOf(roots);
+        this.hosts = hosts;
+        this.roots = roots;
     }
 
     @Override

@@ -12,7 +12,7 @@ import tallygate.callback.provider.StateQuery;
  * (developer.paypal.com/api/nvp-soap/ipn; paypal/ipn-code-samples). PayPal confirms the content but not the recipient,
  * and anyone can get a valid IPN for their own account, so the receiver must be configured.
  */
-record PayPalIpnQuery(Api api, boolean hasMerchantId) implements StateQuery {
+final class PayPalIpnQuery implements StateQuery {
     private static final byte[] COMMAND = "cmd=_notify-validate&".getBytes(StandardCharsets.US_ASCII);
 
     static final QueryDefinition DEFINITION = new QueryDefinition(
@@ -21,6 +21,14 @@ record PayPalIpnQuery(Api api, boolean hasMerchantId) implements StateQuery {
             keys -> Queries.of(new PayPalIpnQuery(
                     keys.api("https://ipnpb.paypal.com", "https://ipnpb.sandbox.paypal.com"),
                     keys.options().merchantId().isPresent())));
+
+    private final Api api;
+    private final boolean hasMerchantId;
+
+    PayPalIpnQuery(Api api, boolean hasMerchantId) {
+        this.api = api;
+        this.hasMerchantId = hasMerchantId;
+    }
 
     @Override
     public Found ask(Subject subject, QueryTools tools) throws InterruptedException {

@@ -32,7 +32,7 @@ import tallygate.signature.WireText;
  * Queries PayPal for captures and refunds, and lists its webhook events (developer.paypal.com: payments v2,
  * notifications v1). Orders are not queried, because only a capture moves money.
  */
-record PayPalQuery(Api api, AccessTokenCache tokens) implements StateQuery, EventList {
+final class PayPalQuery implements StateQuery, EventList {
     private static final Amounts AMOUNTS = Amounts.in(AmountUnit.MAJOR);
     private static final Set<String> PAID = Set.of("COMPLETED", "PARTIALLY_REFUNDED", "REFUNDED");
     private static final Map<String, Standing> STANDINGS = Map.of(
@@ -61,6 +61,14 @@ record PayPalQuery(Api api, AccessTokenCache tokens) implements StateQuery, Even
                     QueryDefinition.DOWNLOAD),
             keys -> queries(keys).with(certificates(keys)));
 
+    private final Api api;
+    private final AccessTokenCache tokens;
+
+    PayPalQuery(Api api, AccessTokenCache tokens) {
+        this.api = api;
+        this.tokens = tokens;
+    }
+
     private static Queries queries(ApiKeys keys) {
         Api api = keys.api("https://api-m.paypal.com", "https://api-m.sandbox.paypal.com");
         if (!keys.has("client-id", "client-secret")) {
@@ -68,7 +76,7 @@ record PayPalQuery(Api api, AccessTokenCache tokens) implements StateQuery, Even
         }
         PayPalQuery query = new PayPalQuery(
                 api, new AccessTokenCache(tokenRequest(api, keys.text("client-id"), keys.text("client-secret"))));
-        return Queries.of(query, query).with(new PayPalTransactions(api, query.tokens()));
+        return Queries.of(query, query).with(new PayPalTransactions(api, query.tokens));
     }
 
     private static Optional<CertificateSource> certificates(ApiKeys keys) {

@@ -35,7 +35,7 @@ import tallygate.callback.provider.read.UnreadableException;
  * returns at most 10,000 transactions, so a larger day is read in shorter windows. A retry resumes after the last page
  * written.
  */
-record PayPalTransactions(Api api, AccessTokenCache tokens) implements StatementSource {
+final class PayPalTransactions implements StatementSource {
     /** Pending and denied transactions have moved no money. */
     private static final Set<String> UNSETTLED = Set.of("P", "D");
 
@@ -111,6 +111,14 @@ record PayPalTransactions(Api api, AccessTokenCache tokens) implements Statement
         long seconds() {
             return Duration.between(first, last).toSeconds() + 1;
         }
+    }
+
+    private final Api api;
+    private final AccessTokenCache tokens;
+
+    PayPalTransactions(Api api, AccessTokenCache tokens) {
+        this.api = api;
+        this.tokens = tokens;
     }
 
     @Override

@@ -17,7 +17,7 @@ import tallygate.signature.HashAlgorithm;
 import tallygate.signature.RawRequest;
 
 /** Confirms PayU India's refund callback, which has no hash, with the Check Refund Status API. */
-record PayuIndiaQuery(Api api, String merchantKey, String salt, boolean isEnabled) implements StateQuery {
+final class PayuIndiaQuery implements StateQuery {
     private static final String COMMAND = "check_action_status_txnid";
     private static final String ENABLE = "confirm-refunds";
 
@@ -30,6 +30,18 @@ record PayuIndiaQuery(Api api, String merchantKey, String salt, boolean isEnable
                     keys.text("merchant-key"),
                     keys.credentials().texts("secrets").stream().findFirst().orElse(""),
                     keys.text(ENABLE).equals("true"))));
+
+    private final Api api;
+    private final String merchantKey;
+    private final String salt;
+    private final boolean isEnabled;
+
+    PayuIndiaQuery(Api api, String merchantKey, String salt, boolean isEnabled) {
+        this.api = api;
+        this.merchantKey = merchantKey;
+        this.salt = salt;
+        this.isEnabled = isEnabled;
+    }
 
     @Override
     public Optional<PaymentEvent> unsignedClaim(RawRequest request) {
@@ -93,11 +105,5 @@ record PayuIndiaQuery(Api api, String merchantKey, String salt, boolean isEnable
                 .movesNoMoneyIf(status.matches("(?i)in progress|queued|requested|pending|failure|failed"))
                 .build(response.body());
         return new Found.Known(isDone ? Standing.PAID_THEN_REFUNDED : Standing.IN_PROGRESS, List.of(event));
-    }
-
-    /** Omits the salt. */
-    @Override
-    public String toString() {
-        return "PayuIndiaQuery[" + api.base() + "]";
     }
 }

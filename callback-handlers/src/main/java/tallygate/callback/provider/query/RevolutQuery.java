@@ -14,7 +14,7 @@ import tallygate.callback.provider.read.JsonValue;
 import tallygate.callback.provider.read.UnreadableException;
 
 /** Completes Revolut's ORDER_COMPLETED webhook, which has no amount and looks the same for payments and refunds. */
-record RevolutQuery(Api api) implements StateQuery {
+final class RevolutQuery implements StateQuery {
     private static final Amounts AMOUNTS = Amounts.in(AmountUnit.MINOR);
     private static final Map<String, EffectKind> EFFECTS =
             Map.of("payment", EffectKind.PAID, "payment_request", EffectKind.PAID, "refund", EffectKind.REFUNDED);
@@ -28,6 +28,12 @@ record RevolutQuery(Api api) implements StateQuery {
                         ? Queries.of(new RevolutQuery(api.withBearer(keys.text("api-key"))))
                         : Queries.NONE;
             });
+
+    private final Api api;
+
+    RevolutQuery(Api api) {
+        this.api = api;
+    }
 
     @Override
     public boolean completes(PaymentEvent signed) {

@@ -26,7 +26,7 @@ import tallygate.callback.provider.read.UnreadableException;
  * Queries Square for payments and lists its events of the last 28 days (developer.squareup.com/reference/square). The
  * merchant must first enable the list with {@code PUT /v2/events/enable}.
  */
-record SquareQuery(Api api, List<String> merchantIds) implements StateQuery, EventList {
+final class SquareQuery implements StateQuery, EventList {
     private static final Amounts AMOUNTS = Amounts.in(AmountUnit.MINOR);
     private static final Map<String, Standing> STANDINGS = Map.of(
             "COMPLETED", Standing.PAID,
@@ -49,6 +49,14 @@ record SquareQuery(Api api, List<String> merchantIds) implements StateQuery, Eve
                         keys.options().merchantIds());
                 return Queries.of(query, query);
             });
+
+    private final Api api;
+    private final List<String> merchantIds;
+
+    SquareQuery(Api api, List<String> merchantIds) {
+        this.api = api;
+        this.merchantIds = merchantIds;
+    }
 
     @Override
     public Duration retention() {

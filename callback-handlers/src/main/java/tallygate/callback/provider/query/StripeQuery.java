@@ -26,11 +26,8 @@ import tallygate.callback.provider.read.UnreadableException;
 /**
  * Queries Stripe for PaymentIntents and refunds, and lists its events of the last 30 days, newest first
  * (docs.stripe.com/api).
- *
- * @param assumedTypes the setting {@code event-types}, which limits the list too
- * @param eventTypes the types that are listed; a trailing {@code *} matches any ending
  */
-record StripeQuery(Api api, Set<String> assumedTypes, Set<String> eventTypes) implements StateQuery, EventList {
+final class StripeQuery implements StateQuery, EventList {
     /** For these three currencies, Stripe's number of decimals differs from ISO 4217. */
     private static final Amounts AMOUNTS = new Amounts(AmountUnit.MINOR, Map.of("ISK", 2, "UGX", 2, "MGA", 0));
 
@@ -66,6 +63,20 @@ record StripeQuery(Api api, Set<String> assumedTypes, Set<String> eventTypes) im
                                     + " that the webhook is subscribed to, and those that booking needs")),
             StripeQuery::bind);
 
+    private final Api api;
+    private final Set<String> assumedTypes;
+    private final Set<String> eventTypes;
+
+    /**
+     * @param assumedTypes the setting {@code event-types}, which limits the list too
+     * @param eventTypes the types that are listed; a trailing {@code *} matches any ending
+     */
+    StripeQuery(Api api, Set<String> assumedTypes, Set<String> eventTypes) {
+        this.api = api;
+        this.assumedTypes = assumedTypes;
+        this.eventTypes = eventTypes;
+    }
+
     private static Queries bind(ApiKeys keys) {
         Api api = keys.api("https://api.stripe.com").withBearer(keys.text("api-key"));
         if (!keys.has("api-key")) {
@@ -75,6 +86,11 @@ record StripeQuery(Api api, Set<String> assumedTypes, Set<String> eventTypes) im
         var query = new StripeQuery(api, types, types.isEmpty() ? Set.of("*") : types);
         return Queries.of(query, query)
                 .with(new StripeReports(api, keys.credentials().texts("order-field")));
+    }
+
+    @Override
+    public Set<String> assumedTypes() {
+        return assumedTypes;
     }
 
     @Override

@@ -20,7 +20,7 @@ import tallygate.callback.provider.read.UnreadableException;
  * Downloads a day's activity, payouts and balances from Stripe (docs.stripe.com/reports/api). Report runs are asynchronous, so a
  * retry polls the existing run. Needs a live key that may write reports.
  */
-record StripeReports(Api api, List<String> orderFields) implements StatementSource {
+final class StripeReports implements StatementSource {
     private static final Set<String> FILE_HOSTS = Set.of("files.stripe.com");
     private static final Duration POLL_INTERVAL = Duration.ofMinutes(1);
     private static final Duration NO_DATA_YET = Duration.ofMinutes(30);
@@ -41,6 +41,14 @@ record StripeReports(Api api, List<String> orderFields) implements StatementSour
     private static final String PAYOUTS = "payouts";
     private static final String BALANCE = "balance";
     private static final String PAYOUT_ROWS = "payout-rows";
+
+    private final Api api;
+    private final List<String> orderFields;
+
+    StripeReports(Api api, List<String> orderFields) {
+        this.api = api;
+        this.orderFields = orderFields;
+    }
 
     /** The last exists only for accounts with automatic payouts. */
     @Override

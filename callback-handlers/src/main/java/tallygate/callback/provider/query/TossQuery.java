@@ -21,7 +21,7 @@ import tallygate.signature.WireText;
  * Queries Toss Payments for a payment, by its key or its order id (docs.tosspayments.com/reference, Payment object).
  * Each of its cancels, which are refunds, has a transaction key and becomes a separate event.
  */
-record TossQuery(Api api) implements StateQuery {
+final class TossQuery implements StateQuery {
     private static final Amounts AMOUNTS = Amounts.in(AmountUnit.MAJOR);
     private static final Set<String> CANCELED = Set.of("CANCELED", "PARTIAL_CANCELED");
     private static final Set<String> ENDED = Set.of("ABORTED", "EXPIRED");
@@ -38,6 +38,12 @@ record TossQuery(Api api) implements StateQuery {
                         ? Queries.of(new TossQuery(api.withHeader("Authorization", basic(keys.text("api-secret-key")))))
                         : Queries.NONE;
             });
+
+    private final Api api;
+
+    TossQuery(Api api) {
+        this.api = api;
+    }
 
     private static String basic(String secretKey) {
         return "Basic " + WireText.BASE64.encode((secretKey + ":").getBytes(StandardCharsets.UTF_8));

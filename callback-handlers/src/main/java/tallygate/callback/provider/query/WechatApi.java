@@ -18,12 +18,8 @@ import tallygate.signature.WireText;
 /**
  * Client for WeChat Pay API v3. It signs requests with the merchant's key and accepts only responses that WeChat Pay
  * signed (wechatpay-java, core; pay.weixin.qq.com, API v3 signing).
- *
- * @param scheme {@code WECHATPAY2-SHA256-RSA2048}, or {@code WECHATPAY2-SM2-WITH-SM3}
- * @param platform WeChat Pay's keys by serial or public key id
  */
-record WechatApi(Api api, String scheme, Merchant merchant, Map<String, SignatureVerifier> platform) {
-
+final class WechatApi {
     private static final Duration WINDOW = Duration.ofMinutes(5);
     private static final String NONCE_LETTERS = "ABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789";
     private static final int NONCE_LENGTH = 32;
@@ -36,8 +32,33 @@ record WechatApi(Api api, String scheme, Merchant merchant, Map<String, Signatur
         }
     }
 
-    WechatApi {
+    private final Api api;
+    private final String scheme;
+    private final Merchant merchant;
+    private final Map<String, SignatureVerifier> platform;
+
+    /**
+     * @param scheme {@code WECHATPAY2-SHA256-RSA2048}, or {@code WECHATPAY2-SM2-WITH-SM3}
+     * @param platform WeChat Pay's keys by serial or public key id
+     */
+    WechatApi(Api api, String scheme, Merchant merchant, Map<String, SignatureVerifier> platform) {
         platform = Map.copyOf(platform);
+        this.api = api;
+        this.scheme = scheme;
+        this.merchant = merchant;
+        this.platform = platform;
+    }
+
+    Api api() {
+        return api;
+    }
+
+    Merchant merchant() {
+        return merchant;
+    }
+
+    Map<String, SignatureVerifier> platform() {
+        return platform;
     }
 
     /** @param resource path and query exactly as they are sent */

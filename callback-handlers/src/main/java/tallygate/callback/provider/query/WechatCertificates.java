@@ -25,10 +25,21 @@ import tallygate.signature.WireText;
  * is encrypted with the API v3 key, and the response must be signed by a known or included certificate. The first
  * download therefore relies on the API v3 key, as in the official SDK.
  */
-record WechatCertificates(WechatApi wechat, PublicKeyAlgorithm algorithm, AeadCipher cipher, String resource)
-        implements CertificateSource {
+final class WechatCertificates implements CertificateSource {
     /** The official SDK refreshes hourly. New certificates are published a day before use. */
     private static final Duration REFRESH_INTERVAL = Duration.ofHours(1);
+
+    private final WechatApi wechat;
+    private final PublicKeyAlgorithm algorithm;
+    private final AeadCipher cipher;
+    private final String resource;
+
+    WechatCertificates(WechatApi wechat, PublicKeyAlgorithm algorithm, AeadCipher cipher, String resource) {
+        this.wechat = wechat;
+        this.algorithm = algorithm;
+        this.cipher = cipher;
+        this.resource = resource;
+    }
 
     @Override
     public String slot() {

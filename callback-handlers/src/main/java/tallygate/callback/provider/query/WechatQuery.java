@@ -17,13 +17,22 @@ import tallygate.callback.provider.read.UnreadableException;
 /**
  * Queries WeChat Pay for orders and refunds (API v3). The state {@code REFUND} means paid, with a refund started. An
  * unpaid order can only be found by the merchant's order number.
- *
- * @param subMerchants a partner's sub-merchants, which are tried in turn; empty for a direct merchant
  */
-record WechatQuery(WechatApi wechat, List<String> subMerchants, boolean prefersTransactionId) implements StateQuery {
+final class WechatQuery implements StateQuery {
     private static final Amounts AMOUNTS = Amounts.in(AmountUnit.MINOR);
     private static final Set<String> PAID = Set.of("SUCCESS", "REFUND");
     private static final Set<String> ENDED = Set.of("CLOSED", "REVOKED", "PAYERROR");
+
+    private final WechatApi wechat;
+    private final List<String> subMerchants;
+    private final boolean prefersTransactionId;
+
+    /** @param subMerchants a partner's sub-merchants, which are tried in turn; empty for a direct merchant */
+    WechatQuery(WechatApi wechat, List<String> subMerchants, boolean prefersTransactionId) {
+        this.wechat = wechat;
+        this.subMerchants = subMerchants;
+        this.prefersTransactionId = prefersTransactionId;
+    }
 
     @Override
     public Set<String> openTypes() {

@@ -23,12 +23,18 @@ import tallygate.signature.HashAlgorithm;
  * file is unsigned, so its decompressed text is checked against the SHA-1 in the signed response. The URL expires
  * within minutes, so a retry starts over.
  */
-record WechatStatements(WechatApi wechat) implements StatementSource {
+final class WechatStatements implements StatementSource {
     private static final String FUND = "fund";
     private static final Duration POLL_INTERVAL = Duration.ofMinutes(10);
 
     /** Bounds how much of a compressed file is hashed. */
     private static final int COMPRESSION_RATIO_MAX = 50;
+
+    private final WechatApi wechat;
+
+    WechatStatements(WechatApi wechat) {
+        this.wechat = wechat;
+    }
 
     @Override
     public Duration readyAfter() {

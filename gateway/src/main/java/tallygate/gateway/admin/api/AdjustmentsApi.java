@@ -26,7 +26,7 @@ import tallygate.gateway.payment.LedgerStore;
 import tallygate.gateway.task.TaskId;
 
 /** Enters movements by hand, undoes voids, and previews corrections. */
-public record AdjustmentsApi(LedgerStore ledger, ApprovalStore approvals, InstantSource clock) {
+public final class AdjustmentsApi {
     /** Far beyond any payment, and low enough that no sum overflows. */
     private static final long AMOUNT_MAX = 1_000_000_000_000_000L;
 
@@ -65,6 +65,16 @@ public record AdjustmentsApi(LedgerStore ledger, ApprovalStore approvals, Instan
                     entry.amount().currency(),
                     entry.publicKey());
         }
+    }
+
+    private final LedgerStore ledger;
+    private final ApprovalStore approvals;
+    private final InstantSource clock;
+
+    public AdjustmentsApi(LedgerStore ledger, ApprovalStore approvals, InstantSource clock) {
+        this.ledger = ledger;
+        this.approvals = approvals;
+        this.clock = clock;
     }
 
     public List<AdminRoute> routes() {

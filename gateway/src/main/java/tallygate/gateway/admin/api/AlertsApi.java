@@ -16,8 +16,7 @@ import tallygate.gateway.alert.AlertLedger;
 import tallygate.gateway.identity.Permission;
 
 /** Lists the alerts that are open on any node. */
-public record AlertsApi(Supplier<List<AlertLedger.Aged>> open, InstantSource clock) {
-
+public final class AlertsApi {
     /** @param runbook a path under {@code docs/en/runbooks} */
     public record AlertView(
             String kind,
@@ -27,6 +26,14 @@ public record AlertsApi(Supplier<List<AlertLedger.Aged>> open, InstantSource clo
             Map<String, String> facts,
             Instant since,
             String runbook) {}
+
+    private final Supplier<List<AlertLedger.Aged>> open;
+    private final InstantSource clock;
+
+    public AlertsApi(Supplier<List<AlertLedger.Aged>> open, InstantSource clock) {
+        this.open = open;
+        this.clock = clock;
+    }
 
     public List<AdminRoute> routes() {
         return List.of(AdminRoute.get("/api/v1/alerts", Permission.READ, "alerts.list", _ -> AdminResponse.list(list()))

@@ -48,14 +48,7 @@ import tallygate.gateway.reconcile.statement.StatedBalance;
 import tallygate.gateway.task.AdminStore;
 
 /** A period's figures, payouts and workbook, the export of discrepancies, and the delivery of a missing payment. */
-public record BooksApi(
-        StatementService statements,
-        PeriodReports reports,
-        DiscrepancyStore discrepancies,
-        ApprovalStore approvals,
-        AdminStore auditLog,
-        InstantSource clock) {
-
+public final class BooksApi {
     /**
      * @param ledgerComplete false while the history of an earlier version is being entered
      * @param inTransit the first 1,000 items that explain the differences between statement and ledger, and the rest as sums
@@ -114,6 +107,28 @@ public record BooksApi(
 
     /** @param detection what finds a lost webhook by itself: event-list, statements or none */
     public record CoverageView(String account, Optional<String> lastCompleteDay, String detection) {}
+
+    private final StatementService statements;
+    private final PeriodReports reports;
+    private final DiscrepancyStore discrepancies;
+    private final ApprovalStore approvals;
+    private final AdminStore auditLog;
+    private final InstantSource clock;
+
+    public BooksApi(
+            StatementService statements,
+            PeriodReports reports,
+            DiscrepancyStore discrepancies,
+            ApprovalStore approvals,
+            AdminStore auditLog,
+            InstantSource clock) {
+        this.statements = statements;
+        this.reports = reports;
+        this.discrepancies = discrepancies;
+        this.approvals = approvals;
+        this.auditLog = auditLog;
+        this.clock = clock;
+    }
 
     public static AdminRoute coverageRoute(Supplier<List<Coverage>> coverage) {
         return AdminRoute.get(

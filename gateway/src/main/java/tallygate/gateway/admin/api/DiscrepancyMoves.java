@@ -12,7 +12,24 @@ import tallygate.gateway.reconcile.imports.StatementService;
 import tallygate.gateway.reconcile.statement.Period;
 
 /** Changes discrepancies for console and API. Resolving one accepts it, so the last one of a day has that day reconciled again. */
-public record DiscrepancyMoves(DiscrepancyStore store, StatementStore statements, StatementService service) {
+public final class DiscrepancyMoves {
+    private final DiscrepancyStore store;
+    private final StatementStore statements;
+    private final StatementService service;
+
+    public DiscrepancyMoves(DiscrepancyStore store, StatementStore statements, StatementService service) {
+        this.store = store;
+        this.statements = statements;
+        this.service = service;
+    }
+
+    public DiscrepancyStore store() {
+        return store;
+    }
+
+    StatementStore statements() {
+        return statements;
+    }
 
     public DiscrepancyStore.Moved move(long id, int version, DiscrepancyMove move, Actor actor) {
         DiscrepancyStore.Moved moved = store.move(id, version, move, actor);

@@ -19,8 +19,7 @@ import tallygate.gateway.ingest.EndpointService;
 import tallygate.gateway.ingest.endpoint.KeyUse;
 
 /** Endpoint activity and test webhooks. */
-public record EndpointsApi(EndpointService endpointService) {
-
+public final class EndpointsApi {
     /**
      * An endpoint and its traffic on this node since startup.
      *
@@ -109,6 +108,12 @@ public record EndpointsApi(EndpointService endpointService) {
                     answered.took().toMillis(),
                     answered.tasks().stream().map(TaskView::of).toList());
         }
+    }
+
+    private final EndpointService endpointService;
+
+    public EndpointsApi(EndpointService endpointService) {
+        this.endpointService = endpointService;
     }
 
     public List<AdminRoute> routes() {

@@ -24,7 +24,7 @@ import tallygate.gateway.operations.OperatorAction.StartJob;
 import tallygate.gateway.operations.TaskSearch;
 
 /** Groups failed tasks by cause, and plans and controls bulk jobs. */
-public record JobsApi(BulkPlans plans, BulkStore bulk, ApprovalStore approvals) {
+public final class JobsApi {
     private static final int DEFAULT_RATE = 5;
     private static final int RATE_MAX = 100;
 
@@ -116,6 +116,16 @@ public record JobsApi(BulkPlans plans, BulkStore bulk, ApprovalStore approvals) 
                     job.note(),
                     approval.isPresent() ? Optional.of(approval.getAsLong()) : Optional.empty());
         }
+    }
+
+    private final BulkPlans plans;
+    private final BulkStore bulk;
+    private final ApprovalStore approvals;
+
+    public JobsApi(BulkPlans plans, BulkStore bulk, ApprovalStore approvals) {
+        this.plans = plans;
+        this.bulk = bulk;
+        this.approvals = approvals;
     }
 
     public List<AdminRoute> routes() {

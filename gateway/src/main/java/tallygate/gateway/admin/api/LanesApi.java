@@ -25,14 +25,7 @@ import tallygate.gateway.task.TaskRow;
 import tallygate.gateway.task.TaskStatus;
 
 /** Pauses and resumes routes, which the API calls lanes, and reports outcome probes. */
-public record LanesApi(
-        LaneStore lanes,
-        NodeStore nodes,
-        ProbeStore probes,
-        BackoffStore backoff,
-        TaskHealthStore health,
-        AdminStore tasks) {
-
+public final class LanesApi {
     /**
      * A route across all nodes.
      *
@@ -120,6 +113,28 @@ public record LanesApi(
 
     /** @param tasks how many became due */
     public record Retried(String route, int tasks) {}
+
+    private final LaneStore lanes;
+    private final NodeStore nodes;
+    private final ProbeStore probes;
+    private final BackoffStore backoff;
+    private final TaskHealthStore health;
+    private final AdminStore tasks;
+
+    public LanesApi(
+            LaneStore lanes,
+            NodeStore nodes,
+            ProbeStore probes,
+            BackoffStore backoff,
+            TaskHealthStore health,
+            AdminStore tasks) {
+        this.lanes = lanes;
+        this.nodes = nodes;
+        this.probes = probes;
+        this.backoff = backoff;
+        this.health = health;
+        this.tasks = tasks;
+    }
 
     public List<AdminRoute> routes() {
         return List.of(

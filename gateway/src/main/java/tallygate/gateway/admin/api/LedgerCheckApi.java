@@ -27,7 +27,7 @@ import tallygate.gateway.payment.RebuildPreview;
 import tallygate.gateway.payment.VerifyCursor;
 
 /** Verifies the ledger on request, and rebuilds a payment that does not add up. */
-public record LedgerCheckApi(LedgerCheckStore check, LedgerStore ledger, ApprovalStore approvals, InstantSource clock) {
+public final class LedgerCheckApi {
     /** One call ends after the page that passes one of these, and names where the next goes on. */
     private static final Duration CALL_TIME = Duration.ofSeconds(3);
 
@@ -80,6 +80,18 @@ public record LedgerCheckApi(LedgerCheckStore check, LedgerStore ledger, Approva
             Optional<String> refusal,
             Optional<Long> approval,
             boolean executed) {}
+
+    private final LedgerCheckStore check;
+    private final LedgerStore ledger;
+    private final ApprovalStore approvals;
+    private final InstantSource clock;
+
+    public LedgerCheckApi(LedgerCheckStore check, LedgerStore ledger, ApprovalStore approvals, InstantSource clock) {
+        this.check = check;
+        this.ledger = ledger;
+        this.approvals = approvals;
+        this.clock = clock;
+    }
 
     public List<AdminRoute> routes() {
         return List.of(

@@ -17,8 +17,7 @@ import tallygate.gateway.reconcile.OrderStore;
 import tallygate.gateway.reconcile.ShopOrder;
 
 /** Receives order states from the shop, against which payments are reconciled. */
-public record OrdersApi(OrderStore orders, Supplier<Set<String>> accounts) {
-
+public final class OrdersApi {
     /**
      * An order as reported by the shop.
      *
@@ -38,6 +37,14 @@ public record OrdersApi(OrderStore orders, Supplier<Set<String>> accounts) {
             Optional<String> payUntil,
             Optional<String> paidAt,
             Optional<String> account) {}
+
+    private final OrderStore orders;
+    private final Supplier<Set<String>> accounts;
+
+    public OrdersApi(OrderStore orders, Supplier<Set<String>> accounts) {
+        this.orders = orders;
+        this.accounts = accounts;
+    }
 
     public List<AdminRoute> routes() {
         return List.of(AdminRoute.post("/api/v1/orders", Permission.OPERATE, "orders.report", this::report)

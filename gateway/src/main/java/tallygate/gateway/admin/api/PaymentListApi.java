@@ -16,7 +16,7 @@ import tallygate.gateway.payment.LedgerStore;
 import tallygate.gateway.payment.OrderLedger;
 
 /** The list of payments, and what became of one order. */
-public record PaymentListApi(PaymentList payments, OrderLedger orders) {
+public final class PaymentListApi {
     private static final int TEXT_MAX = 300;
 
     public record NetAmount(String currency, long netMinor) {}
@@ -65,6 +65,14 @@ public record PaymentListApi(PaymentList payments, OrderLedger orders) {
         public boolean isTest() {
             return !ledger.entries().isEmpty() && ledger.entries().getFirst().isTest();
         }
+    }
+
+    private final PaymentList payments;
+    private final OrderLedger orders;
+
+    public PaymentListApi(PaymentList payments, OrderLedger orders) {
+        this.payments = payments;
+        this.orders = orders;
     }
 
     public List<AdminRoute> routes() {

@@ -16,8 +16,7 @@ import tallygate.gateway.payment.OrderTotals;
 import tallygate.gateway.reconcile.recovery.Backfill;
 
 /** The totals of an order, and the backfill of events from before an account was configured. */
-public record PaymentsApi(OrderLedger orders, Backfill backfill) {
-
+public final class PaymentsApi {
     /**
      * An order in the ledger.
      *
@@ -34,6 +33,14 @@ public record PaymentsApi(OrderLedger orders, Backfill backfill) {
      * @param apply true stores and delivers the missing events; default: preview only
      */
     public record BackfillRequest(String account, String since, Optional<String> until, Optional<Boolean> apply) {}
+
+    private final OrderLedger orders;
+    private final Backfill backfill;
+
+    public PaymentsApi(OrderLedger orders, Backfill backfill) {
+        this.orders = orders;
+        this.backfill = backfill;
+    }
 
     public List<AdminRoute> routes() {
         return List.of(

@@ -21,8 +21,7 @@ import tallygate.gateway.privacy.PayloadVault;
 import tallygate.gateway.task.TaskId;
 
 /** Payload edits and erasure, key revocation and encryption key rotation, all subject to approval. */
-public record PrivacyApi(ApprovalStore approvals, RevocationStore revocations, PayloadVault vault) {
-
+public final class PrivacyApi {
     /**
      * A task's replacement payload.
      *
@@ -71,6 +70,16 @@ public record PrivacyApi(ApprovalStore approvals, RevocationStore revocations, P
                     standing.lost(),
                     standing.reencryption().map(Object::toString));
         }
+    }
+
+    private final ApprovalStore approvals;
+    private final RevocationStore revocations;
+    private final PayloadVault vault;
+
+    public PrivacyApi(ApprovalStore approvals, RevocationStore revocations, PayloadVault vault) {
+        this.approvals = approvals;
+        this.revocations = revocations;
+        this.vault = vault;
     }
 
     public List<AdminRoute> routes() {

@@ -44,8 +44,16 @@ import tallygate.gateway.reconcile.statement.Amounts;
 import tallygate.gateway.reconcile.statement.Period;
 
 /** The sheets of the accountant's workbook. Times are in the account's zone. */
-public record ReportSheets(PeriodReports reports, Language language) {
+public final class ReportSheets {
     private static final int IN_TRANSIT_MAX = 100_000;
+
+    private final PeriodReports reports;
+    private final Language language;
+
+    public ReportSheets(PeriodReports reports, Language language) {
+        this.reports = reports;
+        this.language = language;
+    }
 
     private Messages text() {
         return Messages.of("books", language);

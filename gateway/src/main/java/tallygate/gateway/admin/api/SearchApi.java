@@ -23,18 +23,8 @@ import tallygate.gateway.task.AdminStore;
 import tallygate.gateway.task.TaskId;
 import tallygate.gateway.task.TaskRow;
 
-/**
- * Task search, order timelines and counts by status.
- *
- * @param sources the accounts whose event ids are searched
- */
-public record SearchApi(
-        OperationsStore operations,
-        AdminStore store,
-        Supplier<Set<String>> sources,
-        InstantSource clock,
-        Mentions mentions) {
-
+/** Task search, order timelines and counts by status. */
+public final class SearchApi {
     /**
      * One page of a search.
      *
@@ -85,6 +75,26 @@ public record SearchApi(
                     tally.ignored(),
                     tally.since());
         }
+    }
+
+    private final OperationsStore operations;
+    private final AdminStore store;
+    private final Supplier<Set<String>> sources;
+    private final InstantSource clock;
+    private final Mentions mentions;
+
+    /** @param sources the accounts whose event ids are searched */
+    public SearchApi(
+            OperationsStore operations,
+            AdminStore store,
+            Supplier<Set<String>> sources,
+            InstantSource clock,
+            Mentions mentions) {
+        this.operations = operations;
+        this.store = store;
+        this.sources = sources;
+        this.clock = clock;
+        this.mentions = mentions;
     }
 
     public List<AdminRoute> routes() {

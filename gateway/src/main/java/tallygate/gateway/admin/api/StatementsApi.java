@@ -37,8 +37,7 @@ import tallygate.gateway.reconcile.statement.Period;
 import tallygate.signature.Header;
 
 /** API for importing and downloading statements, reconciling days and listing provider inquiries. */
-public record StatementsApi(
-        StatementService statementService, StatementStore statements, FetchStore fetches, InquiryStore inquiries) {
+public final class StatementsApi {
     /** Below the management listener's request timeout. */
     private static final Duration RUN_WAIT = Duration.ofSeconds(50);
     /** Uploads have no request timeout. */
@@ -222,6 +221,19 @@ public record StatementsApi(
                     view.answer(),
                     view.detail());
         }
+    }
+
+    private final StatementService statementService;
+    private final StatementStore statements;
+    private final FetchStore fetches;
+    private final InquiryStore inquiries;
+
+    public StatementsApi(
+            StatementService statementService, StatementStore statements, FetchStore fetches, InquiryStore inquiries) {
+        this.statementService = statementService;
+        this.statements = statements;
+        this.fetches = fetches;
+        this.inquiries = inquiries;
     }
 
     public List<AdminRoute> routes() {

@@ -34,10 +34,19 @@ import tallygate.gateway.task.TaskRow;
 import tallygate.gateway.task.TaskStatus;
 
 /** Lists tasks and changes their status. Each change commits together with its audit entry. */
-public record TasksApi(AdminStore store, ApprovalStore approvals, OperationsStore operations) {
-
+public final class TasksApi {
     /** @param executed true if approvals are switched off, so that the request took effect at once */
     public record Asked(long approval, boolean executed) {}
+
+    private final AdminStore store;
+    private final ApprovalStore approvals;
+    private final OperationsStore operations;
+
+    public TasksApi(AdminStore store, ApprovalStore approvals, OperationsStore operations) {
+        this.store = store;
+        this.approvals = approvals;
+        this.operations = operations;
+    }
 
     static AdminResponse requested(ApprovalStore approvals, long approval) {
         return AdminResponse.json(approvals.isRequired() ? 202 : 200, new Asked(approval, !approvals.isRequired()));

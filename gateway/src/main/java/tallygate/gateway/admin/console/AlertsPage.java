@@ -17,7 +17,14 @@ import tallygate.gateway.discrepancy.DiscrepancyKind;
 import tallygate.gateway.identity.Permission;
 
 /** Everything that needs attention, and the runbooks. */
-public record AlertsPage(Views views, OverviewReader overview) {
+public final class AlertsPage {
+    private final Views views;
+    private final OverviewReader overview;
+
+    public AlertsPage(Views views, OverviewReader overview) {
+        this.views = views;
+        this.overview = overview;
+    }
 
     public List<AdminRoute> routes() {
         return List.of(

@@ -17,7 +17,14 @@ import tallygate.gateway.operations.Approval;
 import tallygate.gateway.operations.ApprovalStore;
 
 /** Lists, approves and declines approval requests. */
-public record ApprovalPages(Views views, ApprovalStore approvals) {
+public final class ApprovalPages {
+    private final Views views;
+    private final ApprovalStore approvals;
+
+    public ApprovalPages(Views views, ApprovalStore approvals) {
+        this.views = views;
+        this.approvals = approvals;
+    }
 
     public List<AdminRoute> routes() {
         return List.of(

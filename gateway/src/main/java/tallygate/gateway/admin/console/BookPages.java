@@ -34,11 +34,21 @@ import tallygate.gateway.reconcile.books.PeriodReports;
 import tallygate.gateway.reconcile.statement.Period;
 
 /** An account's month at a glance, the rows behind its figures, its payouts and its workbook. */
-public record BookPages(Views views, BooksApi books, PeriodReports reports) {
+public final class BookPages {
     private static final int ROWS = 100;
     private static final int DIFFERENCES = 20;
     private static final Pattern POSITION = Pattern.compile("(\\d{4}-\\d\\d-\\d\\d)_(\\d{1,18})_(\\d{1,18})");
     private static final Pattern CURSOR = Pattern.compile("(\\d{1,15})_(.*)", Pattern.DOTALL);
+
+    private final Views views;
+    private final BooksApi books;
+    private final PeriodReports reports;
+
+    public BookPages(Views views, BooksApi books, PeriodReports reports) {
+        this.views = views;
+        this.books = books;
+        this.reports = reports;
+    }
 
     public List<AdminRoute> routes() {
         return List.of(

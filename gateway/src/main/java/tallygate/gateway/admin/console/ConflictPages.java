@@ -25,8 +25,16 @@ import tallygate.gateway.task.StoreException;
 import tallygate.gateway.task.TaskContent;
 
 /** Compares and resolves duplicates whose payload differs from the stored event. */
-public record ConflictPages(Views views, OperationsStore operations) {
+public final class ConflictPages {
     private static final int ROWS = 50;
+
+    private final Views views;
+    private final OperationsStore operations;
+
+    public ConflictPages(Views views, OperationsStore operations) {
+        this.views = views;
+        this.operations = operations;
+    }
 
     public List<AdminRoute> routes() {
         return List.of(

@@ -23,15 +23,33 @@ import tallygate.gateway.operations.TaskSearch;
 import tallygate.gateway.task.AdminStore;
 
 /** The list of deliveries: its filters, the causes of the failed ones, the preview of a replay and the export. */
-public record DeliveryPages(
-        Views views,
-        OperationsStore operations,
-        AdminStore store,
-        BulkPlans plans,
-        ReplayPlanner replays,
-        Supplier<ConfigSummary> config,
-        Mentions mentions) {
+public final class DeliveryPages {
     private static final int ROWS = 50;
+
+    private final Views views;
+    private final OperationsStore operations;
+    private final AdminStore store;
+    private final BulkPlans plans;
+    private final ReplayPlanner replays;
+    private final Supplier<ConfigSummary> config;
+    private final Mentions mentions;
+
+    public DeliveryPages(
+            Views views,
+            OperationsStore operations,
+            AdminStore store,
+            BulkPlans plans,
+            ReplayPlanner replays,
+            Supplier<ConfigSummary> config,
+            Mentions mentions) {
+        this.views = views;
+        this.operations = operations;
+        this.store = store;
+        this.plans = plans;
+        this.replays = replays;
+        this.config = config;
+        this.mentions = mentions;
+    }
 
     public List<AdminRoute> routes() {
         return List.of(

@@ -22,7 +22,18 @@ import tallygate.gateway.task.BackoffStore;
 import tallygate.gateway.task.LaneStore;
 
 /** Each route's backlog, concurrency and circuit breakers, with pause, resume and retry. */
-public record LanePages(Views views, LaneStore lanes, BackoffStore backoff, RouteStatusReader routeStatus) {
+public final class LanePages {
+    private final Views views;
+    private final LaneStore lanes;
+    private final BackoffStore backoff;
+    private final RouteStatusReader routeStatus;
+
+    public LanePages(Views views, LaneStore lanes, BackoffStore backoff, RouteStatusReader routeStatus) {
+        this.views = views;
+        this.lanes = lanes;
+        this.backoff = backoff;
+        this.routeStatus = routeStatus;
+    }
 
     public List<AdminRoute> routes() {
         return List.of(

@@ -27,13 +27,27 @@ import tallygate.gateway.identity.Session;
 import tallygate.gateway.identity.User;
 import tallygate.signature.Header;
 
-/**
- * Login, logout, passwords, and the user's own preferences and sessions.
- *
- * @param hasProvider whether OIDC login is configured
- */
-public record LoginPages(
-        Views views, PasswordLoginService signIn, IdentityStore store, PendingForms pendingForms, boolean hasProvider) {
+/** Login, logout, passwords, and the user's own preferences and sessions. */
+public final class LoginPages {
+    private final Views views;
+    private final PasswordLoginService signIn;
+    private final IdentityStore store;
+    private final PendingForms pendingForms;
+    private final boolean hasProvider;
+
+    /** @param hasProvider whether OIDC login is configured */
+    public LoginPages(
+            Views views,
+            PasswordLoginService signIn,
+            IdentityStore store,
+            PendingForms pendingForms,
+            boolean hasProvider) {
+        this.views = views;
+        this.signIn = signIn;
+        this.store = store;
+        this.pendingForms = pendingForms;
+        this.hasProvider = hasProvider;
+    }
 
     public List<AdminRoute> routes() {
         return List.of(

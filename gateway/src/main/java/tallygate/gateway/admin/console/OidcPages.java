@@ -19,7 +19,12 @@ import tallygate.gateway.identity.oidc.OidcSignIn;
 import tallygate.signature.Header;
 
 /** The OIDC redirect and callback. Failures are shown on the error page. */
-public record OidcPages(OidcLoginService loginService) {
+public final class OidcPages {
+    private final OidcLoginService loginService;
+
+    public OidcPages(OidcLoginService loginService) {
+        this.loginService = loginService;
+    }
 
     public List<AdminRoute> routes() {
         return List.of(

@@ -13,8 +13,19 @@ import tallygate.gateway.identity.Permission;
 import tallygate.gateway.reconcile.books.Coverage;
 
 /** The status of ingestion, delivery and reconciliation, updated by server-sent events. */
-public record OverviewPage(
-        Views views, OverviewReader overview, Supplier<List<Coverage>> coverage, ActivityReader activity) {
+public final class OverviewPage {
+    private final Views views;
+    private final OverviewReader overview;
+    private final Supplier<List<Coverage>> coverage;
+    private final ActivityReader activity;
+
+    public OverviewPage(
+            Views views, OverviewReader overview, Supplier<List<Coverage>> coverage, ActivityReader activity) {
+        this.views = views;
+        this.overview = overview;
+        this.coverage = coverage;
+        this.activity = activity;
+    }
 
     public List<AdminRoute> routes() {
         return List.of(

@@ -19,8 +19,20 @@ import tallygate.gateway.identity.Permission;
 import tallygate.gateway.payment.Correction;
 
 /** The ledger in the console: totals, entries, the export and an operator's corrections. */
-public record PaymentPages(Views views, LedgerApi ledger, AdjustmentsApi adjustments, boolean needsApproval) {
+public final class PaymentPages {
     private static final int ROWS = 100;
+
+    private final Views views;
+    private final LedgerApi ledger;
+    private final AdjustmentsApi adjustments;
+    private final boolean needsApproval;
+
+    public PaymentPages(Views views, LedgerApi ledger, AdjustmentsApi adjustments, boolean needsApproval) {
+        this.views = views;
+        this.ledger = ledger;
+        this.adjustments = adjustments;
+        this.needsApproval = needsApproval;
+    }
 
     public List<AdminRoute> routes() {
         return List.of(

@@ -34,12 +34,25 @@ import tallygate.gateway.task.TaskContent;
 import tallygate.gateway.task.TaskId;
 
 /** Encryption keys, key revocation, and payload edits and erasure. */
-public record PrivacyPages(
-        Views views,
-        OperationsStore operations,
-        ApprovalStore approvals,
-        RevocationStore revocations,
-        PayloadVault vault) {
+public final class PrivacyPages {
+    private final Views views;
+    private final OperationsStore operations;
+    private final ApprovalStore approvals;
+    private final RevocationStore revocations;
+    private final PayloadVault vault;
+
+    public PrivacyPages(
+            Views views,
+            OperationsStore operations,
+            ApprovalStore approvals,
+            RevocationStore revocations,
+            PayloadVault vault) {
+        this.views = views;
+        this.operations = operations;
+        this.approvals = approvals;
+        this.revocations = revocations;
+        this.vault = vault;
+    }
 
     public List<AdminRoute> routes() {
         return List.of(

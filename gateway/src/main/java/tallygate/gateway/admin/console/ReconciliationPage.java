@@ -29,13 +29,27 @@ import tallygate.gateway.reconcile.StoredCertificate;
 import tallygate.gateway.reconcile.books.Coverage;
 
 /** Each account's coverage, the last seven days, and open discrepancies. */
-public record ReconciliationPage(
-        Views views,
-        DiscrepancyStore discrepancies,
-        StatementStore statements,
-        ReportStore reports,
-        Supplier<List<Coverage>> accounts) {
+public final class ReconciliationPage {
     private static final int DAYS = 7;
+
+    private final Views views;
+    private final DiscrepancyStore discrepancies;
+    private final StatementStore statements;
+    private final ReportStore reports;
+    private final Supplier<List<Coverage>> accounts;
+
+    public ReconciliationPage(
+            Views views,
+            DiscrepancyStore discrepancies,
+            StatementStore statements,
+            ReportStore reports,
+            Supplier<List<Coverage>> accounts) {
+        this.views = views;
+        this.discrepancies = discrepancies;
+        this.statements = statements;
+        this.reports = reports;
+        this.accounts = accounts;
+    }
 
     public List<AdminRoute> routes() {
         return List.of(AdminRoute.get("/books", Permission.READ, this::show));

@@ -28,12 +28,20 @@ import tallygate.gateway.json.PlainJson;
 import tallygate.gateway.task.RejectedRequest;
 
 /** Lists, diagnoses and re-verifies rejected webhooks. */
-public record RejectedPages(Views views, KeyService keys) {
+public final class RejectedPages {
     private static final int ROWS = 50;
     /** Per request, because each webhook may wait for a commit. */
     private static final int VERIFIED_MAX = 200;
 
     private static final Pattern TASK = Pattern.compile("task=(\\d{1,19})");
+
+    private final Views views;
+    private final KeyService keys;
+
+    public RejectedPages(Views views, KeyService keys) {
+        this.views = views;
+        this.keys = keys;
+    }
 
     public List<AdminRoute> routes() {
         return List.of(

@@ -9,7 +9,12 @@ import tallygate.gateway.admin.web.Notice;
 import tallygate.gateway.identity.Permission;
 
 /** Releases the held tasks selected in the task list. */
-public record ReleasePages(ReleasesApi releases) {
+public final class ReleasePages {
+    private final ReleasesApi releases;
+
+    public ReleasePages(ReleasesApi releases) {
+        this.releases = releases;
+    }
 
     public List<AdminRoute> routes() {
         return List.of(AdminRoute.post("/tasks/release", Permission.OPERATE, this::release));

@@ -20,13 +20,28 @@ import tallygate.gateway.task.TaskHealthStore;
 import tallygate.gateway.task.TaskRow;
 
 /** Combines configuration, task counts and node heartbeats into the status of each route. */
-public record RouteStatusReader(
-        AdminStore store,
-        LaneStore lanes,
-        NodeStore nodes,
-        TaskHealthStore health,
-        BackoffStore backoff,
-        Supplier<ConfigSummary> config) {
+public final class RouteStatusReader {
+    private final AdminStore store;
+    private final LaneStore lanes;
+    private final NodeStore nodes;
+    private final TaskHealthStore health;
+    private final BackoffStore backoff;
+    private final Supplier<ConfigSummary> config;
+
+    public RouteStatusReader(
+            AdminStore store,
+            LaneStore lanes,
+            NodeStore nodes,
+            TaskHealthStore health,
+            BackoffStore backoff,
+            Supplier<ConfigSummary> config) {
+        this.store = store;
+        this.lanes = lanes;
+        this.nodes = nodes;
+        this.health = health;
+        this.backoff = backoff;
+        this.config = config;
+    }
 
     Optional<LaneView> find(String route) {
         return all().stream().filter(lane -> lane.route().equals(route)).findFirst();

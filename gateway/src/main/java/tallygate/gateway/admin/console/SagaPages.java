@@ -27,8 +27,18 @@ import tallygate.gateway.saga.SagaId;
 import tallygate.gateway.saga.SagaStatus;
 
 /** Sagas, their steps and their dead letters. */
-public record SagaPages(Views views, SagaAdminStore store, ApprovalStore approvals) {
+public final class SagaPages {
     private static final int ROWS = 50;
+
+    private final Views views;
+    private final SagaAdminStore store;
+    private final ApprovalStore approvals;
+
+    public SagaPages(Views views, SagaAdminStore store, ApprovalStore approvals) {
+        this.views = views;
+        this.store = store;
+        this.approvals = approvals;
+    }
 
     public List<AdminRoute> routes() {
         return List.of(

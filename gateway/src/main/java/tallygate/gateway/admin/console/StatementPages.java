@@ -25,7 +25,16 @@ import tallygate.gateway.reconcile.StoredCertificate;
 import tallygate.gateway.reconcile.statement.Period;
 
 /** The console page with a day's statements and certificates. */
-public record StatementPages(Views views, StatementStore store, Supplier<Set<String>> accounts) {
+public final class StatementPages {
+    private final Views views;
+    private final StatementStore store;
+    private final Supplier<Set<String>> accounts;
+
+    public StatementPages(Views views, StatementStore store, Supplier<Set<String>> accounts) {
+        this.views = views;
+        this.store = store;
+        this.accounts = accounts;
+    }
 
     public List<AdminRoute> routes() {
         return List.of(AdminRoute.get("/statements", Permission.READ, this::day));

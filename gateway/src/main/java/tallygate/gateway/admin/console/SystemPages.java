@@ -26,15 +26,31 @@ import tallygate.gateway.operations.OperationsStore;
 import tallygate.gateway.task.TaskId;
 
 /** The nodes, the effective configuration and the audit log. */
-public record SystemPages(
-        Views views,
-        OperationsStore operations,
-        AuditChainStore chain,
-        Supplier<ConfigSummary> config,
-        NodeStore nodes,
-        MeterRegistry meters) {
+public final class SystemPages {
     private static final int ROWS = 100;
     private static final Pattern UNEXPLAINED = Pattern.compile("task (\\d+) is (\\w+),.*");
+
+    private final Views views;
+    private final OperationsStore operations;
+    private final AuditChainStore chain;
+    private final Supplier<ConfigSummary> config;
+    private final NodeStore nodes;
+    private final MeterRegistry meters;
+
+    public SystemPages(
+            Views views,
+            OperationsStore operations,
+            AuditChainStore chain,
+            Supplier<ConfigSummary> config,
+            NodeStore nodes,
+            MeterRegistry meters) {
+        this.views = views;
+        this.operations = operations;
+        this.chain = chain;
+        this.config = config;
+        this.nodes = nodes;
+        this.meters = meters;
+    }
 
     public List<AdminRoute> routes() {
         return List.of(

@@ -42,18 +42,40 @@ import tallygate.gateway.task.TaskStatus;
 import tallygate.signature.RawRequest;
 
 /** An order's page, and the pages of one delivery and its payload. */
-public record TaskPages(
-        Views views,
-        OperationsStore operations,
-        AdminStore store,
-        TasksApi tasksApi,
-        ProbeStore probes,
-        PaymentListApi orders,
-        DiscrepancyStore discrepancies,
-        Supplier<ConfigSummary> config,
-        RouteStatusReader routeStatus) {
+public final class TaskPages {
     private static final int SHOWN_MAX = 200_000;
     private static final int EXTRA_ROWS_MAX = 50;
+
+    private final Views views;
+    private final OperationsStore operations;
+    private final AdminStore store;
+    private final TasksApi tasksApi;
+    private final ProbeStore probes;
+    private final PaymentListApi orders;
+    private final DiscrepancyStore discrepancies;
+    private final Supplier<ConfigSummary> config;
+    private final RouteStatusReader routeStatus;
+
+    public TaskPages(
+            Views views,
+            OperationsStore operations,
+            AdminStore store,
+            TasksApi tasksApi,
+            ProbeStore probes,
+            PaymentListApi orders,
+            DiscrepancyStore discrepancies,
+            Supplier<ConfigSummary> config,
+            RouteStatusReader routeStatus) {
+        this.views = views;
+        this.operations = operations;
+        this.store = store;
+        this.tasksApi = tasksApi;
+        this.probes = probes;
+        this.orders = orders;
+        this.discrepancies = discrepancies;
+        this.config = config;
+        this.routeStatus = routeStatus;
+    }
 
     public List<AdminRoute> routes() {
         return List.of(

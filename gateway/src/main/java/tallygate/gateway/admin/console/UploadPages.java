@@ -30,10 +30,19 @@ import tallygate.gateway.reconcile.statement.Period;
 import tallygate.signature.Header;
 
 /** Console pages for uploading and previewing statements, following jobs and downloading certificates. */
-public record UploadPages(Views views, StatementService statementService, StatementStore statements) {
-
+public final class UploadPages {
     /** Longer jobs get a progress page. */
     private static final Duration WAIT = Duration.ofSeconds(5);
+
+    private final Views views;
+    private final StatementService statementService;
+    private final StatementStore statements;
+
+    public UploadPages(Views views, StatementService statementService, StatementStore statements) {
+        this.views = views;
+        this.statementService = statementService;
+        this.statements = statements;
+    }
 
     public List<AdminRoute> routes() {
         return List.of(

@@ -22,7 +22,14 @@ import tallygate.gateway.identity.Role;
 import tallygate.gateway.identity.User;
 
 /** Users with their sessions, and tokens. */
-public record UserPages(Views views, AccountService accounts) {
+public final class UserPages {
+    private final Views views;
+    private final AccountService accounts;
+
+    public UserPages(Views views, AccountService accounts) {
+        this.views = views;
+        this.accounts = accounts;
+    }
 
     public List<AdminRoute> routes() {
         return List.of(

@@ -14,13 +14,22 @@ import tallygate.gateway.payment.BookingContext;
 import tallygate.gateway.payment.PaymentTask;
 import tallygate.signature.RawRequest;
 
-/**
- * Follows the current configuration, so a reload applies from the next booking.
- *
- * @param providers by endpoint name
- */
-public record ConfiguredBookingContext(
-        Supplier<GatewayConfig> config, Function<String, Optional<BoundProvider>> providers) implements BookingContext {
+/** Follows the current configuration, so a reload applies from the next booking. */
+public final class ConfiguredBookingContext implements BookingContext {
+    private final Supplier<GatewayConfig> config;
+    private final Function<String, Optional<BoundProvider>> providers;
+
+    /** @param providers by endpoint name */
+    public ConfiguredBookingContext(
+            Supplier<GatewayConfig> config, Function<String, Optional<BoundProvider>> providers) {
+        this.config = config;
+        this.providers = providers;
+    }
+
+    public Function<String, Optional<BoundProvider>> providers() {
+        return providers;
+    }
+
     public static ConfiguredBookingContext of(Supplier<GatewayConfig> config, Supplier<EndpointBindings> bindings) {
         return new ConfiguredBookingContext(config, endpoint -> bindings.get().provider(endpoint));
     }

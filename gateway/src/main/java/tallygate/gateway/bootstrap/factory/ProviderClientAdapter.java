@@ -21,17 +21,24 @@ import tallygate.gateway.reconcile.recovery.ProviderClients;
 import tallygate.gateway.reconcile.recovery.Subscription;
 import tallygate.signature.RawRequest;
 
-/**
- * Gives reconciliation access to the endpoints' provider APIs.
- *
- * @param bindings in force at each call
- */
-record ProviderClientAdapter(
-        Supplier<GatewayConfig> config,
-        Supplier<EndpointBindings> bindings,
-        Function<String, Optional<Account.Target>> targets,
-        ProviderClient client)
-        implements ProviderClients {
+/** Gives reconciliation access to the endpoints' provider APIs. */
+final class ProviderClientAdapter implements ProviderClients {
+    private final Supplier<GatewayConfig> config;
+    private final Supplier<EndpointBindings> bindings;
+    private final Function<String, Optional<Account.Target>> targets;
+    private final ProviderClient client;
+
+    /** @param bindings in force at each call */
+    ProviderClientAdapter(
+            Supplier<GatewayConfig> config,
+            Supplier<EndpointBindings> bindings,
+            Function<String, Optional<Account.Target>> targets,
+            ProviderClient client) {
+        this.config = config;
+        this.bindings = bindings;
+        this.targets = targets;
+        this.client = client;
+    }
 
     @Override
     public Optional<StateQuery> state(String endpoint) {

@@ -17,9 +17,16 @@ import tallygate.gateway.task.BackoffStore;
 import tallygate.gateway.task.BackoffStore.Amount;
 
 /** Tells the open alerts about a route how much live money it has not delivered. Reads nothing while there are none. */
-public record WaitingMoney(BackoffStore backoff, OperationsStore operations) {
-
+public final class WaitingMoney {
     private static final int FAILED_MAX = 1_000;
+
+    private final BackoffStore backoff;
+    private final OperationsStore operations;
+
+    public WaitingMoney(BackoffStore backoff, OperationsStore operations) {
+        this.backoff = backoff;
+        this.operations = operations;
+    }
 
     public void addTo(AlertManager alerts) {
         Map<String, String> pending = new HashMap<>();

@@ -14,11 +14,7 @@ import tallygate.gateway.worker.policy.WorkConfig;
 import tallygate.gateway.worker.policy.WorkRoute;
 
 /** Measures payments from storage through the ledger to completion on one node with a no-op handler, both handed over directly and claimed by polling. */
-record LifecycleBenchmark(
-        MySqlStores stores,
-        Supplier<TaskId> newIds,
-        long incarnation,
-        Function<WriterBenchmark.Pipeline, WriterBenchmark> writers) {
+final class LifecycleBenchmark {
     private static final String ROUTE = "bench-life";
     /** Low enough that the worker has capacity for every hand-over. */
     private static final int IN_FLIGHT_MAX = 512;
@@ -31,6 +27,22 @@ record LifecycleBenchmark(
      * @param ratio throughput with hand-over ÷ throughput with polling
      */
     record Result(Throughput handedOver, Throughput claimed, double ratio) {}
+
+    private final MySqlStores stores;
+    private final Supplier<TaskId> newIds;
+    private final long incarnation;
+    private final Function<WriterBenchmark.Pipeline, WriterBenchmark> writers;
+
+    LifecycleBenchmark(
+            MySqlStores stores,
+            Supplier<TaskId> newIds,
+            long incarnation,
+            Function<WriterBenchmark.Pipeline, WriterBenchmark> writers) {
+        this.stores = stores;
+        this.newIds = newIds;
+        this.incarnation = incarnation;
+        this.writers = writers;
+    }
 
     Result measure(Duration warmup, Duration window) throws InterruptedException {
         Throughput claimed = measure(false, warmup, window);

@@ -24,12 +24,24 @@ import tallygate.gateway.cli.support.OutputChannels;
 import tallygate.gateway.mysql.schema.Evidence;
 
 /** The go-live checks for webhooks, retries, backups and auditing. */
-record CallbackChecks(GatewayConfig config, Evidence evidence, Audit audit, Map<String, String> attested) {
+final class CallbackChecks {
     private static final Duration DRILL_AGE_MAX = Duration.ofDays(90);
     /** Messages delayed longer are hard to observe, and are lost if the broker loses its state. */
     private static final Duration TTL_MAX = Duration.ofMinutes(10);
 
     record Audit(AuditChainStore.Verdict chain, List<String> unexplained) {}
+
+    private final GatewayConfig config;
+    private final Evidence evidence;
+    private final Audit audit;
+    private final Map<String, String> attested;
+
+    CallbackChecks(GatewayConfig config, Evidence evidence, Audit audit, Map<String, String> attested) {
+        this.config = config;
+        this.evidence = evidence;
+        this.audit = audit;
+        this.attested = attested;
+    }
 
     /** @param operators the active users who may change something */
     List<Checkpoint> evaluate(Optional<LastDrill> drill, List<String> operators) {

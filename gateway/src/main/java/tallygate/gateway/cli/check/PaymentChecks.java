@@ -18,10 +18,20 @@ import tallygate.gateway.cli.support.Terminal;
 import tallygate.gateway.reconcile.books.Coverage;
 
 /** The go-live checks for endpoints: whether real payments are booked, reconciled and protected. */
-record PaymentChecks(GatewayConfig config, EndpointBindings bindings, Map<String, String> attested) {
+final class PaymentChecks {
     /** A valid notification of these providers may concern another merchant, unless the endpoint names its own. */
     private static final Set<String> SHARED_BETWEEN_MERCHANTS =
             Set.of("alipay", "unionpay", "wechatpay-v3", "wechatpay-v3-sm", "paypal-ipn", "square");
+
+    private final GatewayConfig config;
+    private final EndpointBindings bindings;
+    private final Map<String, String> attested;
+
+    PaymentChecks(GatewayConfig config, EndpointBindings bindings, Map<String, String> attested) {
+        this.config = config;
+        this.bindings = bindings;
+        this.attested = attested;
+    }
 
     List<Checkpoint> evaluate() {
         return List.of(

@@ -26,7 +26,7 @@ import tallygate.gateway.cli.check.Checkpoint.BilingualText;
 import tallygate.gateway.worker.HarmlessWebhook;
 
 /** Checks the receivers of a configuration's HTTP routes, with each route's own URL, credentials and reading of responses. */
-record ReceiverChecks(GatewayConfig config, EndpointBindings bindings) {
+final class ReceiverChecks {
     static final String POINT = "receiver-path";
 
     /** What is tested of an envelope receiver once its path is proven. */
@@ -35,6 +35,14 @@ record ReceiverChecks(GatewayConfig config, EndpointBindings bindings) {
         Rules NONE = _ -> List.of();
 
         List<ReceiverFinding> test(EnvelopeCheck check) throws InterruptedException;
+    }
+
+    private final GatewayConfig config;
+    private final EndpointBindings bindings;
+
+    ReceiverChecks(GatewayConfig config, EndpointBindings bindings) {
+        this.config = config;
+        this.bindings = bindings;
     }
 
     static HandlerTools tools(ClientOptions outbound) {

@@ -19,8 +19,18 @@ import tallygate.gateway.cli.support.OutputChannels;
 import tallygate.gateway.mysql.schema.Evidence;
 
 /** The go-live checks for sagas. Properties of remote participants need an attestation. */
-record SagaChecks(GatewayConfig config, Evidence evidence, Map<String, String> attested) {
+final class SagaChecks {
     private static final Duration LETTER_AGE_MAX = Duration.ofDays(1);
+
+    private final GatewayConfig config;
+    private final Evidence evidence;
+    private final Map<String, String> attested;
+
+    SagaChecks(GatewayConfig config, Evidence evidence, Map<String, String> attested) {
+        this.config = config;
+        this.evidence = evidence;
+        this.attested = attested;
+    }
 
     List<Checkpoint> evaluate() {
         return List.of(

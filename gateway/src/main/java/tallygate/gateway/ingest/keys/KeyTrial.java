@@ -20,7 +20,7 @@ import tallygate.signature.RawRequest;
 import tallygate.signature.Reason;
 
 /** Verifies recorded callbacks against candidate keys, and finds those that one key signed. Read-only; may block. */
-public record KeyTrial(AdminStore tasks, RejectedStore rejected) {
+public final class KeyTrial {
     private static final int PAGE = 100;
     private static final int LISTED_MAX = 100;
 
@@ -54,6 +54,14 @@ public record KeyTrial(AdminStore tasks, RejectedStore rejected) {
      * @param isProven false if the key is unknown because card verification values were redacted
      */
     public record Signed(TaskRow task, String keyId, boolean isProven) {}
+
+    private final AdminStore tasks;
+    private final RejectedStore rejected;
+
+    public KeyTrial(AdminStore tasks, RejectedStore rejected) {
+        this.tasks = tasks;
+        this.rejected = rejected;
+    }
 
     /**
      * Verifies an endpoint's latest recorded traffic.

@@ -8,7 +8,7 @@ import tallygate.gateway.mysql.jdbc.Row;
 import tallygate.gateway.mysql.jdbc.Transactor;
 
 /** Stores the results of API writes by idempotency key. */
-public record MySqlIdempotencyStore(Transactor transactor) implements IdempotencyStore {
+public final class MySqlIdempotencyStore implements IdempotencyStore {
     private static final String PURGE =
             "DELETE FROM api_repeat WHERE created_at < UTC_TIMESTAMP(3) - INTERVAL 1 DAY LIMIT 1000";
     private static final String BEGIN = """
@@ -27,6 +27,12 @@ public record MySqlIdempotencyStore(Transactor transactor) implements Idempotenc
         """;
 
     private static final String FREE = "DELETE FROM api_repeat WHERE caller = ? AND repeat_key = ? AND status = 0";
+
+    private final Transactor transactor;
+
+    public MySqlIdempotencyStore(Transactor transactor) {
+        this.transactor = transactor;
+    }
 
     @Override
     public Known begin(String caller, String key, String digest) {

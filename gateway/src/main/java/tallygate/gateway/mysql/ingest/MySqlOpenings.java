@@ -12,7 +12,7 @@ import tallygate.gateway.mysql.jdbc.Transactor;
 import tallygate.gateway.task.AccountOpenings;
 
 /** Stores when each account was first configured. */
-public record MySqlOpenings(Transactor transactor) implements AccountOpenings {
+public final class MySqlOpenings implements AccountOpenings {
     private static final String REGISTER = """
         INSERT INTO event_gap_mark (source, confirmed_until, configured_at, started_at)
         VALUES (?, '1970-01-01 00:00:00', UTC_TIMESTAMP(3), UTC_TIMESTAMP(3))
@@ -31,6 +31,12 @@ public record MySqlOpenings(Transactor transactor) implements AccountOpenings {
 
     private static final String OPENING =
             "SELECT configured_at FROM event_gap_mark WHERE source = ? AND configured_at IS NOT NULL";
+
+    private final Transactor transactor;
+
+    public MySqlOpenings(Transactor transactor) {
+        this.transactor = transactor;
+    }
 
     public void register(String source) {
         transactor.transaction("register account", session -> register(session, source));

@@ -18,7 +18,7 @@ import tallygate.gateway.task.TaskId;
 import tallygate.gateway.task.TaskIds;
 
 /** The {@code stuck_entry} table. A row of {@code retention_mark} holds the position of the scan. */
-public record MySqlStuckEntries(Transactor database, AdminStore tasks) implements StuckEntryStore {
+public final class MySqlStuckEntries implements StuckEntryStore {
     private static final int SCAN_ROWS = 5_000;
 
     private static final String POSITION = """
@@ -62,6 +62,14 @@ public record MySqlStuckEntries(Transactor database, AdminStore tasks) implement
     private static final String DIGEST = "SELECT content_digest FROM async_task WHERE id = ?";
 
     private record Window(long after, long upTo, long tasks) {}
+
+    private final Transactor database;
+    private final AdminStore tasks;
+
+    public MySqlStuckEntries(Transactor database, AdminStore tasks) {
+        this.database = database;
+        this.tasks = tasks;
+    }
 
     @Override
     public boolean scan(Consumer<TaskId> examine) {

@@ -15,7 +15,7 @@ import tallygate.gateway.reconcile.statement.Period;
 import tallygate.gateway.reconcile.statement.StatedBalance;
 
 /** Takes back what statement files brought. A removal that is cut off leaves an unfinished import, and can be repeated. */
-record FileRemoval(Transactor transactor) {
+final class FileRemoval {
     /** While its rows are being removed, a file counts as an unfinished import. */
     private static final String RESET_FILE =
             "UPDATE statement_file SET status = {file.importing}, is_summed = 0, lines_done = 0, rows_new = 0,"
@@ -59,6 +59,12 @@ record FileRemoval(Transactor transactor) {
     private static final String DELETE_BALANCES =
             "DELETE FROM statement_balance WHERE source = ? AND bill_day = ? AND origin = ?";
     private static final String UNPOOL = "DELETE FROM statement_pool WHERE source = ? AND bill_day = ?";
+
+    private final Transactor transactor;
+
+    FileRemoval(Transactor transactor) {
+        this.transactor = transactor;
+    }
 
     List<Period> closedPeriods(String source, String sha256) {
         return transactor.list(

@@ -22,7 +22,7 @@ import tallygate.gateway.reconcile.statement.StatementRow;
 import tallygate.gateway.task.EventRouting;
 
 /** Stores an account's first start, and finds the movements between it and the opening. */
-record MySqlSkippedStore(Transactor transactor) implements SkippedStore {
+final class MySqlSkippedStore implements SkippedStore {
     /** How long after a movement a statement may list it. */
     private static final int DAYS_LATE = 35;
 
@@ -57,6 +57,12 @@ record MySqlSkippedStore(Transactor transactor) implements SkippedStore {
          FORCE INDEX (k_day)
          WHERE r.source = ? AND r.bill_day BETWEEN ? AND ? AND r.verdict = ? AND r.occurred_at >= ? AND r.occurred_at < ?
         """;
+
+    private final Transactor transactor;
+
+    MySqlSkippedStore(Transactor transactor) {
+        this.transactor = transactor;
+    }
 
     @Override
     public Optional<Interval> interval(String source, EventRouting routing) {

@@ -12,7 +12,7 @@ import tallygate.gateway.saga.SagaDefinitionStore;
 import tallygate.signature.HashAlgorithm;
 
 /** Stores saga definitions by type and version. */
-public record MySqlSagaDefinitionStore(Transactor transactor) implements SagaDefinitionStore {
+public final class MySqlSagaDefinitionStore implements SagaDefinitionStore {
     private static final String INSERT = """
         INSERT INTO saga_definition (saga_type, version, digest, body)
         VALUES (?, ?, ?, ?)
@@ -51,6 +51,12 @@ public record MySqlSagaDefinitionStore(Transactor transactor) implements SagaDef
         SELECT saga_type, version, body
           FROM saga_definition
         """;
+
+    private final Transactor transactor;
+
+    public MySqlSagaDefinitionStore(Transactor transactor) {
+        this.transactor = transactor;
+    }
 
     @Override
     public boolean save(SagaDefinition definition) {

@@ -13,9 +13,14 @@ import tallygate.gateway.task.TaskId;
 import tallygate.gateway.task.TaskRow;
 
 /** Stores outcome probes in {@code task_probe}. One node at a time claims each. */
-public record MySqlProbeStore(Transactor transactor) implements ProbeStore {
-
+public final class MySqlProbeStore implements ProbeStore {
     private record Taken(TaskId task, Cause cause, int asked, int reopened) {}
+
+    private final Transactor transactor;
+
+    public MySqlProbeStore(Transactor transactor) {
+        this.transactor = transactor;
+    }
 
     @Override
     public List<Probe> claim(String route, int limit, Duration again) {

@@ -29,17 +29,8 @@ import tallygate.gateway.reconcile.statement.Period;
 /**
  * Downloads, imports and reconciles statements. The queue is stored, so any node can continue it. The original files
  * are kept.
- *
- * @param folder holds one subfolder of downloads per account
  */
-public record StatementFetcher(
-        FetchStore queue,
-        StatementStore statements,
-        StatementImport importer,
-        Reconciliation reconciliation,
-        QueryTools tools,
-        Alerts alerts,
-        Path folder) {
+public final class StatementFetcher {
     private static final Logger log = LoggerFactory.getLogger(StatementFetcher.class);
 
     private static final String REFUSED = "statement-refused";
@@ -62,6 +53,32 @@ public record StatementFetcher(
      * @param days the look-back period
      */
     public record Feed(Account account, StatementSource source, Duration after, int days) {}
+
+    private final FetchStore queue;
+    private final StatementStore statements;
+    private final StatementImport importer;
+    private final Reconciliation reconciliation;
+    private final QueryTools tools;
+    private final Alerts alerts;
+    private final Path folder;
+
+    /** @param folder holds one subfolder of downloads per account */
+    public StatementFetcher(
+            FetchStore queue,
+            StatementStore statements,
+            StatementImport importer,
+            Reconciliation reconciliation,
+            QueryTools tools,
+            Alerts alerts,
+            Path folder) {
+        this.queue = queue;
+        this.statements = statements;
+        this.importer = importer;
+        this.reconciliation = reconciliation;
+        this.tools = tools;
+        this.alerts = alerts;
+        this.folder = folder;
+    }
 
     /** Queues missing statements and downloads one that is due. Returns whether more may be due now. */
     public boolean round(List<Feed> feeds) throws InterruptedException {

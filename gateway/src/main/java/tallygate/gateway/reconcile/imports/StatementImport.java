@@ -47,7 +47,7 @@ import tallygate.signature.HashAlgorithm;
  * Imports a statement file in two passes: the first validates it and the second stores its rows. A refused file leaves nothing
  * behind, a repeated import changes nothing, and an interrupted one resumes after its last committed line.
  */
-public record StatementImport(Reconciliation.Stores stores, StatementReader reader, InstantSource clock) {
+public final class StatementImport {
     private static final int BATCH_ROWS = 1024;
 
     /** Bounds the memory for a file that is not sorted by time. */
@@ -113,6 +113,20 @@ public record StatementImport(Reconciliation.Stores stores, StatementReader read
                     coverage.period(),
                     coverage.span());
         }
+    }
+
+    private final Reconciliation.Stores stores;
+    private final StatementReader reader;
+    private final InstantSource clock;
+
+    public StatementImport(Reconciliation.Stores stores, StatementReader reader, InstantSource clock) {
+        this.stores = stores;
+        this.reader = reader;
+        this.clock = clock;
+    }
+
+    public StatementReader reader() {
+        return reader;
     }
 
     public Imported importFile(Account account, Request request, boolean dryRun) throws IOException {

@@ -17,13 +17,8 @@ import tallygate.gateway.reconcile.Account;
 import tallygate.gateway.task.AdminStore;
 import tallygate.gateway.task.OpeningFacts;
 
-/**
- * Fetches events that gap checks leave alone because they are older than the account's opening. Safe to repeat.
- *
- * @param accounts those whose provider lists its events, by name
- */
-public record Backfill(
-        GapCheck gaps, Supplier<Map<String, Account.Target>> accounts, AdminStore auditLog, InstantSource clock) {
+/** Fetches events that gap checks leave alone because they are older than the account's opening. Safe to repeat. */
+public final class Backfill {
     private static final int SHOWN_MAX = 100;
 
     /** An event that the provider lists and the gateway has not stored. */
@@ -58,6 +53,20 @@ public record Backfill(
         public String field() {
             return field;
         }
+    }
+
+    private final GapCheck gaps;
+    private final Supplier<Map<String, Account.Target>> accounts;
+    private final AdminStore auditLog;
+    private final InstantSource clock;
+
+    /** @param accounts those whose provider lists its events, by name */
+    public Backfill(
+            GapCheck gaps, Supplier<Map<String, Account.Target>> accounts, AdminStore auditLog, InstantSource clock) {
+        this.gaps = gaps;
+        this.accounts = accounts;
+        this.auditLog = auditLog;
+        this.clock = clock;
     }
 
     /** @param apply false only reports what is missing */

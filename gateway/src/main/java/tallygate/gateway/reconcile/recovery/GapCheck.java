@@ -26,13 +26,7 @@ import tallygate.gateway.task.OpeningFacts;
  * Compares a provider's event list with the stored events and recovers the missing ones. The checkpoint advances only
  * after a whole time range is compared, and repeating a range is harmless.
  */
-public record GapCheck(
-        GapStore store,
-        Recovery recovery,
-        DiscrepancyStore discrepancies,
-        ProviderClients providerClients,
-        InstantSource clock) {
-
+public final class GapCheck {
     /** Events can appear in the list late. */
     static final Duration OVERLAP = Duration.ofHours(2);
     /** Time for the webhook to arrive normally. */
@@ -67,6 +61,33 @@ public record GapCheck(
 
         /** The account has no event list, or another node is checking it. */
         record Skipped(String why) implements Checked {}
+    }
+
+    private final GapStore store;
+    private final Recovery recovery;
+    private final DiscrepancyStore discrepancies;
+    private final ProviderClients providerClients;
+    private final InstantSource clock;
+
+    public GapCheck(
+            GapStore store,
+            Recovery recovery,
+            DiscrepancyStore discrepancies,
+            ProviderClients providerClients,
+            InstantSource clock) {
+        this.store = store;
+        this.recovery = recovery;
+        this.discrepancies = discrepancies;
+        this.providerClients = providerClients;
+        this.clock = clock;
+    }
+
+    GapStore store() {
+        return store;
+    }
+
+    DiscrepancyStore discrepancies() {
+        return discrepancies;
     }
 
     /**

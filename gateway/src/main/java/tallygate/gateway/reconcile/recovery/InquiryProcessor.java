@@ -22,16 +22,8 @@ import tallygate.gateway.task.AccountOpenings;
 /**
  * Queries providers about payments of unknown outcome. The schedule is stored, so any node can continue it. A definite
  * response recovers events or opens and resolves discrepancies; an inconclusive one is retried.
- *
- * @param reports receives the events that announce a report
  */
-public record InquiryProcessor(
-        Stores stores,
-        Recovery recovery,
-        ProviderClients providerClients,
-        Supplier<Schedule> schedule,
-        Consumer<InquiryStore.Candidate> reports) {
-
+public final class InquiryProcessor {
     /** The type of Adyen's report notification. Its transaction id is the report's name. */
     public static final String REPORT_TYPE = "REPORT_AVAILABLE";
 
@@ -61,6 +53,26 @@ public record InquiryProcessor(
         Duration after(int inquiries) {
             return inquiries < first.size() ? first.get(inquiries) : then;
         }
+    }
+
+    private final Stores stores;
+    private final Recovery recovery;
+    private final ProviderClients providerClients;
+    private final Supplier<Schedule> schedule;
+    private final Consumer<InquiryStore.Candidate> reports;
+
+    /** @param reports receives the events that announce a report */
+    public InquiryProcessor(
+            Stores stores,
+            Recovery recovery,
+            ProviderClients providerClients,
+            Supplier<Schedule> schedule,
+            Consumer<InquiryStore.Candidate> reports) {
+        this.stores = stores;
+        this.recovery = recovery;
+        this.providerClients = providerClients;
+        this.schedule = schedule;
+        this.reports = reports;
     }
 
     /** Opens new inquiries and runs those that are due. Returns whether more may be due now. */

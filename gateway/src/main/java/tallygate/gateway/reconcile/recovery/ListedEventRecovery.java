@@ -25,8 +25,18 @@ import tallygate.gateway.task.RelatedTask;
  * Decides which routes get an event from the provider's list. None gets a state that a later event has replaced, and a plugin gets only
  * what its webhook would have been. The ledger books the event either way, and a shop that is left without it is reported.
  */
-record ListedEventRecovery(GapStore store, Recovery recovery, DiscrepancyStore discrepancies) {
+final class ListedEventRecovery {
     private static final Logger log = LoggerFactory.getLogger(ListedEventRecovery.class);
+
+    private final GapStore store;
+    private final Recovery recovery;
+    private final DiscrepancyStore discrepancies;
+
+    ListedEventRecovery(GapStore store, Recovery recovery, DiscrepancyStore discrepancies) {
+        this.store = store;
+        this.recovery = recovery;
+        this.discrepancies = discrepancies;
+    }
 
     /** @return whether the event is new and counts as a lost webhook */
     boolean recover(String source, Account.Target target, GapCheck.Missing missing) {

@@ -8,7 +8,15 @@ import tallygate.callback.PaymentFacts;
 import tallygate.callback.provider.StateQuery;
 
 /** Compares a provider's response with the failures that were stored for the payment before the query. */
-record PaymentHistory(StateQuery provider, List<InquiryStore.StoredEvent> stored) {
+final class PaymentHistory {
+    private final StateQuery provider;
+    private final List<InquiryStore.StoredEvent> stored;
+
+    PaymentHistory(StateQuery provider, List<InquiryStore.StoredEvent> stored) {
+        this.provider = provider;
+        this.stored = stored;
+    }
+
     boolean isFailure(PaymentEvent event) {
         return provider.reportsFailure(event.eventType(), event.content());
     }

@@ -15,16 +15,27 @@ import tallygate.gateway.reconcile.LocalPayment;
 /**
  * Opens an inquiry for each payment that is held or whose last callback was not final. Tasks are scanned only after
  * the schedule's first delay, to give the next callback time.
- *
- * @param reports receives the events that announce a report
  */
-record PendingPaymentScanner(
-        InquiryProcessor.Stores stores,
-        ProviderClients providerClients,
-        Supplier<InquiryProcessor.Schedule> schedule,
-        Consumer<InquiryStore.Candidate> reports) {
+final class PendingPaymentScanner {
     private static final int SCAN_ROWS = 2_000;
     private static final int STEPS_MAX = 50;
+
+    private final InquiryProcessor.Stores stores;
+    private final ProviderClients providerClients;
+    private final Supplier<InquiryProcessor.Schedule> schedule;
+    private final Consumer<InquiryStore.Candidate> reports;
+
+    /** @param reports receives the events that announce a report */
+    PendingPaymentScanner(
+            InquiryProcessor.Stores stores,
+            ProviderClients providerClients,
+            Supplier<InquiryProcessor.Schedule> schedule,
+            Consumer<InquiryStore.Candidate> reports) {
+        this.stores = stores;
+        this.providerClients = providerClients;
+        this.schedule = schedule;
+        this.reports = reports;
+    }
 
     void find() {
         InquiryProcessor.Schedule delays = schedule.get();

@@ -23,12 +23,8 @@ import tallygate.signature.RawRequest;
 /**
  * Stores an event whose callback never arrived, with the same insert and effect key as a callback. If the callback
  * arrives after all, a route gets it unless the copy has brought it the same.
- *
- * @param store must not be shared with another caller
  */
-public record Recovery(
-        IntakeStore store, Supplier<TaskId> ids, Duration dedupMemory, InstantSource clock, ImportedTasks imported) {
-
+public final class Recovery {
     /** The origin of statement rows whose delivery an operator has asked for. */
     public static final String OPERATOR = "operator";
 
@@ -44,6 +40,26 @@ public record Recovery(
 
         /** The event or its effect was already stored. */
         record Known(TaskId task) implements Result {}
+    }
+
+    private final IntakeStore store;
+    private final Supplier<TaskId> ids;
+    private final Duration dedupMemory;
+    private final InstantSource clock;
+    private final ImportedTasks imported;
+
+    /** @param store must not be shared with another caller */
+    public Recovery(
+            IntakeStore store,
+            Supplier<TaskId> ids,
+            Duration dedupMemory,
+            InstantSource clock,
+            ImportedTasks imported) {
+        this.store = store;
+        this.ids = ids;
+        this.dedupMemory = dedupMemory;
+        this.clock = clock;
+        this.imported = imported;
     }
 
     /**

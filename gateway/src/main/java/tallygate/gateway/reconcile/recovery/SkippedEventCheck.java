@@ -20,7 +20,21 @@ import tallygate.gateway.reconcile.recovery.SkippedStore.Movement;
 import tallygate.gateway.task.OpeningFacts;
 
 /** Compares the event list for the time that an account's opening has passed. It recovers only what a stated opening asks for. */
-record SkippedEventCheck(GapCheck gaps, String source, Account.Target target, EventList list, Instant now) {
+final class SkippedEventCheck {
+    private final GapCheck gaps;
+    private final String source;
+    private final Account.Target target;
+    private final EventList list;
+    private final Instant now;
+
+    SkippedEventCheck(GapCheck gaps, String source, Account.Target target, EventList list, Instant now) {
+        this.gaps = gaps;
+        this.source = source;
+        this.target = target;
+        this.list = list;
+        this.now = now;
+    }
+
     /** @return the failure, if the list could not be read */
     Optional<Checked> run() throws InterruptedException {
         var money = new SkippedMoney(store(), gaps.discrepancies(), source);

@@ -27,10 +27,20 @@ import tallygate.gateway.reconcile.recovery.SkippedStore.Movement;
  * An account's one discrepancy about the money that its moving opening has passed. Either the shop had those webhooks itself or they
  * were lost, and only an operator can tell.
  */
-public record SkippedMoney(SkippedStore store, DiscrepancyStore discrepancies, String source) {
+public final class SkippedMoney {
     private static final String KIND = DiscrepancyKind.BEFORE_SWITCH.code();
     private static final String REFERENCE = "opening";
     private static final int NAMED_MAX = 5;
+
+    private final SkippedStore store;
+    private final DiscrepancyStore discrepancies;
+    private final String source;
+
+    public SkippedMoney(SkippedStore store, DiscrepancyStore discrepancies, String source) {
+        this.store = store;
+        this.discrepancies = discrepancies;
+        this.source = source;
+    }
 
     /** Whether an operator has said that the shop has this money. */
     public boolean isAccepted() {

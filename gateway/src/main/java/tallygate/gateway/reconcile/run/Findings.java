@@ -22,10 +22,17 @@ import tallygate.gateway.reconcile.statement.StatementRow;
 import tallygate.gateway.task.TaskId;
 
 /** Turns match results into discrepancy findings. */
-record Findings(String source, LocalDate day) {
-
+final class Findings {
     /** Starts the origin of every finding about a row. */
     static final String OF_STATEMENT = "statement of ";
+
+    private final String source;
+    private final LocalDate day;
+
+    Findings(String source, LocalDate day) {
+        this.source = source;
+        this.day = day;
+    }
 
     /** Identifies the discrepancy: by the row's effect key if it has one, so that a late callback can resolve it. */
     static String reference(StatementRow row) {

@@ -18,8 +18,18 @@ import tallygate.gateway.reconcile.statement.Period;
 import tallygate.gateway.reconcile.statement.RowKind;
 
 /** Finds the orders that the shop calls paid and no payment covers. */
-record OrderCheck(Reconciliation.Stores stores, Account account, DiscrepancyTracker tracker) {
+final class OrderCheck {
     private static final int PAGE = 256;
+
+    private final Reconciliation.Stores stores;
+    private final Account account;
+    private final DiscrepancyTracker tracker;
+
+    OrderCheck(Reconciliation.Stores stores, Account account, DiscrepancyTracker tracker) {
+        this.stores = stores;
+        this.account = account;
+        this.tracker = tracker;
+    }
 
     /** @param openedAt earlier orders were paid before the gateway took over */
     void run(Period period, Instant openedAt) {

@@ -27,7 +27,7 @@ import tallygate.gateway.reconcile.statement.RowKind;
 import tallygate.gateway.reconcile.statement.StatementFormat;
 
 /** Explains an account's payouts by their rows, on whatever days those are. */
-public record Payouts(Reconciliation.Stores stores, Account account) {
+public final class Payouts {
     /** How far from a period the other rows of its payouts are looked for, if their files have not been summed yet. */
     private static final int REACH_DAYS = 92;
 
@@ -36,6 +36,14 @@ public record Payouts(Reconciliation.Stores stores, Account account) {
             return new ReportStore.PayoutFacts(
                     new PayoutRecord(id, currency, Optional.empty(), "", false), OptionalLong.empty());
         }
+    }
+
+    private final Reconciliation.Stores stores;
+    private final Account account;
+
+    public Payouts(Reconciliation.Stores stores, Account account) {
+        this.stores = stores;
+        this.account = account;
     }
 
     /** The payouts that are dated in the period or have a row in it, by day. */

@@ -22,9 +22,7 @@ import tallygate.gateway.reconcile.statement.Period;
  * Reconciles statement days of an account with the ledger. Runs are idempotent: a repeated run updates discrepancies
  * and resolves those that newer data explains.
  */
-public record Reconciliation(
-        Stores stores, PaymentStore payments, Recovery recovery, ProviderClients providerClients, Listener listener) {
-
+public final class Reconciliation {
     public record Stores(
             StatementStore statements,
             ReportStore reports,
@@ -43,6 +41,41 @@ public record Reconciliation(
 
         /** Reports the day's number of test rows, which may be 0. */
         void testRowsFound(Account account, LocalDate day, long rows);
+    }
+
+    private final Stores stores;
+    private final PaymentStore payments;
+    private final Recovery recovery;
+    private final ProviderClients providerClients;
+    private final Listener listener;
+
+    public Reconciliation(
+            Stores stores,
+            PaymentStore payments,
+            Recovery recovery,
+            ProviderClients providerClients,
+            Listener listener) {
+        this.stores = stores;
+        this.payments = payments;
+        this.recovery = recovery;
+        this.providerClients = providerClients;
+        this.listener = listener;
+    }
+
+    Stores stores() {
+        return stores;
+    }
+
+    Recovery recovery() {
+        return recovery;
+    }
+
+    ProviderClients providerClients() {
+        return providerClients;
+    }
+
+    Listener listener() {
+        return listener;
     }
 
     /** @param dryRun match only, without writing or querying the provider */

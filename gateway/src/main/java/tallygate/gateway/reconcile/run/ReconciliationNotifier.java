@@ -14,15 +14,26 @@ import tallygate.gateway.reconcile.recovery.InquiryProcessor;
 import tallygate.gateway.reconcile.recovery.InquiryStore;
 
 /** Stores a run's inquiries and raises its alerts. */
-public record ReconciliationNotifier(
-        InquiryStore inquiries,
-        Alerts alerts,
-        Supplier<InquiryProcessor.Schedule> schedule,
-        BooleanSupplier isProduction)
-        implements Reconciliation.Listener {
+public final class ReconciliationNotifier implements Reconciliation.Listener {
     private static final Logger log = LoggerFactory.getLogger(ReconciliationNotifier.class);
     private static final String CAPPED = "discrepancies-capped";
     private static final String TESTS = "statement-test-rows";
+
+    private final InquiryStore inquiries;
+    private final Alerts alerts;
+    private final Supplier<InquiryProcessor.Schedule> schedule;
+    private final BooleanSupplier isProduction;
+
+    public ReconciliationNotifier(
+            InquiryStore inquiries,
+            Alerts alerts,
+            Supplier<InquiryProcessor.Schedule> schedule,
+            BooleanSupplier isProduction) {
+        this.inquiries = inquiries;
+        this.alerts = alerts;
+        this.schedule = schedule;
+        this.isProduction = isProduction;
+    }
 
     @Override
     public void scheduleInquiry(Inquiry inquiry) {

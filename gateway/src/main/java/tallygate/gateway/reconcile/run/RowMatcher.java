@@ -27,10 +27,8 @@ import tallygate.gateway.task.TaskId;
 /**
  * Matches a statement row without side effects. It checks contradictions, then currency and amount, then states, so
  * that a wrong amount never counts as paid.
- *
- * @param from the start of the statement day; earlier rows were booked late
  */
-record RowMatcher(String orderPrefix, Optional<AgreedFee> fees, Instant from, Instant now) {
+final class RowMatcher {
     /**
      * The data needed to match one row.
      *
@@ -51,6 +49,19 @@ record RowMatcher(String orderPrefix, Optional<AgreedFee> fees, Instant from, In
         Optional<LocalPayment> voided(StatementRow row) {
             return row.ids().firstIn(voided);
         }
+    }
+
+    private final String orderPrefix;
+    private final Optional<AgreedFee> fees;
+    private final Instant from;
+    private final Instant now;
+
+    /** @param from the start of the statement day; earlier rows were booked late */
+    RowMatcher(String orderPrefix, Optional<AgreedFee> fees, Instant from, Instant now) {
+        this.orderPrefix = orderPrefix;
+        this.fees = fees;
+        this.from = from;
+        this.now = now;
     }
 
     MatchResult match(StatementRow row, Context known) {

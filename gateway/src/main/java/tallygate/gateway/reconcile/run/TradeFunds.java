@@ -15,12 +15,19 @@ import tallygate.gateway.reconcile.statement.StatementFormat;
 import tallygate.gateway.reconcile.statement.StatementRow;
 
 /** Where the rows of an account's trade bills are found in its fund bills. */
-public record TradeFunds(Reconciliation.Stores stores, Account account) {
-
+public final class TradeFunds {
     /** How long a payment may take to reach the balance. */
     public static final Duration DELAY = Duration.ofMinutes(10);
 
     private static final int CHUNK = 256;
+
+    private final Reconciliation.Stores stores;
+    private final Account account;
+
+    public TradeFunds(Reconciliation.Stores stores, Account account) {
+        this.stores = stores;
+        this.account = account;
+    }
 
     /** Whether a refund's movement has the id of its payment. */
     boolean refundsByPayment() {

@@ -40,15 +40,28 @@ import tallygate.gateway.reconcile.statement.WorksheetReader;
 import tallygate.gateway.reconcile.statement.china.UnionPayParser;
 import tallygate.signature.HashAlgorithm;
 
-/**
- * Reads and validates a statement upload in any supported format and container.
- *
- * @param scratch where zip and xlsx files are spooled
- */
-public record StatementReader(StatementLimits limits, Path scratch) {
+/** Reads and validates a statement upload in any supported format and container. */
+public final class StatementReader {
     private static final int MAX_PREAMBLE_ROWS = 50;
     /** Alipay packs a summary next to the details, which carry the same totals. */
     private static final Pattern ALIPAY_SUMMARY = Pattern.compile("#支付宝(业务|账务)汇总查询.*");
+
+    private final StatementLimits limits;
+    private final Path scratch;
+
+    /** @param scratch where zip and xlsx files are spooled */
+    public StatementReader(StatementLimits limits, Path scratch) {
+        this.limits = limits;
+        this.scratch = scratch;
+    }
+
+    public StatementLimits limits() {
+        return limits;
+    }
+
+    public Path scratch() {
+        return scratch;
+    }
 
     /**
      * Streams the rows to the sink. If this throws, the rows passed so far must be discarded.
