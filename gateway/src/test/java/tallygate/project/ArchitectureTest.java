@@ -22,6 +22,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import tallygate.callback.provider.Judgement;
+import tallygate.gateway.alert.Alert;
 import tallygate.gateway.task.Insertion;
 import tallygate.gateway.task.TaskId;
 
@@ -125,6 +126,19 @@ class ArchitectureTest {
             "signature", Set.of(),
             "callback", Set.of("signature"),
             "gateway", Set.of("config", "signature", "callback"));
+
+    /** Only a stored alert may have a code that this version does not know. */
+    @ArchTest
+    static void alertsAreRaisedByKind(JavaClasses classes) {
+        noClasses()
+                .that()
+                .doNotBelongToAnyOf(Alert.class)
+                .and()
+                .resideOutsideOfPackage("tallygate.gateway.mysql..")
+                .should()
+                .callConstructor(Alert.class, String.class, String.class, Alert.Severity.class, String.class, Map.class)
+                .check(classes);
+    }
 
     @ArchTest
     static void packagesUseOnlyTheirAllowedDependencies(JavaClasses classes) {

@@ -7,7 +7,7 @@ import java.util.TreeMap;
 /**
  * A condition that needs an operator's attention, identified by its kind and subject.
  *
- * @param kind a stable, documented code such as {@code endpoint-refuses-everything}
+ * @param kind the code of an {@link AlertKind}; a stored alert may have one that only a newer node knows
  * @param subject what it is about: an endpoint, a route, a task, a saga
  * @param summary one sentence without secrets, card numbers or payload
  * @param facts what the reader needs to act, such as {@code biz_id}, {@code event_id}, {@code error}; no secrets
@@ -29,6 +29,10 @@ public record Alert(String kind, String subject, Severity severity, String summa
                     "an alert needs a kind and a subject, has '" + kind + "', '" + subject + "'");
         }
         facts = Map.copyOf(facts);
+    }
+
+    public Alert(AlertKind kind, String subject, Severity severity, String summary, Map<String, String> facts) {
+        this(kind.code(), subject, severity, summary, facts);
     }
 
     /** The facts sorted by name. */

@@ -105,12 +105,12 @@ public final class AlertManager implements Alerts {
     }
 
     /** Raises these alerts and resolves all others of their kind. */
-    public void replace(String kind, List<Alert> current) {
+    public void replace(AlertKind kind, List<Alert> current) {
         Set<String> subjects = current.stream().map(Alert::subject).collect(Collectors.toSet());
         current.forEach(this::raise);
-        openOfKind(kind)
+        openOfKind(kind.code())
                 .filter(alert -> !subjects.contains(alert.subject()))
-                .forEach(alert -> resolve(kind, alert.subject()));
+                .forEach(alert -> resolve(kind.code(), alert.subject()));
     }
 
     /**
@@ -118,8 +118,8 @@ public final class AlertManager implements Alerts {
      *
      * @param amounts by the alert's subject
      */
-    public void addWaitingMoney(String kind, UnaryOperator<String> amounts) {
-        for (Alert alert : openOfKind(kind).toList()) {
+    public void addWaitingMoney(AlertKind kind, UnaryOperator<String> amounts) {
+        for (Alert alert : openOfKind(kind.code()).toList()) {
             String waiting = amounts.apply(alert.subject());
             synchronized (open) {
                 open.computeIfPresent(
@@ -131,10 +131,10 @@ public final class AlertManager implements Alerts {
     }
 
     /** The alerts of a kind that are open here, or that any node has sent and not resolved, also before a restart. */
-    public Collection<Alert> unresolved(String kind) {
+    public Collection<Alert> unresolved(AlertKind kind) {
         Map<String, Alert> bySubject = new LinkedHashMap<>();
-        Stream.concat(openOfKind(kind), shared.stream().flatMap(ClusterAlertCoordinator::sent))
-                .filter(alert -> alert.kind().equals(kind))
+        Stream.concat(openOfKind(kind.code()), shared.stream().flatMap(ClusterAlertCoordinator::sent))
+                .filter(alert -> alert.kind().equals(kind.code()))
                 .forEach(alert -> bySubject.putIfAbsent(alert.subject(), alert));
         return bySubject.values();
     }

@@ -72,9 +72,9 @@ public final class AlertRules {
         failedTasks(now);
         delays(now);
         backlog();
-        alertOnAny("tallygate.quarantined", "event-quarantined", "endpoint", now);
-        alertOnAny("tallygate.provider.faults", "provider-fault", "endpoint", now);
-        alertOnAny("tallygate.illegal.moves", "illegal-move", "", now);
+        alertOnAny("tallygate.quarantined", AlertKind.EVENT_QUARANTINED, "endpoint", now);
+        alertOnAny("tallygate.provider.faults", AlertKind.PROVIDER_FAULT, "endpoint", now);
+        alertOnAny("tallygate.illegal.moves", AlertKind.ILLEGAL_MOVE, "", now);
         skew();
     }
 
@@ -91,7 +91,7 @@ public final class AlertRules {
             update(
                     percent > limits.failedPercent() && failed >= FAILED_MIN,
                     new Alert(
-                            "failed-task-ratio",
+                            AlertKind.FAILED_TASK_RATIO,
                             route,
                             Severity.CRITICAL,
                             String.format(
@@ -116,7 +116,7 @@ public final class AlertRules {
             update(
                     mean > limits.delay().toMillis() / 1000.0,
                     new Alert(
-                            "work-delay",
+                            AlertKind.WORK_DELAY,
                             route,
                             Severity.WARNING,
                             String.format(
@@ -137,7 +137,7 @@ public final class AlertRules {
                 update(
                         gauge.value() > limits.backlogAge().toMillis() / 1000.0,
                         new Alert(
-                                "backlog-age",
+                                AlertKind.BACKLOG_AGE,
                                 route,
                                 Severity.CRITICAL,
                                 "A due task has waited %.0f s (limit %d s). The workers are falling behind, or no node serves this route."
@@ -149,7 +149,7 @@ public final class AlertRules {
         }
     }
 
-    private void alertOnAny(String name, String kind, String label, long now) {
+    private void alertOnAny(String name, AlertKind kind, String label, long now) {
         increases(meters.find(name), label, now)
                 .forEach((subject, count) -> update(
                         count > 0,
@@ -166,7 +166,7 @@ public final class AlertRules {
             update(
                     Math.abs(gauge.value()) > SKEW_SECONDS_MAX,
                     new Alert(
-                            "clock-skew",
+                            AlertKind.CLOCK_SKEW,
                             node,
                             Severity.WARNING,
                             String.format(

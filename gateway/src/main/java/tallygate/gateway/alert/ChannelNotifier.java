@@ -138,7 +138,7 @@ final class ChannelNotifier {
 
     /** The task-failed alert stays open for days, so it is sent again when it names another task, within half the hourly limit. */
     private boolean namesAnotherTask(Alert alert, SentAlert before, long nowNanos) {
-        return alert.kind().equals(Alerts.TASK_FAILED)
+        return alert.kind().equals(AlertKind.TASK_FAILED.code())
                 && !alert.summary().equals(before.alert().summary())
                 && nowNanos - before.atNanos() >= UPDATE_INTERVAL.toNanos()
                 && sentInLastHour(nowNanos) < intervals.messagesPerHour() / 2;

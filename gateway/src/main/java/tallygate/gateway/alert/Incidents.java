@@ -66,6 +66,6 @@ public final class Incidents {
 
     /** A database outage explains the symptoms of every subject. */
     private static String key(String kind, String subject) {
-        return Alert.key(kind, kind.equals(Alerts.DATABASE_DOWN) ? "" : subject);
+        return Alert.key(kind, kind.equals(AlertKind.DATABASE_DOWN.code()) ? "" : subject);
     }
 }

@@ -15,10 +15,6 @@ import java.util.stream.Collectors;
 public final class OutageRules {
     public static final Duration INTERVAL = Duration.ofSeconds(5);
 
-    private static final String JOB_STALE = "job-stale";
-    private static final String CONSUMERS_GONE = "consumers-gone";
-    private static final String NOT_STORED = "callbacks-not-stored";
-
     /** Long enough for a consumer to be redeployed. */
     private static final Duration CONSUMER_GRACE = Duration.ofMinutes(1);
 
@@ -64,11 +60,11 @@ public final class OutageRules {
 
     private void checkJobs() {
         alerts.replace(
-                JOB_STALE,
+                AlertKind.JOB_STALE,
                 meters.find("tallygate.job.stale").gauges().stream()
                         .filter(stale -> stale.value() > 0)
                         .map(stale -> new Alert(
-                                JOB_STALE,
+                                AlertKind.JOB_STALE,
                                 tag(stale, "name"),
                                 Alert.Severity.WARNING,
                                 "A background job keeps failing or hangs. The node's log has the error.",
@@ -86,12 +82,12 @@ public final class OutageRules {
                 .sum();
         if (acknowledged > acknowledgedBefore) {
             sheddingRuns = 0;
-            alerts.resolve(NOT_STORED, node);
+            alerts.resolve(AlertKind.CALLBACKS_NOT_STORED, node);
         } else if (isDatabaseDown) {
             sheddingRuns = 0;
         } else if (shed > shedBefore && ++sheddingRuns >= 3) {
             alerts.raise(new Alert(
-                    NOT_STORED,
+                    AlertKind.CALLBACKS_NOT_STORED,
                     node,
                     Alert.Severity.CRITICAL,
                     "Callbacks keep getting 503 because they cannot be stored, although the database responds.",
@@ -121,11 +117,11 @@ public final class OutageRules {
                                 .gauge()
                         == null);
         alerts.replace(
-                CONSUMERS_GONE,
+                AlertKind.CONSUMERS_GONE,
                 unreadQueues.entrySet().stream()
                         .filter(queue -> now - queue.getValue().sinceNanos() >= CONSUMER_GRACE.toNanos())
                         .map(queue -> new Alert(
-                                CONSUMERS_GONE,
+                                AlertKind.CONSUMERS_GONE,
                                 queue.getKey(),
                                 Alert.Severity.CRITICAL,
                                 "For over a minute the route's queue has had no consumer or has not shrunk.",

@@ -12,6 +12,7 @@ import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import tallygate.gateway.alert.Alert;
+import tallygate.gateway.alert.AlertKind;
 import tallygate.gateway.alert.Alerts;
 
 /**
@@ -21,7 +22,6 @@ import tallygate.gateway.alert.Alerts;
 public final class AuditAnchorWriter {
     private static final Logger log = LoggerFactory.getLogger(AuditAnchorWriter.class);
     private static final Duration EVERY = Duration.ofHours(1);
-    private static final String KIND = "audit-heads";
 
     private final AuditChainStore chain;
     private final Path file;
@@ -49,11 +49,11 @@ public final class AuditAnchorWriter {
         try {
             append(line(now, head.get()));
             last = now;
-            alerts.resolve(KIND, "audit");
+            alerts.resolve(AlertKind.AUDIT_HEADS, "audit");
         } catch (IOException e) {
             log.error("file={} could not write the audit anchor; will retry: {}", file, e.toString());
             alerts.raise(new Alert(
-                    KIND,
+                    AlertKind.AUDIT_HEADS,
                     "audit",
                     Alert.Severity.WARNING,
                     "The audit log's digest cannot be appended to " + file + ": make the folder writable",

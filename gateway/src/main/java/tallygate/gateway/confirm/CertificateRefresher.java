@@ -19,6 +19,7 @@ import tallygate.callback.provider.CertificateSource;
 import tallygate.callback.provider.CertificateSource.Fetched;
 import tallygate.callback.provider.QueryTools;
 import tallygate.gateway.alert.Alert;
+import tallygate.gateway.alert.AlertKind;
 import tallygate.gateway.alert.Alerts;
 import tallygate.gateway.ingest.CertificateRequests;
 import tallygate.gateway.runtime.NextRun;
@@ -32,7 +33,6 @@ import tallygate.signature.UnusableKeyException;
  */
 public final class CertificateRefresher implements CertificateRequests {
     private static final Logger log = LoggerFactory.getLogger(CertificateRefresher.class);
-    private static final String ALERT = "certificates-not-fetched";
     private static final int MAX_PENDING = 64;
     private static final int NAMES_MAX = 1_000;
 
@@ -137,7 +137,7 @@ public final class CertificateRefresher implements CertificateRequests {
         return switch (source.fetch(name, tools)) {
             case Fetched.Certificates(List<String> pems) -> {
                 count(endpoint, "fetched");
-                alerts.resolve(ALERT, endpoint);
+                alerts.resolve(AlertKind.CERTIFICATES_NOT_FETCHED, endpoint);
                 store(endpoint, pems);
                 yield true;
             }
@@ -146,7 +146,7 @@ public final class CertificateRefresher implements CertificateRequests {
                 log.warn("endpoint={} certificate download failed; will retry: {}", endpoint, why);
                 if (isOurs) {
                     alerts.raise(new Alert(
-                            ALERT,
+                            AlertKind.CERTIFICATES_NOT_FETCHED,
                             endpoint,
                             Alert.Severity.WARNING,
                             "The provider's certificates cannot be downloaded. Cached ones remain in use until they"

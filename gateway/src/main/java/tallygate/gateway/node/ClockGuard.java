@@ -6,6 +6,7 @@ import java.util.Map;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import tallygate.gateway.alert.Alert;
+import tallygate.gateway.alert.AlertKind;
 import tallygate.gateway.alert.Alerts;
 
 /**
@@ -14,7 +15,6 @@ import tallygate.gateway.alert.Alerts;
  */
 public final class ClockGuard implements NodeMembership.Listener {
     private static final Logger log = LoggerFactory.getLogger(ClockGuard.class);
-    private static final String KIND = "clock-stops-work";
 
     private final Duration skewMax;
     private final Work work;
@@ -54,7 +54,7 @@ public final class ClockGuard implements NodeMembership.Listener {
         }
         if (isSkewed) {
             alerts.raise(new Alert(
-                    KIND,
+                    AlertKind.CLOCK_STOPS_WORK,
                     ProcessInfo.nodeName(),
                     Alert.Severity.CRITICAL,
                     "The clock of node " + ProcessInfo.nodeName() + " is " + seconds() + " s off the database's (limit "
@@ -63,7 +63,7 @@ public final class ClockGuard implements NodeMembership.Listener {
                             + " Check NTP.",
                     Map.of("node", ProcessInfo.nodeName(), "skew_seconds", seconds())));
         } else {
-            alerts.resolve(KIND, ProcessInfo.nodeName());
+            alerts.resolve(AlertKind.CLOCK_STOPS_WORK, ProcessInfo.nodeName());
         }
         if (isSkewed != wasSkewed) {
             log.warn(

@@ -5,6 +5,7 @@ import java.util.Map;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 import tallygate.gateway.alert.Alert;
+import tallygate.gateway.alert.AlertKind;
 import tallygate.gateway.alert.Alerts;
 import tallygate.gateway.task.StoreException;
 
@@ -52,10 +53,10 @@ public final class DatabaseHealth {
 
     public synchronized void updateAlert() {
         if (!isDown()) {
-            alerts.resolve(Alerts.DATABASE_DOWN, "database");
+            alerts.resolve(AlertKind.DATABASE_DOWN, "database");
         } else if (isOverdue()) {
             alerts.raise(new Alert(
-                    Alerts.DATABASE_DOWN,
+                    AlertKind.DATABASE_DOWN,
                     "database",
                     Alert.Severity.CRITICAL,
                     "The database is unreachable or accepts no writes. Callbacks get 503 and no tasks run.",

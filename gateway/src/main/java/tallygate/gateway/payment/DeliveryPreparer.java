@@ -8,6 +8,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import tallygate.callback.Outcome;
 import tallygate.gateway.alert.Alert;
+import tallygate.gateway.alert.AlertKind;
 import tallygate.gateway.alert.Alerts;
 import tallygate.gateway.discrepancy.DiscrepancyFinding;
 import tallygate.gateway.discrepancy.DiscrepancyKind;
@@ -169,7 +170,7 @@ public final class DeliveryPreparer {
                 task.currency(),
                 detail));
         alerts.raise(new Alert(
-                "discrepancies-open",
+                AlertKind.DISCREPANCIES_OPEN,
                 "reconcile",
                 Alert.Severity.WARNING,
                 detail,

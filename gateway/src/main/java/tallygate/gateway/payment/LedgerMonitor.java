@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import tallygate.gateway.alert.Alert;
+import tallygate.gateway.alert.AlertKind;
 import tallygate.gateway.discrepancy.DiscrepancyFinding;
 import tallygate.gateway.discrepancy.DiscrepancyQuery;
 import tallygate.gateway.discrepancy.DiscrepancyRow;
@@ -18,7 +19,6 @@ import tallygate.gateway.runtime.RuntimeContext;
 /** Watches the ledger in the background: checks changed payments promptly and all others in turn, and notices a stalled booking. */
 public final class LedgerMonitor {
     public static final Duration INTERVAL = Duration.ofSeconds(5);
-    public static final String STALLED = "booking-stalled";
 
     private static final String SUBJECT = "ledger";
     private static final Duration DELAY_MAX = Duration.ofSeconds(30);
@@ -82,7 +82,7 @@ public final class LedgerMonitor {
     public void watchBooking() {
         Duration delay = store.bookingDelay();
         if (delay.compareTo(DELAY_MAX) < 0) {
-            runtime.alerts().resolve(STALLED, SUBJECT);
+            runtime.alerts().resolve(AlertKind.BOOKING_STALLED, SUBJECT);
             return;
         }
         String cause = ledger.state() == LedgerState.WAITING_FOR_OLDER_NODES
@@ -90,7 +90,7 @@ public final class LedgerMonitor {
                 : "The log of the jobs ledger-booking and payment-linking names the cause.";
         runtime.alerts()
                 .raise(new Alert(
-                        STALLED,
+                        AlertKind.BOOKING_STALLED,
                         SUBJECT,
                         Alert.Severity.CRITICAL,
                         "Payments are acknowledged and stored, but not booked or delivered. " + cause,

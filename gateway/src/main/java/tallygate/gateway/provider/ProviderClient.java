@@ -10,6 +10,7 @@ import tallygate.callback.provider.StateQuery;
 import tallygate.callback.provider.StateQuery.Found;
 import tallygate.callback.provider.StateQuery.Subject;
 import tallygate.gateway.alert.Alert;
+import tallygate.gateway.alert.AlertKind;
 import tallygate.gateway.alert.Alerts;
 import tallygate.gateway.runtime.TokenBucket;
 
@@ -19,9 +20,6 @@ import tallygate.gateway.runtime.TokenBucket;
  * Thread-safe.
  */
 public final class ProviderClient {
-    /** Raised while a provider cannot be queried until an operator corrects something. */
-    public static final String ALERT = "provider-not-asked";
-
     /** A notification can arrive before the provider's API knows the object. */
     public static final Duration UNKNOWN_PAUSE = Duration.ofSeconds(10);
 
@@ -118,7 +116,7 @@ public final class ProviderClient {
     private Found run(String endpoint, Call call) throws InterruptedException {
         Found found = call.run(tools);
         switch (found) {
-            case Found.Known _, Found.NoSuch _ -> alerts.resolve(ALERT, endpoint);
+            case Found.Known _, Found.NoSuch _ -> alerts.resolve(AlertKind.PROVIDER_NOT_ASKED, endpoint);
             case Found.Failed failed when failed.isOurs() -> reportMisconfigured(endpoint, failed.why());
             case Found.Failed _, Found.NotAskable _ -> {}
         }
@@ -128,7 +126,7 @@ public final class ProviderClient {
     /** The next query that the provider answers resolves the alert. */
     public void reportMisconfigured(String endpoint, String why) {
         alerts.raise(new Alert(
-                ALERT,
+                AlertKind.PROVIDER_NOT_ASKED,
                 endpoint,
                 Alert.Severity.CRITICAL,
                 "The provider cannot be queried, so some events are not confirmed or booked. The queries will be"

@@ -9,6 +9,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import tallygate.gateway.alert.Alert;
+import tallygate.gateway.alert.AlertKind;
 import tallygate.gateway.alert.Alerts;
 
 /** Adapts each step's timeout to its p99 latency, within bounds, and records every change. */
@@ -153,11 +154,11 @@ public final class MeasuredTimeouts implements StepTimeouts {
         String subject = series.saga() + "/" + series.step() + "/" + series.direction();
         boolean isNearCeiling = p99.multipliedBy(3).compareTo(rule.ceiling()) > 0;
         if (!isNearCeiling) {
-            alerts.resolve("saga-step-slow", subject);
+            alerts.resolve(AlertKind.SAGA_STEP_SLOW, subject);
             return;
         }
         alerts.raise(new Alert(
-                "saga-step-slow",
+                AlertKind.SAGA_STEP_SLOW,
                 subject,
                 Alert.Severity.WARNING,
                 "a step's p99 latency exceeds a third of its timeout ceiling",

@@ -2,6 +2,7 @@ package tallygate.gateway.saga;
 
 import java.util.Map;
 import tallygate.gateway.alert.Alert;
+import tallygate.gateway.alert.AlertKind;
 
 /** The alerts for sagas that need attention. They are derived from stored state, so they survive a restart. */
 final class SagaAlerts {
@@ -9,7 +10,7 @@ final class SagaAlerts {
 
     static Alert rolledBack(SagaAdminStore.Row saga) {
         return new Alert(
-                "saga-rolled-back",
+                AlertKind.SAGA_ROLLED_BACK,
                 saga.id().value(),
                 Alert.Severity.CRITICAL,
                 "a saga ran out of retries or time and was sent into rollback: run it again or accept the rollback",
@@ -19,7 +20,7 @@ final class SagaAlerts {
     static Alert held(long row, String type, String bizId, String why) {
         var facts = Map.of("saga", type, "biz_id", bizId, "why", why);
         return new Alert(
-                "saga-held",
+                AlertKind.SAGA_HELD,
                 "row " + row,
                 Alert.Severity.CRITICAL,
                 "a saga is suspended until an operator decides",
@@ -28,7 +29,7 @@ final class SagaAlerts {
 
     static Alert deadLetter(String requestId, Map<String, String> facts) {
         return new Alert(
-                "saga-dead-letter",
+                AlertKind.SAGA_DEAD_LETTER,
                 requestId,
                 Alert.Severity.CRITICAL,
                 "a saga step failed and needs an operator",
@@ -41,13 +42,13 @@ final class SagaAlerts {
                 Map.of("sagas", Long.toString(sagas.count()), "biz_id", sagas.bizId(), "error", sagas.error());
         return sagas.isCompensating()
                 ? new Alert(
-                        "saga-compensation-stuck",
+                        AlertKind.SAGA_COMPENSATION_STUCK,
                         subject,
                         Alert.Severity.CRITICAL,
                         "a compensation keeps failing, so its step is not undone yet",
                         facts)
                 : new Alert(
-                        "saga-waiting",
+                        AlertKind.SAGA_WAITING,
                         subject,
                         Alert.Severity.CRITICAL,
                         "sagas are waiting for a participant that is unavailable",

@@ -16,6 +16,7 @@ import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import tallygate.gateway.alert.Alert;
+import tallygate.gateway.alert.AlertKind;
 import tallygate.gateway.alert.Alerts;
 import tallygate.gateway.runtime.JobScheduler;
 
@@ -129,7 +130,7 @@ public final class SagaMaintenance {
         if (!isOurs) {
             return;
         }
-        alerts.resolve("saga-patrol", "sagas");
+        alerts.resolve(AlertKind.SAGA_PATROL, "sagas");
         if (open.letters().isEmpty() && open.held().isEmpty()) {
             log.info("Saga check: no open sagas");
             return;
@@ -139,7 +140,7 @@ public final class SagaMaintenance {
                 .limit(50)
                 .toList();
         alerts.raise(new Alert(
-                "saga-patrol",
+                AlertKind.SAGA_PATROL,
                 "sagas",
                 Alert.Severity.WARNING,
                 "sagas need an operator",
@@ -159,7 +160,7 @@ public final class SagaMaintenance {
 
     private static Alert unclaimed(SagaMonitorStore.Overdue overdue) {
         return new Alert(
-                "saga-unknown-kind",
+                AlertKind.SAGA_UNKNOWN_KIND,
                 overdue.kind().type() + " version " + overdue.kind().version(),
                 Alert.Severity.CRITICAL,
                 "no node claims these due sagas: configure the participants that this version calls, or start a node"

@@ -4,12 +4,12 @@ import java.util.Map;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import tallygate.gateway.alert.Alert;
+import tallygate.gateway.alert.AlertKind;
 import tallygate.gateway.runtime.RuntimeContext;
 import tallygate.gateway.worker.limit.RouteLimiter;
 
 /** Raises and resolves the alert for a route's circuit breaker. */
 final class BreakerAlerts {
-    static final String KIND = "receiver-away";
     private static final Logger log = LoggerFactory.getLogger(BreakerAlerts.class);
 
     private final RuntimeContext runtime;
@@ -27,7 +27,7 @@ final class BreakerAlerts {
                 metrics.of(route).breakerOpened().increment();
                 runtime.alerts()
                         .raise(new Alert(
-                                KIND,
+                                AlertKind.RECEIVER_AWAY,
                                 route,
                                 Alert.Severity.WARNING,
                                 "The receiver of route " + route
@@ -37,7 +37,7 @@ final class BreakerAlerts {
             }
             case CLOSED -> {
                 log.info("event=BREAKER_CLOSED route={}; ramping up deliveries", route);
-                runtime.alerts().resolve(KIND, route);
+                runtime.alerts().resolve(AlertKind.RECEIVER_AWAY, route);
             }
         }
     }

@@ -19,6 +19,7 @@ import tallygate.callback.provider.BoundProvider;
 import tallygate.callback.provider.HeldKey;
 import tallygate.callback.provider.Resigner;
 import tallygate.gateway.alert.Alert;
+import tallygate.gateway.alert.AlertKind;
 import tallygate.gateway.alert.Alerts;
 import tallygate.gateway.discrepancy.DiscrepancyFinding;
 import tallygate.gateway.discrepancy.DiscrepancyKind;
@@ -197,7 +198,7 @@ public final class ForwardingHandler extends HandlerDecorator {
                 delivery.currency(),
                 detail));
         alerts.raise(new Alert(
-                "discrepancies-open",
+                AlertKind.DISCREPANCIES_OPEN,
                 "reconcile",
                 Alert.Severity.WARNING,
                 detail,

@@ -4,6 +4,7 @@ import java.util.Map;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import tallygate.gateway.alert.Alert;
+import tallygate.gateway.alert.AlertKind;
 import tallygate.gateway.runtime.RuntimeContext;
 import tallygate.gateway.task.LeasedTask;
 import tallygate.gateway.task.Ordering;
@@ -15,7 +16,6 @@ import tallygate.gateway.worker.policy.WorkRoute;
 
 /** In ordered lanes, wakes the next task with the same business key when a task finishes. */
 final class OrderedTaskWaker {
-    static final String BLOCKED = "order-blocked";
     private static final Logger log = LoggerFactory.getLogger(OrderedTaskWaker.class);
 
     private final WorkStore store;
@@ -67,7 +67,7 @@ final class OrderedTaskWaker {
         String id = task.lease().id().toString();
         runtime.alerts()
                 .raise(new Alert(
-                        BLOCKED,
+                        AlertKind.ORDER_BLOCKED,
                         id,
                         Alert.Severity.WARNING,
                         "Task " + id

@@ -10,6 +10,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import tallygate.callback.handler.OutcomeProbe;
 import tallygate.gateway.alert.Alert;
+import tallygate.gateway.alert.AlertKind;
 import tallygate.gateway.audit.Actor;
 import tallygate.gateway.discrepancy.DiscrepancyFinding;
 import tallygate.gateway.discrepancy.DiscrepancyKind;
@@ -174,7 +175,7 @@ final class OutcomeProbeJob {
         var task = probe.task();
         runtime.alerts()
                 .raise(new Alert(
-                        KIND,
+                        AlertKind.EFFECT_MISSING,
                         task.id().toString(),
                         Alert.Severity.CRITICAL,
                         summary,

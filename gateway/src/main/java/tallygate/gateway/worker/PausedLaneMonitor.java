@@ -10,6 +10,7 @@ import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import tallygate.gateway.alert.Alert;
+import tallygate.gateway.alert.AlertKind;
 import tallygate.gateway.audit.Actor;
 import tallygate.gateway.runtime.NextRun;
 import tallygate.gateway.runtime.RuntimeContext;
@@ -23,8 +24,6 @@ import tallygate.gateway.task.StoreException;
  * as paused.
  */
 final class PausedLaneMonitor {
-    static final String PAUSED = "lane-paused";
-    static final String UNORDERED = "lane-order-unknown";
     private static final Logger log = LoggerFactory.getLogger(PausedLaneMonitor.class);
     private static final Duration INTERVAL = Duration.ofSeconds(1);
     private static final Actor GATEWAY = new Actor("tallygate", "gateway");
@@ -107,7 +106,7 @@ final class PausedLaneMonitor {
         for (String route : paused) {
             if (!now.containsKey(route)) {
                 log.info("event=LANE_RESUMED route={}; deliveries continue", route);
-                runtime.alerts().resolve(PAUSED, route);
+                runtime.alerts().resolve(AlertKind.LANE_PAUSED, route);
                 badHandlerDetector.reset(route);
             }
         }
@@ -118,7 +117,7 @@ final class PausedLaneMonitor {
         for (String route : now) {
             runtime.alerts()
                     .raise(new Alert(
-                            UNORDERED,
+                            AlertKind.LANE_ORDER_UNKNOWN,
                             route,
                             Alert.Severity.WARNING,
                             "The tasks of route " + route
@@ -128,7 +127,7 @@ final class PausedLaneMonitor {
         }
         unordered.stream()
                 .filter(route -> !now.contains(route))
-                .forEach(route -> runtime.alerts().resolve(UNORDERED, route));
+                .forEach(route -> runtime.alerts().resolve(AlertKind.LANE_ORDER_UNKNOWN, route));
         unordered = now;
     }
 
@@ -146,7 +145,7 @@ final class PausedLaneMonitor {
             if (pause != null && inFlightTasks.inspect(lane.route(), routeQueue -> !routeQueue.isRemoved, false)) {
                 runtime.alerts()
                         .raise(new Alert(
-                                PAUSED,
+                                AlertKind.LANE_PAUSED,
                                 lane.route(),
                                 Alert.Severity.CRITICAL,
                                 "The handler of route " + lane.route()

@@ -17,7 +17,6 @@ import tallygate.gateway.task.TaskRow;
 
 /** Keeps one alert for each refused event type that its route still selects. */
 public final class RefusedTypeAlerts {
-    private static final String KIND = AlertKind.EVENT_TYPE_REFUSED.code();
     private static final int MAX_SUBJECT_LENGTH = 250;
 
     private final AlertManager alerts;
@@ -34,7 +33,9 @@ public final class RefusedTypeAlerts {
 
     /** @param failing a task of each failing route. While other types fail too, no further type is blamed. */
     public void update(List<RefusedType> types, Collection<TaskRow> failing) {
-        Set<String> open = alerts.unresolved(KIND).stream().map(Alert::subject).collect(Collectors.toSet());
+        Set<String> open = alerts.unresolved(AlertKind.EVENT_TYPE_REFUSED).stream()
+                .map(Alert::subject)
+                .collect(Collectors.toSet());
         Set<String> broken = failing.stream()
                 .filter(task -> types.stream()
                         .noneMatch(refused -> refused.route().equals(task.route())
@@ -42,7 +43,7 @@ public final class RefusedTypeAlerts {
                 .map(TaskRow::route)
                 .collect(Collectors.toSet());
         alerts.replace(
-                KIND,
+                AlertKind.EVENT_TYPE_REFUSED,
                 types.stream()
                         .filter(this::isSelected)
                         .filter(refused -> open.contains(subject(refused)) || !broken.contains(refused.route()))
@@ -74,7 +75,7 @@ public final class RefusedTypeAlerts {
                 "The receiver always refuses %s. If it does not need this type, add \"%s\" to routes.%s.events and reload."
                         .formatted(refused.type(), entry, refused.route());
         var alert = new Alert(
-                KIND,
+                AlertKind.EVENT_TYPE_REFUSED,
                 subject(refused),
                 Alert.Severity.WARNING,
                 refused.movesMoney()

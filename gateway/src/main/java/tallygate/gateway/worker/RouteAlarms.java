@@ -9,13 +9,13 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import tallygate.gateway.alert.Alert;
+import tallygate.gateway.alert.AlertKind;
 import tallygate.gateway.runtime.RuntimeContext;
 import tallygate.gateway.task.LeasedTask;
 
 /** Reports misconfigured receivers, at most once a minute per route, and early callbacks that waited too long. */
 final class RouteAlarms {
     private static final Logger log = LoggerFactory.getLogger(RouteAlarms.class);
-    static final String EARLY_OVERDUE = "early-overdue";
     private static final long REPEAT_NANOS = TimeUnit.MINUTES.toNanos(1);
 
     private final RuntimeContext runtime;
@@ -53,7 +53,7 @@ final class RouteAlarms {
         metrics.of(task.route()).earlyOverdue().increment();
         runtime.alerts()
                 .raise(new Alert(
-                        EARLY_OVERDUE,
+                        AlertKind.EARLY_OVERDUE,
                         task.lease().id().toString(),
                         Alert.Severity.WARNING,
                         "The receiver still reports that the order does not exist. The wait has expired, so further"

@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
 import tallygate.gateway.alert.Alert;
+import tallygate.gateway.alert.AlertKind;
 import tallygate.gateway.alert.AlertManager;
-import tallygate.gateway.alert.Alerts;
 import tallygate.gateway.task.AdminStore;
 import tallygate.gateway.task.TaskHealthStore;
 import tallygate.gateway.task.TaskId;
@@ -22,8 +22,6 @@ public final class TaskAlerts {
     public static final Duration INTERVAL = Duration.ofSeconds(5);
 
     private static final Duration FAILING_PERIOD = Duration.ofMinutes(1);
-    private static final String ROUTE_FAILING = "route-failing";
-    private static final String CONFLICT = "event-conflict";
     private static final int MAX_ID_LENGTH = 128;
 
     private final TaskHealthStore health;
@@ -41,22 +39,22 @@ public final class TaskAlerts {
 
     public void update() {
         alerts.replace(
-                Alerts.TASK_FAILED,
+                AlertKind.TASK_FAILED,
                 health.latestFailed().stream().map(TaskAlerts::taskFailed).toList());
         updateFailingRoutes();
         alerts.replace(
-                CONFLICT,
+                AlertKind.EVENT_CONFLICT,
                 health.latestConflicts().entrySet().stream()
                         .map(conflict -> new Alert(
-                                CONFLICT,
+                                AlertKind.EVENT_CONFLICT,
                                 conflict.getKey(),
                                 Alert.Severity.WARNING,
                                 "An event id arrived again with different content, and the conflict is unresolved.",
                                 facts(conflict.getValue())))
                         .toList());
-        keepWhile(OrderedTaskWaker.BLOCKED, task -> task.status() == TaskStatus.FAILED);
-        keepWhile(RouteAlarms.EARLY_OVERDUE, TaskAlerts::isUnsettled);
-        keepWhile(OutcomeProbeJob.KIND, this::isEffectInDoubt);
+        keepWhile(AlertKind.ORDER_BLOCKED, task -> task.status() == TaskStatus.FAILED);
+        keepWhile(AlertKind.EARLY_OVERDUE, TaskAlerts::isUnsettled);
+        keepWhile(AlertKind.EFFECT_MISSING, this::isEffectInDoubt);
     }
 
     /** A task of each route that the last update found failing. */
@@ -66,7 +64,7 @@ public final class TaskAlerts {
 
     private static Alert taskFailed(TaskRow task) {
         return new Alert(
-                Alerts.TASK_FAILED,
+                AlertKind.TASK_FAILED,
                 task.route(),
                 Alert.Severity.WARNING,
                 "Failed tasks are waiting for an operator. The latest is " + task.id() + ".",
@@ -82,10 +80,10 @@ public final class TaskAlerts {
                         || tasks.find(task.id()).filter(TaskAlerts::isUnsettled).isEmpty());
         health.failingFor(FAILING_PERIOD).forEach(task -> failingRoutes.put(task.route(), task));
         alerts.replace(
-                ROUTE_FAILING,
+                AlertKind.ROUTE_FAILING,
                 failingRoutes.values().stream()
                         .map(task -> new Alert(
-                                ROUTE_FAILING,
+                                AlertKind.ROUTE_FAILING,
                                 task.route(),
                                 Alert.Severity.CRITICAL,
                                 "For over a minute no attempt on this route has succeeded. Check the receiver"
@@ -95,7 +93,7 @@ public final class TaskAlerts {
     }
 
     /** For alerts that the worker raises once, with the task id as their subject. */
-    private void keepWhile(String kind, Predicate<TaskRow> causeRemains) {
+    private void keepWhile(AlertKind kind, Predicate<TaskRow> causeRemains) {
         for (Alert alert : alerts.unresolved(kind)) {
             tasks.find(TaskId.of(alert.subject()))
                     .filter(causeRemains)

@@ -160,17 +160,19 @@ class AlertManagerTest {
         for (int i = 0; i < 1_001; i++) {
             alertManager.raise(alert("endpoint-" + i, Alert.Severity.NOTICE));
         }
-        alertManager.raise(new Alert(Alerts.DATABASE_DOWN, "database", Alert.Severity.CRITICAL, "Down.", Map.of()));
+        alertManager.raise(
+                new Alert(AlertKind.DATABASE_DOWN.code(), "database", Alert.Severity.CRITICAL, "Down.", Map.of()));
         pass(Duration.ofSeconds(15));
 
-        assertThat(channel.messages.getFirst().raised().getFirst().kind()).isEqualTo(Alerts.DATABASE_DOWN);
+        assertThat(channel.messages.getFirst().raised().getFirst().kind()).isEqualTo(AlertKind.DATABASE_DOWN.code());
     }
 
     @Test
     void sendsTaskFailedAgainOnlyWhenItNamesAnotherTask() throws Exception {
         alertManager.channels(List.of(channel), AlertIntervals.STANDARD);
         for (String summary : List.of("Task 1.", "Task 1.", "Task 2.")) {
-            alertManager.raise(new Alert(Alerts.TASK_FAILED, "orders", Alert.Severity.WARNING, summary, Map.of()));
+            alertManager.raise(
+                    new Alert(AlertKind.TASK_FAILED.code(), "orders", Alert.Severity.WARNING, summary, Map.of()));
             pass(Duration.ofMinutes(1));
         }
 

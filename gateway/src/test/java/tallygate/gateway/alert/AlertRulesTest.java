@@ -63,7 +63,8 @@ class AlertRulesTest {
     void timeAloneDoesNotResolveTaskFailed() {
         ended("done", 1000);
         ended("failed", 1);
-        alertManager.raise(new Alert(Alerts.TASK_FAILED, "orders", Alert.Severity.WARNING, "failed", Map.of()));
+        alertManager.raise(
+                new Alert(AlertKind.TASK_FAILED.code(), "orders", Alert.Severity.WARNING, "failed", Map.of()));
         pass(Duration.ofSeconds(15));
         assertThat(alertManager.open()).hasSize(1);
         for (int i = 0; i < 42; i++) {

@@ -12,6 +12,7 @@ import org.junit.jupiter.api.Test;
 import tallygate.gateway.alert.Alert;
 import tallygate.gateway.alert.AlertChannel;
 import tallygate.gateway.alert.AlertIntervals;
+import tallygate.gateway.alert.AlertKind;
 import tallygate.gateway.alert.AlertManager;
 import tallygate.gateway.alert.AlertMessage;
 import tallygate.gateway.alert.LoggedAlerts;
@@ -178,7 +179,7 @@ class AlertLedgerTest {
         expireNode(1);
         two.pass();
 
-        assertThat(two.alertManager.unresolved("backlog-age"))
+        assertThat(two.alertManager.unresolved(AlertKind.BACKLOG_AGE))
                 .extracting(Alert::subject)
                 .containsExactly("orders");
         assertThat(sent).hasSize(1).allMatch(message -> message.resolved().isEmpty());

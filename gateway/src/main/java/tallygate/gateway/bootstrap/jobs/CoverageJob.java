@@ -5,6 +5,7 @@ import java.time.Instant;
 import java.time.LocalDate;
 import java.util.Map;
 import tallygate.gateway.alert.Alert;
+import tallygate.gateway.alert.AlertKind;
 import tallygate.gateway.bootstrap.factory.ConfiguredAccounts;
 import tallygate.gateway.reconcile.Account;
 import tallygate.gateway.reconcile.ReportStore;
@@ -15,7 +16,6 @@ import tallygate.gateway.runtime.RuntimeContext;
 /** Alerts when an account's payments have gone unreconciled for longer than its {@link Coverage} allows. */
 final class CoverageJob {
     static final Duration INTERVAL = Duration.ofMinutes(1);
-    private static final String ALERT = "not-reconciled";
 
     /** Bounds the search for a payment of an account that has none. */
     private static final Duration LOOK_BACK = Duration.ofDays(14);
@@ -35,12 +35,12 @@ final class CoverageJob {
             if (accounts.account(coverage.account())
                     .filter(account -> isOverdue(account, coverage))
                     .isEmpty()) {
-                runtime.alerts().resolve(ALERT, coverage.account());
+                runtime.alerts().resolve(AlertKind.NOT_RECONCILED, coverage.account());
                 continue;
             }
             runtime.alerts()
                     .raise(new Alert(
-                            ALERT,
+                            AlertKind.NOT_RECONCILED,
                             coverage.account(),
                             Alert.Severity.WARNING,
                             "Payments have not been reconciled for "

@@ -12,8 +12,8 @@ import org.slf4j.LoggerFactory;
 import tallygate.config.EndpointConfig;
 import tallygate.config.GatewayConfig;
 import tallygate.gateway.alert.Alert;
+import tallygate.gateway.alert.AlertKind;
 import tallygate.gateway.alert.Alerts;
-import tallygate.gateway.provider.ProviderClient;
 import tallygate.gateway.reconcile.Account;
 import tallygate.gateway.reconcile.recovery.GapCheck;
 import tallygate.gateway.reconcile.recovery.GapStore;
@@ -25,9 +25,6 @@ import tallygate.gateway.task.StoreException;
 final class GapCheckJob {
     static final Duration INTERVAL = Duration.ofMinutes(10);
     private static final Logger log = LoggerFactory.getLogger(GapCheckJob.class);
-
-    private static final String ALERT = ProviderClient.ALERT;
-    private static final String WEBHOOK_ALERT = "webhook-misconfigured";
 
     private final GapCheck gaps;
     private final GapStore marks;
@@ -87,12 +84,12 @@ final class GapCheckJob {
                 .flatMap(Subscription::problem)
                 .ifPresentOrElse(
                         problem -> alerts.raise(new Alert(
-                                WEBHOOK_ALERT,
+                                AlertKind.WEBHOOK_MISCONFIGURED,
                                 account,
                                 Alert.Severity.WARNING,
                                 problem,
                                 Map.of("endpoint", target.endpoint()))),
-                        () -> alerts.resolve(WEBHOOK_ALERT, account));
+                        () -> alerts.resolve(AlertKind.WEBHOOK_MISCONFIGURED, account));
     }
 
     private boolean compare(String account, Account.Target target) throws InterruptedException {
@@ -100,7 +97,7 @@ final class GapCheckJob {
         switch (gaps.check(account, target, failover > coveredFailovers.getOrDefault(account, 0L))) {
             case GapCheck.Checked.Complete complete -> {
                 coveredFailovers.put(account, failover);
-                alerts.resolve(ALERT, account + " event list");
+                alerts.resolve(AlertKind.PROVIDER_NOT_ASKED, account + " event list");
                 recovered.increment((double) complete.recovered());
                 if (complete.isTooLate()) {
                     log.error(
@@ -114,7 +111,7 @@ final class GapCheckJob {
                 log.warn("account={} gap check failed; retrying in 10 min: {}", account, failure.why());
                 if (failure.credentialsRefused()) {
                     alerts.raise(new Alert(
-                            ALERT,
+                            AlertKind.PROVIDER_NOT_ASKED,
                             account + " event list",
                             Alert.Severity.CRITICAL,
                             "The provider refuses the request for its event list, so missed webhooks are not"

@@ -6,13 +6,13 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
 import tallygate.gateway.alert.Alert;
+import tallygate.gateway.alert.AlertKind;
 import tallygate.gateway.alert.Alerts;
 import tallygate.gateway.discrepancy.DiscrepancyStore;
 
 /** Exports the number of unsettled discrepancies and alerts while there are any. */
 final class OpenDiscrepanciesJob {
     static final Duration INTERVAL = Duration.ofMinutes(1);
-    private static final String ALERT = "discrepancies-open";
 
     private final DiscrepancyStore store;
     private final Alerts alerts;
@@ -32,10 +32,10 @@ final class OpenDiscrepanciesJob {
                 .sum();
         unsettled.set(open);
         if (open == 0) {
-            alerts.resolve(ALERT, "reconcile");
+            alerts.resolve(AlertKind.DISCREPANCIES_OPEN, "reconcile");
         } else {
             alerts.raise(new Alert(
-                    ALERT,
+                    AlertKind.DISCREPANCIES_OPEN,
                     "reconcile",
                     Alert.Severity.WARNING,
                     "Open discrepancies: " + open,

@@ -7,6 +7,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import tallygate.config.RetentionConfig;
 import tallygate.gateway.alert.Alert;
+import tallygate.gateway.alert.AlertKind;
 import tallygate.gateway.alert.Alerts;
 import tallygate.gateway.privacy.PayloadVault;
 import tallygate.gateway.runtime.NextRun;
@@ -15,7 +16,6 @@ import tallygate.gateway.runtime.NextRun;
 final class PayloadKeyJob {
     static final Duration INTERVAL = Duration.ofSeconds(30);
     private static final Logger log = LoggerFactory.getLogger(PayloadKeyJob.class);
-    private static final String ALERT = "payload-unreadable";
 
     private final PayloadVault vault;
     private final Alerts alerts;
@@ -32,14 +32,14 @@ final class PayloadKeyJob {
         long unreadable = vault.unreadable();
         if (unreadable > unreadableBefore || fault.isPresent()) {
             alerts.raise(new Alert(
-                    ALERT,
+                    AlertKind.PAYLOAD_UNREADABLE,
                     "privacy",
                     Alert.Severity.CRITICAL,
                     "Payloads cannot be decrypted: a key is missing from privacy.keys, or rows were changed. Their"
                             + " tasks are parked.",
                     Map.of("refused", Long.toString(unreadable - unreadableBefore))));
         } else {
-            alerts.resolve(ALERT, "privacy");
+            alerts.resolve(AlertKind.PAYLOAD_UNREADABLE, "privacy");
         }
         unreadableBefore = unreadable;
     }

@@ -10,6 +10,7 @@ import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import tallygate.gateway.alert.Alert;
+import tallygate.gateway.alert.AlertKind;
 import tallygate.gateway.alert.Alerts;
 import tallygate.gateway.mysql.schema.Finding;
 
@@ -20,7 +21,6 @@ import tallygate.gateway.mysql.schema.Finding;
 final class QueryPlanJob {
     private static final Logger log = LoggerFactory.getLogger(QueryPlanJob.class);
     private static final long DAY_NANOS = Duration.ofDays(1).toNanos();
-    private static final String KIND = "plan-unsafe";
 
     private final Supplier<List<Finding>> plans;
     private final Alerts alerts;
@@ -46,14 +46,14 @@ final class QueryPlanJob {
         for (Finding plan : found) {
             if (plan.level() == Finding.Level.OK) {
                 raised.remove(plan.what());
-                alerts.resolve(KIND, plan.what());
+                alerts.resolve(AlertKind.PLAN_UNSAFE, plan.what());
                 continue;
             }
             if (raised.add(plan.what())) {
                 log.warn("event=PLAN_UNSAFE {}: {} ({})", plan.what(), plan.value(), plan.advice());
             }
             alerts.raise(new Alert(
-                    KIND,
+                    AlertKind.PLAN_UNSAFE,
                     plan.what(),
                     plan.level() == Finding.Level.DEGRADED ? Alert.Severity.CRITICAL : Alert.Severity.NOTICE,
                     "A hot query does not use its index (" + plan.what() + ": " + plan.value() + "). " + plan.advice(),

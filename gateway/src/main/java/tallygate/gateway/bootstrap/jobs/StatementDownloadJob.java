@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import tallygate.gateway.alert.Alert;
+import tallygate.gateway.alert.AlertKind;
 import tallygate.gateway.alert.Alerts;
 import tallygate.gateway.bootstrap.factory.ConfiguredAccounts;
 import tallygate.gateway.reconcile.imports.StatementFetcher;
@@ -12,7 +13,6 @@ import tallygate.gateway.runtime.NextRun;
 /** Downloads the statements that are due. */
 final class StatementDownloadJob {
     static final Duration INTERVAL = Duration.ofSeconds(30);
-    private static final String NOT_FETCHED = "statement-not-fetched";
 
     private final ConfiguredAccounts accounts;
     private final StatementFetcher fetcher;
@@ -34,9 +34,9 @@ final class StatementDownloadJob {
         List<String> current = accounts.unfetchableAccounts();
         unfetchable.stream()
                 .filter(account -> !current.contains(account))
-                .forEach(account -> alerts.resolve(NOT_FETCHED, account));
+                .forEach(account -> alerts.resolve(AlertKind.STATEMENT_NOT_FETCHED, account));
         current.forEach(account -> alerts.raise(new Alert(
-                NOT_FETCHED,
+                AlertKind.STATEMENT_NOT_FETCHED,
                 account,
                 Alert.Severity.WARNING,
                 "fetch is on, but no endpoint of this account has the API keys to download statements.",

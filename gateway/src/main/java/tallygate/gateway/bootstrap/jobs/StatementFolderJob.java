@@ -24,6 +24,7 @@ import org.slf4j.LoggerFactory;
 import tallygate.config.GatewayConfig;
 import tallygate.config.StatementConfig;
 import tallygate.gateway.alert.Alert;
+import tallygate.gateway.alert.AlertKind;
 import tallygate.gateway.discrepancy.Sentence;
 import tallygate.gateway.mysql.MySqlStores;
 import tallygate.gateway.reconcile.Account;
@@ -43,8 +44,6 @@ public final class StatementFolderJob {
     private static final Pattern DAY = Pattern.compile("(?<!\\d)(20\\d\\d)-?(\\d\\d)-?(\\d\\d)(?!\\d)");
     private static final Duration MIN_FILE_AGE = Duration.ofSeconds(10);
     private static final Duration DUE_AFTER = Duration.ofHours(14);
-    private static final String REFUSED_ALERT = "statement-refused";
-    private static final String LATE_ALERT = "statement-late";
 
     private final Supplier<GatewayConfig> config;
     private final Function<String, Optional<Account>> accounts;
@@ -97,7 +96,7 @@ public final class StatementFolderJob {
                             e.toString());
                     runtime.alerts()
                             .raise(new Alert(
-                                    REFUSED_ALERT,
+                                    AlertKind.STATEMENT_REFUSED,
                                     account.source(),
                                     Alert.Severity.WARNING,
                                     "A statement file could not be processed and will be retried.",
@@ -149,7 +148,7 @@ public final class StatementFolderJob {
             Files.move(
                     working, folder.resolve("taken").resolve(file.getFileName()), StandardCopyOption.REPLACE_EXISTING);
             if (!hasRefusedDay(folder, account)) {
-                runtime.alerts().resolve(REFUSED_ALERT, account.source());
+                runtime.alerts().resolve(AlertKind.STATEMENT_REFUSED, account.source());
             }
             log.info(
                     "account={} day={} file={} rows={} complete={} recovered={} discrepancies={} statement imported",
@@ -193,7 +192,7 @@ public final class StatementFolderJob {
         log.error("account={} file={} refused and moved to refused/: {}", account.source(), working.getFileName(), why);
         runtime.alerts()
                 .raise(new Alert(
-                        REFUSED_ALERT,
+                        AlertKind.STATEMENT_REFUSED,
                         account.source(),
                         Alert.Severity.WARNING,
                         "A statement file was refused; nothing was imported.",
@@ -230,7 +229,7 @@ public final class StatementFolderJob {
         boolean isThere =
                 stores.statements().files(account.source(), due).stream().anyMatch(StoredFile::isStatementOfDay);
         if (isThere) {
-            runtime.alerts().resolve(LATE_ALERT, account.source());
+            runtime.alerts().resolve(AlertKind.STATEMENT_LATE, account.source());
         } else {
             String last = stores.fetches().ofDay(due).stream()
                     .filter(view -> view.item().source().equals(account.source()))
@@ -239,7 +238,7 @@ public final class StatementFolderJob {
                     .orElse("");
             runtime.alerts()
                     .raise(new Alert(
-                            LATE_ALERT,
+                            AlertKind.STATEMENT_LATE,
                             account.source(),
                             Alert.Severity.WARNING,
                             "the statement of " + due + " has not arrived",

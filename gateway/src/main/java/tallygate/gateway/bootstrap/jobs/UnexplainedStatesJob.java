@@ -6,6 +6,7 @@ import java.util.Map;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import tallygate.gateway.alert.Alert;
+import tallygate.gateway.alert.AlertKind;
 import tallygate.gateway.alert.Alerts;
 import tallygate.gateway.audit.AuditChainStore;
 
@@ -13,7 +14,6 @@ import tallygate.gateway.audit.AuditChainStore;
 final class UnexplainedStatesJob {
     static final Duration INTERVAL = Duration.ofMinutes(10);
     private static final Logger log = LoggerFactory.getLogger(UnexplainedStatesJob.class);
-    private static final String ALERT = "state-unexplained";
     private static final int MAX_LISTED = 20;
 
     private final AuditChainStore chain;
@@ -27,11 +27,11 @@ final class UnexplainedStatesJob {
     void run() {
         List<String> tasks = chain.unexplained(MAX_LISTED);
         if (tasks.isEmpty()) {
-            alerts.resolve(ALERT, "desk");
+            alerts.resolve(AlertKind.STATE_UNEXPLAINED, "desk");
             return;
         }
         alerts.raise(new Alert(
-                ALERT,
+                AlertKind.STATE_UNEXPLAINED,
                 "desk",
                 Alert.Severity.CRITICAL,
                 "Tasks were changed directly in the database: " + String.join("; ", tasks),

@@ -9,7 +9,6 @@ import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import tallygate.gateway.alert.AlertKind;
 import tallygate.gateway.alert.AlertManager;
-import tallygate.gateway.alert.Alerts;
 import tallygate.gateway.ledger.Money;
 import tallygate.gateway.operations.OperationsStore;
 import tallygate.gateway.operations.TaskSearch;
@@ -33,10 +32,10 @@ public final class WaitingMoney {
         for (AlertKind kind : AlertKind.values()) {
             if (kind.delaysRoute()) {
                 alerts.addWaitingMoney(
-                        kind.code(), route -> pending.computeIfAbsent(route, _ -> text(backoff.waiting(route))));
+                        kind, route -> pending.computeIfAbsent(route, _ -> text(backoff.waiting(route))));
             }
         }
-        alerts.addWaitingMoney(Alerts.TASK_FAILED, route -> text(failed(route)));
+        alerts.addWaitingMoney(AlertKind.TASK_FAILED, route -> text(failed(route)));
     }
 
     private BackoffStore.Waiting failed(String route) {

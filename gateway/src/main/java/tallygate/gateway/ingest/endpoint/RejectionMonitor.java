@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Set;
 import tallygate.callback.provider.Judgement;
 import tallygate.gateway.alert.Alert;
+import tallygate.gateway.alert.AlertKind;
 import tallygate.gateway.alert.Alerts;
 import tallygate.signature.RawRequest;
 import tallygate.signature.Reason;
@@ -19,10 +20,6 @@ import tallygate.signature.Reason;
  * clock skew. Each valid callback resets the count, so forgeries amid real traffic raise no alert. Never blocks.
  */
 public final class RejectionMonitor {
-    static final String KIND = "endpoint-refuses-everything";
-
-    static final String OWN_MERCHANT = "own-merchant-rejected";
-
     /** A forgery fails on its signature. These suggest a format or key that the endpoint is not set up for. */
     private static final Set<Reason> UNSUPPORTED = EnumSet.of(
             Reason.SIGNATURE_MISSING, Reason.ALGORITHM_NOT_ALLOWED, Reason.DECRYPT_FAILED, Reason.BODY_MALFORMED);
@@ -59,7 +56,7 @@ public final class RejectionMonitor {
         endStreak();
         if (hasRejectedOwn) {
             hasRejectedOwn = false;
-            alerts.resolve(OWN_MERCHANT, endpoint);
+            alerts.resolve(AlertKind.OWN_MERCHANT_REJECTED, endpoint);
         }
     }
 
@@ -73,7 +70,7 @@ public final class RejectionMonitor {
         if (merchantIds.stream().anyMatch(start::contains)) {
             hasRejectedOwn = true;
             alerts.raise(new Alert(
-                    OWN_MERCHANT,
+                    AlertKind.OWN_MERCHANT_REJECTED,
                     endpoint,
                     Alert.Severity.WARNING,
                     "A callback that names this endpoint's merchant was rejected. If it is genuine, add the missing key"
@@ -86,7 +83,7 @@ public final class RejectionMonitor {
         consecutive = 0;
         if (isRaised) {
             isRaised = false;
-            alerts.resolve(KIND, endpoint);
+            alerts.resolve(AlertKind.ENDPOINT_REFUSES_EVERYTHING, endpoint);
         }
     }
 
@@ -102,7 +99,7 @@ public final class RejectionMonitor {
         }
         isRaised = true;
         alerts.raise(new Alert(
-                KIND,
+                AlertKind.ENDPOINT_REFUSES_EVERYTHING,
                 endpoint,
                 Alert.Severity.CRITICAL,
                 "every callback has been rejected for " + over.toMinutes()

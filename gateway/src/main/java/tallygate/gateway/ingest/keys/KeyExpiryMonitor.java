@@ -16,6 +16,7 @@ import java.util.Set;
 import tallygate.callback.provider.HeldKey;
 import tallygate.gateway.alert.Alert;
 import tallygate.gateway.alert.Alert.Severity;
+import tallygate.gateway.alert.AlertKind;
 import tallygate.gateway.alert.Alerts;
 import tallygate.gateway.ingest.endpoint.Endpoint;
 import tallygate.gateway.ingest.endpoint.EndpointTable;
@@ -26,8 +27,6 @@ import tallygate.gateway.runtime.GaugeSet;
  * a notice.
  */
 public final class KeyExpiryMonitor {
-    public static final String KIND = "key-ends";
-
     private static final Duration NOTICE_FROM = Duration.ofDays(30);
     private static final Duration WARNING_FROM = Duration.ofDays(7);
     private static final Duration CRITICAL_FROM = Duration.ofDays(1);
@@ -71,7 +70,9 @@ public final class KeyExpiryMonitor {
                 alerts.raise(alert(expiry, severity.get()));
             }
         }
-        raised.stream().filter(subject -> !open.contains(subject)).forEach(subject -> alerts.resolve(KIND, subject));
+        raised.stream()
+                .filter(subject -> !open.contains(subject))
+                .forEach(subject -> alerts.resolve(AlertKind.KEY_ENDS, subject));
         raised = open;
     }
 
@@ -124,7 +125,7 @@ public final class KeyExpiryMonitor {
                         : "; callbacks signed with it are then rejected: get the new key from the provider, add it"
                                 + " next to this one and reload");
         return new Alert(
-                KIND,
+                AlertKind.KEY_ENDS,
                 expiry.subject(),
                 severity,
                 summary,

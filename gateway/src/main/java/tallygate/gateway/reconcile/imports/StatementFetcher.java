@@ -15,6 +15,7 @@ import tallygate.callback.provider.QueryTools;
 import tallygate.callback.provider.StatementSource;
 import tallygate.callback.provider.StatementSource.Fetched;
 import tallygate.gateway.alert.Alert;
+import tallygate.gateway.alert.AlertKind;
 import tallygate.gateway.alert.Alerts;
 import tallygate.gateway.reconcile.Account;
 import tallygate.gateway.reconcile.Progress;
@@ -33,8 +34,6 @@ import tallygate.gateway.reconcile.statement.Period;
 public final class StatementFetcher {
     private static final Logger log = LoggerFactory.getLogger(StatementFetcher.class);
 
-    private static final String REFUSED = "statement-refused";
-    private static final String NOT_FETCHED = "statement-not-fetched";
     /** Longer than one attempt can take, including the import. */
     private static final Duration LEASE = Duration.ofHours(1);
 
@@ -166,14 +165,14 @@ public final class StatementFetcher {
         try {
             StatementImport.Imported imported =
                     importer.importFile(account, new StatementImport.Request(file, item.day(), sha1, "fetch"), false);
-            alerts.resolve(REFUSED, account.source());
-            alerts.resolve(NOT_FETCHED, account.source());
+            alerts.resolve(AlertKind.STATEMENT_REFUSED, account.source());
+            alerts.resolve(AlertKind.STATEMENT_NOT_FETCHED, account.source());
             finish(feed, leased, imported.days(), Outcome.TAKEN, imported.rows() + " rows");
         } catch (BadStatementException e) {
             String why = String.valueOf(e.getMessage());
             report(
                     item,
-                    REFUSED,
+                    AlertKind.STATEMENT_REFUSED,
                     Alert.Severity.WARNING,
                     "A downloaded statement was refused; the download will be retried.",
                     why);
@@ -214,13 +213,18 @@ public final class StatementFetcher {
         log.warn("account={} day={} statement download failed and will be retried: {}", item.source(), item.day(), why);
         if (isOurs || leased.attempts() >= ATTEMPTS_BEFORE_ALERT) {
             Alert.Severity severity = isOurs ? Alert.Severity.CRITICAL : Alert.Severity.WARNING;
-            report(item, NOT_FETCHED, severity, "A statement download failed and will be retried.", why);
+            report(
+                    item,
+                    AlertKind.STATEMENT_NOT_FETCHED,
+                    severity,
+                    "A statement download failed and will be retried.",
+                    why);
         }
         Duration pause = pause(leased);
         reschedule(feed, leased, pause.compareTo(notBefore) < 0 ? notBefore : pause, leased.resumeToken(), why);
     }
 
-    private void report(Item item, String kind, Alert.Severity severity, String text, String why) {
+    private void report(Item item, AlertKind kind, Alert.Severity severity, String text, String why) {
         Map<String, String> facts = Map.of("day", item.day().toString(), "error", why);
         alerts.raise(new Alert(kind, item.source(), severity, text, facts));
     }

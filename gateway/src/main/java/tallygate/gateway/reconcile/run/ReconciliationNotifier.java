@@ -7,6 +7,7 @@ import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import tallygate.gateway.alert.Alert;
+import tallygate.gateway.alert.AlertKind;
 import tallygate.gateway.alert.Alerts;
 import tallygate.gateway.reconcile.Account;
 import tallygate.gateway.reconcile.recovery.Inquiry;
@@ -16,8 +17,6 @@ import tallygate.gateway.reconcile.recovery.InquiryStore;
 /** Stores a run's inquiries and raises its alerts. */
 public final class ReconciliationNotifier implements Reconciliation.Listener {
     private static final Logger log = LoggerFactory.getLogger(ReconciliationNotifier.class);
-    private static final String CAPPED = "discrepancies-capped";
-    private static final String TESTS = "statement-test-rows";
 
     private final InquiryStore inquiries;
     private final Alerts alerts;
@@ -44,7 +43,7 @@ public final class ReconciliationNotifier implements Reconciliation.Listener {
     @Override
     public void beyondLimit(Account account, LocalDate day, long notOpened) {
         if (notOpened == 0) {
-            alerts.resolve(CAPPED, account.source());
+            alerts.resolve(AlertKind.DISCREPANCIES_CAPPED, account.source());
             return;
         }
         int max = account.rules().openedMax();
@@ -56,7 +55,7 @@ public final class ReconciliationNotifier implements Reconciliation.Listener {
                 max,
                 notOpened);
         alerts.raise(new Alert(
-                CAPPED,
+                AlertKind.DISCREPANCIES_CAPPED,
                 account.source(),
                 Alert.Severity.WARNING,
                 "a run found " + notOpened + (notOpened == 1 ? " discrepancy" : " discrepancies") + " more than the "
@@ -67,11 +66,11 @@ public final class ReconciliationNotifier implements Reconciliation.Listener {
     @Override
     public void testRowsFound(Account account, LocalDate day, long rows) {
         if (rows == 0 || !isProduction.getAsBoolean()) {
-            alerts.resolve(TESTS, account.source());
+            alerts.resolve(AlertKind.STATEMENT_TEST_ROWS, account.source());
             return;
         }
         alerts.raise(new Alert(
-                TESTS,
+                AlertKind.STATEMENT_TEST_ROWS,
                 account.source(),
                 Alert.Severity.WARNING,
                 rows + (rows == 1 ? " statement row is" : " statement rows are")

@@ -13,7 +13,6 @@ import java.util.stream.Collectors;
 import tallygate.gateway.admin.api.AlertsApi.AlertView;
 import tallygate.gateway.alert.AlertKind;
 import tallygate.gateway.alert.AlertWording;
-import tallygate.gateway.alert.Alerts;
 import tallygate.gateway.alert.Incidents;
 
 /**
@@ -21,7 +20,6 @@ import tallygate.gateway.alert.Incidents;
  * is listed only if no other item says the same.
  */
 public final class Attention {
-
     private static final Set<String> URGENT = Set.of("failed", "dead");
 
     /**
@@ -75,7 +73,7 @@ public final class Attention {
         now.alerts().stream()
                 .filter(other -> alert.kind().equals(other.facts().get(Incidents.CAUSE))
                         && (other.subject().equals(alert.subject())
-                                || alert.kind().equals(Alerts.DATABASE_DOWN)))
+                                || alert.kind().equals(AlertKind.DATABASE_DOWN.code())))
                 .map(other -> context.alertTitle(other.kind()))
                 .distinct()
                 .reduce((one, other) -> one + ", " + other)
