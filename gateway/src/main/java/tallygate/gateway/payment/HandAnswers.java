@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import tallygate.gateway.ledger.EffectKey;
 import tallygate.gateway.ledger.HandBooking;
 import tallygate.gateway.ledger.HandPair;
 import tallygate.gateway.payment.HandQuestion.Answer;
@@ -17,9 +18,11 @@ public final class HandAnswers {
     /**
      * @param resolved the references of those whose discrepancy an operator has resolved
      * @param inherited the discrepancies for which version 0.5.0 holds tasks. It stored no pair
+     * @param closed the resolved discrepancies of the same orders, which are all that it kept of an answer
      */
-    public record Stored(List<HandQuestion> questions, Set<String> resolved, List<Inherited> inherited) {
-        public static final Stored NONE = new Stored(List.of(), Set.of(), List.of());
+    public record Stored(
+            List<HandQuestion> questions, Set<String> resolved, List<Inherited> inherited, List<Inherited> closed) {
+        public static final Stored NONE = new Stored(List.of(), Set.of(), List.of(), List.of());
     }
 
     /** @param reference the effect that waits. The order and amount are the hand booking's */
@@ -75,6 +78,15 @@ public final class HandAnswers {
                         .under(old.reference()));
             }
         }
+    }
+
+    /** Whether version 0.5.0 has had an answer about the booking while this effect waited. */
+    boolean hadAnswer(HandBooking booking, EffectKey waited) {
+        return stored.closed().stream()
+                .anyMatch(old -> old.reference().equals(waited.toString())
+                        && old.account().equals(booking.account())
+                        && old.order().equals(booking.order())
+                        && old.minor() == booking.amount().minor());
     }
 
     private void answer(HandQuestion question, Answer answer) {

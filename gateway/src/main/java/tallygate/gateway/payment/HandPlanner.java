@@ -156,8 +156,11 @@ public final class HandPlanner {
     }
 
     /** The person could see a movement that was on the order already, so only a likely pair needs a question. */
-    private static boolean needsQuestion(HandPair pair, PlannedPayment payment, List<Movement> old) {
+    private boolean needsQuestion(HandPair pair, PlannedPayment payment, List<Movement> old) {
         EffectKey effect = pair.movement().effect();
+        if (answers.hadAnswer(pair.booking(), effect)) {
+            return false;
+        }
         Optional<String> shownOn = Optional.ofNullable(
                         EntryRules.standing(payment.before().entries()).get(effect))
                 .map(Entry::order)
@@ -165,7 +168,9 @@ public final class HandPlanner {
                         .filter(known -> known.effect().equals(effect))
                         .map(Movement::order)
                         .findFirst());
-        return (pair.isLikely() && pair.isClose())
+        return (pair.isLikely()
+                        && pair.isClose()
+                        && !answers.hadAnswer(pair.booking(), pair.booking().effect()))
                 || !shownOn.equals(Optional.of(pair.booking().order()));
     }
 

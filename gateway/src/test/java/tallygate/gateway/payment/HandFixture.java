@@ -73,7 +73,7 @@ final class HandFixture {
                         .plan()
                         .payment(),
                 tasks);
-        var stored = new HandAnswers.Stored(List.copyOf(questions.values()), resolved, List.of());
+        var stored = new HandAnswers.Stored(List.copyOf(questions.values()), resolved, List.of(), List.of());
         HandActions actions =
                 new HandPlanner(List.of(planned), planned.concerned(bookings.values()), stored).plan(Map.of());
         store(actions);

@@ -51,6 +51,11 @@ final class HandQuestions {
             + " AS is_resolved FROM discrepancy d WHERE d.source = ? AND d.reference = ? AND d.task_id = ? AND " + KIND
             + " AND (d.status <> {discrepancy.resolved} OR " + IS_RESOLVED + ")";
 
+    private static final MultiRowSql CLOSED = MultiRowSql.of(
+            "SELECT source, reference, task_id, biz_id, ours_minor FROM discrepancy d FORCE INDEX (k_order) WHERE"
+                    + " biz_id IN ((…)) AND status = {discrepancy.resolved} AND " + KIND,
+            "?");
+
     private static final String SAVE = """
         INSERT INTO hand_question (account, reference, booking_id, overlong, task_id, is_part, outcome, answer,
                                    movement_effect, movement_order, movement_minor, movement_currency, movement_time,
@@ -101,7 +106,26 @@ final class HandQuestions {
                         }
                     });
         }
-        return new HandAnswers.Stored(questions, resolved, inherited);
+        return new HandAnswers.Stored(questions, resolved, inherited, closed(bookings));
+    }
+
+    private List<HandAnswers.Inherited> closed(Collection<HandBooking> bookings) throws SQLException {
+        List<String> orders = bookings.stream()
+                .filter(HandBooking::isOpen)
+                .map(HandBooking::order)
+                .filter(order -> !order.isEmpty())
+                .distinct()
+                .toList();
+        return Batches.list(
+                session,
+                CLOSED,
+                IdColumns.columns(orders),
+                row -> new HandAnswers.Inherited(
+                        row.text("source"),
+                        row.text("reference"),
+                        row.getLong("task_id"),
+                        row.text("biz_id"),
+                        row.getLong("ours_minor")));
     }
 
     private static HandQuestion question(Row row) throws SQLException {

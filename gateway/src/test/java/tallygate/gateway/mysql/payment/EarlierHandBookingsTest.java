@@ -96,6 +96,19 @@ class EarlierHandBookingsTest {
         assertOrder("open", net, toDeliver);
     }
 
+    /** That release kept only the closed discrepancy. */
+    @ParameterizedTest
+    @CsvSource({"asked, 19000", "waiting, 20000"})
+    void whatWasCalledAnotherMovementIsNotAskedAgain(String order, long net) {
+        answer(order, false);
+        rig.execute("DELETE FROM hand_question");
+
+        rig.execute("UPDATE async_task SET link_due = UTC_TIMESTAMP(3)");
+        bookDue();
+
+        assertOrder(order, net, 10000);
+    }
+
     private void total(String order, long minor) {
         PaymentEvent event = EventBuilder.event("total", "refunded:later", minor)
                 .ids("trade-" + order)
