@@ -203,6 +203,13 @@ public final class PaymentRebuilder {
             if (counts && facts.stream().anyMatch(fact -> fact.reports(entry.effect()) && fact.isCorrectingCapture())) {
                 continue;
             }
+            // With the corrected payment's amount fixed, a void of the capture would change nothing.
+            if (entry.effect().collects()
+                    && facts.stream().anyMatch(Fact::isCorrectingCapture)
+                    && counts
+                    && EntryRules.standing(EntryRules.enter(balance, entries)).containsValue(entry)) {
+                continue;
+            }
             if (!counts && !carriers.isEmpty() && carriers.stream().allMatch(this::needsNoReversal)) {
                 entries = EntryRules.reversed(entries, entry.effect());
             } else if (trustsEntries && (counts || known.isEmpty() || (carriers.isEmpty() && !isDueForBooking()))) {

@@ -3,10 +3,13 @@ package tallygate.gateway.payment;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Named;
 import org.junit.jupiter.api.Test;
@@ -18,7 +21,9 @@ import tallygate.gateway.discrepancy.DiscrepancyRow;
 import tallygate.gateway.discrepancy.DiscrepancyStatus;
 import tallygate.gateway.ledger.EffectKey;
 import tallygate.gateway.ledger.HandBooking;
+import tallygate.gateway.ledger.HandPair;
 import tallygate.gateway.ledger.Money;
+import tallygate.gateway.ledger.Movement;
 
 /** Plays {@code booking/by-hand.txt}. Each line has operations, the open discrepancies, and the sums once all is delivered. */
 class HandPlannerTest {
@@ -38,6 +43,122 @@ class HandPlannerTest {
                     .as("%s: %s", table.getFirst(), cells.getFirst())
                     .isEqualTo(cells.subList(1, 3));
         }
+    }
+
+    /** Unlike in the tables, nothing is delivered between two bookings unless the history says so. */
+    @ParameterizedTest(name = "{0}")
+    @CsvSource(delimiter = '|', textBlock = """
+        a visible refund of another amount is not asked about | PAID; event r refunded:1 7; adjust h refunded:h 20 A; event again refunded:1 7 | '' | A=73
+        nor is one without an amount | PAID; event thin refunded:1; adjust h refunded:h 20 A; event again refunded:1 | '' | A=80
+        an unsent refund that was on no order waits | event r refunded:1 7; adjust h refunded:h 70 A | 1=h? CORRECT | A=-70
+        an unsent total goes out while a later one waits | PAID; event t refunded:1 7 total; adjust h refunded:h 20 A; event u refunded:2 27 total | 2=h? REPLACE | A=73
+        a confirmed refund is no other adjustment | PAID; adjust h refunded:1 7 A, adjust i refunded:i 7 A; release i; settle; event r refunded:1 7; settle; event again refunded:1 7 | '' | A=86
+        nor is a confirmed total | PAID; adjust h refunded:1 7 A, adjust i refunded:i 7 A; release i; settle; event t refunded:1 7 total; settle; event again refunded:1 7 total | '' | A=86
+        a waiting adjustment keeps its reference | PAID; event r refunded:1 7; adjust h refunded:h 7 A; adjust i refunded:h 7 A | the ledger already has refunded:h | A=93
+        an adjustment with the reference is asked about too | PAID; adjust h refunded:h 7 A; settle; event r refunded:1 7; same r, adjust i refunded:1 20 A | 1=1? CORRECT | A=73
+        a webhook that a waiting adjustment was is delivered | PAID; event r refunded:1 7; adjust h refunded:h 7 A; event s refunded:2 7 | 1=h? DROP_ADJUSTMENT; 2=h? CORRECT | A=93
+        two totals replace one adjustment each | PAID; adjust h refunded:h 10 A, adjust i refunded:i 20 A; settle; event t refunded:1 10 total, event u refunded:2 30 total; same t | 2=i? REPLACE | A=70
+        another movement does not wait for the adjustment's attempt | PAID; adjust h refunded:h 7 A; event r refunded:1 7; start h, release r; refuse h | '' | A=86
+        """)
+    void aHistoryEndsWithTheseQuestionsAndSums(String name, String history, String open, String sums) {
+        var script = new BookingScript(true);
+        Stream.of(history.replace("PAID", "event pay paid:p 100 A; settle").split("; "))
+                .forEach(script::run);
+
+        assertThat(List.of(script.fixture.byHand.describe(), script.run("settle")))
+                .as(name)
+                .containsExactly(open, sums);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"event r refunded:1, same r", "event r refunded:1 7, void r"})
+    void anEventThatDoesNotCountEndsUndelivered(String event, String answer) {
+        var script = new BookingScript(true);
+        Stream.of("event pay paid:p 100 A", "adjust h refunded:h 7 A", "settle", event, answer)
+                .forEach(script::run);
+
+        assertThat(script.fixture.row("r").read().isRejected()).isTrue();
+    }
+
+    @Test
+    void aNewAdjustmentIsComparedWithTheOrdersOtherPayments() {
+        var other = new BookingScript(true);
+        other.run("event pay paid:p 100 A, event r refunded:1 7");
+        var own = new BookingScript(true);
+        own.run("adjust h refunded:h 7 A");
+        HandBooking booking = own.fixture.byHand.bookings.values().iterator().next();
+        List<PaymentTask> tasks = List.of(own.fixture.row("h").inserted);
+        List<Payment> neighbours = List.of(other.fixture.payment);
+        var planner = new HandPlanner(
+                List.of(new PlannedPayment(Payment.EMPTY, own.fixture.payment, tasks)),
+                List.of(booking),
+                HandAnswers.Stored.NONE);
+
+        assertThat(planner.uncompared()).containsExactly(booking);
+        for (HandActions actions : List.of(
+                new AdjustmentPlanner(List.of(), neighbours).adjust(booking, tasks, List.of()),
+                planner.plan(Map.of(booking.task(), neighbours)))) {
+            assertThat(actions.questions())
+                    .extracting(question -> question.movement().effect().toString())
+                    .containsExactly("refunded:1");
+            assertThat(actions.tasks()).extracting(HandActions.TaskAction::step).containsExactly(HandActions.Step.HOLD);
+        }
+    }
+
+    @Test
+    void anAcceptanceOfAnEnteredMovementNamesItsDelivery() {
+        var script = new BookingScript(true);
+        script.run("event pay paid:p 100 A, event r refunded:1 7");
+        var accepted = new HandBooking(
+                "shop",
+                EffectKey.parse("refunded:1"),
+                0,
+                "A",
+                new Money(7, "EUR"),
+                Instant.EPOCH,
+                true,
+                HandBooking.State.OPEN,
+                Instant.EPOCH);
+
+        assertThat(new AdjustmentPlanner(List.of(script.fixture.payment), List.of())
+                        .accept(accepted)
+                        .questions())
+                .extracting(HandQuestion::task)
+                .containsExactly(script.fixture.row("r").inserted.id().value());
+    }
+
+    @Test
+    void ofOldEqualRenewalsOnlyTheNearestIsAskedAbout() {
+        List<Movement> renewals = Stream.of(60, 30, 90)
+                .map(days -> new Movement(
+                        EffectKey.parse("paid:" + days),
+                        Optional.of(new Money(7, "EUR")),
+                        "A",
+                        Instant.EPOCH.minus(Duration.ofDays(days)),
+                        false,
+                        Optional.empty(),
+                        "",
+                        new Movement.Links(Set.of(), Set.of(), Set.of(), false)))
+                .toList();
+
+        assertThat(AdjustmentPlanner.twins(typed("paid:h", 7, "A", false), renewals, List.of()))
+                .extracting(HandPair::movement)
+                .containsExactly(renewals.get(1));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"test, '', true", "live, p, false"})
+    void aTestPaymentIsJoinedOnlyWhereThatIsAccepted(String mode, String otherwise, boolean isTest) {
+        var script = new BookingScript(true);
+        script.run("event pay paid:p 100 A " + mode);
+        List<Payment> payments = List.of(script.fixture.payment);
+        var planner = new AdjustmentPlanner(List.of(), payments);
+
+        assertThat(planner.solePayment("A", true)).isEqualTo("p");
+        assertThat(planner.solePayment("A", false)).isEqualTo(otherwise);
+        assertThat(planner.isTestPayment("p")).isEqualTo(isTest);
+        assertThat(planner.isTestPayment("other")).isFalse();
+        assertThat(new AdjustmentPlanner(payments, List.of()).isTestPayment("")).isEqualTo(isTest);
     }
 
     @ParameterizedTest

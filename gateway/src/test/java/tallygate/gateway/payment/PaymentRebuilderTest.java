@@ -5,9 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import tallygate.gateway.ledger.Balance;
 import tallygate.gateway.ledger.Fact;
 import tallygate.gateway.ledger.Money;
 import tallygate.gateway.ledger.OrderReference;
@@ -37,6 +40,11 @@ class PaymentRebuilderTest {
         an expired payment | event p paid:p 100 A, event r refunded:1 7; settle; expire p | record | event s refunded:2 3; assign s B | B=90
         an expired assignment | route audit, event p paid:p 100 A; settle; assign p B, event r refunded:1 7; settle; expire p, expire p@audit | rows amounts-of-r | assign r C | C=93
         an expired running total | event p paid:p 100 A, event t refunded:1 10 total; event u refunded:2 30 total; settle; expire t | record | event v refunded:3 35 total | A=65
+        an expired payment still gives refunds their order | event p paid:p 100 A, event r refunded:1 7; settle; expire p | record | event s refunded:2 3 | A=90
+        an expired partial capture | event p paid:p 100 A, event r refunded:1 7; settle; event c captured:c 60 basis=CORRECTS_PAYMENT; settle; expire r | record | void c | A=93
+        the same with its record | event p paid:p 100 A, event r refunded:1 7; settle; event c captured:c 60 basis=CORRECTS_PAYMENT; settle; expire r | rows | void c | A=93
+        a route that was added later | event p paid:p 100 A; settle; route audit, event r refunded:1 7; settle | record | event q paid:p 100 A | A=93
+        a delivered sibling of a held carrier | route main every-event, event p paid:p 100 A, event q paid:p 100 A; settle; hold p | record | settle | A=100
         a partial capture | event p paid:p 100 A; settle; event c captured:c 60 basis=CORRECTS_PAYMENT; settle | record | event r refunded:1 7 | A=53
         an ignored refund | route main events=effect:paid, event p paid:p 100 A, event r refunded:1 7; settle | record | void r | A=100
         a correction that was left to an operator | route main saga, event p paid:p 100 A; settle; assign p B | record | event q paid:p 100 A | B=100; main has A=100
@@ -82,6 +90,54 @@ class PaymentRebuilderTest {
             assertThat(rebuilt.members()).containsExactlyInAnyOrderElementsOf(intact.members());
             assertThat(rebuild(script.fixture, List.of("rows"))).isSameAs(intact);
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "event p paid:p 100 A test, event r refunded:1 7; settle; expire p",
+                "event p paid:p 100 A, event r refunded:1 7, event s refunded:2 9; settle; expire p, expire s",
+                "event p paid:p 100 A, event t refunded:1 10 total; event u refunded:2 30 total; settle; expire t",
+                "v0.2 p paid:p 100 A, v0.2 r refunded:1 7; deliver p, deliver r; upgrade; event s refunded:2 9; settle"
+            })
+    void whatExpiredTasksAndEarlierVersionsHaveEnteredIsKept(String history) throws Refusal {
+        var script = new BookingScript(true);
+        Stream.of(history.split("; ")).forEach(script::run);
+        Payment intact = script.fixture.payment;
+
+        Payment rebuilt = rebuild(script.fixture, List.of("record"));
+
+        assertThat(StoredEntry.of(rebuilt)).containsExactlyInAnyOrderElementsOf(StoredEntry.of(intact));
+        assertThat(rebuilt.dueEntries()).isEmpty();
+        assertThat(Balance.of(rebuilt.facts()).isTest()).isEqualTo(history.contains("test"));
+        assertThat(rebuild(script.fixture, List.of("rows"))).isSameAs(intact);
+    }
+
+    @Test
+    void theRecordSuppliesTheFactsOfExpiredTasks() throws Refusal {
+        var script = new BookingScript(true);
+        Stream.of("event p paid:p 100 A, event r refunded:1 7", "settle", "expire p")
+                .forEach(script::run);
+
+        assertThat(rebuild(script.fixture, List.of("amounts-of-r")).facts())
+                .extracting(Fact::eventId)
+                .containsExactlyInAnyOrder("p", "r");
+    }
+
+    @Test
+    void anEventThatAwaitsItsBookingIsLeftToIt() throws Refusal {
+        var script = new BookingScript(true);
+        script.run("event p paid:p 100 A");
+        Payment before = script.fixture.payment;
+        script.run("event r refunded:1 7");
+        script.fixture.payment = before;
+        BookingFixture.Row waiting = script.fixture.row("r");
+        waiting.booking = waiting.inserted.booking();
+        waiting.trigger = PaymentTask.Trigger.BOOKING_LANE;
+
+        assertThat(rebuild(script.fixture, List.of("record")).facts())
+                .extracting(Fact::eventId)
+                .containsExactly("p");
     }
 
     private static Payment rebuild(BookingFixture fixture, List<String> damage) throws Refusal {
