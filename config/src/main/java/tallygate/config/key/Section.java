@@ -1,6 +1,7 @@
 package tallygate.config.key;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -152,7 +153,7 @@ public final class Section {
             below(item, where, entry.value(), reading, section -> reader.apply(key, section))
                     .ifPresent(result -> results.put(key, result));
         });
-        return results;
+        return Collections.unmodifiableMap(results);
     }
 
     /** Returns the names under a key, including those of invalid entries. */

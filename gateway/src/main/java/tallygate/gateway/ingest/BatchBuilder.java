@@ -37,7 +37,7 @@ final class BatchBuilder {
     /** @return the rows of the next batch; empty if nothing is ready */
     List<BatchRow> next(NodeIdentity identity) {
         if (ready.isEmpty()) {
-            return List.of();
+            return new ArrayList<>();
         }
         int rows = preferredBatchSize.applyAsInt(Math.min(ready.size(), limits.batchRows()));
         List<PendingEvent> taken = new ArrayList<>(rows);

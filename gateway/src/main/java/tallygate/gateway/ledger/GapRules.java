@@ -1,5 +1,6 @@
 package tallygate.gateway.ledger;
 
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -46,7 +47,7 @@ public final class GapRules {
         }
         rules.firstTotal().ifPresent(fact -> gaps.put(fact.eventId(), new Gap(fact, Gap.Cause.FIRST_TOTAL)));
         rules.excessRefund().ifPresent(fact -> gaps.put(fact.eventId(), new Gap(fact, Gap.Cause.EXCESS_REFUND)));
-        return gaps;
+        return Collections.unmodifiableMap(gaps);
     }
 
     private Optional<Gap.Cause> unmatched(Fact fact) {

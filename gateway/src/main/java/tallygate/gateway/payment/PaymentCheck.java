@@ -113,7 +113,7 @@ public final class PaymentCheck {
                         TaskIds.instantOf(task)));
             }
         }
-        return lost;
+        return List.copyOf(lost);
     }
 
     /** The differences that booking the payment does not end. */

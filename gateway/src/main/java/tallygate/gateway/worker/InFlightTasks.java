@@ -305,7 +305,7 @@ final class InFlightTasks {
         var unstarted = new ArrayList<>(crashSuspects.takeAll());
         unstarted.addAll(routeQueues.takeWaiting());
         unstarted.forEach(inFlight -> inFlight.phase = InFlightTask.Phase.COMPLETING);
-        return unstarted;
+        return List.copyOf(unstarted);
     }
 
     synchronized void awaitIdle(Duration timeout) throws InterruptedException {

@@ -139,7 +139,7 @@ record AlipayScheme(
                     .ifPresent(key -> findings.add(new Finding(
                             Cause.BODY_ALTERED, "signed by " + key.id() + " before it was HTML-escaped in transit")));
         });
-        return findings;
+        return List.copyOf(findings);
     }
 
     private static FormFields htmlUnescaped(FormFields raw) {

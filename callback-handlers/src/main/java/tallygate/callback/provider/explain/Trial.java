@@ -123,7 +123,7 @@ public record Trial(BoundProvider provider, Optional<String> publicUrl) {
         List<Finding> all = new ArrayList<>();
         HeaderVariants.otherLength(request).ifPresent(all::add);
         all.addAll(fallback);
-        return all;
+        return List.copyOf(all);
     }
 
     private Optional<Finding> alteredBody(RawRequest request) {

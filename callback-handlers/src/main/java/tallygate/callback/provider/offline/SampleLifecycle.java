@@ -102,7 +102,7 @@ public final class SampleLifecycle {
                     currency(payment),
                     fill(text(webhook, "body"), values)));
         }
-        return events;
+        return List.copyOf(events);
     }
 
     /** The body of an event that no receiver acts on; empty if none is defined. */

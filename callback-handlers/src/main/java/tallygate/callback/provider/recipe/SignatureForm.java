@@ -130,7 +130,7 @@ record SignatureForm(List<Source> values, String allHeaders, Shape shape, String
             from = at + separator.length();
         }
         parts.add(text.substring(from));
-        return parts;
+        return List.copyOf(parts);
     }
 
     private static ParsedSignature entries(String text, Shape.Entries form) {

@@ -194,7 +194,7 @@ public final class RejectedPages {
                     context.label("finding", finding.path("cause").asText()),
                     finding.path("detail").asText()));
         }
-        return rows;
+        return List.copyOf(rows);
     }
 
     private static JsonNode read(String report) {

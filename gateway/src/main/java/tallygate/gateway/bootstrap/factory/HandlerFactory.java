@@ -5,6 +5,7 @@ import java.io.Reader;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -80,7 +81,7 @@ public final class HandlerFactory {
         }
         Map<String, String> settings = new HashMap<>();
         read.stringPropertyNames().forEach(name -> settings.put(name, read.getProperty(name)));
-        return settings;
+        return Collections.unmodifiableMap(settings);
     }
 
     private static DoneWhen doneWhen(DoneWhenConfig when) {

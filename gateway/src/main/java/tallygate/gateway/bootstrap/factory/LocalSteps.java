@@ -50,6 +50,6 @@ public final class LocalSteps {
                             "no local step is called " + name
                                     + "; check that its jar is in lib/ext, intact and readable, and restart")));
         }
-        return warnings;
+        return List.copyOf(warnings);
     }
 }

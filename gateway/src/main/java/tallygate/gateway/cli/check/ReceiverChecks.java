@@ -99,7 +99,7 @@ final class ReceiverChecks {
             findings.add(finding.about(
                     route.name().equals(endpoint.name()) ? route.name() : endpoint.name() + " → " + route.name()));
         }
-        return findings;
+        return List.copyOf(findings);
     }
 
     static List<ReceiverFinding> envelope(HttpConfig http, HandlerTools tools, Rules rules)

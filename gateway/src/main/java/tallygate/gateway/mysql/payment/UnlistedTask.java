@@ -41,7 +41,7 @@ record UnlistedTask(PaymentTask task, List<String> payments) {
                 unlisted.add(new UnlistedTask(task, roots));
             }
         }
-        return unlisted;
+        return List.copyOf(unlisted);
     }
 
     private static boolean wasBooked(PaymentTask task, long historyEnd) {

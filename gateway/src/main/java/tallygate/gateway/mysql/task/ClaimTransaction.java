@@ -106,7 +106,7 @@ public final class ClaimTransaction {
                     claimed.size(),
                     e.kind());
         }
-        return claimed;
+        return List.copyOf(claimed);
     }
 
     /** The scope of one transaction. */
