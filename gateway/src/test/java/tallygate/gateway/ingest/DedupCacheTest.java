@@ -50,19 +50,31 @@ class DedupCacheTest {
     @Tag("ci")
     void entrySizeMatchesEstimate() {
         int entries = 200_000;
+        long before;
+        long filled;
+        long after = usedBytes();
+        int rounds = 0;
+        // Other tests' objects share the heap, so a round counts only if it ends at the size that it began with.
+        do {
+            before = after;
+            filled = usedBytesWith(entries);
+            after = usedBytes();
+        } while (Math.abs(after - before) > 1 << 20 && ++rounds < 5);
+        assertThat((filled - after) / entries)
+                .as("bytes an entry with an id of 28 characters")
+                .isBetween(DedupCache.ENTRY_BYTES - 40L, DedupCache.ENTRY_BYTES + 28L);
+    }
+
+    private static long usedBytesWith(int entries) {
         DedupCache large = new DedupCache(1L << 30);
-        long before = usedBytes();
-        String source = "stripe-eu";
         var random = new SplittableRandom(1);
         for (int i = 0; i < entries; i++) {
             String id = "evt_" + Long.toHexString(random.nextLong() | Long.MIN_VALUE) + "12345678";
-            large.put(new DedupKey(source, id), digest(i), new TaskId(i + 1), large.generation());
+            large.put(new DedupKey("stripe-eu", id), digest(i), new TaskId(i + 1), large.generation());
         }
-        long perEntry = (usedBytes() - before) / entries;
+        long used = usedBytes();
         assertThat(large.size()).isEqualTo(entries);
-        assertThat(perEntry)
-                .as("bytes an entry with an id of 28 characters")
-                .isBetween(DedupCache.ENTRY_BYTES - 40L, DedupCache.ENTRY_BYTES + 28L);
+        return used;
     }
 
     private static long usedBytes() {

@@ -563,7 +563,7 @@ class BalanceTest {
                 all.add(Stream.concat(Stream.of(first), rest.stream()).toList());
             }
         }
-        return all;
+        return List.copyOf(all);
     }
 
     @Test

@@ -157,7 +157,7 @@ record ProviderHistory(
                 steps.add(Step.REFUND_UPDATED);
             }
         }
-        return steps;
+        return List.copyOf(steps);
     }
 
     private static int firstAttempt(int tick, SplittableRandom random) {
