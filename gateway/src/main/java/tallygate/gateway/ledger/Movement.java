@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * A movement as the provider reports it, for comparison with what was booked by hand.
@@ -36,7 +37,17 @@ public record Movement(
      * @param adjustments those that were entered on the payment
      * @param orders all that any event or adjustment of the payment names
      */
-    public record Links(Set<String> ids, Set<EffectKey> adjustments, Set<String> orders, boolean isTest) {}
+    public record Links(Set<String> ids, Set<EffectKey> adjustments, Set<String> orders, boolean isTest) {
+        Links withOrder(String order) {
+            return order.isEmpty()
+                    ? this
+                    : new Links(
+                            ids,
+                            adjustments,
+                            Stream.concat(orders.stream(), Stream.of(order)).collect(Collectors.toSet()),
+                            isTest);
+        }
+    }
 
     /**
      * A payment's movements, as they would be without some of its adjustments.
@@ -51,6 +62,7 @@ public record Movement(
         // A move to another order would share a running total out anew among its entries.
         List<Entry> unmoved = entries.stream().map(entry -> entry.withOrder("")).toList();
         Map<EffectKey, Entry> standing = EntryRules.standing(EntryRules.enter(balance, unmoved));
+        Map<EffectKey, Entry> stored = EntryRules.standing(entries);
         Map<String, Links> links = new HashMap<>();
         for (List<Fact> period : Subscriptions.periods(facts)) {
             Links own = links(period, balance.isTest());
@@ -73,18 +85,22 @@ public record Movement(
                 order = shopsOrder(
                         withPayments.orders().getOrDefault(position.source().eventId(), ""), facts);
             }
+            // An entry stays on the order of a voided adjustment until something else names one.
+            Entry entry = stored.get(effect);
+            String keptOrder = entry != null && position.order().isEmpty() ? entry.order() : "";
             movements.add(new Movement(
                     effect,
                     undoes.isPresent()
                             ? report.amount()
                             : Optional.ofNullable(standing.get(effect))
-                                    .map(entry -> entry.amount().absolute()),
+                                    .map(planned -> planned.amount().absolute()),
                     order,
                     position.source().time(),
                     report.basis() == Report.Basis.RUNNING_TOTAL,
                     undoes,
                     effect.collects() ? position.paymentKey() : position.pool(),
-                    Objects.requireNonNull(links.get(position.source().eventId()))));
+                    Objects.requireNonNull(links.get(position.source().eventId()))
+                            .withOrder(keptOrder)));
         }
         return movements;
     }
