@@ -152,6 +152,7 @@ public final class MySqlStores implements AutoCloseable {
         this.nanos = nanos;
         this.connector = new ConnectionFactory(settings);
         this.pool = new ConnectionPool(settings, connector);
+        connectionLossListeners.add(pool::validateNextConnections);
         this.lanes = new LaneIds(pool);
         this.keys = new PayloadKeys(wrapping, pool);
         this.cipher = new PayloadCipher(keys);

@@ -6,6 +6,7 @@ import com.zaxxer.hikari.HikariPoolMXBean;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
 import tallygate.gateway.task.StoreException;
 
 /** A small connection pool for everything off the hot path. */
@@ -15,6 +16,7 @@ public final class ConnectionPool implements Transactor, AutoCloseable {
 
     private final HikariDataSource source;
     private final ConnectionFactory connector;
+    private final AtomicInteger toValidate = new AtomicInteger();
     private volatile int host;
 
     public ConnectionPool(DatabaseSettings settings, ConnectionFactory connector) {
@@ -44,6 +46,11 @@ public final class ConnectionPool implements Transactor, AutoCloseable {
     public int waiting() {
         HikariPoolMXBean figures = source.getHikariPoolMXBean();
         return figures == null ? 0 : figures.getThreadsAwaitingConnection();
+    }
+
+    /** Call when another connection was lost. HikariCP would lend one that was used in the last half second without validating it. */
+    public void validateNextConnections() {
+        toValidate.set(source.getMaximumPoolSize());
     }
 
     @Override
@@ -76,7 +83,12 @@ public final class ConnectionPool implements Transactor, AutoCloseable {
             source.getHikariPoolMXBean().softEvictConnections();
         }
         try {
-            return source.getConnection();
+            Connection connection = source.getConnection();
+            while (toValidate.getAndUpdate(left -> Math.max(0, left - 1)) > 0 && !connection.isValid(1)) {
+                source.evictConnection(connection);
+                connection = source.getConnection();
+            }
+            return connection;
         } catch (SQLException e) {
             throw new StoreException(
                     StoreException.Kind.UNAVAILABLE,

@@ -3,6 +3,9 @@ package tallygate.gateway.mysql.jdbc;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.Statement;
 import java.time.Duration;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -20,6 +23,23 @@ class ConnectionPoolTest {
                             row -> row.getString("Variable_name") + " " + row.getString("Value"),
                             "SHOW SESSION VARIABLES LIKE 'max\\_%\\_time'"))
                     .containsAnyOf("max_statement_time 31.000000", "max_execution_time 31000");
+        }
+    }
+
+    @Test
+    void lendsNoConnectionThatWasLostTogetherWithAnother() throws SQLException {
+        var database = TestDatabases.embedded();
+        try (var pool = new ConnectionPool(database.settings(), new ConnectionFactory(database.settings()));
+                Connection other = database.connect();
+                Statement sql = other.createStatement()) {
+            Transactor.Work<Long> id =
+                    session -> session.prepare("SELECT CONNECTION_ID()").number();
+            long lost = pool.read("first", id);
+            sql.execute("KILL " + lost);
+
+            pool.validateNextConnections();
+
+            assertThat(pool.read("second", id)).isNotEqualTo(lost);
         }
     }
 
