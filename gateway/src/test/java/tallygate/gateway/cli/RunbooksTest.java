@@ -12,6 +12,7 @@ import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import picocli.CommandLine;
 import tallygate.deploy.AlertFile;
@@ -34,10 +35,6 @@ class RunbooksTest {
             "deducted-twice",
             "late-forward",
             "report-differs");
-
-    /** The kind, written out or as a constant of the same file. */
-    private static final Pattern RAISED =
-            Pattern.compile("(?:new Alert\\(\\s*|tooMany\\(\"[a-z.]+\", )(?:\"([a-z-]+)\"|([A-Z_]+),)");
 
     private static final Pattern BLOCK = Pattern.compile("(?s)```\n(.*?)```");
     private static final Pattern API = Pattern.compile("/api/v1/[a-zA-Z/{}-]+");
@@ -62,25 +59,11 @@ class RunbooksTest {
         return kinds;
     }
 
-    /** Kinds that stand in the code. */
-    private static Set<String> raisedAlerts() {
-        Set<String> kinds = new TreeSet<>();
-        for (Path file : Repository.files(".java")) {
-            if (file.startsWith("gateway/src/main")) {
-                String text = Repository.text(file);
-                for (MatchResult raised : RAISED.matcher(text).results().toList()) {
-                    kinds.add(raised.group(1) != null ? raised.group(1) : constant(text, raised.group(2)));
-                }
-            }
-        }
-        kinds.remove("test");
-        return kinds;
-    }
-
-    private static String constant(String text, String name) {
-        Matcher value = Pattern.compile("String " + name + " = \"([a-z-]+)\"").matcher(text);
-        // A constant of another file is found when that file is scanned.
-        return value.find() ? value.group(1) : "task-failed";
+    private static List<String> raisedAlerts() {
+        return Stream.of(AlertKind.values())
+                .filter(kind -> kind != AlertKind.TEST)
+                .map(AlertKind::code)
+                .toList();
     }
 
     private static String runbook(Map<String, Object> rule, String key, String language) {
