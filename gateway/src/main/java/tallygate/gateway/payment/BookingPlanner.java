@@ -414,6 +414,12 @@ public final class BookingPlanner {
                                 && fact.reference().order().equals(entry.order()));
     }
 
+    /** False for a task that the ledger has created. */
+    boolean isEventTask(TaskId task) {
+        Member member = members.get(task);
+        return member != null && !member.eventId().isEmpty();
+    }
+
     boolean isReplacedAdjustment(TaskId task) {
         return Optional.ofNullable(members.get(task))
                 .flatMap(member -> facts.find(member.eventId()))

@@ -8,6 +8,7 @@ import tallygate.gateway.ledger.EffectKey;
 import tallygate.gateway.ledger.Entry;
 import tallygate.gateway.payment.FollowUp.Purpose;
 import tallygate.gateway.payment.TaskChange.Action;
+import tallygate.gateway.task.TaskId;
 import tallygate.gateway.task.TaskStatus;
 
 /**
@@ -128,14 +129,23 @@ final class CorrectionPlanner {
     /** Whether no further entry of the effect may be sent, not even with an event of the provider. */
     boolean isClosed(EffectKey effect) {
         return (route.settings.isSaga() && hasHad(effect))
-                || payment.entriesOf(effect).stream()
-                        .anyMatch(entry -> route.isLeftToOperator(entry.key()) && !endsReplacedAdjustment(entry));
+                || withoutReplacedAdjustments(effect).stream().anyMatch(entry -> route.isLeftToOperator(entry.key()));
     }
 
-    private boolean endsReplacedAdjustment(Entry entry) {
-        return route.carrierId(EffectKey.parse(entry.reverses()))
-                .filter(payment::isReplacedAdjustment)
-                .isPresent();
+    /** Such an adjustment only had the effect's key. Its corrections have its time, and end when an event carries the effect. */
+    private List<Entry> withoutReplacedAdjustments(EffectKey effect) {
+        List<Entry> own = new ArrayList<>();
+        Entry adjusted = null;
+        for (Entry entry : payment.entriesOf(effect)) {
+            Optional<TaskId> event = route.carrierId(entry.key()).filter(payment::isEventTask);
+            if (event.isPresent()) {
+                adjusted = payment.isReplacedAdjustment(event.get()) ? entry : null;
+            }
+            if (adjusted == null || !adjusted.time().equals(entry.time())) {
+                own.add(entry);
+            }
+        }
+        return own;
     }
 
     void leaveToOperator(Entry entry) {

@@ -53,6 +53,7 @@ class HandPlannerTest {
         an unsent refund that was on no order waits | event r refunded:1 7; adjust h refunded:h 70 A | 1=h? CORRECT | A=-70
         an unsent total goes out while a later one waits | PAID; event t refunded:1 7 total; adjust h refunded:h 20 A; event u refunded:2 27 total | 2=h? REPLACE | A=73
         a refund that has kept a voided order is on it | event r refunded:1 7; adjust h paid:h 100 A; settle; void h; accept a refunded:x 7 A | 1=x? NOTHING | A=-7; main has A=-14
+        a moved adjustment leaves a mistyped key to its refund | PAID; adjust h refunded:1 5 A; settle; assign pay B; settle; event s refunded:2 5; same s; event r refunded:1 7 | '' | B=88
         a confirmed refund is no other adjustment | PAID; adjust h refunded:1 7 A, adjust i refunded:i 7 A; release i; settle; event r refunded:1 7; settle; event again refunded:1 7 | '' | A=86
         nor is a confirmed total | PAID; adjust h refunded:1 7 A, adjust i refunded:i 7 A; release i; settle; event t refunded:1 7 total; settle; event again refunded:1 7 total | '' | A=86
         a waiting adjustment keeps its reference | PAID; event r refunded:1 7; adjust h refunded:h 7 A; adjust i refunded:h 7 A | the ledger already has refunded:h | A=93
