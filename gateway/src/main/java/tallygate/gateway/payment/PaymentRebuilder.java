@@ -103,8 +103,9 @@ public final class PaymentRebuilder {
         List<Entry> lost = payment.dueEntries().stream()
                 .filter(due -> due.isReversal() && !recordedDue.contains(due))
                 .toList();
-        boolean isAssigned = payment.facts().stream().anyMatch(fact -> fact.source() == Fact.Source.OPERATOR);
-        if (!isDueForBooking() && lost.size() > (isAssigned ? 0 : 1)) {
+        boolean hasOperatorInput =
+                payment.facts().stream().anyMatch(fact -> fact.source() == Fact.Source.OPERATOR || fact.isAdjustment());
+        if (!isDueForBooking() && lost.size() > (hasOperatorInput ? 0 : 1)) {
             throw new Refusal("rebuild.correction-lost", lost.getFirst().effect());
         }
     }
@@ -170,11 +171,19 @@ public final class PaymentRebuilder {
                     .carrier()
                     .filter(_ -> wasSuppressed)
                     .flatMap(this::find)
+                    .filter(carrier -> !wasVoidedAlone(carrier, task))
                     .ifPresent(carrier ->
                             facts.follow(task.event().id(), carrier.event().id(), true));
         }
         facts.correct(tasks);
         return facts.all();
+    }
+
+    /** An event that comes during the last attempt at a voided adjustment names it as its carrier, but does not share its void. */
+    private static boolean wasVoidedAlone(PaymentTask carrier, PaymentTask sibling) {
+        return carrier.fact().isAdjustment()
+                && carrier.info().isVoided()
+                && !sibling.info().isVoided();
     }
 
     /** Deals with the standing entries that the facts do not call for, unless booking is to correct them. */

@@ -43,6 +43,8 @@ class PaymentRebuilderTest {
         an expired payment still gives refunds their order | event p paid:p 100 A, event r refunded:1 7; settle; expire p | record | event s refunded:2 3 | A=90
         an expired partial capture | event p paid:p 100 A, event r refunded:1 7; settle; event c captured:c 60 basis=CORRECTS_PAYMENT; settle; expire r | record | void c | A=93
         the same with its record | event p paid:p 100 A, event r refunded:1 7; settle; event c captured:c 60 basis=CORRECTS_PAYMENT; settle; expire r | rows | void c | A=93
+        a typo that was entered again during its attempt | adjust h paid:p 100 B; start h; void h; adjust i paid:p 100 A; deliver h; settle | record rows | event r refunded:1 7 | A=93
+        a lost void of an adjustment | route main saga, adjust h paid:p 100 A; settle; void h | record rows | settle | a correction of paid:p is lost, and may have been booked by hand already
         a route that was added later | event p paid:p 100 A; settle; route audit, event r refunded:1 7; settle | record | event q paid:p 100 A | A=93
         a delivered sibling of a held carrier | route main every-event, event p paid:p 100 A, event q paid:p 100 A; settle; hold p | record | settle | A=100
         a partial capture | event p paid:p 100 A; settle; event c captured:c 60 basis=CORRECTS_PAYMENT; settle | record | event r refunded:1 7 | A=53

@@ -176,6 +176,7 @@ class MoneySimulationTest {
         an acceptance of a capture that no task has delivered | FAILED_CAPTURE | HTTP | true | SEND_UNBOOKED 916590, BOOK_DUE 130567, SEND_UNBOOKED 802557, MISTYPE 797577, SEND 980267, SEND 546631, MISTYPE 661772
         an acceptance beside a total whose order was voided | RUNNING_TOTALS | HTTP | false | SEND 234192, MISTYPE 608675, ANSWER 412014, MISTYPE 1031520
         a moved adjustment had another refund's key | CHECKOUT | HTTP | false | SEND_UNBOOKED 232335, MISTYPE 278818, ANSWER 980572
+        a typo was entered again during its attempt | CHECKOUT | HTTP | false | MISTYPE 343233, ANSWER 768709, CLAIM 892859, CORRECT 172265, REBUILD 546801
         a lost record of a reversal whose target was voided | FAILED_CAPTURE | NARROW | true | SEND 116895, SEND 912629, VOID 546646, REBUILD 44453
         """)
     void soDoTheseHistories(
