@@ -95,7 +95,23 @@ public final class PaymentRebuilder {
             }
         }
         requireKnownCorrections(payment, recordedDue);
+        requireOrdersOfTasks(payment);
         return payment;
+    }
+
+    /** An entry keeps the order that a voided event gave it. An older copy of the entry lacks it, and booking cannot supply it again. */
+    private void requireOrdersOfTasks(Payment payment) throws Refusal {
+        List<Entry> booked = EntryRules.enter(Balance.of(payment.facts()), payment.entries());
+        for (Entry entry : EntryRules.standing(booked).values()) {
+            for (PaymentTask carrier : evidence.carriers(entry.key())) {
+                if (entry.order().isEmpty() && !carrier.booking().order().isEmpty()) {
+                    throw new Refusal(
+                            "rebuild.order-lost",
+                            entry.effect(),
+                            carrier.booking().order());
+                }
+            }
+        }
     }
 
     /** A correction that no task carries was left to an operator. Entered again, it could be booked by hand a second time. */

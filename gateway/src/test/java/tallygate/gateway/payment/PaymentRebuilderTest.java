@@ -1,6 +1,7 @@
 package tallygate.gateway.payment;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.List;
 import java.util.Optional;
@@ -55,7 +56,7 @@ class PaymentRebuilderTest {
         two are not | route main saga, event p paid:p 100 A, event r refunded:1 7; settle; void p, void r | record rows | settle | a correction of paid:p is lost, and may have been booked by hand already
         a changed fact of an expired event | event p paid:p 100 A; settle; expire p | amounts | event r refunded:1 7 | A=93
         a replaced adjustment that named the order | adjust h paid:h 100 A; settle; event p paid:p 100; same p | record rows | event r refunded:1 7 | A=93
-        the same as 0.5.0 stored it | adjust h paid:h 100 A; settle; event p paid:p 100; same p | record hand-orders | settle | no stored event says why paid:p, which was booked by hand, is on order A
+        the same as 0.5.0 stored it | adjust h paid:h 100 A; settle; event p paid:p 100; same p | record hand-orders | settle | no stored event says why paid:p is on order A
         """)
     void aRebuiltPaymentGoesOnOrIsRefused(String name, String history, String damage, String later, String result) {
         var script = new BookingScript(true);
@@ -113,6 +114,23 @@ class PaymentRebuilderTest {
         assertThat(rebuilt.dueEntries()).isEmpty();
         assertThat(Balance.of(rebuilt.facts()).isTest()).isEqualTo(history.contains("test"));
         assertThat(rebuild(script.fixture, List.of("rows"))).isSameAs(intact);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        event p paid:p 100 A  | void p
+        adjust h paid:h 100 A | void h
+        """)
+    void anOlderRecordDoesNotTakeAwayTheOrderThatAVoidedEventGave(String naming, String voiding) {
+        var script = new BookingScript(true);
+        script.run("event r refunded:1 7");
+        Payment older = script.fixture.payment;
+        Stream.of(naming, "settle", voiding, "settle").forEach(script::run);
+        script.fixture.payment = older;
+
+        assertThatThrownBy(() -> rebuild(script.fixture, List.of()))
+                .isInstanceOf(Refusal.class)
+                .hasMessage("no stored event says why refunded:1 is on order A");
     }
 
     @Test
