@@ -7,6 +7,7 @@ import tallygate.gateway.discrepancy.DiscrepancyFinding;
 import tallygate.gateway.discrepancy.DiscrepancyKind;
 import tallygate.gateway.discrepancy.Sentence;
 import tallygate.gateway.ledger.Conflict;
+import tallygate.gateway.ledger.EffectKey;
 import tallygate.gateway.ledger.Entry;
 import tallygate.gateway.ledger.Fact;
 import tallygate.gateway.ledger.Money;
@@ -186,6 +187,11 @@ public final class LedgerFindings {
                         ? Sentence.of("by-hand.corrected", route.settings.name(), steps)
                         : Sentence.of(
                                 "ledger.correction-undelivered", Sentence.of(cause, route.settings.name()), steps));
+    }
+
+    /** The first entry that {@link #undelivered} has named, from the discrepancy's reference. */
+    static EffectKey undeliveredKey(String reference) {
+        return EffectKey.parse(reference.substring(reference.indexOf(' ') + 1));
     }
 
     static DiscrepancyFinding differs(LedgerCheckStore.Difference difference) {

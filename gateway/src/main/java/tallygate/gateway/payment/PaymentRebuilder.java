@@ -101,8 +101,7 @@ public final class PaymentRebuilder {
 
     /** An entry keeps the order that a voided event gave it. An older copy of the entry lacks it, and booking cannot supply it again. */
     private void requireOrdersOfTasks(Payment payment) throws Refusal {
-        List<Entry> booked = EntryRules.enter(Balance.of(payment.facts()), payment.entries());
-        for (Entry entry : EntryRules.standing(booked).values()) {
+        for (Entry entry : EntryRules.standing(afterBooking(payment)).values()) {
             for (PaymentTask carrier : evidence.carriers(entry.key())) {
                 if (entry.order().isEmpty() && !carrier.booking().order().isEmpty()) {
                     throw new Refusal(
@@ -124,6 +123,27 @@ public final class PaymentRebuilder {
         if (!isDueForBooking() && lost.size() > (hasOperatorInput ? 0 : 1)) {
             throw new Refusal("rebuild.correction-lost", lost.getFirst().effect());
         }
+    }
+
+    /**
+     * Corrections that cancel out, such as a void and its undo, leave no trace in the tasks. Without them, a later correction would get a
+     * key that an operator has booked already.
+     *
+     * @param undelivered the references of the payment's {@link LedgerFindings#UNDELIVERED} discrepancies, open or not
+     */
+    public static void requireReportedCorrections(Payment rebuilt, Collection<String> undelivered) throws Refusal {
+        List<Entry> booked = afterBooking(rebuilt);
+        for (String reference : undelivered) {
+            EffectKey key = LedgerFindings.undeliveredKey(reference);
+            if (EntryRules.correctionNumber(key) > 0
+                    && booked.stream().noneMatch(entry -> entry.key().equals(key))) {
+                throw new Refusal("rebuild.correction-lost", EntryRules.correctedEffect(key));
+            }
+        }
+    }
+
+    private static List<Entry> afterBooking(Payment payment) {
+        return EntryRules.enter(Balance.of(payment.facts()), payment.entries());
     }
 
     /** Version 0.5.0 kept the order of a movement that replaced a hand booking in the record alone. */

@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import tallygate.callback.PaymentEvent;
+import tallygate.gateway.discrepancy.DiscrepancyFinding;
 import tallygate.gateway.ledger.EffectKey;
 import tallygate.gateway.ledger.Fact;
 import tallygate.gateway.payment.PaymentTask.Booking;
@@ -91,6 +92,7 @@ final class BookingFixture implements BookingContext {
     final Map<TaskId, Row> rows = new LinkedHashMap<>();
     final Map<String, Route> routes = new HashMap<>();
     final HandFixture byHand = new HandFixture(this);
+    final List<DiscrepancyFinding> findings = new ArrayList<>();
     Payment payment = Payment.EMPTY;
 
     private final Map<TaskId, String> names = new HashMap<>();
@@ -186,6 +188,7 @@ final class BookingFixture implements BookingContext {
     private void store(BookingResult result) {
         payment = result.payment();
         result.findings().forEach(byHand::open);
+        findings.addAll(result.findings());
         result.changes().forEach(this::apply);
         for (FollowUp followUp : result.followUps()) {
             Row row = insert("#" + ++followUps, followUp.task());

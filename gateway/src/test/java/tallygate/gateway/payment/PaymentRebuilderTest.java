@@ -11,6 +11,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import tallygate.gateway.discrepancy.DiscrepancyFinding;
 import tallygate.gateway.ledger.Balance;
 import tallygate.gateway.ledger.Fact;
 import tallygate.gateway.ledger.Money;
@@ -53,7 +54,9 @@ class PaymentRebuilderTest {
         a correction that was left to an operator | route main saga, event p paid:p 100 A; settle; assign p B | record | event q paid:p 100 A | B=100; main has A=100
         the same without its rows | route main saga, event p paid:p 100 A; settle; assign p B | record rows | settle | a correction of paid:p is lost, and may have been booked by hand already
         a single lost void is reported again | route main saga, event p paid:p 100 A; settle; void p | record rows | void p | nothing; main has A=100
-        two are not | route main saga, event p paid:p 100 A, event r refunded:1 7; settle; void p, void r | record rows | settle | a correction of paid:p is lost, and may have been booked by hand already
+        a lost void and its undo | route main saga, event p paid:p 100 A; settle; void p; undo p | record rows | settle | a correction of paid:p is lost, and may have been booked by hand already
+        the same with their rows | route main saga, event p paid:p 100 A; settle; void p; undo p | record | settle | A=100
+        two lost voids | route main saga, event p paid:p 100 A, event r refunded:1 7; settle; void p, void r | record rows | settle | a correction of paid:p is lost, and may have been booked by hand already
         a changed fact of an expired event | event p paid:p 100 A; settle; expire p | amounts | event r refunded:1 7 | A=93
         a replaced adjustment that named the order | adjust h paid:h 100 A; settle; event p paid:p 100; same p | record rows | event r refunded:1 7 | A=93
         the same as 0.5.0 stored it | adjust h paid:h 100 A; settle; event p paid:p 100; same p | record hand-orders | settle | no stored event says why paid:p is on order A
@@ -182,6 +185,12 @@ class PaymentRebuilderTest {
                         record, damage.contains("rows") ? List.of() : StoredEntry.of(intact), tasks, expiredThrough)
                 .rebuild();
         PaymentRebuilder.requireOrders(rebuilt, fixture.byHand.bookings.values());
+        PaymentRebuilder.requireReportedCorrections(
+                rebuilt,
+                fixture.findings.stream()
+                        .filter(finding -> finding.kind().equals(LedgerFindings.UNDELIVERED))
+                        .map(DiscrepancyFinding::reference)
+                        .toList());
         return rebuilt;
     }
 

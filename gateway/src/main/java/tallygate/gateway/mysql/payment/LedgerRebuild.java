@@ -14,8 +14,11 @@ import java.util.TreeSet;
 import tallygate.gateway.ledger.Entry;
 import tallygate.gateway.ledger.EntryRules;
 import tallygate.gateway.ledger.HandBooking;
+import tallygate.gateway.mysql.jdbc.Batches;
 import tallygate.gateway.mysql.jdbc.IdColumns;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
+import tallygate.gateway.mysql.jdbc.MultiRowSql;
+import tallygate.gateway.payment.LedgerFindings;
 import tallygate.gateway.payment.Payment;
 import tallygate.gateway.payment.PaymentCheck;
 import tallygate.gateway.payment.PaymentRebuilder;
@@ -35,6 +38,11 @@ public final class LedgerRebuild {
         SELECT 1 FROM ledger_entry FORCE INDEX (k_order)
          WHERE order_id IN (?, (SELECT biz_id FROM async_task WHERE id = ?)) AND task_id = ? AND (payment_id <> ? OR account <> ?)
         """;
+
+    private static final MultiRowSql DISCREPANCIES = MultiRowSql.of(
+            "SELECT reference FROM discrepancy FORCE INDEX (uk_finding) WHERE source = ? AND kind = ? AND task_id IN"
+                    + " ((…))",
+            "?");
 
     private final JdbcSession session;
     private final LockedLedger ledger;
@@ -143,6 +151,7 @@ public final class LedgerRebuild {
                             record, own, List.copyOf(tasks.values()), PaymentTaskRows.expiredThrough(session))
                     .rebuild();
             PaymentRebuilder.requireOrders(payment, new HandBookings(session).near(List.of(payment)));
+            PaymentRebuilder.requireReportedCorrections(payment, undelivered());
             List<StoredEntry> after = StoredEntry.of(payment);
             List<Entry> due = payment.dueEntries().stream()
                     .filter(entry -> after.stream().noneMatch(row -> row.key().equals(entry.key())))
@@ -151,6 +160,16 @@ public final class LedgerRebuild {
         } catch (PaymentRebuilder.Refusal e) {
             return new RebuildPreview(ledger.key(), rows, rows, List.of(), Optional.ofNullable(e.getMessage()));
         }
+    }
+
+    private List<String> undelivered() throws SQLException {
+        return Batches.list(
+                session,
+                DISCREPANCIES,
+                tasks.keySet().stream().map(TaskId::value).toList(),
+                row -> row.text("reference"),
+                IdColumns.column(EffectKeys.scope(ledger.key())),
+                LedgerFindings.UNDELIVERED);
     }
 
     public RebuildPreview preview() {
