@@ -177,6 +177,7 @@ class MoneySimulationTest {
         an acceptance beside a total whose order was voided | RUNNING_TOTALS | HTTP | false | SEND 234192, MISTYPE 608675, ANSWER 412014, MISTYPE 1031520
         a moved adjustment had another refund's key | CHECKOUT | HTTP | false | SEND_UNBOOKED 232335, MISTYPE 278818, ANSWER 980572
         a typo was entered again during its attempt | CHECKOUT | HTTP | false | MISTYPE 343233, ANSWER 768709, CLAIM 892859, CORRECT 172265, REBUILD 546801
+        a void of a typo that a dispute without an order has confirmed | TWO_STAGES | HTTP | true | MISTYPE 428767, SEND_UNBOOKED 918490, MISTYPE 93532, DELIVER_ALL
         a lost record of a reversal whose target was voided | FAILED_CAPTURE | NARROW | true | SEND 116895, SEND 912629, VOID 546646, REBUILD 44453
         """)
     void soDoTheseHistories(

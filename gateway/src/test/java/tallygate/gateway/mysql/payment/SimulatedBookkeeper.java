@@ -44,6 +44,7 @@ final class SimulatedBookkeeper {
     private static final String MISTYPED_ORDER = "A7";
     private static final Pattern QUESTION = Pattern.compile(
             "(?:Is|Does) EUR (\\S+) .*?\\(shop:(.*?)\\).*? the EUR (\\S+) .*?\\((?:adjustment (\\d+)|an accepted)");
+    private static final Pattern UNDO_ADVICE = Pattern.compile("had confirmed adjustment .* --undo-void (\\d+)");
 
     private enum Typo {
         NONE,
@@ -294,7 +295,7 @@ final class SimulatedBookkeeper {
     String answer(int choice) {
         List<DiscrepancyRow> questions = open(LedgerFindings.BOOKED_BY_HAND);
         if (questions.isEmpty()) {
-            return "";
+            return restoreConfirmed();
         }
         DiscrepancyRow row = questions.get(choice / 4 % questions.size());
         String question = row.finding().detail();
@@ -327,6 +328,22 @@ final class SimulatedBookkeeper {
             resolve(row.id());
         }
         return (isSame ? "same: " : "another: ") + question;
+    }
+
+    /** A void has taken out the provider's event too. The money did move, so it runs the command that the discrepancy names. */
+    private String restoreConfirmed() {
+        for (DiscrepancyRow row : open(LedgerFindings.UNBOOKED)) {
+            Matcher advice = UNDO_ADVICE.matcher(row.finding().detail());
+            if (advice.find()) {
+                approvals.request(
+                        new OperatorAction.UndoVoid(new TaskId(Long.parseLong(advice.group(1)))),
+                        PERSON,
+                        "it did move");
+                resolve(row.id());
+                return "restored: " + row.finding().detail();
+            }
+        }
+        return "";
     }
 
     private static TaskId waiting(DiscrepancyRow question) {
