@@ -420,6 +420,14 @@ public final class BookingPlanner {
         return member != null && !member.eventId().isEmpty();
     }
 
+    /** Whether the task's route has had another task for its event, which has expired since. */
+    boolean repeatsEvent(PaymentTask task) {
+        return members.values().stream()
+                .anyMatch(member -> member.eventId().equals(task.event().id())
+                        && member.scope().equals(task.scope())
+                        && !member.task().equals(task.id()));
+    }
+
     boolean isReplacedAdjustment(TaskId task) {
         return Optional.ofNullable(members.get(task))
                 .flatMap(member -> facts.find(member.eventId()))

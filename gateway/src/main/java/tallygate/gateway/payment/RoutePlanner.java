@@ -135,6 +135,10 @@ final class RoutePlanner {
 
     private void book(TaskDraft carrier, Entry entry) {
         carrier.book(entry);
+        // The receiver has used the key of an event that comes again, and would skip the entry.
+        if (carrier.hasNewKey() && payment.repeatsEvent(carrier.task)) {
+            carrier.keyByEffect();
+        }
         if (entry.order().isEmpty()) {
             carrier.dropOrderOfPayment();
         } else {

@@ -157,8 +157,7 @@ final class TaskDraft {
         if (!info.hasFinalAmount()) {
             boolean isKeyedByEffect = entry.isCorrection() || wasSentWithoutEffect();
             info = info.with(Flag.WITHHELD, isKeyedByEffect).with(Flag.BOOKED);
-        } else if (!info.isFromEarlierVersion()
-                && effectKey.equals(task.booking().effectKey())) {
+        } else if (!info.isFromEarlierVersion() && !hasNewKey()) {
             return;
         }
         if (entry.amount().minor() == 0
@@ -173,6 +172,15 @@ final class TaskDraft {
                     .filter(reported -> reported.minor() != amountMinor.getAsLong())
                     .ifPresent(reported -> info = info.withReportedAmount(reported.minor()));
         }
+    }
+
+    /** The booked entry goes out under its own key, also on a route that gets every event under the event's. */
+    void keyByEffect() {
+        info = info.with(Flag.WITHHELD);
+    }
+
+    boolean hasNewKey() {
+        return !effectKey.equals(task.booking().effectKey());
     }
 
     /** For an entry without an order: the task may have taken one from an event that no longer counts. */
@@ -217,7 +225,7 @@ final class TaskDraft {
     private boolean staysAsStored() {
         boolean isFinished = !is(TaskStatus.PENDING) && !is(TaskStatus.PROCESSING);
         return (action == Action.KEEP || action == Action.RECHECK)
-                && effectKey.equals(task.booking().effectKey())
+                && !hasNewKey()
                 && (isUntouched() || isFinished || !isUndecided);
     }
 

@@ -178,6 +178,7 @@ class MoneySimulationTest {
         a moved adjustment had another refund's key | CHECKOUT | HTTP | false | SEND_UNBOOKED 232335, MISTYPE 278818, ANSWER 980572
         a typo was entered again during its attempt | CHECKOUT | HTTP | false | MISTYPE 343233, ANSWER 768709, CLAIM 892859, CORRECT 172265, REBUILD 546801
         a void of a typo that a dispute without an order has confirmed | TWO_STAGES | HTTP | true | MISTYPE 428767, SEND_UNBOOKED 918490, MISTYPE 93532, DELIVER_ALL
+        an expired event comes again and carries a correction | PARTIAL_CAPTURE | HTTP | true | SEND 56911, CLAIM 847925, SEND 450935, REVOKE_KEY, DELIVER_ALL, SEND 87113, EXPIRE, SEND 252799
         a lost record of a reversal whose target was voided | FAILED_CAPTURE | NARROW | true | SEND 116895, SEND 912629, VOID 546646, REBUILD 44453
         """)
     void soDoTheseHistories(
