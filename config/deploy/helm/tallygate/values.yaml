@@ -2,7 +2,7 @@
 
 image:
   repository: tallygate
-  # Default: the chart's appVersion. Prefer a digest: tag: "0.6.0@sha256:…"
+  # Default: the chart's appVersion. Prefer a digest: tag: "0.7.0@sha256:…"
   tag: ""
   pullPolicy: IfNotPresent
   pullSecrets: []
