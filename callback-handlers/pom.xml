@@ -47,7 +47,9 @@
             <id>default-testCompile</id>
             <configuration>
               <annotationProcessorPaths combine.children="append">
-                <path><groupId>org.openjdk.jmh</groupId><artifactId>jmh-generator-annprocess</artifactId><version>${jmh.version}</version></path>
+                <path>
+                  <groupId>org.openjdk.jmh</groupId><artifactId>jmh-generator-annprocess</artifactId><version>${jmh.version}</version>
+                </path>
               </annotationProcessorPaths>
             </configuration>
           </execution>

@@ -18,11 +18,13 @@
   <dependencies>
     <!-- These two only order the parallel build: tests read their classes. -->
     <dependency>
-      <groupId>tallygate</groupId><artifactId>tallygate-spring-boot-starter</artifactId><version>${project.version}</version><type>pom</type><scope>test</scope>
+      <groupId>tallygate</groupId><artifactId>tallygate-spring-boot-starter</artifactId><version>${project.version}</version>
+      <type>pom</type><scope>test</scope>
       <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
     </dependency>
     <dependency>
-      <groupId>tallygate</groupId><artifactId>tallygate-loadtest</artifactId><version>${project.version}</version><type>pom</type><scope>test</scope>
+      <groupId>tallygate</groupId><artifactId>tallygate-loadtest</artifactId><version>${project.version}</version><type>pom</type>
+      <scope>test</scope>
       <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
     </dependency>
     <dependency><groupId>tallygate</groupId><artifactId>tallygate-config</artifactId></dependency>
@@ -38,7 +40,9 @@
     <dependency><groupId>org.dhatim</groupId><artifactId>fastexcel</artifactId></dependency>
     <dependency><groupId>org.dhatim</groupId><artifactId>fastexcel-reader</artifactId></dependency>
     <!-- Needed by the xlsx reader. Declared here, or the SBOM takes it for a test dependency. -->
-    <dependency><groupId>org.apache.commons</groupId><artifactId>commons-lang3</artifactId><version>3.18.0</version><scope>runtime</scope></dependency>
+    <dependency>
+      <groupId>org.apache.commons</groupId><artifactId>commons-lang3</artifactId><version>3.18.0</version><scope>runtime</scope>
+    </dependency>
     <dependency><groupId>io.netty</groupId><artifactId>netty-all</artifactId></dependency>
     <dependency><groupId>org.reactivestreams</groupId><artifactId>reactive-streams</artifactId><version>1.0.4</version></dependency>
     <dependency><groupId>com.zaxxer</groupId><artifactId>HikariCP</artifactId></dependency>
@@ -54,7 +58,9 @@
     <dependency><groupId>io.opentelemetry</groupId><artifactId>opentelemetry-sdk-common</artifactId></dependency>
     <dependency><groupId>io.opentelemetry</groupId><artifactId>opentelemetry-sdk-trace</artifactId></dependency>
     <dependency><groupId>io.opentelemetry</groupId><artifactId>opentelemetry-exporter-otlp</artifactId></dependency>
-    <dependency><groupId>io.opentelemetry</groupId><artifactId>opentelemetry-exporter-sender-jdk</artifactId><scope>runtime</scope></dependency>
+    <dependency>
+      <groupId>io.opentelemetry</groupId><artifactId>opentelemetry-exporter-sender-jdk</artifactId><scope>runtime</scope>
+    </dependency>
     <dependency><groupId>org.flywaydb</groupId><artifactId>flyway-core</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.flywaydb</groupId><artifactId>flyway-mysql</artifactId><scope>test</scope></dependency>
     <dependency><groupId>com.mysql</groupId><artifactId>mysql-connector-j</artifactId><scope>runtime</scope></dependency>
@@ -157,12 +163,18 @@
             </configuration>
           </execution>
           <execution>
-            <!-- The packaged tests start the program hundreds of times, and an AOT cache makes each start cheaper. They also pass without it. -->
+            <!-- The packaged tests start the program hundreds of times, and an AOT cache makes each start cheaper. They
+                 also pass without it. -->
             <id>record-start</id>
             <phase>${aot.phase}</phase>
             <goals><goal>run</goal></goals>
             <configuration>
-              <target><exec executable="${project.build.directory}/tallygate/bin/tallygate" failifexecutionfails="false" output="${project.build.directory}/record-start.log"><arg value="record-start"/></exec></target>
+              <target>
+                <exec executable="${project.build.directory}/tallygate/bin/tallygate" failifexecutionfails="false"
+                      output="${project.build.directory}/record-start.log">
+                  <arg value="record-start"/>
+                </exec>
+              </target>
             </configuration>
           </execution>
           <execution>
@@ -294,7 +306,8 @@
       <!-- Has the example shop built before the test that runs it. -->
       <dependencies>
         <dependency>
-          <groupId>tallygate</groupId><artifactId>tallygate-example-shop</artifactId><version>${project.version}</version><type>pom</type><scope>test</scope>
+          <groupId>tallygate</groupId><artifactId>tallygate-example-shop</artifactId><version>${project.version}</version><type>pom</type>
+          <scope>test</scope>
           <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
         </dependency>
       </dependencies>
@@ -302,8 +315,14 @@
     <profile>
       <id>full</id>
       <properties>
-        <mutation.classes>tallygate.gateway.ledger.*,*.payment.*Planner,*.payment.HandSettlement,*.payment.PaymentRebuilder,*.payment.TaskScheduler,*.payment.FactSet,*.payment.RouteTasks,*.payment.TaskDraft,*.ingest.Submission,*.worker.TransitionPolicy</mutation.classes>
-        <mutation.tests>tallygate.gateway.ledger.*Test,*.BookingPlannerTest,*.HandPlannerTest,*.PaymentRebuilderTest,*.ingest.SubmissionTest,*.TransitionPolicyTest</mutation.tests>
+        <mutation.planners>*.payment.*Planner,*.payment.HandSettlement,*.payment.PaymentRebuilder</mutation.planners>
+        <mutation.planner-parts>*.payment.TaskScheduler,*.payment.FactSet,*.payment.RouteTasks,*.payment.TaskDraft</mutation.planner-parts>
+        <mutation.booking>tallygate.gateway.ledger.*,${mutation.planners},${mutation.planner-parts}</mutation.booking>
+        <mutation.classes>${mutation.booking},*.ingest.Submission,*.worker.TransitionPolicy</mutation.classes>
+        <mutation.planner-tests>*.BookingPlannerTest,*.HandPlannerTest,*.PaymentRebuilderTest</mutation.planner-tests>
+        <mutation.tests>
+          tallygate.gateway.ledger.*Test,${mutation.planner-tests},*.ingest.SubmissionTest,*.TransitionPolicyTest
+        </mutation.tests>
         <mutation.threshold>93</mutation.threshold>
       </properties>
       <build>
@@ -313,8 +332,12 @@
             <groupId>org.codehaus.mojo</groupId>
             <artifactId>exec-maven-plugin</artifactId>
             <dependencies>
-              <dependency><groupId>org.pitest</groupId><artifactId>pitest-command-line</artifactId><version>${pitest.version}</version></dependency>
-              <dependency><groupId>org.pitest</groupId><artifactId>pitest-junit5-plugin</artifactId><version>${pitest-junit5.version}</version></dependency>
+              <dependency>
+                <groupId>org.pitest</groupId><artifactId>pitest-command-line</artifactId><version>${pitest.version}</version>
+              </dependency>
+              <dependency>
+                <groupId>org.pitest</groupId><artifactId>pitest-junit5-plugin</artifactId><version>${pitest-junit5.version}</version>
+              </dependency>
             </dependencies>
             <executions>
               <execution>
@@ -380,7 +403,10 @@
                     <argument>--no-man-pages</argument>
                     <argument>--strip-java-debug-attributes</argument>
                     <argument>--output=${project.build.directory}/jre</argument>
-                    <argument>--add-modules=java.base,java.compiler,java.instrument,java.logging,java.management,java.naming,java.net.http,java.security.jgss,java.security.sasl,java.sql,java.xml,jdk.crypto.ec,jdk.httpserver,jdk.management,jdk.net,jdk.unsupported,jdk.jfr,jdk.jcmd,jdk.charsets,jdk.zipfs,jdk.localedata</argument>
+                    <argument>--add-modules=java.base,java.compiler,java.instrument,java.logging,java.management,java.naming</argument>
+                    <argument>--add-modules=java.net.http,java.security.jgss,java.security.sasl,java.sql,java.xml</argument>
+                    <argument>--add-modules=jdk.crypto.ec,jdk.httpserver,jdk.management,jdk.net,jdk.unsupported,jdk.jfr</argument>
+                    <argument>--add-modules=jdk.jcmd,jdk.charsets,jdk.zipfs,jdk.localedata</argument>
                     <argument>--include-locales=en,zh</argument>
                   </arguments>
                 </configuration>
@@ -424,7 +450,9 @@
                 <id>default-testCompile</id>
                 <configuration>
                   <annotationProcessorPaths combine.children="append">
-                    <path><groupId>org.openjdk.jmh</groupId><artifactId>jmh-generator-annprocess</artifactId><version>${jmh.version}</version></path>
+                    <path>
+                      <groupId>org.openjdk.jmh</groupId><artifactId>jmh-generator-annprocess</artifactId><version>${jmh.version}</version>
+                    </path>
                   </annotationProcessorPaths>
                 </configuration>
               </execution>

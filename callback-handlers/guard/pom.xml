@@ -3,10 +3,15 @@
          xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
          xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
   <modelVersion>4.0.0</modelVersion>
-  <parent><groupId>tallygate</groupId><artifactId>tallygate</artifactId><version>0.7.0</version><relativePath>../../pom.xml</relativePath></parent>
+  <parent>
+    <groupId>tallygate</groupId><artifactId>tallygate</artifactId><version>0.7.0</version><relativePath>../../pom.xml</relativePath>
+  </parent>
   <artifactId>tallygate-guard</artifactId>
   <name>Tallygate guard</name>
-  <description>Idempotency guards for receivers and saga participants, for JDBC. The effect guard runs on Java 8, the rest on Java 17.</description>
+  <description>
+    Idempotency guards for receivers and saga participants, for JDBC. The effect guard runs on Java 8, the rest on Java
+    17.
+  </description>
 
   <properties>
     <maven.compiler.release>17</maven.compiler.release>

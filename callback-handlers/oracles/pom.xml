@@ -3,10 +3,15 @@
          xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
          xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
   <modelVersion>4.0.0</modelVersion>
-  <parent><groupId>tallygate</groupId><artifactId>tallygate</artifactId><version>0.7.0</version><relativePath>../../pom.xml</relativePath></parent>
+  <parent>
+    <groupId>tallygate</groupId><artifactId>tallygate</artifactId><version>0.7.0</version><relativePath>../../pom.xml</relativePath>
+  </parent>
   <artifactId>tallygate-oracles</artifactId>
   <name>Tallygate oracles</name>
-  <description>Official SDKs of payment providers as test oracles, and a Kafka broker as a test peer. Tests only: nothing of this is ever distributed.</description>
+  <description>
+    Official SDKs of payment providers as test oracles, and a Kafka broker as a test peer. Tests only: nothing of this
+    is ever distributed.
+  </description>
 
   <properties>
     <!-- The whole module belongs to the CI tier. -->
@@ -33,26 +38,57 @@
   <dependencies>
     <dependency><groupId>tallygate</groupId><artifactId>tallygate-callback-handlers</artifactId><scope>test</scope></dependency>
     <dependency><groupId>tallygate</groupId><artifactId>tallygate-signature</artifactId><scope>test</scope></dependency>
-    <dependency><groupId>com.stripe</groupId><artifactId>stripe-java</artifactId><version>${stripe.version}</version><scope>test</scope></dependency>
-    <dependency><groupId>com.standardwebhooks</groupId><artifactId>standardwebhooks</artifactId><version>${standardwebhooks.version}</version><scope>test</scope></dependency>
-    <dependency><groupId>com.adyen</groupId><artifactId>adyen-java-api-library</artifactId><version>${adyen.version}</version><scope>test</scope></dependency>
-    <dependency><groupId>com.razorpay</groupId><artifactId>razorpay-java</artifactId><version>${razorpay.version}</version><scope>test</scope></dependency>
-    <dependency><groupId>com.github.wechatpay-apiv3</groupId><artifactId>wechatpay-java</artifactId><version>${wechatpay.version}</version><scope>test</scope></dependency>
-    <dependency><groupId>com.alipay.sdk</groupId><artifactId>alipay-sdk-java</artifactId><version>${alipay.version}</version><scope>test</scope>
+    <dependency>
+      <groupId>com.stripe</groupId><artifactId>stripe-java</artifactId><version>${stripe.version}</version><scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>com.standardwebhooks</groupId><artifactId>standardwebhooks</artifactId><version>${standardwebhooks.version}</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>com.adyen</groupId><artifactId>adyen-java-api-library</artifactId><version>${adyen.version}</version><scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>com.razorpay</groupId><artifactId>razorpay-java</artifactId><version>${razorpay.version}</version><scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>com.github.wechatpay-apiv3</groupId><artifactId>wechatpay-java</artifactId><version>${wechatpay.version}</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>com.alipay.sdk</groupId><artifactId>alipay-sdk-java</artifactId><version>${alipay.version}</version><scope>test</scope>
       <!-- Its old Bouncy Castle would shadow classes of the current one. -->
       <exclusions><exclusion><groupId>org.bouncycastle</groupId><artifactId>bcprov-jdk15on</artifactId></exclusion></exclusions>
     </dependency>
-    <dependency><groupId>com.braintreepayments.gateway</groupId><artifactId>braintree-java</artifactId><version>${braintree.version}</version><scope>test</scope></dependency>
-    <dependency><groupId>com.paypal.sdk</groupId><artifactId>rest-api-sdk</artifactId><version>${paypal.version}</version><scope>test</scope></dependency>
+    <dependency>
+      <groupId>com.braintreepayments.gateway</groupId><artifactId>braintree-java</artifactId><version>${braintree.version}</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>com.paypal.sdk</groupId><artifactId>rest-api-sdk</artifactId><version>${paypal.version}</version><scope>test</scope>
+    </dependency>
     <dependency><groupId>org.apache.kafka</groupId><artifactId>kafka-clients</artifactId><scope>test</scope></dependency>
     <!-- The broker itself, which the Kafka handler is tried against. -->
-    <dependency><groupId>org.apache.kafka</groupId><artifactId>kafka_2.13</artifactId><version>${kafka.version}</version><scope>test</scope></dependency>
-    <dependency><groupId>com.gocardless</groupId><artifactId>gocardless-pro</artifactId><version>${gocardless.version}</version><scope>test</scope></dependency>
-    <dependency><groupId>com.squareup</groupId><artifactId>square</artifactId><version>${square.version}</version><scope>test</scope></dependency>
-    <dependency><groupId>com.mercadopago</groupId><artifactId>sdk-java</artifactId><version>${mercadopago.version}</version><scope>test</scope></dependency>
+    <dependency>
+      <groupId>org.apache.kafka</groupId><artifactId>kafka_2.13</artifactId><version>${kafka.version}</version><scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>com.gocardless</groupId><artifactId>gocardless-pro</artifactId><version>${gocardless.version}</version><scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>com.squareup</groupId><artifactId>square</artifactId><version>${square.version}</version><scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>com.mercadopago</groupId><artifactId>sdk-java</artifactId><version>${mercadopago.version}</version><scope>test</scope>
+    </dependency>
     <dependency><groupId>com.svix</groupId><artifactId>svix</artifactId><version>${svix.version}</version><scope>test</scope></dependency>
-    <dependency><groupId>com.apple.itunes.storekit</groupId><artifactId>app-store-server-library</artifactId><version>${app-store.version}</version><scope>test</scope></dependency>
-    <dependency><groupId>com.auth0</groupId><artifactId>java-jwt</artifactId><version>${java-jwt.version}</version><scope>test</scope></dependency>
+    <dependency>
+      <groupId>com.apple.itunes.storekit</groupId><artifactId>app-store-server-library</artifactId><version>${app-store.version}</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>com.auth0</groupId><artifactId>java-jwt</artifactId><version>${java-jwt.version}</version><scope>test</scope>
+    </dependency>
     <dependency><groupId>org.bouncycastle</groupId><artifactId>bcpkix-jdk18on</artifactId><scope>test</scope></dependency>
   </dependencies>
 

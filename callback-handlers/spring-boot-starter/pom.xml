@@ -3,7 +3,9 @@
          xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
          xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
   <modelVersion>4.0.0</modelVersion>
-  <parent><groupId>tallygate</groupId><artifactId>tallygate</artifactId><version>0.7.0</version><relativePath>../../pom.xml</relativePath></parent>
+  <parent>
+    <groupId>tallygate</groupId><artifactId>tallygate</artifactId><version>0.7.0</version><relativePath>../../pom.xml</relativePath>
+  </parent>
   <artifactId>tallygate-spring-boot-starter</artifactId>
   <name>Tallygate Spring Boot starter</name>
   <description>Turns an annotated method into a receiver, and a class into a saga participant.</description>
@@ -17,8 +19,14 @@
 
   <dependencies>
     <dependency><groupId>tallygate</groupId><artifactId>tallygate-receiver</artifactId><version>${project.version}</version></dependency>
-    <dependency><groupId>org.springframework.boot</groupId><artifactId>spring-boot-starter-web</artifactId><version>${spring-boot.version}</version><scope>provided</scope></dependency>
-    <dependency><groupId>org.springframework.boot</groupId><artifactId>spring-boot-starter-jdbc</artifactId><version>${spring-boot.version}</version><scope>provided</scope></dependency>
+    <dependency>
+      <groupId>org.springframework.boot</groupId><artifactId>spring-boot-starter-web</artifactId><version>${spring-boot.version}</version>
+      <scope>provided</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.springframework.boot</groupId><artifactId>spring-boot-starter-jdbc</artifactId><version>${spring-boot.version}</version>
+      <scope>provided</scope>
+    </dependency>
     <!-- Annotations in Spring's classes, without which the compiler warns. -->
     <dependency><groupId>com.google.code.findbugs</groupId><artifactId>jsr305</artifactId><scope>provided</scope></dependency>
   </dependencies>

@@ -3,7 +3,9 @@
          xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
          xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
   <modelVersion>4.0.0</modelVersion>
-  <parent><groupId>tallygate</groupId><artifactId>tallygate</artifactId><version>0.7.0</version><relativePath>../../pom.xml</relativePath></parent>
+  <parent>
+    <groupId>tallygate</groupId><artifactId>tallygate</artifactId><version>0.7.0</version><relativePath>../../pom.xml</relativePath>
+  </parent>
   <artifactId>tallygate-test-summary</artifactId>
   <packaging>pom</packaging>
   <name>Tallygate test summary</name>
@@ -16,7 +18,8 @@
   <dependencies>
     <!-- Only orders the parallel build. -->
     <dependency>
-      <groupId>tallygate</groupId><artifactId>tallygate-gateway</artifactId><version>${project.version}</version><type>pom</type><scope>test</scope>
+      <groupId>tallygate</groupId><artifactId>tallygate-gateway</artifactId><version>${project.version}</version><type>pom</type>
+      <scope>test</scope>
       <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
     </dependency>
   </dependencies>

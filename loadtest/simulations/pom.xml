@@ -3,7 +3,9 @@
          xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
          xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
   <modelVersion>4.0.0</modelVersion>
-  <parent><groupId>tallygate</groupId><artifactId>tallygate</artifactId><version>0.7.0</version><relativePath>../../pom.xml</relativePath></parent>
+  <parent>
+    <groupId>tallygate</groupId><artifactId>tallygate</artifactId><version>0.7.0</version><relativePath>../../pom.xml</relativePath>
+  </parent>
   <artifactId>tallygate-simulations</artifactId>
   <name>Tallygate simulations</name>
   <description>Gatling simulations of providers against a whole gateway. Tests only: nothing of this is ever distributed.</description>
@@ -23,7 +25,10 @@
     <dependency><groupId>tallygate</groupId><artifactId>tallygate-signature</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.awaitility</groupId><artifactId>awaitility</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.bouncycastle</groupId><artifactId>bcpkix-jdk18on</artifactId><scope>test</scope></dependency>
-    <dependency><groupId>io.gatling.highcharts</groupId><artifactId>gatling-charts-highcharts</artifactId><version>${gatling-charts.version}</version><scope>test</scope></dependency>
+    <dependency>
+      <groupId>io.gatling.highcharts</groupId><artifactId>gatling-charts-highcharts</artifactId><version>${gatling-charts.version}</version>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 
   <build>
@@ -48,7 +53,8 @@
       <dependencies>
         <!-- Only orders the parallel build. -->
         <dependency>
-          <groupId>tallygate</groupId><artifactId>tallygate-gateway</artifactId><version>${project.version}</version><type>pom</type><scope>test</scope>
+          <groupId>tallygate</groupId><artifactId>tallygate-gateway</artifactId><version>${project.version}</version><type>pom</type>
+          <scope>test</scope>
           <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
         </dependency>
       </dependencies>
@@ -71,7 +77,8 @@
                     <jvmArg>-Dload.home=${load.home}</jvmArg>
                     <jvmArg>-Dload.folder=${project.build.directory}</jvmArg>
                     <jvmArg>-Dfile.encoding=UTF-8</jvmArg>
-                    <!-- Gatling's update check has no switch. An invalid proxy port ends it before it connects; simulations ignore this proxy. -->
+                    <!-- Gatling's update check has no switch. An invalid proxy port ends it before it connects;
+                         simulations ignore this proxy. -->
                     <jvmArg>-Dhttps.proxyHost=localhost</jvmArg>
                     <jvmArg>-Dhttps.proxyPort=65536</jvmArg>
                   </jvmArgs>
