@@ -51,7 +51,7 @@
     <lint.plugin.test>${lint.common} -Xep:NullAway:OFF -Xep:AnnotateFormatMethod:OFF -Xep:ReferenceEquality:OFF</lint.plugin.test>
     <argLine/>
     <!-- Test tiers, as JUnit tag expressions: see CONTRIBUTING.md. -->
-    <tests.selected>!ci &amp; !full</tests.selected>
+    <tests.selected>!slow &amp; !ci &amp; !full</tests.selected>
     <packaged.selected>smoke</packaged.selected>
     <mysql.phase>none</mysql.phase>
     <mutation.phase>none</mutation.phase>
@@ -675,6 +675,13 @@
       <id>inherited-preload</id>
       <activation><property><name>env.LD_PRELOAD</name></property></activation>
       <properties><test.preload>${env.LD_PRELOAD}</test.preload></properties>
+    </profile>
+    <!-- The default tier with its slow tests. -->
+    <profile>
+      <id>slow</id>
+      <properties>
+        <tests.selected>!ci &amp; !full</tests.selected>
+      </properties>
     </profile>
     <!-- Each tier runs only its own tests. -->
     <profile>

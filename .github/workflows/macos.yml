@@ -22,4 +22,4 @@ jobs:
       - uses: actions/setup-java@v5
         with: { distribution: temurin, java-version: 25, cache: maven }
       - run: brew install mariadb
-      - run: mvn -B -ntp verify
+      - run: mvn -B -ntp verify -Pslow
