@@ -29,7 +29,8 @@
     </dependency>
     <dependency><groupId>tallygate</groupId><artifactId>tallygate-config</artifactId></dependency>
     <dependency><groupId>tallygate</groupId><artifactId>tallygate-signature</artifactId></dependency>
-    <dependency><groupId>tallygate</groupId><artifactId>tallygate-guard</artifactId><scope>runtime</scope></dependency>
+    <dependency><groupId>tallygate</groupId><artifactId>tallygate-guard</artifactId></dependency>
+    <dependency><groupId>tallygate</groupId><artifactId>tallygate-receiver</artifactId><version>${project.version}</version></dependency>
     <dependency><groupId>tallygate</groupId><artifactId>tallygate-callback-handlers</artifactId></dependency>
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-core</artifactId></dependency>
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-annotations</artifactId></dependency>

@@ -19,7 +19,7 @@
 @if(!attempts.isEmpty())
 <section class="card" id="attempts" aria-labelledby="responses"><header><h2 id="responses">${context.text("order.responses")}</h2><span>${context.text("order.responses-hint")}</span></header>
 @for(var attempt : attempts)
-<details class="note" open="${attempt.equals(attempts.getFirst())}"><summary>${context.text("order.attempt", attempt.attempt())} · <strong>${attempt.status().map(status -> "HTTP " + status).orElse(context.text("order.no-response"))}</strong> · ${context.number(attempt.durationMillis())} ms · <code>${context.truncate(attempt.url(), 300)}</code></summary>
+<details class="note" open="${attempt.equals(attempts.getFirst())}"><summary>${context.text("order.attempt", attempt.attempt())} · <strong>${attempt.status().map(status -> "HTTP " + status).orElse(context.text(attempt.body().isEmpty() ? "order.no-response" : "order.exception"))}</strong> · ${context.number(attempt.durationMillis())} ms · <code>${context.truncate(attempt.url(), 300)}</code></summary>
 @if(!attempt.body().isEmpty())<pre class="code" tabindex="0" role="group" aria-label="${context.text("order.attempt", attempt.attempt())}"><bdi>${context.truncate(attempt.body().replace("\r\n", "\n"), 8192)}</bdi></pre>@endif
 @if(attempt.truncated())<p>${context.text("order.truncated")}</p>@endif
 </details>

@@ -13,6 +13,7 @@ public sealed interface HandlerConfig
         permits AmqpHandlerConfig,
                 HttpHandlerConfig,
                 KafkaHandlerConfig,
+                LocalHandlerConfig,
                 LogHandlerConfig,
                 RedisHandlerConfig,
                 SagaHandlerConfig {
@@ -27,6 +28,7 @@ public sealed interface HandlerConfig
                 new Kind("amqp", AmqpHandlerConfig.GROUP, AmqpHandlerConfig::from),
                 new Kind("http", HttpHandlerConfig.GROUP, HttpHandlerConfig::from),
                 new Kind("kafka", KafkaHandlerConfig.GROUP, KafkaHandlerConfig::from),
+                new Kind("local", LocalHandlerConfig.GROUP, LocalHandlerConfig::from),
                 new Kind("log", LogHandlerConfig.GROUP, LogHandlerConfig::from),
                 new Kind("redis", RedisHandlerConfig.GROUP, RedisHandlerConfig::from),
                 new Kind("saga", SagaHandlerConfig.GROUP, SagaHandlerConfig::from));

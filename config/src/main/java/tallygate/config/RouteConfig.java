@@ -137,7 +137,7 @@ public record RouteConfig(
                 written.map(one -> one instanceof HttpHandlerConfig http ? http.within(runMax) : one);
         // A shop's plugin has few workers, and cannot ask for an event to be sent later.
         boolean isPlugin = handler.filter(one -> sendsOriginal(one)).isPresent();
-        int concurrency = isPlugin ? section.value(CONCURRENCY, "4") : section.value(CONCURRENCY);
+        int concurrency = isPlugin ? section.value(CONCURRENCY, "4") : concurrency(section, handler);
         int rate = section.optional(RATE).orElse(0);
         int waiting = section.value(WAITING);
         Effects effects = section.value(EFFECTS);
@@ -177,5 +177,19 @@ public record RouteConfig(
         Duration longest =
                 handler.map(HandlerConfig::longestCall).orElse(Duration.ZERO).plusSeconds(10);
         return longest.compareTo(DEFAULT_RUN_MAX) > 0 ? longest : DEFAULT_RUN_MAX;
+    }
+
+    /** Each call of a local handler holds one connection, so further calls would only spend their timeout waiting. */
+    private static int concurrency(Section section, Optional<HandlerConfig> handler) {
+        if (!(handler.orElse(null) instanceof LocalHandlerConfig local)
+                || local.database().isEmpty()) {
+            return section.value(CONCURRENCY);
+        }
+        int connections = local.database().get().poolSize();
+        int wanted = section.value(CONCURRENCY, Integer.toString(connections));
+        if (wanted > connections) {
+            section.warning("concurrency", "is limited to " + connections + " by handler.database.pool-size");
+        }
+        return Math.min(wanted, connections);
     }
 }

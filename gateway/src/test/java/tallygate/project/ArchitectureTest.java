@@ -67,6 +67,7 @@ class ArchitectureTest {
                             "identity",
                             "ingest",
                             "ledger",
+                            "local",
                             "mysql",
                             "node",
                             "operations",
@@ -108,6 +109,7 @@ class ArchitectureTest {
             Map.entry("operations", Set.of("audit", "discrepancy", "identity", "task")),
             Map.entry("order", Set.of("ledger", "payment", "task")),
             Map.entry("ledger", Set.of()),
+            Map.entry("local", Set.of("alert", "privacy", "runtime")),
             Map.entry("payment", Set.of("alert", "audit", "discrepancy", "ledger", "provider", "runtime", "task")),
             Map.entry("privacy", Set.of()),
             Map.entry("reconcile", Set.of("alert", "audit", "discrepancy", "ledger", "payment", "task")),
@@ -222,6 +224,9 @@ class ArchitectureTest {
             .that()
             .resideOutsideOfPackages(
                     "tallygate.gateway.mysql..",
+                    // These work on the user's database.
+                    "tallygate.gateway.local..",
+                    "tallygate.callback.receiver..",
                     "tallygate.callback.guard..",
                     "tallygate.callback.participant..",
                     "tallygate.loadtest..")
@@ -337,9 +342,10 @@ class ArchitectureTest {
 
     private static DescribedPredicate<JavaClass> outsideOfTheEdges() {
         return DescribedPredicate.describe(
-                "outside of Main, the wiring, commands and the load driver",
+                "outside of Main, the wiring, commands, the receiver library and the load driver",
                 c -> !c.getPackageName().startsWith("tallygate.gateway.bootstrap")
                         && !c.getPackageName().startsWith("tallygate.gateway.cli")
+                        && !c.getPackageName().equals("tallygate.callback.receiver")
                         && !c.getPackageName().startsWith("tallygate.loadtest"));
     }
 }

@@ -16,6 +16,7 @@ import tallygate.config.EndpointConfig;
 import tallygate.config.GatewayConfig;
 import tallygate.config.HttpHandlerConfig;
 import tallygate.config.Loading;
+import tallygate.config.LocalHandlerConfig;
 import tallygate.config.OidcConfig;
 import tallygate.config.RouteConfig;
 import tallygate.gateway.admin.Management;
@@ -413,9 +414,11 @@ public final class AdminModule {
 
     private static ConfigSummary.RouteFact summarize(RouteConfig route) {
         String handler = route.handler().getClass().getSimpleName().replace("HandlerConfig", "");
-        String receiver = route.handler() instanceof HttpHandlerConfig http
-                ? HttpTarget.of(http.url()).shown()
-                : "";
+        String receiver = switch (route.handler()) {
+            case HttpHandlerConfig http -> HttpTarget.of(http.url()).shown();
+            case LocalHandlerConfig local -> local.className();
+            default -> "";
+        };
         return new ConfigSummary.RouteFact(route.name(), handler, receiver, route.concurrency());
     }
 

@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import tallygate.callback.Outcome;
+import tallygate.callback.handler.Handler;
 import tallygate.callback.handler.HandlerTools;
 import tallygate.callback.handler.LateResults;
 import tallygate.callback.handler.ResultTokens;
@@ -23,8 +24,11 @@ import tallygate.callback.handler.ToldResults;
 import tallygate.callback.provider.Binding;
 import tallygate.config.GatewayConfig;
 import tallygate.config.Loading;
+import tallygate.config.LocalHandlerConfig;
 import tallygate.config.ReloadPlan;
 import tallygate.config.Reloading;
+import tallygate.config.RouteConfig;
+import tallygate.config.SagaHandlerConfig;
 import tallygate.gateway.admin.Health;
 import tallygate.gateway.admin.Management;
 import tallygate.gateway.admin.Management.Reload;
@@ -47,6 +51,8 @@ import tallygate.gateway.http.HttpListener;
 import tallygate.gateway.ingest.CallbackIntake;
 import tallygate.gateway.ingest.keys.KeyExpiryMonitor;
 import tallygate.gateway.ingest.keys.KeyService;
+import tallygate.gateway.local.HandlerChecks;
+import tallygate.gateway.local.LocalHandlers;
 import tallygate.gateway.mysql.MySqlStores;
 import tallygate.gateway.node.ClockGuard;
 import tallygate.gateway.node.NodeLease;
@@ -82,6 +88,7 @@ public final class Gateway {
     private final CertificateModule certificates;
     private final HandlerTools tools;
     private final SagaModule sagas;
+    private final LocalHandlers localHandlers;
 
     private final ConfiguredBookingContext bookingContext =
             ConfiguredBookingContext.of(this::currentConfig, this::bindings);
@@ -108,6 +115,8 @@ public final class Gateway {
         GatewayGauges.register(tokens, "task", runtime.meters());
         this.tools = runtime.tools(this::applyLateResult, tokens, config.tracing());
         this.sagas = new SagaModule(stores, runtime);
+        this.localHandlers = new LocalHandlers(
+                runtime, database -> DatabaseSource.withEmbeddedSchema(database, config, stores.settings()));
         this.clock =
                 new ClockGuard(config.work().clockSkewMax(), this::setSuspended, runtime.alerts(), this::serverChanged);
         this.node = new NodeMembership(
@@ -286,6 +295,12 @@ public final class Gateway {
         if (!fileProblems.isEmpty()) {
             return rejectReload(fileProblems);
         }
+        var handlerProblems = HandlerChecks.ofChanged(
+                        valid.config(), loaded.config().routes())
+                .problems();
+        if (!handlerProblems.isEmpty()) {
+            return rejectReload(handlerProblems);
+        }
         Reloading reloading = loaded.reload(valid);
         if (reloading instanceof Reloading.Ready ready) {
             // First, because the next check needs the database, which may already refuse the old password.
@@ -322,6 +337,9 @@ public final class Gateway {
         List<String> changes = new ArrayList<>();
         plan.live().forEach(change -> changes.add("now: " + change));
         plan.restart().forEach(change -> changes.add("after a restart: " + change));
+        HandlerChecks.routesWithReplacedJar(running.config())
+                .forEach(route ->
+                        changes.add("after a restart: routes." + route + ".handler.class: its jar has changed"));
         log.info("changes={} configuration reloaded", changes.size());
         return new Reload.Applied(changes);
     }
@@ -338,7 +356,7 @@ public final class Gateway {
         return confirmations.addRoutes(
                 PaymentModule.prepared(
                         ForwardingFactory.wrap(
-                                WorkRouteFactory.of(config.routes(), tools, sagas::handler),
+                                WorkRouteFactory.of(config.routes(), tools, this::inProcessHandler),
                                 config,
                                 intake::endpoint,
                                 stores,
@@ -350,6 +368,14 @@ public final class Gateway {
                         runtime),
                 config.endpoints(),
                 bound.providers());
+    }
+
+    private Optional<Handler> inProcessHandler(RouteConfig route) {
+        return switch (route.handler()) {
+            case SagaHandlerConfig(String saga) -> Optional.of(sagas.handler(saga));
+            case LocalHandlerConfig local -> Optional.of(localHandlers.handler(route, local));
+            default -> Optional.empty();
+        };
     }
 
     private static Reload rejectReload(List<?> found) {
@@ -389,7 +415,10 @@ public final class Gateway {
     /** The commits, deliveries and sagas in progress. Work that waits for its time or for a background job does not count. */
     public int activeWork() {
         Worker current = worker;
-        return intake.activeCommits() + (current == null ? 0 : current.activeTasks()) + sagas.slotsInUse();
+        return intake.activeCommits()
+                + (current == null ? 0 : current.activeTasks())
+                + sagas.slotsInUse()
+                + localHandlers.opening();
     }
 
     public CallbackIntake intake() {
@@ -434,6 +463,7 @@ public final class Gateway {
             log.info("leases={} left after the drain; they will expire", current.drain(workerBudget.remaining()));
         }
         sagas.drain(workerBudget.remaining());
+        localHandlers.awaitClosed();
         node.close();
         alerts.close();
         stores.close();

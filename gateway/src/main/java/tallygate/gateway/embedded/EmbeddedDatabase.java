@@ -12,12 +12,16 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.random.RandomGenerator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import tallygate.callback.guard.EffectGuard;
 
 /**
  * A private MariaDB server as this process's child: unpacked, installed, started, restarted when it dies, and stopped with
  * this process. Its data stays in the data directory, wherever that lies.
  */
 public final class EmbeddedDatabase implements AutoCloseable {
+    /** For the tables of local handlers, apart from the gateway's own. */
+    public static final String HANDLER_SCHEMA = "tallygate_shop";
+
     private static final Logger log = LoggerFactory.getLogger(EmbeddedDatabase.class);
     private static final String DATABASE = "tallygate";
     private static final int READY_SECONDS_MAX = 120;
@@ -179,6 +183,10 @@ public final class EmbeddedDatabase implements AutoCloseable {
     private static void writeSecrets(EmbeddedSettings settings, ServerAddress address) {
         List<String> statements = new ArrayList<>(List.of(
                 "CREATE DATABASE IF NOT EXISTS %s CHARACTER SET utf8mb4 COLLATE utf8mb4_bin;".formatted(DATABASE),
+                "CREATE DATABASE IF NOT EXISTS %s CHARACTER SET utf8mb4 COLLATE utf8mb4_bin;".formatted(HANDLER_SCHEMA),
+                EffectGuard.TABLE
+                                .replace("applied_effect", HANDLER_SCHEMA + ".applied_effect")
+                                .replace('\n', ' ') + ";",
                 "CREATE USER IF NOT EXISTS %s@'127.0.0.1';".formatted(address.user()),
                 "ALTER USER %s@'127.0.0.1' IDENTIFIED BY '%s';".formatted(address.user(), address.password()),
                 "GRANT ALL ON `tallygate%%`.* TO %s@'127.0.0.1';".formatted(address.user())));

@@ -174,6 +174,10 @@ public final class MySqlStores implements AutoCloseable {
         connector.usePassword(configured, reread);
     }
 
+    public DatabaseSettings settings() {
+        return settings;
+    }
+
     public PayloadVault vault() {
         return new MySqlPayloadVault(pool, keys, cipher);
     }

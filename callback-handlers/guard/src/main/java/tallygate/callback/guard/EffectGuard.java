@@ -6,6 +6,7 @@ import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Savepoint;
+import java.util.Collections;
 import javax.sql.DataSource;
 
 /**
@@ -92,20 +93,15 @@ public final class EffectGuard {
      * @throws IllegalStateException if autocommit is on
      */
     public Once inside(Connection connection, String key, Effect effect) throws SQLException {
-        byte[] bytes = key.getBytes(StandardCharsets.UTF_8);
-        if (bytes.length == 0 || bytes.length > KEY_BYTES_MAX) {
-            throw new IllegalArgumentException("the key must have 1..128 bytes, got " + bytes.length);
-        }
-        if (connection.getAutoCommit()) {
-            throw new IllegalStateException("key and effect need one transaction; turn autocommit off");
-        }
+        byte[] bytes = checkedBytes(key);
+        requireTransaction(connection);
         Savepoint before = connection.setSavepoint();
         try (PreparedStatement statement =
                 connection.prepareStatement("INSERT INTO " + table + " (idempotency_key) VALUES (?)")) {
             statement.setBytes(1, bytes);
             statement.executeUpdate();
         } catch (SQLException e) {
-            if (e.getErrorCode() == MYSQL_DUPLICATE || UNIQUE_VIOLATION.equals(e.getSQLState())) {
+            if (isDuplicate(e)) {
                 // PostgreSQL refuses every further statement until then.
                 connection.rollback(before);
                 return Once.BEFORE;
@@ -119,6 +115,49 @@ public final class EffectGuard {
             throw e;
         }
         return Once.APPLIED;
+    }
+
+    /**
+     * Stores the keys in one statement, as the first write of a transaction.
+     *
+     * @return false if one of them is stored already; the whole transaction is then rolled back
+     * @throws IllegalStateException if autocommit is on
+     */
+    public boolean beginWith(Connection connection, String... keys) throws SQLException {
+        requireTransaction(connection);
+        String rows = String.join(", ", Collections.nCopies(keys.length, "(?)"));
+        try (PreparedStatement statement =
+                connection.prepareStatement("INSERT INTO " + table + " (idempotency_key) VALUES " + rows)) {
+            for (int i = 0; i < keys.length; i++) {
+                statement.setBytes(i + 1, checkedBytes(keys[i]));
+            }
+            statement.executeUpdate();
+            return true;
+        } catch (SQLException e) {
+            if (!isDuplicate(e)) {
+                throw e;
+            }
+            connection.rollback();
+            return false;
+        }
+    }
+
+    private static byte[] checkedBytes(String key) {
+        byte[] bytes = key.getBytes(StandardCharsets.UTF_8);
+        if (bytes.length == 0 || bytes.length > KEY_BYTES_MAX) {
+            throw new IllegalArgumentException("the key must have 1..128 bytes, got " + bytes.length);
+        }
+        return bytes;
+    }
+
+    private static void requireTransaction(Connection connection) throws SQLException {
+        if (connection.getAutoCommit()) {
+            throw new IllegalStateException("key and effect need one transaction; turn autocommit off");
+        }
+    }
+
+    private static boolean isDuplicate(SQLException e) {
+        return e.getErrorCode() == MYSQL_DUPLICATE || UNIQUE_VIOLATION.equals(e.getSQLState());
     }
 
     /** Whether the key is stored. */

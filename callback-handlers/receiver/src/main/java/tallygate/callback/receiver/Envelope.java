@@ -66,6 +66,11 @@ public final class Envelope {
         return json.at("/effect/deltaMinor").asLong();
     }
 
+    /** Whether it moves money but names no order. Such a delivery waits, and comes again with its order. */
+    public boolean lacksOrder() {
+        return deltaMinor() != 0 && bizId().isEmpty();
+    }
+
     public String currency() {
         return json.has("effect") ? text("/effect/currency") : text("/currency");
     }

@@ -93,7 +93,7 @@ public final class Receiver {
      * @return the HTTP status to respond with once the transaction has committed
      */
     public int handle(Connection transaction, Envelope event, Booking booking) throws SQLException {
-        if (event.deltaMinor() != 0 && event.bizId().isEmpty()) {
+        if (event.lacksOrder()) {
             return TOO_EARLY;
         }
         if (transaction.getAutoCommit()) {

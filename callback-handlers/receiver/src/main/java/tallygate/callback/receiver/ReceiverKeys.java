@@ -1,6 +1,5 @@
 package tallygate.callback.receiver;
 
-import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
@@ -16,12 +15,24 @@ import tallygate.callback.guard.Once;
  * <p>Version 0.4.0 stores the bare key, which counts for every receiver. The first receiver to book a key stores it bare too, so that an
  * instance still on 0.4.0 does not book it again, and adds a marker which tells the other receivers that this bare key does not count.
  */
-final class ReceiverKeys {
+public final class ReceiverKeys {
     private final EffectGuard guard = EffectGuard.on("applied_effect");
     private final String name;
 
-    ReceiverKeys(String name) {
+    public ReceiverKeys(String name) {
         this.name = name;
+    }
+
+    /**
+     * Stores the key as the first write of a transaction. A new key takes one statement, since no earlier write needs a
+     * savepoint: on a conflict, the whole transaction is rolled back and begun again.
+     *
+     * @param transaction with autocommit off, and nothing written yet
+     * @return false if the key was booked before
+     */
+    public boolean begin(Connection transaction, String key) throws SQLException {
+        return guard.beginWith(transaction, digest("booked", name, key), digest("marker", "", key), key)
+                || claim(transaction, key);
     }
 
     /** @return false if the key was booked before */
@@ -42,7 +53,7 @@ final class ReceiverKeys {
         insert(transaction, digest("skipped", name, key));
     }
 
-    boolean isBooked(Connection connection, String key) throws SQLException {
+    public boolean isBooked(Connection connection, String key) throws SQLException {
         return guard.isApplied(connection, digest("booked", name, key))
                 || (guard.isApplied(connection, key) && !guard.isApplied(connection, digest("marker", "", key)));
     }
@@ -59,7 +70,11 @@ final class ReceiverKeys {
         try {
             byte[] hash =
                     MessageDigest.getInstance("SHA-256").digest((name + "\n" + key).getBytes(StandardCharsets.UTF_8));
-            return String.format("%s:%064x", kind, new BigInteger(1, hash));
+            StringBuilder row = new StringBuilder(kind).append(':');
+            for (byte b : hash) {
+                row.append(Character.forDigit((b >> 4) & 15, 16)).append(Character.forDigit(b & 15, 16));
+            }
+            return row.toString();
         } catch (NoSuchAlgorithmException e) {
             throw new IllegalStateException("this Java runtime lacks SHA-256", e);
         }

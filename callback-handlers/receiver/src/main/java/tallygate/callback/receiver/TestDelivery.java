@@ -2,6 +2,7 @@ package tallygate.callback.receiver;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.nio.charset.StandardCharsets;
+import java.sql.Connection;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
@@ -9,7 +10,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 
-/** A delivery for your tests, as Tallygate would send it. Post its {@link #body} with its {@link #headers}. */
+/**
+ * A delivery for your tests, as Tallygate would send it. Post its {@link #body} with its {@link #headers} to a receiver,
+ * or {@linkplain #deliverTo deliver it} to a {@link CallbackHandler}.
+ */
 public final class TestDelivery {
     private final ObjectNode envelope;
 
@@ -19,6 +23,15 @@ public final class TestDelivery {
 
     public static TestDelivery payment(String order, long amountMinor, String currency) {
         return of("paid", order, amountMinor, currency, newId());
+    }
+
+    /** A task that your shop has submitted through the API. It moves no money. */
+    public static TestDelivery task(String eventType, String order, String payloadJson) {
+        ObjectNode task = of("event", order, 0, "", "").envelope;
+        task.remove("effect");
+        task.put("bizType", "").put("eventType", eventType).put("effectKey", "").putNull("amountMinor");
+        task.set("payload", Envelope.read(payloadJson.getBytes(StandardCharsets.UTF_8)));
+        return new TestDelivery(task);
     }
 
     /** A refund of this payment. It may be delivered before the payment. */
@@ -90,6 +103,34 @@ public final class TestDelivery {
 
     public byte[] body() {
         return envelope.toString().getBytes(StandardCharsets.UTF_8);
+    }
+
+    public Envelope envelope() {
+        return Envelope.parse(body());
+    }
+
+    /**
+     * Calls the handler as a route with a {@code database} does: stores the key, skips a duplicate, and commits only
+     * after {@code true}. The context's connection needs the table {@code applied_effect}, and autocommit off. What the
+     * test has written on it so far is committed first.
+     *
+     * @return false if the order does not exist yet
+     */
+    public boolean deliverTo(CallbackHandler handler, HandlerContext context) throws Exception {
+        Envelope event = envelope();
+        Connection transaction = context.transaction();
+        ReceiverKeys keys = new ReceiverKeys(handler.getClass().getName());
+        transaction.commit();
+        try {
+            if (event.lacksOrder()
+                    || (keys.begin(transaction, event.idempotencyKey()) && !handler.handle(event, context))) {
+                return false;
+            }
+            transaction.commit();
+            return true;
+        } finally {
+            transaction.rollback();
+        }
     }
 
     /** Signed now. */

@@ -22,6 +22,7 @@ import tallygate.callback.outbound.ClientOptions;
 import tallygate.config.GatewayConfig;
 import tallygate.config.HttpClientConfig;
 import tallygate.config.HttpHandlerConfig;
+import tallygate.config.LocalHandlerConfig;
 import tallygate.config.OutboundConfig;
 import tallygate.config.SagaHandlerConfig;
 import tallygate.config.source.Origin;
@@ -39,7 +40,7 @@ public final class ClientOptionsLoader {
         Map<String, Runnable> checks = new LinkedHashMap<>();
         checks.put("outbound", () -> load(config.outbound()));
         config.routes().forEach((name, route) -> {
-            if (!(route.handler() instanceof SagaHandlerConfig)) {
+            if (!(route.handler() instanceof SagaHandlerConfig || route.handler() instanceof LocalHandlerConfig)) {
                 checks.put("routes." + name + ".handler", () -> HandlerFactory.of(route.handler()));
             }
             if (route.handler() instanceof HttpHandlerConfig http) {

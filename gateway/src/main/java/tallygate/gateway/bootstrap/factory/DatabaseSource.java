@@ -7,6 +7,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import tallygate.config.DatabaseConfig;
 import tallygate.config.GatewayConfig;
+import tallygate.config.HandlerDatabaseConfig;
 import tallygate.config.Loading;
 import tallygate.config.value.Secret;
 import tallygate.gateway.embedded.DataDirLock;
@@ -59,6 +60,20 @@ public final class DatabaseSource implements AutoCloseable {
                         external.password().reveal()));
             case DatabaseConfig.Location.Embedded _ -> Optional.empty();
         };
+    }
+
+    /** Points a local handler at its schema on the embedded server, if the gateway runs on that server. */
+    public static HandlerDatabaseConfig withEmbeddedSchema(
+            HandlerDatabaseConfig handler, GatewayConfig config, DatabaseSettings own) {
+        if (!config.database().isEmbedded()) {
+            return handler;
+        }
+        String url = own.url().replaceFirst("(//[^/]+/)[^?]*", "$1" + EmbeddedDatabase.HANDLER_SCHEMA);
+        return new HandlerDatabaseConfig(
+                Optional.of(new Secret(url)),
+                Optional.of(own.username()),
+                Optional.of(new Secret(own.password())),
+                handler.poolSize());
     }
 
     /** Has new connections use this configuration's password, and read its file again when the server refuses it. */

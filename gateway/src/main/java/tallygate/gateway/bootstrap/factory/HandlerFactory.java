@@ -25,6 +25,7 @@ import tallygate.config.DoneWhenConfig;
 import tallygate.config.HandlerConfig;
 import tallygate.config.HttpHandlerConfig;
 import tallygate.config.KafkaHandlerConfig;
+import tallygate.config.LocalHandlerConfig;
 import tallygate.config.LogHandlerConfig;
 import tallygate.config.RedisHandlerConfig;
 import tallygate.config.SagaHandlerConfig;
@@ -44,6 +45,9 @@ public final class HandlerFactory {
             case AmqpHandlerConfig amqp -> amqp(amqp);
             case HttpHandlerConfig http -> http(http);
             case KafkaHandlerConfig kafka -> kafka(kafka);
+            case LocalHandlerConfig local ->
+                throw new IllegalArgumentException(
+                        "the handler " + local.className() + " must be built by LocalHandlers");
             case LogHandlerConfig _ -> new LogConfig();
             case SagaHandlerConfig saga ->
                 throw new IllegalArgumentException(

@@ -14,12 +14,13 @@ import tallygate.callback.handler.HttpProbe;
 import tallygate.config.Backoff;
 import tallygate.config.CareConfig;
 import tallygate.config.EarlyConfig;
+import tallygate.config.LocalHandlerConfig;
 import tallygate.config.OrderConfig;
 import tallygate.config.ProbeConfig;
 import tallygate.config.RetryConfig;
 import tallygate.config.RouteConfig;
-import tallygate.config.SagaHandlerConfig;
 import tallygate.config.value.Secret;
+import tallygate.gateway.local.LocalHandlers;
 import tallygate.gateway.task.LastOutcome;
 import tallygate.gateway.task.Ordering;
 import tallygate.gateway.worker.policy.ProbeRule;
@@ -36,10 +37,12 @@ public final class WorkRouteFactory {
 
     private WorkRouteFactory() {}
 
-    /** @param sagas makes the handler that starts a saga of that name */
+    /** @param inProcess makes the handler of a route that runs a saga or the user's own code */
     public static List<WorkRoute> of(
-            Map<String, RouteConfig> routes, HandlerTools tools, Function<String, Handler> sagas) {
-        return routes.values().stream().map(route -> route(route, tools, sagas)).toList();
+            Map<String, RouteConfig> routes, HandlerTools tools, Function<RouteConfig, Optional<Handler>> inProcess) {
+        return routes.values().stream()
+                .map(route -> route(route, tools, inProcess))
+                .toList();
     }
 
     public static WorkConfig.Tuning tuning(tallygate.config.WorkConfig work) {
@@ -52,10 +55,10 @@ public final class WorkRouteFactory {
                 work.concurrency());
     }
 
-    private static WorkRoute route(RouteConfig route, HandlerTools tools, Function<String, Handler> sagas) {
-        Handler handler = route.handler() instanceof SagaHandlerConfig(String saga)
-                ? sagas.apply(saga)
-                : Handlers.of(HandlerFactory.of(route.handler()), tools);
+    private static WorkRoute route(
+            RouteConfig route, HandlerTools tools, Function<RouteConfig, Optional<Handler>> inProcess) {
+        Handler handler =
+                inProcess.apply(route).orElseGet(() -> Handlers.of(HandlerFactory.of(route.handler()), tools));
         Duration scan = scan(route);
         Map<String, RetryPolicy> byBizType = new HashMap<>();
         route.bizTypes()
@@ -80,9 +83,10 @@ public final class WorkRouteFactory {
                 rules(route.care(), tools).scannedEvery(scan));
     }
 
-    /** The configured version, or else a digest of the handler's settings without the values of secrets. */
+    /** The configured version, or else a digest of the handler's settings without its credentials, and of local code. */
     private static String version(RouteConfig route) {
-        return route.care().version().orElseGet(() -> digest(route.handler().toString()));
+        String code = route.handler() instanceof LocalHandlerConfig local ? LocalHandlers.codeVersion(local) : "";
+        return route.care().version().orElseGet(() -> digest(route.handler() + code));
     }
 
     private static String digest(String text) {

@@ -7,6 +7,7 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import tallygate.config.GatewayConfig;
 import tallygate.config.HttpHandlerConfig;
+import tallygate.config.LocalHandlerConfig;
 import tallygate.config.RouteConfig;
 import tallygate.gateway.audit.AuditAnchorWriter;
 import tallygate.gateway.audit.AuditChainStore;
@@ -81,7 +82,7 @@ public final class MaintenanceJobs implements AutoCloseable {
         jobs.schedule(
                 "outage-follow-up",
                 OutageFollowUp.INTERVAL,
-                new OutageFollowUp(stores.backoff(), this::httpRoutes)::run);
+                new OutageFollowUp(stores.backoff(), this::synchronousRoutes)::run);
         var unselected = new UnselectedPaymentsJob(SelectionFactory.selection(config, stores), stores.discrepancies());
         jobs.schedule("unselected-payments", UnselectedPaymentsJob.INTERVAL, () -> {
             if (config.get().routes().values().stream()
@@ -102,9 +103,10 @@ public final class MaintenanceJobs implements AutoCloseable {
                         revocations.step(REVOCATION_BATCH) ? REVOCATION_INTERVAL.dividedBy(4) : REVOCATION_INTERVAL));
     }
 
-    private Set<String> httpRoutes() {
+    private Set<String> synchronousRoutes() {
         return config.get().routes().values().stream()
-                .filter(route -> route.handler() instanceof HttpHandlerConfig)
+                .filter(route ->
+                        route.handler() instanceof HttpHandlerConfig || route.handler() instanceof LocalHandlerConfig)
                 .map(RouteConfig::name)
                 .collect(Collectors.toSet());
     }

@@ -14,6 +14,7 @@ import tallygate.config.GatewayConfig;
 import tallygate.config.HandlerConfig;
 import tallygate.config.HttpHandlerConfig;
 import tallygate.config.KafkaHandlerConfig;
+import tallygate.config.LocalHandlerConfig;
 import tallygate.config.LogHandlerConfig;
 import tallygate.config.RedisHandlerConfig;
 import tallygate.config.SagaHandlerConfig;
@@ -157,7 +158,7 @@ final class CallbackChecks {
             case AmqpHandlerConfig amqp -> Optional.of(amqp.doneWhen());
             case RedisHandlerConfig redis -> Optional.of(redis.doneWhen());
             case KafkaHandlerConfig kafka -> Optional.of(kafka.doneWhen());
-            case HttpHandlerConfig _, LogHandlerConfig _, SagaHandlerConfig _ -> Optional.empty();
+            case HttpHandlerConfig _, LocalHandlerConfig _, LogHandlerConfig _, SagaHandlerConfig _ -> Optional.empty();
         };
     }
 

@@ -27,6 +27,7 @@ import tallygate.gateway.cli.support.BaseCommand;
 import tallygate.gateway.cli.support.ConfigFiles;
 import tallygate.gateway.cli.support.DatabaseReport;
 import tallygate.gateway.cli.support.Exit;
+import tallygate.gateway.local.HandlerChecks;
 import tallygate.gateway.mysql.MySqlStores;
 import tallygate.gateway.mysql.jdbc.DatabaseSettings;
 import tallygate.gateway.mysql.schema.Finding;
@@ -53,6 +54,7 @@ public final class CheckConfigCommand extends BaseCommand implements Callable<In
         PrintWriter out = out();
         List<Problem> problems = new ArrayList<>();
         List<Problem> warnings = new ArrayList<>();
+        boolean isHandlerDatabaseUnchecked = false;
         ProviderLoader own = ProviderLoader.beside(file);
         problems.addAll(own.problems());
         switch (GatewayConfig.load(file, ConfigFiles.environment(file))) {
@@ -60,6 +62,10 @@ public final class CheckConfigCommand extends BaseCommand implements Callable<In
                 warnings.addAll(loaded.warnings());
                 warnings.addAll(LocalSteps.warnings(loaded.config().sagas()));
                 problems.addAll(ClientOptionsLoader.problems(loaded.config()));
+                HandlerChecks handlers = HandlerChecks.of(loaded.config());
+                problems.addAll(handlers.problems());
+                warnings.addAll(handlers.unreachable());
+                isHandlerDatabaseUnchecked = !handlers.unreachable().isEmpty();
                 EndpointBindings bindings = EndpointBindings.of(loaded.config().endpoints(), own.providers());
                 warnings.addAll(RoutingWarnings.of(loaded.config(), bindings));
                 problems.addAll(bindings.allProblems());
@@ -76,6 +82,7 @@ public final class CheckConfigCommand extends BaseCommand implements Callable<In
                 && exit == Exit.OK
                 && GatewayConfig.load(file, ConfigFiles.environment(file)) instanceof Loading.Loaded loaded) {
             exit = connect(loaded.config(), out);
+            exit = exit == Exit.OK && isHandlerDatabaseUnchecked ? Exit.UNAVAILABLE : exit;
         }
         out.println(
                 switch (exit) {

@@ -123,9 +123,7 @@ public final class WarmUp {
 
     private Worker worker(GatewayConfig config, DiscardingStore store) {
         var tools = new HandlerTools(runtime.clock(), runtime.nanos(), runtime.random());
-        var routes = WorkRouteFactory.of(config.routes(), tools, saga -> {
-            throw new IllegalStateException("the warm-up has no saga " + saga);
-        });
+        var routes = WorkRouteFactory.of(config.routes(), tools, _ -> Optional.empty());
         return Worker.of(store, new WorkConfig(1, config.work().lease(), routes), runtime);
     }
 

@@ -1,0 +1,56 @@
+package tallygate.config;
+
+import java.net.URL;
+import java.util.Optional;
+import tallygate.config.key.Group;
+import tallygate.config.key.Key;
+import tallygate.config.key.Kinds;
+import tallygate.config.key.Section;
+import tallygate.config.key.Words;
+import tallygate.config.value.Secret;
+import tallygate.config.value.UnfitException;
+
+/**
+ * The user's database, in which a local handler's transactions run.
+ *
+ * @param url of any JDBC driver, whose parameters may hold secrets; empty for a schema on the embedded server
+ */
+public record HandlerDatabaseConfig(
+        Optional<Secret> url, Optional<String> username, Optional<Secret> password, int poolSize) {
+    private static final Key<Secret> URL = Key.optional(
+                    "handler-database.url",
+                    Kinds.secret(Kinds.text(
+                            HandlerDatabaseConfig::checkedUrl,
+                            Secret::toString,
+                            Words.of("handler-database.url.format"),
+                            "^.+$")))
+            .since("0.7.0");
+    private static final Key<String> USERNAME =
+            Key.optional("handler-database.username", Kinds.line(128)).since("0.7.0");
+    private static final Key<Secret> PASSWORD =
+            Key.optional("handler-database.password", Kinds.secretOrEmpty()).since("0.7.0");
+    private static final Key<Integer> POOL_SIZE =
+            Key.of("handler-database.pool-size", Kinds.integer(1, 500)).or("10").since("0.7.0");
+
+    static final Group GROUP = Group.of(
+                    "routes.NAME.handler.database", "handler-database.section", URL, USERNAME, PASSWORD, POOL_SIZE)
+            .hint("user", "write username");
+
+    private static Secret checkedUrl(String text) {
+        if (!text.matches("jdbc:[A-Za-z0-9-]+:\\S.*")) {
+            throw new UnfitException("is not a JDBC URL");
+        }
+        return new Secret(text);
+    }
+
+    static HandlerDatabaseConfig from(Section section) {
+        if (!section.isWritten("url") && (section.isWritten("username") || section.isWritten("password"))) {
+            section.problem("url", "is missing; it is required with username or password");
+        }
+        return new HandlerDatabaseConfig(
+                section.optional(URL),
+                section.optional(USERNAME),
+                section.optional(PASSWORD),
+                section.value(POOL_SIZE));
+    }
+}

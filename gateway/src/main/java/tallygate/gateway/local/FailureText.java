@@ -1,0 +1,98 @@
+package tallygate.gateway.local;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import tallygate.callback.FailedCall;
+import tallygate.config.LocalHandlerConfig;
+import tallygate.config.value.Secret;
+import tallygate.gateway.privacy.Masking;
+
+/**
+ * Describes what a local handler threw. An exception's message may quote a payload or a secret. So it appears only in
+ * the details, which are encrypted and masked like a receiver's response, and never in the logged summary.
+ */
+record FailureText(LocalHandlerConfig config) {
+    private static final int CAUSES_MAX = 4;
+    private static final int FRAMES_MAX = 5;
+    private static final int MESSAGE_CHARS_MAX = 500;
+    /** A setting this long is taken for a secret, whatever its name. */
+    private static final int SECRET_CHARS_MIN = 12;
+
+    private static final Pattern SECRET_NAME = Pattern.compile("(?i)auth|token|secret|key|passw");
+
+    /** The exception's class, and the user's line. */
+    String summary(Throwable failure) {
+        return failure.getClass().getName()
+                + causes(failure)
+                        .flatMap(cause -> ownFrame(cause).stream())
+                        .findFirst()
+                        .map(frame -> " at " + frame)
+                        .orElse("");
+    }
+
+    /** The message of a refusal or of a failed connection, fit for the log. */
+    String reason(Throwable failure) {
+        return message(failure).lines().findFirst().orElse("");
+    }
+
+    FailedCall details(Throwable failure, Duration took) {
+        String text = causes(failure).map(this::describe).collect(Collectors.joining("\nCaused by: "));
+        int length = Math.min(text.length(), FailedCall.BODY_BYTES_MAX);
+        return new FailedCall(
+                config.className(), 0, took.toMillis(), text.substring(0, length), length < text.length());
+    }
+
+    private String describe(Throwable failure) {
+        return failure.getClass().getName() + ": " + message(failure)
+                + Stream.concat(Stream.of(failure.getStackTrace()).limit(FRAMES_MAX), ownFrame(failure).stream())
+                        .distinct()
+                        .filter(frame -> !frame.getClassName().startsWith(FailureText.class.getPackageName()))
+                        .map(frame -> "\n  at " + frame)
+                        .collect(Collectors.joining());
+    }
+
+    private Optional<StackTraceElement> ownFrame(Throwable failure) {
+        return new HandlerClass(config.className()).ownFrame(failure.getStackTrace());
+    }
+
+    private static Stream<Throwable> causes(Throwable failure) {
+        List<Throwable> causes = new ArrayList<>();
+        for (Throwable cause = failure; cause != null && causes.size() < CAUSES_MAX; cause = cause.getCause()) {
+            causes.add(cause);
+        }
+        return causes.stream();
+    }
+
+    /** Masked before it is cut, since half a secret or card number would not be recognized. */
+    private String message(Throwable failure) {
+        String text = Objects.toString(failure.getMessage(), "");
+        for (String secret : secrets()) {
+            text = text.replace(secret, "•••");
+        }
+        text = Masking.text(text);
+        return text.length() > MESSAGE_CHARS_MAX ? text.substring(0, MESSAGE_CHARS_MAX) + "…" : text;
+    }
+
+    private List<String> secrets() {
+        Stream<Secret> settings = config.settings().entrySet().stream()
+                .filter(setting -> setting.getValue().reveal().length() >= SECRET_CHARS_MIN
+                        || SECRET_NAME.matcher(setting.getKey()).find())
+                .map(Map.Entry::getValue);
+        Stream<Secret> database =
+                config.database().stream().flatMap(one -> Stream.concat(one.url().stream(), one.password().stream()));
+        // A very short value would match ordinary text.
+        return Stream.concat(settings, database)
+                .map(Secret::reveal)
+                .filter(secret -> secret.length() > 4)
+                .sorted(Comparator.comparingInt(String::length).reversed())
+                .toList();
+    }
+}

@@ -1,0 +1,127 @@
+package tallygate.gateway.local;
+
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import tallygate.callback.guard.EffectGuard;
+import tallygate.config.GatewayConfig;
+import tallygate.config.HandlerDatabaseConfig;
+import tallygate.config.LocalHandlerConfig;
+import tallygate.config.RouteConfig;
+import tallygate.config.source.Origin;
+import tallygate.config.source.Problem;
+import tallygate.config.value.DurationText;
+
+/**
+ * What would keep local handlers from running. Checking runs none of the user's code.
+ *
+ * @param problems mistakes in the installation
+ * @param unreachable databases that could not be checked; deliveries wait for them
+ */
+public record HandlerChecks(List<Problem> problems, List<Problem> unreachable) {
+    private static final Duration CHECK_TIMEOUT = Duration.ofSeconds(5);
+
+    /** Checks the class, the driver, the login and the table of keys of every local handler. */
+    public static HandlerChecks of(GatewayConfig config) {
+        return ofChanged(config, Map.of());
+    }
+
+    /** Leaves out the handlers that already run like this, so that a broken one cannot block a reload of other settings. */
+    public static HandlerChecks ofChanged(GatewayConfig config, Map<String, RouteConfig> running) {
+        var found = new HandlerChecks(new ArrayList<>(), new ArrayList<>());
+        config.routes().forEach((name, route) -> {
+            RouteConfig before = running.get(name);
+            if (route.handler() instanceof LocalHandlerConfig local
+                    && (before == null || !before.handler().equals(local))) {
+                String path = "routes." + name + ".handler";
+                found.checkClass(path + ".class", local);
+                local.database()
+                        .filter(database ->
+                                database.url().isPresent() || !config.database().isEmbedded())
+                        .ifPresent(
+                                database -> found.checkDatabase(path + ".database", database, new FailureText(local)));
+            }
+        });
+        return found;
+    }
+
+    /** The routes whose jar on disk is no longer the one that runs. */
+    public static List<String> routesWithReplacedJar(GatewayConfig config) {
+        return config.routes().values().stream()
+                .filter(route -> route.handler() instanceof LocalHandlerConfig local
+                        && new HandlerClass(local.className()).isJarReplaced())
+                .map(RouteConfig::name)
+                .toList();
+    }
+
+    private void checkClass(String path, LocalHandlerConfig local) {
+        try {
+            new HandlerClass(local.className()).constructor();
+        } catch (HandlerSetupException e) {
+            problems.add(new Problem(path, Origin.NOWHERE, String.valueOf(e.getMessage())));
+        }
+    }
+
+    private void checkDatabase(String path, HandlerDatabaseConfig database, FailureText text) {
+        var check = new FutureTask<>(() -> {
+            checkTable(database);
+            return true;
+        });
+        Thread.startVirtualThread(check);
+        try {
+            check.get(CHECK_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
+        } catch (ExecutionException e) {
+            Throwable cause = Objects.requireNonNullElse(e.getCause(), e);
+            // Classes 28, 3D and 42: a wrong login, an unknown database, a missing privilege or column.
+            if (cause instanceof SQLException error
+                    && !String.valueOf(error.getSQLState()).matches("(28|3D|42).*")) {
+                unreachable.add(notChecked(path, text.reason(error)));
+            } else {
+                problems.add(new Problem(path, Origin.NOWHERE, text.reason(cause)));
+            }
+        } catch (TimeoutException _) {
+            unreachable.add(notChecked(path, "no response within " + DurationText.format(CHECK_TIMEOUT)));
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+        } finally {
+            check.cancel(true);
+        }
+    }
+
+    private static Problem notChecked(String path, String why) {
+        return new Problem(
+                path, Origin.NOWHERE, "cannot be reached, so its table applied_effect was not checked: " + why);
+    }
+
+    /** Stores one key twice and rolls back, which needs the table, the privileges, a unique index and transactions. */
+    private static void checkTable(HandlerDatabaseConfig database) throws SQLException {
+        EffectGuard guard = EffectGuard.on("applied_effect");
+        String key = "tallygate:check-config";
+        try (Connection connection = HandlerDatabase.connect(database)) {
+            connection.setAutoCommit(false);
+            boolean takesDuplicates = guard.beginWith(connection, key, key);
+            connection.rollback();
+            if (takesDuplicates) {
+                throw new HandlerSetupException(
+                        "applied_effect takes a key twice; make idempotency_key its primary key", null);
+            }
+            if (guard.isApplied(connection, key)) {
+                throw new HandlerSetupException(
+                        "applied_effect kept a row after a rollback; convert it and your own tables to InnoDB,"
+                                + " and delete the row " + key,
+                        null);
+            }
+        } catch (SQLException e) {
+            HandlerDatabase.rethrowIfTableIsMissing(e);
+            throw e;
+        }
+    }
+}

@@ -1,0 +1,244 @@
+package tallygate.gateway.local;
+
+import java.lang.reflect.InvocationTargetException;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.SQLTransientConnectionException;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.locks.ReentrantLock;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import tallygate.callback.Delivery;
+import tallygate.callback.Outcome;
+import tallygate.callback.handler.DeliveryPreview;
+import tallygate.callback.receiver.CallbackHandler;
+import tallygate.callback.receiver.DeliveryRefusedException;
+import tallygate.callback.receiver.Envelope;
+import tallygate.callback.receiver.HandlerContext;
+import tallygate.callback.receiver.ReceiverKeys;
+import tallygate.config.LocalHandlerConfig;
+
+/** The user's object with its database: opens and closes it, and turns each call into an outcome. */
+final class HandlerInstance {
+    private static final Logger log = LoggerFactory.getLogger(HandlerInstance.class);
+    /** The ledger reads "too early" as certainly not applied, as it does for status 425. */
+    private static final Outcome TOO_EARLY = new Outcome.Park("too early: the order does not exist yet", Duration.ZERO);
+
+    private static final Outcome DONE = new Outcome.Done("handled");
+
+    private final String route;
+    private final LocalHandlerConfig config;
+    private final Map<String, String> settings = new TreeMap<>();
+    private final ReceiverKeys keys;
+    private final FailureText text;
+    private final ReentrantLock opening = new ReentrantLock();
+
+    private volatile @Nullable HandlerDatabase database;
+    private volatile @Nullable CallbackHandler handler;
+    private boolean isClosed;
+
+    HandlerInstance(String route, LocalHandlerConfig config) {
+        this.route = route;
+        this.config = config;
+        this.keys = new ReceiverKeys(config.name().orElse(route));
+        this.text = new FailureText(config);
+        config.settings().forEach((name, value) -> settings.put(name, value.reveal()));
+    }
+
+    /** Opens the handler ahead of its first delivery. */
+    Outcome open(HandlerCall call) {
+        return attempt(call, _ -> DONE);
+    }
+
+    Outcome deliver(Delivery delivery, HandlerCall call) {
+        return attempt(call, opened -> {
+            Envelope event = Envelope.parse(DeliveryPreview.body(delivery, Optional.empty()));
+            HandlerDatabase pool = database;
+            if (event.lacksOrder()) {
+                return TOO_EARLY;
+            } else if (pool == null) {
+                call.mayTakeEffect(() -> true);
+                return invoke(opened, event, HandlerContext.of(settings), call);
+            }
+            return call.withConnection(
+                    pool, connection -> transact(opened, event, connection, pool.commitsOnDdl(), call));
+        });
+    }
+
+    private interface Attempt {
+        Outcome run(CallbackHandler opened) throws Exception;
+    }
+
+    private Outcome attempt(HandlerCall call, Attempt attempt) {
+        try {
+            call.enter();
+            CallbackHandler opened = handler;
+            return attempt.run(opened == null ? openOnce(call) : opened);
+        } catch (HandlerSetupException e) {
+            call.record(Objects.requireNonNullElse(e.getCause(), e));
+            return new Outcome.Misconfigured(String.valueOf(e.getMessage()));
+        } catch (SQLTransientConnectionException e) {
+            call.record(e);
+            return call.failed("no connection to the handler's database: "
+                    + text.reason(Objects.requireNonNullElse(e.getCause(), e)));
+        } catch (Throwable e) {
+            call.record(e);
+            return call.failed((e instanceof SQLException ? "the handler's transaction failed: " : "the call failed: ")
+                    + text.summary(e));
+        }
+    }
+
+    private Outcome transact(
+            CallbackHandler opened, Envelope event, Connection connection, boolean commitsOnDdl, HandlerCall call)
+            throws SQLException, InterruptedException {
+        String key = event.idempotencyKey();
+        if (!claim(connection, key)) {
+            connection.rollback();
+            return new Outcome.Done("already applied");
+        }
+        var guard = new TransactionGuard(connection, commitsOnDdl);
+        call.mayTakeEffect(guard::mayHaveCommitted);
+        Outcome outcome = invoke(opened, event, HandlerContext.of(guard.connection(), settings), call);
+        guard.end();
+        if (outcome instanceof Outcome.Done) {
+            outcome = checkIntact(guard, connection, key, call);
+        }
+        if (outcome instanceof Outcome.Done) {
+            call.mayTakeEffect(() -> true);
+            connection.commit();
+            return outcome;
+        }
+        connection.rollback();
+        if (guard.mayHaveCommitted()) {
+            boolean isStored = keys.isBooked(connection, key);
+            connection.rollback();
+            if (isStored) {
+                return new Outcome.Permanent(
+                        "the handler failed after it had committed, as a stored procedure can. Part of its"
+                                + " writes may be missing, and a retry would skip them: complete the order by hand");
+            }
+        }
+        return outcome;
+    }
+
+    private boolean claim(Connection connection, String key) throws SQLException {
+        try {
+            return keys.begin(connection, key);
+        } catch (SQLException e) {
+            HandlerDatabase.rethrowIfTableIsMissing(e);
+            throw e;
+        }
+    }
+
+    private Outcome checkIntact(TransactionGuard guard, Connection connection, String key, HandlerCall call) {
+        try {
+            guard.checkNotRolledBack();
+            if (guard.mayHaveRolledBack() && !keys.isBooked(connection, key)) {
+                throw new SQLException("the transaction no longer holds the delivery's key");
+            }
+            return DONE;
+        } catch (SQLException e) {
+            call.record(e);
+            return call.failed("the handler returned true after its transaction had ended: " + text.summary(e));
+        }
+    }
+
+    private Outcome invoke(CallbackHandler opened, Envelope event, HandlerContext context, HandlerCall call) {
+        try {
+            return opened.handle(event, context) ? DONE : TOO_EARLY;
+        } catch (DeliveryRefusedException e) {
+            call.record(e);
+            return new Outcome.Permanent("the handler refused: " + text.reason(e));
+        } catch (Throwable e) {
+            call.record(e);
+            return call.failed("the handler threw " + text.summary(e));
+        } finally {
+            // An interrupt that the user's code leaves behind must not disturb the commit.
+            Thread.interrupted();
+        }
+    }
+
+    private CallbackHandler openOnce(HandlerCall call) throws Exception {
+        opening.lockInterruptibly();
+        try {
+            if (isClosed) {
+                throw new InterruptedException();
+            }
+            if (database == null && config.database().isPresent()) {
+                database = new HandlerDatabase(route, config.database().get());
+            }
+        } finally {
+            opening.unlock();
+        }
+        // Outside the lock, so that calls do not queue up behind each other's wait for a database that is down.
+        HandlerDatabase pool = database;
+        return pool == null ? create(null) : call.withConnection(pool, this::create);
+    }
+
+    private CallbackHandler create(@Nullable Connection connection) throws InterruptedException {
+        var constructor = new HandlerClass(config.className()).constructor();
+        CallbackHandler created = null;
+        opening.lockInterruptibly();
+        try {
+            CallbackHandler opened = handler;
+            if (opened != null) {
+                return opened;
+            }
+            if (isClosed) {
+                throw new InterruptedException();
+            }
+            created = constructor.newInstance();
+            if (connection == null) {
+                created.open(HandlerContext.of(settings));
+            } else {
+                openInTransaction(created, connection);
+            }
+            handler = created;
+            return created;
+        } catch (Throwable e) {
+            closeQuietly(created);
+            Throwable cause = e instanceof InvocationTargetException ? Objects.requireNonNullElse(e.getCause(), e) : e;
+            throw new HandlerSetupException("the handler could not be opened: " + text.summary(cause), cause);
+        } finally {
+            opening.unlock();
+        }
+    }
+
+    private void openInTransaction(CallbackHandler created, Connection connection) throws Exception {
+        var guard = new TransactionGuard(connection, false);
+        try {
+            created.open(HandlerContext.of(guard.connection(), settings));
+        } finally {
+            guard.end();
+        }
+        guard.checkNotRolledBack();
+        connection.commit();
+    }
+
+    /** Blocks for as long as the user's code does. */
+    void close() {
+        opening.lock();
+        try {
+            isClosed = true;
+            Optional.ofNullable(database).ifPresent(HandlerDatabase::close);
+            closeQuietly(handler);
+        } finally {
+            opening.unlock();
+        }
+    }
+
+    private void closeQuietly(@Nullable CallbackHandler opened) {
+        try {
+            if (opened != null) {
+                opened.close();
+            }
+        } catch (Throwable e) {
+            log.warn("route={} the handler failed to close: {}", route, text.summary(e));
+        }
+    }
+}

@@ -1,0 +1,119 @@
+package tallygate.gateway.local;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.UnaryOperator;
+import tallygate.callback.handler.Handler;
+import tallygate.config.HandlerDatabaseConfig;
+import tallygate.config.LocalHandlerConfig;
+import tallygate.config.RouteConfig;
+import tallygate.config.value.Secret;
+import tallygate.gateway.alert.Alert;
+import tallygate.gateway.alert.AlertKind;
+import tallygate.gateway.runtime.JobScheduler;
+import tallygate.gateway.runtime.RuntimeContext;
+import tallygate.gateway.runtime.TimeLeft;
+import tallygate.signature.HashAlgorithm;
+
+/** A node's local handlers, across reloads. One job enforces their timeouts and reports calls that do not return. */
+public final class LocalHandlers {
+    private static final Duration INTERVAL = Duration.ofMillis(200);
+    private static final Duration CLOSE_WAIT = Duration.ofSeconds(5);
+
+    private final RuntimeContext runtime;
+    private final JobScheduler jobs;
+    private final UnaryOperator<HandlerDatabaseConfig> withEmbeddedSchema;
+    /** Includes replaced handlers whose threads still run. */
+    private final List<LocalHandler> handlers = new CopyOnWriteArrayList<>();
+
+    private final AtomicBoolean isWatching = new AtomicBoolean();
+    private Set<String> alerted = Set.of();
+
+    /** @param withEmbeddedSchema completes a database that has no URL */
+    public LocalHandlers(RuntimeContext runtime, UnaryOperator<HandlerDatabaseConfig> withEmbeddedSchema) {
+        this.runtime = runtime;
+        this.jobs = runtime.newScheduler();
+        this.withEmbeddedSchema = withEmbeddedSchema;
+    }
+
+    /** The route's handler, which the caller closes. An unchanged one keeps its object, pool and slots. */
+    public Handler handler(RouteConfig route, LocalHandlerConfig written) {
+        var config = new LocalHandlerConfig(
+                written.className(),
+                written.name(),
+                written.database()
+                        .map(database -> database.url().isPresent() ? database : withEmbeddedSchema.apply(database)),
+                written.settings(),
+                written.timeout());
+        for (LocalHandler running : handlers) {
+            if (running.retainFor(route.name(), config, route.concurrency())) {
+                return running;
+            }
+        }
+        if (isWatching.compareAndSet(false, true)) {
+            jobs.schedule("local-handlers", INTERVAL, this::watch);
+        }
+        var handler = new LocalHandler(route.name(), config, route.concurrency(), runtime.nanos());
+        handlers.add(handler);
+        handler.open();
+        return handler;
+    }
+
+    /** Changes with the jar and with the values of the settings, since correcting either repairs a handler. */
+    public static String codeVersion(LocalHandlerConfig config) {
+        return HashAlgorithm.SHA256.hex(new HandlerClass(config.className()).jarDigest()
+                + config.settings().values().stream().map(Secret::reveal).toList());
+    }
+
+    private void watch() throws InterruptedException {
+        Map<String, List<String>> stuck = new HashMap<>();
+        for (LocalHandler handler : handlers) {
+            handler.abandonOverdue()
+                    .forEach(place -> stuck.computeIfAbsent(handler.route(), _ -> new ArrayList<>())
+                            .add(place));
+            if (handler.hasEnded(Duration.ZERO)) {
+                handlers.remove(handler);
+            }
+        }
+        stuck.forEach((route, places) -> runtime.alerts()
+                .raise(new Alert(
+                        AlertKind.HANDLER_STUCK,
+                        route,
+                        Alert.Severity.CRITICAL,
+                        "The local handler of route " + route
+                                + " ignores its timeout. Each such call keeps one of the route's slots"
+                                + " until it returns or the node restarts.",
+                        Map.of(
+                                "route",
+                                route,
+                                "stuck_calls",
+                                Integer.toString(places.size()),
+                                "stuck_at",
+                                Collections.min(places)))));
+        alerted.stream()
+                .filter(route -> !stuck.containsKey(route))
+                .forEach(route -> runtime.alerts().resolve(AlertKind.HANDLER_STUCK, route));
+        alerted = stuck.keySet();
+    }
+
+    /** How many handlers are being opened in the background. */
+    public int opening() {
+        return (int) handlers.stream().filter(LocalHandler::isOpening).count();
+    }
+
+    /** Gives the handlers, which the worker has closed, a few seconds to close their own resources. */
+    public void awaitClosed() throws InterruptedException {
+        jobs.close();
+        var time = new TimeLeft(runtime.nanos(), CLOSE_WAIT);
+        for (LocalHandler handler : handlers) {
+            handler.hasEnded(time.remaining());
+        }
+    }
+}
