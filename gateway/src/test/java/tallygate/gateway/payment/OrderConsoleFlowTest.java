@@ -42,7 +42,7 @@ class OrderConsoleFlowTest {
         console = new AdminRig("server: { management: { approvals: off } }\n", gateway.database());
         operator = console.signIn("lin", Role.OPERATOR);
         // The console writes by the real clock, so whatever it schedules is then due at once.
-        gateway.advance(Duration.ofHours(1));
+        gateway.skip(Duration.ofHours(1));
         receiverIsUp();
     }
 

@@ -36,7 +36,7 @@ class OrderListFlowTest {
         gateway = new SteppedGateway(folder, CONFIG);
         gateway.runUntilIdle();
         first = LocalDate.ofInstant(gateway.now(), ZoneOffset.UTC).plusDays(5);
-        gateway.advance(Duration.ofDays(10));
+        gateway.skip(Duration.ofDays(10));
     }
 
     @AfterEach

@@ -177,6 +177,16 @@ public final class SteppedGateway implements AutoCloseable {
         return runUntilIdle();
     }
 
+    /**
+     * Lets time pass in one step, and then runs until idle. Each step of a long {@link #advance} runs every job, so
+     * this is much cheaper for reaching a date before the first event.
+     */
+    public SteppedGateway skip(Duration time) {
+        runDueJobs();
+        pass(time);
+        return runUntilIdle();
+    }
+
     /** Lets time pass while no job runs. */
     public void pass(Duration time) {
         clock.pass(time);

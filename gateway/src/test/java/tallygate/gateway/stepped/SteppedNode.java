@@ -117,7 +117,8 @@ public final class SteppedNode {
         }
         isStopping = true;
         if (management != null) {
-            management.close();
+            // Closing mostly waits for the server's threads to end, and no other node needs its port.
+            Thread.startVirtualThread(management::close);
         }
         gateway.drain();
     }
