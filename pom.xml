@@ -52,7 +52,7 @@
     <argLine/>
     <!-- Test tiers, as JUnit tag expressions: see CONTRIBUTING.md. -->
     <tests.selected>!slow &amp; !ci &amp; !full</tests.selected>
-    <packaged.selected>smoke</packaged.selected>
+    <packaged.selected>smoke &amp; !slow</packaged.selected>
     <mysql.phase>none</mysql.phase>
     <mutation.phase>none</mutation.phase>
     <aot.phase>none</aot.phase>
@@ -681,6 +681,7 @@
       <id>slow</id>
       <properties>
         <tests.selected>!ci &amp; !full</tests.selected>
+        <packaged.selected>smoke</packaged.selected>
       </properties>
     </profile>
     <!-- Each tier runs only its own tests. -->

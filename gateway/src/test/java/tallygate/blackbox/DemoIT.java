@@ -62,6 +62,7 @@ class DemoIT {
 
     @Test
     @Tag("smoke")
+    @Tag("slow")
     void quietlyShowsWhatTheReadmeClaims() throws Exception {
         String output = serve("--demo", "week");
 

@@ -15,6 +15,9 @@ import org.junit.jupiter.api.Test;
 /**
  * Every source file is as the formatter writes it. {@code mvn -pl gateway -am test -Dtest=FormatTest
  * -Dsurefire.failIfNoSpecifiedTests=false -Dtallygate.format=apply} rewrites what is not.
+ *
+ * <p>Spotless cannot replace this test: it runs the formatter inside Maven, and on JDK 17 the formatter cannot parse
+ * these sources.
  */
 @Tag("ci")
 class FormatTest {

@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import tallygate.gateway.http.codec.HttpReply;
@@ -16,6 +17,7 @@ import tallygate.gateway.identity.Role;
 
 /** A test webhook passes through ingestion like a real one, but is not delivered by default. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("slow")
 class EndpointTrialTest {
     private static final String TEST = "/api/v1/endpoints/shop-stripe/test";
 

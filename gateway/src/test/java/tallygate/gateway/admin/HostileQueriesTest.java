@@ -32,6 +32,7 @@ import tallygate.project.Repository;
 import tallygate.signature.Header;
 
 /** Injection attempts against every management route. */
+@Tag("slow")
 class HostileQueriesTest {
     private static final Pattern QUERY = Pattern.compile("quer(?:y|ies)\\(\\s*\"([A-Za-z]+)\"");
     private static final Pattern PATH_VALUE = Pattern.compile("\\{[^}]+}");

@@ -24,6 +24,7 @@ import tallygate.gateway.identity.Role;
 /** OIDC login with correct and faulty identity providers. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Tag("T-31")
+@Tag("slow")
 class OidcTest {
     private final OidcFixture scene = new OidcFixture();
     private final FakeProvider provider = scene.provider;

@@ -22,6 +22,7 @@ import tallygate.gateway.identity.Role;
  * automatically.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("slow")
 class RoleMatrixTest {
     /** What ends the caller's own session. */
     private static final Set<String> LEAVES = Set.of("/logout");

@@ -29,6 +29,7 @@ import tallygate.signature.Header;
 
 /** CSRF, session fixation, session theft and default passwords. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("slow")
 class SessionAttacksTest {
     private static final String PASSWORD = "correct horse battery";
 

@@ -26,6 +26,7 @@ import tallygate.gateway.http.tls.TlsFiles;
  */
 @Tag("T-16")
 @ExtendWith(NoBufferLeaks.class)
+@Tag("slow")
 class ClientHelloTest {
     private static final HexFormat HEX = HexFormat.of();
     private static final int ALERT = 0x15;

@@ -36,6 +36,7 @@ import tallygate.gateway.task.TaskIds;
 
 /** Erasure and re-encryption of tasks that came in one request. */
 @Tag("mysql")
+@Tag("slow")
 class BatchPayloadTest {
     private static final TestDatabases.TestDatabase DATABASE = TestDatabases.embedded();
     private static final List<String> EVENTS = List.of("buyer-one", "buyer-two", "buyer-three");

@@ -34,6 +34,7 @@ import tallygate.gateway.task.WorkStore;
  * apply to both. Time advances in ten-minute steps, so machine speed is irrelevant. The tasks have no effects, because the in-memory store has no ledger.
  */
 @Tag("mysql")
+@Tag("slow")
 class StoreEquivalenceTest {
     private static final Duration STEP = Duration.ofMinutes(10);
     private static final int OPERATIONS = 250;

@@ -30,6 +30,7 @@ import tallygate.gateway.stepped.SteppedGateway;
 
 /** What a person has booked is not delivered again unasked, whichever references they typed. */
 @Tag("mysql")
+@Tag("slow")
 class BookedByHandFlowTest {
     private static final String CONFIG = """
         endpoints: [{ name: shop, provider: stripe, secrets: [SECRET], route: orders }]

@@ -20,6 +20,7 @@ import tallygate.gateway.task.BackoffStore;
 
 /** Operators' corrections, from the command to the receiver. */
 @Tag("mysql")
+@Tag("slow")
 class CorrectionFlowTest {
     private static final String CONFIG = """
         endpoints: [{ name: shop, provider: stripe, secrets: [SECRET], route: %1$s }]

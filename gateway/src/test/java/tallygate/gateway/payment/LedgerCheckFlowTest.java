@@ -27,6 +27,7 @@ import tallygate.gateway.task.RetentionStore;
 
 /** Damage to the ledger's tables is found, named and repaired. */
 @Tag("mysql")
+@Tag("slow")
 class LedgerCheckFlowTest {
     private static final String CONFIG = """
         endpoints: [{ name: shop, provider: stripe, secrets: [SECRET], route: orders, additional-routes: [audit] }]

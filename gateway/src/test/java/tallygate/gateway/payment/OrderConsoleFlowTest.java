@@ -25,6 +25,7 @@ import tallygate.gateway.stepped.StubReceiver;
 
 /** What the console says about Checkout payments, against what the receiver has. */
 @Tag("mysql")
+@Tag("slow")
 class OrderConsoleFlowTest {
     private final List<Long> accepted = new CopyOnWriteArrayList<>();
     private SteppedGateway gateway;

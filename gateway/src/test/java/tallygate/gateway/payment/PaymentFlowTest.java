@@ -48,6 +48,7 @@ import tallygate.signature.Reason;
 /** From stored events to the receiver's ledger, on two nodes. */
 @Tag("mysql")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("slow")
 class PaymentFlowTest {
     private static final long SEED = Long.getLong("tallygate.test.seed", 17);
     private static final int SHUFFLES = Integer.getInteger("tallygate.test.shuffles", 4);

@@ -25,6 +25,7 @@ import tallygate.gateway.task.TaskRow;
 /** Routes that select payments by content, on two nodes. */
 @Tag("mysql")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("slow")
 class SelectionFlowTest {
     private static final String CONFIG = """
         endpoints:

@@ -21,6 +21,7 @@ import tallygate.gateway.discrepancy.DiscrepancyRow;
 import tallygate.gateway.discrepancy.DiscrepancyStore;
 
 @Tag("mysql")
+@Tag("slow")
 class AnnouncementFlowTest {
 
     private static final String CONFIG = """

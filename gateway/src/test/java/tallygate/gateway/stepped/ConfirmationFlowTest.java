@@ -10,11 +10,13 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tallygate.gateway.stepped.StubReceiver.Reply;
 
 /** The gateway confirms unsigned webhooks with the provider's API, which is simulated on a local port. */
+@Tag("slow")
 class ConfirmationFlowTest {
     private static final String MOLLIE_KEY = "live_MollieCanary123";
     private static final String TOSS_KEY = "live_sk_TossCanary123";

@@ -64,6 +64,20 @@ class DeliveryFlowTest {
     }
 
     @Test
+    void aDuplicateIsAcknowledgedButNotDeliveredEvenAfterARestart() throws Exception {
+        String event = gateway.payment("A", 1200);
+        assertThat(gateway.stripe("shop", event)).isEqualTo(200);
+        assertThat(gateway.stripe("shop", event)).isEqualTo(200);
+        assertThat(gateway.restart().stripe("shop", event)).isEqualTo(200);
+
+        gateway.runUntilIdle();
+
+        assertThat(gateway.number("SELECT COUNT(*) FROM async_task")).isEqualTo(1);
+        assertThat(attempts()).hasSize(1);
+        assertThat(gateway.receiver().orders("/orders")).isEqualTo(Map.of("A", 1200L));
+    }
+
+    @Test
     void aCheckoutPaymentIsDeliveredOnceWithItsOrder() throws Exception {
         StripeCheckout checkout = StripeCheckout.of("a", new Random(3));
         for (StripeCheckout.Event event : checkout.events()) {

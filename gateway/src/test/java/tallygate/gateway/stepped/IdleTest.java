@@ -16,6 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A node without work leaves the database alone, and still notices work within half a second. */
+@Tag("slow")
 class IdleTest {
     private SteppedGateway gateway;
 

@@ -12,6 +12,7 @@ import org.junit.jupiter.api.io.TempDir;
 import tallygate.gateway.stepped.SteppedGateway.CommandResult;
 
 /** Recovers from a secret that was rotated only at the provider, and from a leaked one. */
+@Tag("slow")
 class KeyChangeTest {
     private static final String OLD = "whsec_old0123456789";
     private static final String NEW = "whsec_new0123456789";

@@ -36,6 +36,7 @@ import tallygate.gateway.payment.LedgerStore.Cursor;
 /** Search and totals in a ledger of more entries than one call reads. Costs are counted in rows read. */
 @Tag("mysql")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("slow")
 class LargeLedgerTest {
     private static final int ENTRIES = 20_000;
 

@@ -26,6 +26,7 @@ import tallygate.gateway.stepped.StubReceiver.Reply;
 
 /** Events that the gap check finds in Stripe's list, for a plugin and a receiver of envelopes side by side. */
 @Tag("mysql")
+@Tag("slow")
 class ListedEventFlowTest {
     private static final String CONFIG = """
         endpoints:

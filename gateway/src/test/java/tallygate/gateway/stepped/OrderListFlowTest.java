@@ -18,6 +18,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** The shop's order list against the payments of order A. */
 @Tag("mysql")
+@Tag("slow")
 class OrderListFlowTest {
     private static final String CONFIG = """
         endpoints: [{ name: shop, provider: stripe, secrets: [SECRET], route: orders }]

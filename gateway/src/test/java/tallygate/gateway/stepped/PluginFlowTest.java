@@ -17,6 +17,7 @@ import tallygate.gateway.stepped.StubReceiver.Reply;
 
 /** A shop's plugin behind {@code format: original}, with no other setting. */
 @Tag("mysql")
+@Tag("slow")
 class PluginFlowTest {
     private static final String CONFIG = """
         endpoints: [{ name: shop, provider: stripe, secrets: [SECRET], route: shop }]

@@ -17,6 +17,7 @@ import tallygate.signature.HashAlgorithm;
 
 /** Refund totals that the ledger cannot explain, and the adjustments that their discrepancies advise. */
 @Tag("mysql")
+@Tag("slow")
 class RefundTotalFlowTest {
     private SteppedGateway gateway;
 

@@ -19,6 +19,7 @@ import tallygate.gateway.stepped.StubReceiver.Reply;
 
 /** A receiver that refuses some events, and one that is broken and responds the same to all. */
 @Tag("mysql")
+@Tag("slow")
 class RefusalFlowTest {
     private static final String CONFIG = """
         endpoints:

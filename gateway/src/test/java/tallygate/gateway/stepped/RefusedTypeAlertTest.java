@@ -18,6 +18,7 @@ import tallygate.gateway.stepped.StubReceiver.Reply;
 
 /** What an operator hears when the shop behind {@code init}'s route refuses one event type. */
 @Tag("mysql")
+@Tag("slow")
 class RefusedTypeAlertTest {
     private static final String TRIAL = "customer.subscription.trial_will_end";
     private static final String PAID = "payment_intent.succeeded";

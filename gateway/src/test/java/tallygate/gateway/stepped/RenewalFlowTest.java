@@ -18,6 +18,7 @@ import tallygate.gateway.task.TaskId;
 
 /** A Stripe subscription whose order only its Checkout names. */
 @Tag("mysql")
+@Tag("slow")
 class RenewalFlowTest {
     private SteppedGateway gateway;
     private int events;

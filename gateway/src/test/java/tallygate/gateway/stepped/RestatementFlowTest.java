@@ -15,6 +15,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Updates of movements that were made before the account's opening. */
 @Tag("mysql")
+@Tag("slow")
 class RestatementFlowTest {
 
     private static final String CONFIG = """

@@ -38,6 +38,7 @@ import tallygate.signature.HashAlgorithm;
 
 /** WeChat Pay's bills through the console's form, and through commands that open the database themselves. */
 @Tag("mysql")
+@Tag("slow")
 class UploadFlowTest {
     private static final String FORM = "application/x-www-form-urlencoded";
 

@@ -18,6 +18,7 @@ import tallygate.gateway.task.InMemoryStore;
 
 /** Seeded fault-injection simulation of the production worker. */
 @Tag("scales")
+@Tag("slow")
 class SimulationTest {
     private static final long FIRST_SEED = Long.getLong("sim.first", 1);
     /** Only about one history in several thousand calls the receiver on a lost lease. This one does. */

@@ -11,8 +11,10 @@ import java.net.http.HttpTimeoutException;
 import java.time.Duration;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("slow")
 class DownstreamTest {
     private final Downstream downstream = new Downstream(0, 1, new Behaviour.Applies());
     private final HttpClient client = HttpClient.newHttpClient();

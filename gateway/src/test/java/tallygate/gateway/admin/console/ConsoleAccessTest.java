@@ -22,6 +22,7 @@ import tallygate.signature.Header;
 
 /** Console login, roles and forms, checked in the database. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("slow")
 class ConsoleAccessTest {
     private final AdminRig rig = new AdminRig();
 

@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -15,6 +16,7 @@ import tallygate.gateway.identity.Role;
 import tallygate.project.Repository;
 
 /** A button returns to a page that says what happened, also when its own page was out of date. */
+@Tag("slow")
 class FormNoticeTest {
     private final AdminRig rig = new AdminRig("server: { management: { approvals: off } }\n");
     private final Browser admin = rig.signIn("boss", Role.ADMIN);

@@ -30,6 +30,7 @@ import tallygate.gateway.cli.TestCommands;
 import tallygate.gateway.cli.support.Exit;
 import tallygate.project.Repository;
 
+@Tag("slow")
 class InitCommandTest {
     private static final String RECEIVER = "http://127.0.0.1:9000/events";
 

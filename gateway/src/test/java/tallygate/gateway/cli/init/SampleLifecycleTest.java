@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -27,6 +28,7 @@ import tallygate.project.Repository;
 import tallygate.signature.RawRequest;
 
 /** Plays every sample lifecycle against the credentials that {@code init} generates. */
+@Tag("slow")
 class SampleLifecycleTest {
     private static final Providers PROVIDERS = Providers.builtIn();
     private static final Set<String> WITH_DISPUTES = Set.of(

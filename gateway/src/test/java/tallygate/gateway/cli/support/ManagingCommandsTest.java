@@ -11,6 +11,7 @@ import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
@@ -20,6 +21,7 @@ import tallygate.gateway.cli.TestCommands.Result;
 
 /** The commands that ask a running gateway, over its real management port: good and bad input, JSON, exit codes. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("slow")
 class ManagingCommandsTest {
     private static final String HOSTILE = "\u001B]0;owned\u0007\u001B[31m\u202Ereversed\u009B2J";
 

@@ -35,6 +35,7 @@ import tallygate.gateway.task.TaskId;
  * inside a running total of 30.00. On {@code asked} a webhook waits, and on {@code waiting} an adjustment.
  */
 @Tag("mysql")
+@Tag("slow")
 class EarlierHandBookingsTest {
     private static final Actor PERSON = new Actor("finance", "test");
     private final RealRig rig = new RealRig(TestDatabases.embedded());

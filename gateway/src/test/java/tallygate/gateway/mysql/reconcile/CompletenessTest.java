@@ -33,6 +33,7 @@ import tallygate.gateway.reconcile.statement.StatementFormat;
 
 /** A day is complete only if every row is accounted for, and recovery delivers only what is certain. */
 @Tag("mysql")
+@Tag("slow")
 class CompletenessTest extends ReconcileRig {
     private static final String HEADER =
             "created_utc,currency,gross,reporting_category,source_id,payment_intent_id,payment_metadata[order_id]\n";

@@ -57,6 +57,7 @@ import tallygate.gateway.task.TaskId;
 /** A month from its file to its certificates and payouts, with payments that are booked in the ledger. */
 @Tag("mysql")
 @Tag("running-clock")
+@Tag("slow")
 class MonthEndTest extends ReconcileRig {
     private static final Period MONTH = new Period(LocalDate.parse("2026-05-01"), LocalDate.parse("2026-05-08"));
     private static final String HEADER =

@@ -42,6 +42,7 @@ import tallygate.gateway.task.WaitReason;
 /** Every row of a seeded month is in one shown sum, and the month agrees only if nothing is missing or changed. */
 @Tag("mysql")
 @Tag("running-clock")
+@Tag("slow")
 class MonthPropertyTest extends ReconcileRig {
 
     private static final int SEEDS = Math.clamp(Integer.getInteger("sim.histories", 300) / 300, 1, 10);

@@ -52,6 +52,7 @@ import tallygate.gateway.task.TaskStatus;
  * run that read and wrote each row in turn. After a deliberate change of a rule, record them with {@code -Dresults.write=true}.
  */
 @Tag("mysql")
+@Tag("slow")
 class SeededResultsTest extends ReconcileRig {
     private static final Path RECORDED =
             Path.of("src/test/resources/tallygate/gateway/mysql/reconcile/seeded-results.txt");

@@ -24,6 +24,7 @@ import tallygate.gateway.mysql.jdbc.JdbcSession;
 import tallygate.gateway.task.StoreException;
 
 /** Unsafe server settings are reported, and safe ones are not. */
+@Tag("slow")
 class DatabaseChecksTest {
     private final TestDatabases.TestDatabase database = TestDatabases.embedded();
 

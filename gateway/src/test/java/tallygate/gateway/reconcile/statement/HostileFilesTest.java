@@ -16,6 +16,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import tallygate.gateway.reconcile.SampleAccounts;
 
+@Tag("slow")
 class HostileFilesTest {
     private static final ExpectedStatement DAY = Read.expected("2026-05-02");
 

@@ -7,11 +7,13 @@ import java.io.InputStream;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import tallygate.gateway.reconcile.SampleAccounts;
 
 /** Readers stream: they never consume much more input than they have emitted. */
+@Tag("slow")
 class LargeBillTest {
     private static final int ROWS = 20_000;
     /** Allowance for buffers. */
