@@ -193,6 +193,14 @@ class AcceptedRequestsTest {
         assertThat(client.response().status()).isEqualTo(200);
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"UTF-8", "utf8", "GBK", "gb2312", "ISO-8859-1", "windows-1251"})
+    void takesACharsetAsNoContentEncoding(String charset) {
+        client.send(POST + "Content-Encoding: " + charset + "\r\nContent-Length: 2\r\n\r\n\u00d6\u00d0");
+        assertThat(client.response().status()).isEqualTo(200);
+        assertThat(fixture.requests.getLast().body()).containsExactly(0xd6, 0xd0);
+    }
+
     @Test
     @Tag("O-030")
     void aMethodOverrideIsJustAHeader() {

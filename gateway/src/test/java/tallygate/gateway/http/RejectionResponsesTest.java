@@ -37,7 +37,19 @@ class RejectionResponsesTest {
     @Tag("O-006")
     @Tag("T-14")
     @ValueSource(
-            strings = {"gzip", "br", "zstd", "snappy", "deflate", "x-gzip", "gzip, gzip", "identity, gzip", "GZIP"})
+            strings = {
+                "gzip",
+                "br",
+                "zstd",
+                "snappy",
+                "deflate",
+                "x-gzip",
+                "gzip, gzip",
+                "identity, gzip",
+                "GZIP",
+                "UTF-8, gzip",
+                "gzip\r\nContent-Encoding: UTF-8"
+            })
     void aCompressedBodyIsNeverUnpacked(String coding) {
         client.send(POST + "Content-Encoding: " + coding + "\r\nContent-Length: 4\r\n\r\nbomb" + NEXT);
         assertThat(client.response().status()).isEqualTo(415);

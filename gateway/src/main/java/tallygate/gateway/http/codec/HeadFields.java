@@ -1,10 +1,13 @@
 package tallygate.gateway.http.codec;
 
 import io.netty.handler.codec.http.HttpMessage;
+import java.nio.charset.Charset;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import tallygate.gateway.http.codec.RequestHead.Coding;
 import tallygate.gateway.http.codec.RequestHead.Expects;
 import tallygate.gateway.http.codec.RequestHead.Framing;
@@ -155,12 +158,22 @@ final class HeadFields {
         return !value.isEmpty();
     }
 
+    /** Some senders put the body's charset here. The body is then not compressed, and its signature still decides. */
     private void contentEncoding(Header header) {
         if (header.isNamed("content-encoding")
                 && !header.value().isEmpty()
-                && !header.value().equalsIgnoreCase("identity")) {
+                && !header.value().equalsIgnoreCase("identity")
+                && !Charsets.NAMES.contains(Ascii.lower(header.value()))) {
             coding = Coding.CODED;
         }
+    }
+
+    /** Listed on first use. {@link Charset#isSupported} would search the class path for every unknown name. */
+    private static final class Charsets {
+        static final Set<String> NAMES = Charset.availableCharsets().values().stream()
+                .flatMap(charset -> Stream.concat(Stream.of(charset.name()), charset.aliases().stream()))
+                .map(Ascii::lower)
+                .collect(Collectors.toUnmodifiableSet());
     }
 
     private void transferEncoding(Header header) {

@@ -24,7 +24,7 @@ public enum HttpRejection implements Head, Scan, Body.Progress {
     BODY_TOO_SLOW(408, "request body came too slowly"),
     BODY_TOO_LARGE(413, "request body is too large"),
     TARGET_TOO_LONG(414, "request line is too long"),
-    CONTENT_CODING(415, "Content-Encoding must be absent or identity"),
+    CONTENT_CODING(415, "Content-Encoding must be absent, identity or a charset"),
     MULTIPART(415, "multipart bodies are not accepted"),
     EXPECTATION(417, "the only expectation understood is '100-continue'"),
     HEAD_TOO_LARGE(431, "request head is too large or has too many headers"),
