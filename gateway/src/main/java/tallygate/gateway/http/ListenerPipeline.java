@@ -22,6 +22,7 @@ final class ListenerPipeline extends ChannelInitializer<SocketChannel> {
 
     @Override
     protected void initChannel(SocketChannel channel) {
+        Buffers.limit(channel);
         ListenerState.Settings settings = listener.settings();
         var connection = new Connection(listener, loops.of(channel.eventLoop()), channel);
         var gate = new ConnectionLimitHandler(connection, evictor);
@@ -44,6 +45,8 @@ final class ListenerPipeline extends ChannelInitializer<SocketChannel> {
     private static SslHandler tls(SslContext context, SocketChannel channel) {
         SslHandler handler = context.newHandler(channel.alloc());
         handler.setHandshakeTimeoutMillis(0);
+        // By default, records that are already decrypted stay in the buffer for 16 reads.
+        handler.setDiscardAfterReads(1);
         return handler;
     }
 }

@@ -29,6 +29,9 @@ final class RequestReader extends ChannelInboundHandlerAdapter {
     /** A rejected body up to this size is skipped; a larger one closes the connection. */
     private static final int SKIP_MAX = 64 << 10;
 
+    /** Reading pauses at the head limit. One more read can arrive, and with TLS the record that it completes. */
+    private static final int READ_AHEAD_MAX = 3 * Buffers.READ_BYTES_MAX;
+
     private final Connection connection;
     private final ListenerState listener;
     private final HeadScanner scanner = new HeadScanner();
@@ -55,11 +58,14 @@ final class RequestReader extends ChannelInboundHandlerAdapter {
     public void channelRead(ChannelHandlerContext ctx, Object message) {
         ByteBuf bytes = (ByteBuf) message;
         connection.reading(true);
-        if (connection.is(Phase.LINGER)) {
+        if (connection.is(Phase.LINGER) || inputShut) {
             bytes.release();
             return;
         }
         buffer = ByteToMessageDecoder.MERGE_CUMULATOR.cumulate(ctx.alloc(), buffer, bytes);
+        // After a half-close, epoll passes on all that the kernel has, even while reading is paused. The input then
+        // ends here: the requests that were dropped get no response, so their sender repeats them.
+        inputShut = buffer.readableBytes() > connection.config().requests().headBytes() + READ_AHEAD_MAX;
         proceed();
     }
 
@@ -89,15 +95,27 @@ final class RequestReader extends ChannelInboundHandlerAdapter {
         } finally {
             stepping = false;
         }
-        if (!buffer.isReadable()) {
-            dropBuffer();
-        }
+        releaseParsedBytes(ctx);
         boolean reads = buffer.readableBytes() <= connection.config().requests().headBytes();
         if (ctx.channel().config().isAutoRead() != reads) {
             ctx.channel().config().setAutoRead(reads);
         }
         if (inputShut && isDone(ctx)) {
             connection.closeWhenWritten();
+        }
+    }
+
+    /**
+     * Netty's cumulator only appends. Moving the rest to a new buffer also gives back the old capacity, and doing so
+     * only when most bytes are parsed keeps the copying linear.
+     */
+    private void releaseParsedBytes(ChannelHandlerContext ctx) {
+        if (!buffer.isReadable()) {
+            dropBuffer();
+        } else if (buffer.readerIndex() > buffer.readableBytes()) {
+            ByteBuf rest = ctx.alloc().buffer(buffer.readableBytes()).writeBytes(buffer);
+            buffer.release();
+            buffer = rest;
         }
     }
 
