@@ -54,7 +54,12 @@ public interface BoundProvider {
         return Optional.empty();
     }
 
-    /** Marks a generated callback, so that this endpoint takes its events as tests. */
+    /** Whether the endpoint has a secret for {@link #asSample}. */
+    default boolean canMarkSamples() {
+        return false;
+    }
+
+    /** Marks a generated callback, so that this endpoint takes its events as tests. Does nothing without a secret. */
     default RawRequest asSample(RawRequest request) {
         return request;
     }

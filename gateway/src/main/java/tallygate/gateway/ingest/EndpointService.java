@@ -10,7 +10,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import tallygate.callback.PaymentEvent;
+import tallygate.callback.provider.BoundProvider;
 import tallygate.callback.provider.CallbackMaker;
+import tallygate.callback.provider.Judgement;
 import tallygate.callback.provider.SampleEvent;
 import tallygate.gateway.audit.Actor;
 import tallygate.gateway.http.codec.HttpReply;
@@ -131,7 +134,8 @@ public final class EndpointService {
         if (active.isEmpty()) {
             return new Tried.NoEndpoint();
         }
-        Optional<CallbackMaker> maker = active.get().endpoint().bound().maker();
+        BoundProvider provider = active.get().endpoint().bound();
+        Optional<CallbackMaker> maker = provider.maker();
         if (maker.isEmpty()) {
             return new Tried.CannotSign();
         }
@@ -141,8 +145,19 @@ public final class EndpointService {
         if (testRequest.isEmpty()) {
             return new Tried.CannotSpoil();
         }
+        RawRequest request = testRequest.get();
+        List<PaymentEvent> events = provider.judge(request, Optional.empty()) instanceof Judgement.Genuine genuine
+                ? genuine.events()
+                : List.of();
+        // The prefix can get lost, for example if order-field takes the order from elsewhere.
+        if (!events.stream().allMatch(EventRouting::isTrial)) {
+            if (!provider.canMarkSamples()) {
+                return new Tried.CannotSign();
+            }
+            request = provider.asSample(request);
+        }
         tasks.audit(actor, "endpoint-test", "endpoint", name, mark);
-        return submit(testRequest.get(), mark, trial, actor);
+        return submit(request, mark, events.isEmpty() ? mark : events.getFirst().eventId(), trial, actor);
     }
 
     private Optional<RawRequest> testRequest(CallbackMaker maker, Trial trial, String mark, String name) {
@@ -154,7 +169,8 @@ public final class EndpointService {
                 .orElseGet(() -> Optional.of(maker.genuine(event, url, now)));
     }
 
-    private Tried submit(RawRequest testRequest, String mark, Trial trial, Actor actor) throws InterruptedException {
+    private Tried submit(RawRequest testRequest, String mark, String eventId, Trial trial, Actor actor)
+            throws InterruptedException {
         CompletableFuture<HttpReply> answer = new CompletableFuture<>();
         long from = runtime.nanos().getAsLong();
         intake.handle(testRequest, answer::complete, trial.isDelivered() ? "" : "a test by " + actor.name());
@@ -163,7 +179,7 @@ public final class EndpointService {
             Duration took = Duration.ofNanos(runtime.nanos().getAsLong() - from);
             List<TaskRow> stored = tasks.list(TaskQuery.newest(10).ofBizId(mark));
             if (stored.isEmpty()) {
-                stored = tasks.list(TaskQuery.newest(10).ofEventId(mark));
+                stored = tasks.list(TaskQuery.newest(10).ofEventId(eventId));
             }
             if (!trial.isDelivered()) {
                 stored = stored.stream().map(task -> cancel(task, actor)).toList();

@@ -73,6 +73,11 @@ public record EventRouting(
                 Optional.empty());
     }
 
+    /** Whether the event's ids make it a test. Unlike other tests, it is not held. */
+    public static boolean isTrial(PaymentEvent event) {
+        return event.eventId().startsWith(TRIAL_PREFIX) || event.bizId().startsWith(TRIAL_PREFIX);
+    }
+
     public boolean forwardsOriginals() {
         return main.originalFormat() || additional.stream().anyMatch(Subscription::originalFormat);
     }
@@ -159,8 +164,7 @@ public record EventRouting(
                 && facts.basis() == PaymentFacts.Basis.INCREMENT
                 && facts.reverses().isEmpty()
                 && facts.uncapturedMinor() == 0;
-        boolean trial =
-                event.eventId().startsWith(TRIAL_PREFIX) || event.bizId().startsWith(TRIAL_PREFIX);
+        boolean trial = isTrial(event);
         boolean test = facts.mode() == PaymentFacts.Mode.TEST;
         int flags = role
                 | origin.flags()

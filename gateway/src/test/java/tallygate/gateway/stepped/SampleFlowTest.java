@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Samples from {@code sign} never count as live money. */
 class SampleFlowTest {
@@ -34,6 +35,46 @@ class SampleFlowTest {
             assertThat(gateway.receiver().orders("/orders").getOrDefault("A", 0L))
                     .isEqualTo(delivered);
             assertThat(gateway.receiver().requests("/orders"))
+                    .allMatch(request -> request.json().path("test").asBoolean());
+        }
+    }
+
+    /** Paystack's event id is made of a number, so only the order can have the prefix of a test. */
+    @ParameterizedTest
+    @ValueSource(strings = {"", "order-field: /data/id,"})
+    void theConsolesTestIsATestEvent(String orderField, @TempDir Path folder) throws Exception {
+        try (var gateway = new SteppedGateway(folder, """
+            endpoints: [{ name: shop, provider: paystack, %s secrets: [SECRET], route: orders }]
+            routes: { orders: { handler: { kind: http, url: "RECEIVER/orders" } } }
+            """.formatted(orderField))) {
+            SteppedGateway.Response tested = gateway.post("/api/v1/endpoints/shop/test", "{\"deliver\":true}");
+            gateway.runUntilIdle();
+
+            assertThat(tested.json().path("tasks").size()).as(tested.body()).isOne();
+            assertThat(gateway.column("SELECT IF(is_test, 'test', 'live') FROM ledger_entry"))
+                    .containsExactly("test");
+        }
+    }
+
+    /** Without a passphrase there is no sample mark, and without the mark a live endpoint would not hold the test. */
+    @ParameterizedTest
+    @CsvSource({"'environment: live,', 0", "'', 1"})
+    void aSampleWithoutASecretIsATestOrIsNotSent(String environment, int sent, @TempDir Path folder) throws Exception {
+        try (var gateway = new SteppedGateway(folder, """
+            endpoints: [{ name: shop, provider: payfast, %s secrets: [""], route: orders }]
+            routes: { orders: { handler: { kind: http, url: "RECEIVER/orders" } } }
+            """.formatted(environment))) {
+            String url = "http://127.0.0.1:" + gateway.node().gateway().callbackPort() + "/callbacks/shop";
+
+            SteppedGateway.CommandResult result =
+                    gateway.command("sign", "--endpoint=shop", "--order=A", "--send=" + url);
+            gateway.runUntilIdle();
+
+            assertThat(result.exit() == 0).as(result.err()).isEqualTo(sent == 1);
+            assertThat(result.err().contains("has no secret")).isEqualTo(sent == 0);
+            assertThat(gateway.number("SELECT COUNT(*) FROM async_task")).isEqualTo(sent);
+            assertThat(gateway.receiver().requests("/orders"))
+                    .hasSize(sent)
                     .allMatch(request -> request.json().path("test").asBoolean());
         }
     }

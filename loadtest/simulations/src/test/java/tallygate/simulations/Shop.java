@@ -70,16 +70,15 @@ final class Shop {
         return folder.resolve("endpoints.yaml");
     }
 
-    /** The endpoint as the gateway has it, without the provider's private key. */
+    /** The endpoint as the gateway has it. Only Alipay's has the private key, its sole secret for marking tests. */
     BoundProvider endpoint(Provider provider) {
         return bind(provider, Map.of());
     }
 
     CallbackMaker signer(Provider provider) {
         Map<String, Credentials.Value> privateKey = switch (provider) {
-            case STRIPE, ADYEN -> Map.of();
+            case STRIPE, ADYEN, ALIPAY -> Map.of();
             case WECHAT -> Map.of("test-private-key", text("wechat.key"));
-            case ALIPAY -> Map.of("test-private-key", text("alipay.key"));
             case WECHAT_SM -> Map.of("test-private-key", text("wechat-sm.key"));
         };
         return bind(provider, privateKey).maker().orElseThrow();
@@ -94,7 +93,10 @@ final class Shop {
                 values.put("api-v3-key", text("wechat.apiv3"));
                 values.put("public-keys", new Credentials.Value.TextMap(Map.of("PUB_KEY_ID_LOAD", read("wechat.pub"))));
             }
-            case ALIPAY -> values.put("public-key", text("alipay.pub"));
+            case ALIPAY -> {
+                values.put("public-key", text("alipay.pub"));
+                values.put("test-private-key", text("alipay.key"));
+            }
             case WECHAT_SM -> {
                 values.put("api-v3-key", text("wechat-sm.apiv3"));
                 values.put(
@@ -139,7 +141,12 @@ final class Shop {
                 public-keys: { PUB_KEY_ID_LOAD: "${file:%1$s/wechat.pub}" }
                 environment: test
                 route: load
-              - { name: load-alipay, provider: alipay, public-key: "${file:%1$s/alipay.pub}", environment: test, route: load }
+              - name: load-alipay
+                provider: alipay
+                public-key: ${file:%1$s/alipay.pub}
+                test-private-key: ${file:%1$s/alipay.key}
+                environment: test
+                route: load
               - name: load-wechatpay-v3-sm
                 provider: wechatpay-v3-sm
                 api-v3-key: ${file:%1$s/wechat-sm.apiv3}

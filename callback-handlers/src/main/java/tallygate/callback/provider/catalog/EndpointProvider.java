@@ -93,6 +93,11 @@ final class EndpointProvider implements BoundProvider {
     }
 
     @Override
+    public boolean canMarkSamples() {
+        return rules.samples().hasSecret();
+    }
+
+    @Override
     public RawRequest asSample(RawRequest request) {
         return rules.samples().addTo(request);
     }

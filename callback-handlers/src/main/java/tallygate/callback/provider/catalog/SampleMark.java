@@ -4,38 +4,38 @@ import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.util.HexFormat;
 import java.util.List;
-import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import tallygate.callback.provider.CredentialKey.Kind;
 import tallygate.callback.provider.Credentials;
 import tallygate.callback.provider.ProviderDefinition;
 import tallygate.signature.Hmac;
 import tallygate.signature.RawRequest;
 
 /**
- * Marks a generated webhook as a test, also in a format that has no field for that. The mark is a header with a MAC under the
- * endpoint's secrets, so that a payer who relays a genuine notification cannot keep it out of the live totals.
+ * Marks a generated webhook as a test, also in a format that has no field for that. The mark is a header with a MAC
+ * under the endpoint's secrets, so that a payer who relays a genuine notification cannot keep it out of the live
+ * totals. An endpoint without a secret, such as one with only Alipay's public key, neither makes nor accepts a mark.
  */
 final class SampleMark {
     private static final String HEADER = "Tallygate-Sample";
     private static final byte[] PURPOSE = "tallygate sample\n".getBytes(StandardCharsets.UTF_8);
-    private static final Set<Kind> SECRET_KINDS =
-            Set.of(Kind.SECRET, Kind.SECRETS, Kind.SECRETS_MAYBE_EMPTY, Kind.SECRETS_BY_ID, Kind.TEST_PRIVATE_KEY);
 
     private final List<String> secrets;
 
     SampleMark(ProviderDefinition definition, Credentials credentials) {
-        List<String> own = definition.keys().stream()
-                .filter(key -> SECRET_KINDS.contains(key.kind()))
-                .flatMap(key -> credentials.texts(key.name()).stream())
+        secrets = definition.secrets(credentials).stream()
                 .filter(secret -> !secret.isEmpty())
                 .toList();
-        // Without a secret, whoever can make a sample can forge any webhook.
-        secrets = own.isEmpty() ? List.of(HEADER) : own;
+    }
+
+    boolean hasSecret() {
+        return !secrets.isEmpty();
     }
 
     RawRequest addTo(RawRequest request) {
+        if (!hasSecret()) {
+            return request;
+        }
         return request.withHeader(
                 HEADER, secrets.stream().map(secret -> mac(secret, request)).collect(Collectors.joining(" ")));
     }

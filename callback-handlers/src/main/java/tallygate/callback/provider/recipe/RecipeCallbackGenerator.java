@@ -129,7 +129,7 @@ final class RecipeCallbackGenerator implements CallbackMaker {
         values.put("currency-lower", currency.toLowerCase(Locale.ROOT));
         values.put("event", event.eventId());
         values.put("order", event.orderId());
-        values.put("transaction", event.transactionId());
+        values.put("transaction", transactionId(event));
         OptionalLong amount = event.amountMinor();
         values.put("amount", sample.amounts().text(amount.orElse(DEFAULT_AMOUNT), currency));
         values.put("delivery", Integer.toString(event.delivery()));
@@ -148,6 +148,14 @@ final class RecipeCallbackGenerator implements CallbackMaker {
         values.put("key-id", signers.keyId());
         putUnlessEmpty(values, LITERAL_BODY, event.content());
         return values;
+    }
+
+    /** Where the sample writes the id as a JSON number, any other id is replaced by digits derived from it. */
+    private String transactionId(SampleEvent event) {
+        String id = event.transactionId();
+        return sample.body().contains("\":${transaction}") && !id.matches("[0-9]+")
+                ? Long.toString(Long.parseLong(HashAlgorithm.SHA256.hex(id), 0, 12, 16))
+                : id;
     }
 
     private static void putUnlessEmpty(Map<String, String> values, String name, String value) {

@@ -2,9 +2,12 @@ package tallygate.callback.provider.recipe;
 
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import tallygate.callback.provider.Binding;
 import tallygate.callback.provider.CallbackMaker;
 import tallygate.callback.provider.CredentialKey;
@@ -48,6 +51,21 @@ public final class RecipeDefinition implements ProviderDefinition {
     @Override
     public List<CredentialKey> keys() {
         return recipe.keys();
+    }
+
+    /** A verification key is secret if its algorithm is symmetric. Svix lists public keys under {@code secrets} too. */
+    @Override
+    public List<String> secrets(Credentials credentials) {
+        Set<String> secrets = new LinkedHashSet<>(ProviderDefinition.super.secrets(credentials));
+        Set<String> publicKeys = new HashSet<>();
+        for (Mode mode : recipe.modes()) {
+            Set<String> keys = mode.algorithm().byDefault() instanceof Algorithm.Public ? publicKeys : secrets;
+            mode.keys()
+                    .entries(credentials)
+                    .forEach(entry -> keys.add(mode.keys().prefix() + entry.text()));
+        }
+        secrets.removeAll(publicKeys);
+        return List.copyOf(secrets);
     }
 
     @Override

@@ -39,6 +39,7 @@ import tallygate.gateway.cli.support.BaseCommand;
 import tallygate.gateway.cli.support.ConfigFiles;
 import tallygate.gateway.cli.support.Exit;
 import tallygate.gateway.privacy.DisplayText;
+import tallygate.gateway.task.EventRouting;
 import tallygate.signature.Header;
 import tallygate.signature.RawRequest;
 
@@ -110,23 +111,52 @@ public final class SignCommand extends BaseCommand implements Callable<Integer> 
         String url = url();
         EndpointConfig settings = verifier.settings(endpoint);
         SampleEvent event = sample(settings.provider().equals("stripe"));
+        Instant when = at.orElseGet(Instant::now);
+        if (!provider.get().canMarkSamples()) {
+            event = asTrial(event);
+            requireTrial(provider.get(), maker.genuine(event, url, when));
+        }
         if (send.isPresent() && spoil.isEmpty() && provider.get().environment() == EndpointOptions.Environment.LIVE) {
             err().println(message("sign.live", endpoint));
             err().flush();
         }
-        Instant when = at.orElseGet(Instant::now);
         if (!lifecycle.isEmpty()) {
             return playLifecycle(provider.get(), settings, event.orderId(), url, when);
         }
         if (refundMinor.isPresent()) {
             throw usage("sign.refund-alone");
         }
-        RawRequest request = spoil.isEmpty()
-                ? provider.get().asSample(maker.genuine(event, url, when))
+        RawRequest signed = spoil.isEmpty()
+                ? maker.genuine(event, url, when)
                 : maker.spoiled(event, url, when, spoil.get())
                         .orElseThrow(() ->
                                 usage("sign.cannot-spoil", spoil.get().name().toLowerCase(Locale.ROOT)));
+        // A spoiled sample is marked too, since a node with a wider tolerance would accept its timestamp.
+        RawRequest request = provider.get().asSample(signed);
         return send.isPresent() ? send(request, "") : print(request);
+    }
+
+    /** Payfast without a passphrase can sign but has no secret for a mark, so it gets the ids of the console's tests. */
+    private static SampleEvent asTrial(SampleEvent event) {
+        return new SampleEvent(
+                event.type(),
+                EventRouting.TRIAL_PREFIX + event.eventId(),
+                event.delivery(),
+                event.orderId(),
+                EventRouting.TRIAL_PREFIX + event.transactionId(),
+                event.amountMinor(),
+                event.currency());
+    }
+
+    /** Refuses an unmarked sample that would count as live money, or that a live endpoint would deliver. */
+    private void requireTrial(BoundProvider provider, RawRequest sample) {
+        boolean isTrial = provider.judge(sample, Optional.empty()) instanceof Judgement.Genuine genuine
+                && genuine.events().stream().allMatch(EventRouting::isTrial);
+        if (!isTrial
+                || !lifecycle.isEmpty()
+                || (send.isPresent() && provider.environment().holdsTestEvents())) {
+            throw usage("sign.no-secret", endpoint);
+        }
     }
 
     private int playLifecycle(BoundProvider provider, EndpointConfig settings, String orderId, String url, Instant when)

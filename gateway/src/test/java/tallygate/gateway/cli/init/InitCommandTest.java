@@ -367,6 +367,12 @@ class InitCommandTest {
     }
 
     @Test
+    void aSpoiledSampleIsMarkedToo() {
+        run(0, "init", "--provider", "stripe", "--forward-to", RECEIVER);
+        assertThat(run(0, "sign", "--endpoint", "stripe", "--spoil", "replay")).contains("Tallygate-Sample");
+    }
+
+    @Test
     void onlyTheEndpointsSecretMakesAWebhookASample() throws IOException {
         run(0, "init", "--provider", "stripe", "--forward-to", RECEIVER);
         String sample = run(0, "sign", "--endpoint", "stripe");
