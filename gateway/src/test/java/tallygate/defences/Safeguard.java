@@ -17,6 +17,11 @@ enum Safeguard {
             "return !isEarly && !isOver(until, at) && !isOver(revoked, at);",
             "return !isEarly && !isOver(until, at);",
             "callback.provider.catalog.KeysTest#rejectsKeyOnlyFromRevocationTime"),
+    SECRET_SAMPLE_MARK(
+            "callback-handlers:callback/provider/catalog/SampleMark",
+            "for (String secret : secrets) {",
+            "for (String secret : hasSecret() ? secrets : List.of(HEADER)) {",
+            "callback.provider.catalog.ConformanceSampleMarkTest#anEmptySecretMakesNoMark"),
     CERTIFICATE_HOST_CHECK(
             "callback-handlers:callback/provider/query/PayPalCertificates",
             "                    && hosts.contains(url.getHost().toLowerCase(Locale.ROOT))\n",
@@ -62,6 +67,11 @@ enum Safeguard {
             "if (headers > limits.headers()) {",
             "if (headers > limits.headers() + 10_000) {",
             "gateway.http.RefusedRequestsTest#rejectsAmbiguousRequestAndCloses"),
+    PARSED_BYTES_RELEASE(
+            "gateway:gateway/http/RequestReader",
+            "buffer.readerIndex() > buffer.readableBytes()",
+            "buffer.readerIndex() < 0",
+            "gateway.http.ConnectionMemoryTest#readsThatEndInsideTheNextHeadLeaveNothingBehind"),
     NO_DECOMPRESSION(
             "gateway:gateway/http/codec/HeadFields",
             "            coding = Coding.CODED;",

@@ -49,6 +49,9 @@ class ConnectionMemoryTest {
     private static final int READS_PER_WAKEUP = 16;
     private static final Pattern ECHO = Pattern.compile("</r\\d+ -?\\d+>");
 
+    @TempDir
+    private static Path folder;
+
     private static Loops loops;
     private static SslContext serverTls;
     private static SslContext clientTls;
@@ -65,7 +68,7 @@ class ConnectionMemoryTest {
     }
 
     @BeforeAll
-    static void start(@TempDir Path folder) throws SSLException {
+    static void start() throws SSLException {
         Pem pem = Pem.selfSigned(folder, "server");
         serverTls = TlsContexts.read(new TlsFiles(pem.certificate(), pem.key(), Optional.empty(), ClientAuth.NONE));
         clientTls = SslContextBuilder.forClient()
@@ -150,9 +153,9 @@ class ConnectionMemoryTest {
     }
 
     @ParameterizedTest
-    @EnumSource
-    void readsThatEndInsideTheNextHeadLeaveNothingBehind(Protocol protocol) {
-        try (var client = new Client(protocol)) {
+    @ValueSource(strings = {"PLAIN", "TLS"})
+    void readsThatEndInsideTheNextHeadLeaveNothingBehind(String protocol) {
+        try (var client = new Client(Protocol.valueOf(protocol))) {
             client.queue(client.expect(""));
             for (int i = 0; i < 200; i++) {
                 client.queue("X-Padding: " + "p".repeat(7_000) + "\r\n\r\n" + client.expect(""));
