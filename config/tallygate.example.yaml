@@ -184,6 +184,15 @@ routes:                                        # all examples
       # client-properties: /etc/tallygate/kafka.properties
       timeout: 10s
 
+  # points:                                    # runs your own class, from a jar in lib/ext
+  #   handler:
+  #     kind: local
+  #     class: com.example.PaidOrders
+  #     database: { url: "jdbc:mysql://db/shop", username: shop, password: "${env:SHOP_DB_PASSWORD}", pool-size: 10 }
+  #     name: points                           # of its keys in applied_effect; default: the route's name
+  #     settings: { minor-units-per-point: "10" }
+  #     timeout: 30s
+
   audit:
     handler: { kind: log }
 

@@ -158,7 +158,7 @@ class OverridesTest {
         assertThat(problems("ROUTES__ODERS__CONCURRENCY", "3"))
                 .containsExactly(
                         "routes.oders.handler (TALLYGATE__ROUTES__ODERS__CONCURRENCY): is missing; write { kind: amqp,"
-                                + " http, kafka, log, redis, saga, … }");
+                                + " http, kafka, local, log, redis, saga, … }");
         assertThat(problems("ENDPOINTS__SHOP_PAYPAL__ROUTE", "x"))
                 .containsExactly(
                         "endpoints (TALLYGATE__ENDPOINTS__SHOP_PAYPAL__ROUTE): has no entry named SHOP_PAYPAL; use a"

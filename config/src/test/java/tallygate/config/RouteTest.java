@@ -26,13 +26,13 @@ class RouteTest {
         String url = "; allowed: an http:// or https:// URL";
         return rows(
                 "concurrency: 1",
-                "routes.r.handler (line 1): is missing; write { kind: amqp, http, kafka, log, redis, saga, … }",
+                "routes.r.handler (line 1): is missing; write { kind: amqp, http, kafka, local, log, redis, saga, … }",
                 "handler: log",
                 "routes.r.handler (line 1): must be a map that includes kind",
                 "handler: { url: \"http://x/\" }",
-                "routes.r.handler.kind (line 1): is missing; allowed: amqp, http, kafka, log, redis, saga",
+                "routes.r.handler.kind (line 1): is missing; allowed: amqp, http, kafka, local, log, redis, saga",
                 "handler: { kind: https, url: \"http://x/\" }",
-                "routes.r.handler.kind (line 1): \"https\" is not known; allowed: one of amqp, http, kafka, log,"
+                "routes.r.handler.kind (line 1): \"https\" is not known; allowed: one of amqp, http, kafka, local, log,"
                         + " redis, saga; did you mean http?",
                 "handler: { kind: log, url: \"http://x/\" }",
                 "routes.r.handler.url (line 1): is not a known key; valid keys: kind",
