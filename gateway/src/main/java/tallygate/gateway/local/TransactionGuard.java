@@ -30,6 +30,10 @@ final class TransactionGuard {
     private static final Pattern COMMITS_IN_MYSQL = Pattern.compile(
             COMMENTS
                     + "((?:create|drop)(?!\\s+temporary\\b)|alter|truncate|rename|lock|grant|revoke|analyze|optimize|repair|flush)\\b");
+    private static final Pattern CHANGES_DATABASE =
+            Pattern.compile(COMMENTS + "(?:use|set\\s+(?:session\\s+)?(?:search_path|schema))\\b");
+    private static final String LEAVES_THE_KEYS =
+            " would take later deliveries away from applied_effect; qualify the table's name instead";
 
     private final boolean refusesDdl;
     private final Connection lent;
@@ -101,6 +105,11 @@ final class TransactionGuard {
             }
             return null;
         }
+        if (target instanceof Connection connection
+                && ((name.equals("setCatalog") && !Objects.equals(arguments[0], connection.getCatalog()))
+                        || (name.equals("setSchema") && !Objects.equals(arguments[0], connection.getSchema())))) {
+            throw refuse(name + LEAVES_THE_KEYS);
+        }
         if (name.equals("unwrap") && arguments[0] instanceof Class<?> type) {
             if (type.isInstance(proxy)) {
                 return proxy;
@@ -151,12 +160,20 @@ final class TransactionGuard {
         for (Pattern refused : refusesDdl ? List.of(ENDS_TRANSACTION, COMMITS_IN_MYSQL) : List.of(ENDS_TRANSACTION)) {
             Matcher matcher = refused.matcher(sql);
             if (matcher.lookingAt()) {
-                var refusal = new SQLException(matcher.group(1).toUpperCase(Locale.ROOT)
+                throw refuse(matcher.group(1).toUpperCase(Locale.ROOT)
                         + " would end the transaction that stores the delivery's key, so a handler cannot run it");
-                rollbackCause = refusal;
-                throw refusal;
             }
         }
+        if (CHANGES_DATABASE.matcher(sql).lookingAt()) {
+            throw refuse("changing the connection's database" + LEAVES_THE_KEYS);
+        }
         hasRunUnchecked = true;
+    }
+
+    /** Fails the attempt, even if the user's code catches the exception. */
+    private SQLException refuse(String why) {
+        var refusal = new SQLException(why);
+        rollbackCause = refusal;
+        return refusal;
     }
 }

@@ -190,6 +190,20 @@ class LocalHandlerFlowTest {
     }
 
     @Test
+    void aHandlerCannotLeaveItsPooledConnectionInAnotherDatabase() throws Exception {
+        gateway.reload(config.replace("pool-size: 3", "pool-size: 1"));
+        pay("call", one -> one.setCatalog("information_schema"));
+        pay("statement", one -> run(one, "USE information_schema"));
+        pay("same", one -> one.setCatalog(one.getCatalog()));
+        gateway.runUntilIdle();
+        assertBookedOnce("same");
+
+        gateway.advance(RETRY);
+        assertBookedOnce("call");
+        assertBookedOnce("statement");
+    }
+
+    @Test
     void whatLibrariesDoToAConnectionIsHarmless() throws Exception {
         var kept = new AtomicReference<Connection>();
         pay("A", transaction -> {
