@@ -64,6 +64,9 @@ public final class InitCommand extends BaseCommand implements Callable<Integer> 
     @Option(names = "--forward-to", paramLabel = "URL")
     private List<URI> receivers = new ArrayList<>();
 
+    @Option(names = "--handler", paramLabel = "CLASS")
+    private Optional<String> handler = Optional.empty();
+
     @Option(names = "--format", paramLabel = "FORMAT")
     private Format format = Format.ENVELOPE;
 
@@ -96,7 +99,9 @@ public final class InitCommand extends BaseCommand implements Callable<Integer> 
         validateOptions();
         var random = new SecureRandom();
         List<EndpointKeys> endpoints;
+        boolean usesEmbeddedSchema;
         try {
+            usesEmbeddedSchema = handler.isPresent() && !isProduction && !namesDatabaseServer();
             endpoints = endpoints(random);
         } catch (IOException e) {
             return Terminal.failToRead(err(), e);
@@ -108,6 +113,8 @@ public final class InitCommand extends BaseCommand implements Callable<Integer> 
             config.addEndpoint(keys);
             if (isShadow) {
                 config.addLogRoute(keys.provider());
+            } else if (handler.isPresent()) {
+                config.addLocalRoute(keys.provider(), handler.get(), usesEmbeddedSchema);
             } else if (format == Format.ENVELOPE) {
                 config.addEnvelopeRoute(keys.provider(), receiver(i));
             } else {
@@ -127,8 +134,18 @@ public final class InitCommand extends BaseCommand implements Callable<Integer> 
                             ? message("init.exists", exists.getFile())
                             : message("init.unwritable", file, e)));
         }
-        printNextSteps(config.isNew(), endpoints, adopted);
+        printNextSteps(config.isNew(), usesEmbeddedSchema, endpoints, adopted);
         return Exit.OK;
+    }
+
+    /** This shell may lack secrets that the file names. Then its text has to tell. */
+    private boolean namesDatabaseServer() throws IOException {
+        if (!Files.exists(file)) {
+            return false;
+        }
+        return GatewayConfig.load(file, System.getenv()) instanceof Loading.Loaded loaded
+                ? !loaded.config().database().isEmbedded()
+                : Files.readAllLines(file).stream().anyMatch(line -> line.startsWith("database:"));
     }
 
     private URI receiver(int provider) {
@@ -217,17 +234,22 @@ public final class InitCommand extends BaseCommand implements Callable<Integer> 
     }
 
     private void printNextSteps(
-            boolean isNew, List<EndpointKeys> endpoints, Map<EndpointKeys, ExistingEndpoint> adopted) {
+            boolean isNew,
+            boolean usesEmbeddedSchema,
+            List<EndpointKeys> endpoints,
+            Map<EndpointKeys, ExistingEndpoint> adopted) {
         out().println(isNew ? message("init.written", file, file.resolveSibling("secrets")) : text("init.added", file));
         if (isNew && !installation().requiresApprovals()) {
             out().println(text("init.approvals-off"));
         }
+        var steps = new NextSteps(out(), file);
         if (isShadow) {
             out().println(text("init.shadow"));
+        } else if (handler.isPresent()) {
+            steps.installHandler(handler.get(), usesEmbeddedSchema);
         } else if (format == Format.ENVELOPE) {
             out().println(message("init.receiver", file.resolveSibling(StarterConfig.RECEIVER_SECRET)));
         }
-        var steps = new NextSteps(out(), file);
         steps.start(endpoints, !isProduction && !isShadow && adopted.isEmpty());
         for (EndpointKeys keys : endpoints) {
             ExistingEndpoint existing = adopted.get(keys);
@@ -248,11 +270,14 @@ public final class InitCommand extends BaseCommand implements Callable<Integer> 
     }
 
     private void validateOptions() {
+        if (handler.isPresent() && (isShadow || !receivers.isEmpty() || format == Format.ORIGINAL)) {
+            throw usageError(text("init.handler-alone"));
+        }
         if (isShadow && (!receivers.isEmpty() || isProduction || Files.exists(file))) {
             throw usageError(text("init.shadow-alone"));
         }
         if (Set.copyOf(names).size() != names.size()
-                || (!isShadow && receivers.size() != 1 && receivers.size() != names.size())) {
+                || (!isShadow && handler.isEmpty() && receivers.size() != 1 && receivers.size() != names.size())) {
             throw usage("init.counts");
         }
         if (Files.exists(file) && (dataDir.isPresent() || alerts.isPresent() || approvals.isPresent())) {
@@ -264,11 +289,14 @@ public final class InitCommand extends BaseCommand implements Callable<Integer> 
         if (!ApiAccess.isHttp(publicUrl)) {
             throw usage("option.not-http", "--public-url");
         }
-        for (URI receiver : receivers) {
-            String route = "routes: { new: { handler: { kind: http, url: " + ConfigFiles.scalar(receiver) + " } } }";
-            if (GatewayConfig.parse(route, Path.of("."), Map.of()) instanceof Loading.Broken broken) {
-                throw usageError("--forward-to " + broken.problems().getFirst().text());
-            }
+        receivers.forEach(url -> validateHandler("--forward-to", "kind: http, url: " + ConfigFiles.scalar(url)));
+        handler.ifPresent(name -> validateHandler("--handler", "kind: local, class: " + ConfigFiles.scalar(name)));
+    }
+
+    private void validateHandler(String option, String keys) {
+        String route = "routes: { new: { handler: { " + keys + " } } }";
+        if (GatewayConfig.parse(route, Path.of("."), Map.of()) instanceof Loading.Broken broken) {
+            throw usageError(option + " " + broken.problems().getFirst().text());
         }
     }
 

@@ -13,6 +13,15 @@ import tallygate.gateway.cli.support.Terminal;
 
 /** Prints what the user has to do after {@code init}. */
 record NextSteps(PrintWriter out, Path file) {
+    void installHandler(String className, boolean usesEmbeddedSchema) {
+        out.println(text("init.handler", className, Path.of(System.getProperty("tallygate.home", ""), "lib", "ext")));
+        out.println(
+                usesEmbeddedSchema
+                        ? text("init.handler-embedded")
+                        : text("init.handler-database", file.resolveSibling(StarterConfig.HANDLER_PASSWORD)));
+        out.println(text("init.handler-check", Terminal.command("check-config", "--config", file)));
+    }
+
     /** @param sendsSample whether a sample payment is a sensible first step */
     void start(List<EndpointKeys> endpoints, boolean sendsSample) {
         if (endpoints.stream().anyMatch(keys -> keys.bound().isEmpty())) {

@@ -28,6 +28,7 @@ import tallygate.gateway.task.EventSelector;
 /** The files that {@code init} writes: a configuration with one endpoint and route per provider, and its secrets. */
 final class StarterConfig {
     static final String RECEIVER_SECRET = "secrets/receiver";
+    static final String HANDLER_PASSWORD = "secrets/handler-database-password";
     static final String ALERT_URL = "secrets/alert-url";
     static final String PAYLOAD_KEY = "secrets/payload-key";
     static final String DATABASE_SCRIPT = "secrets/database.sql";
@@ -138,6 +139,25 @@ final class StarterConfig {
 
     void addLogRoute(String name) {
         routes.append("  %s:\n    handler: { kind: log }\n".formatted(name));
+    }
+
+    void addLocalRoute(String name, String className, boolean usesEmbeddedSchema) {
+        String database = "{}  # " + text("init.comment.handler-database");
+        if (!usesEmbeddedSchema) {
+            addSecret(HANDLER_PASSWORD, "Tg-" + Secrets.hex(random, 16));
+            database = "{ url: \"jdbc:mysql://127.0.0.1:3306/shop\", username: shop, password: \"${file:%s}\" }"
+                    .formatted(HANDLER_PASSWORD);
+        }
+        routes.append("""
+              %s:
+                # %s
+                retry: { schedule: %s }
+                handler:
+                  kind: local
+                  class: %s
+                  database: %s
+            """.formatted(
+                        name, text("init.comment.retry"), RETRY_SCHEDULE, ConfigFiles.scalar(className), database));
     }
 
     void addEnvelopeRoute(String name, URI receiver) {

@@ -25,6 +25,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import tallygate.callback.provider.catalog.Providers;
 import tallygate.config.GatewayConfig;
 import tallygate.config.Loading;
+import tallygate.config.LocalHandlerConfig;
 import tallygate.config.RouteConfig;
 import tallygate.gateway.cli.TestCommands;
 import tallygate.gateway.cli.support.Exit;
@@ -66,6 +67,40 @@ class InitCommandTest {
         assertThat(Files.getPosixFilePermissions(secret)).isEqualTo(PosixFilePermissions.fromString("rw-------"));
         assertThat(run(0, "check-config")).doesNotContain("warning");
         assertThat(Repository.text(Path.of("docs/en/database.md"))).contains(StarterConfig.GRANT);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aHandlerGetsTheEmbeddedSchemaOnlyOnTheEmbeddedDatabase(boolean isProduction) {
+        String handler = "--handler=com.example.Shop$Orders";
+        String first =
+                run(0, "init", "--provider=stripe", "--provider=paddle", handler, "--production=" + isProduction);
+        String added = run(0, "init", "--provider=razorpay", handler);
+
+        assertThat(List.of(first, added))
+                .allSatisfy(output -> assertThat(output)
+                        .contains("lib/ext", "check-config", isProduction ? "applied_effect" : "open method"));
+        assertThat(folder.resolve(StarterConfig.RECEIVER_SECRET)).doesNotExist();
+        GatewayConfig config =
+                ((Loading.Loaded) GatewayConfig.load(folder.resolve("tallygate.yaml"), Map.of())).config();
+        assertThat(config.routes().values()).hasSize(3).allSatisfy(route -> {
+            var local = (LocalHandlerConfig) route.handler();
+            assertThat(local.className()).isEqualTo("com.example.Shop$Orders");
+            assertThat(local.database().orElseThrow().url().isPresent()).isEqualTo(isProduction);
+        });
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "shop.Orders, --shadow, cannot be combined",
+        "shop.Orders, --format=original, cannot be combined",
+        "shop.Orders, --forward-to=" + RECEIVER + ", cannot be combined",
+        "target/shop.jar, --production, not the name of a Java class"
+    })
+    void refusesAHandlerThatCannotWork(String handler, String option, String error) {
+        assertThat(run(Exit.USAGE, "init", "--provider=stripe", "--handler", handler, option))
+                .contains(error);
+        assertThat(folder).isEmptyDirectory();
     }
 
     @Test
