@@ -22,13 +22,16 @@ import org.junit.jupiter.api.io.TempDir;
 import org.snakeyaml.engine.v2.api.Load;
 import org.snakeyaml.engine.v2.api.LoadSettings;
 import tallygate.deploy.BalancerTls;
+import tallygate.gateway.stepped.ScriptedHandler;
 import tallygate.project.Repository;
+import tallygate.project.TestPorts;
 
 /** Every YAML example in the documentation passes {@code check-config}, once what a fragment leaves out is filled in. */
 class DocumentedConfigurationTest {
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final Pattern YAML_BLOCK = Pattern.compile("(?s)```ya?ml\n(.*?)```");
     private static final String SECRET = "whsec_" + "QUJD".repeat(8);
+    private static final int CLOSED_PORT = TestPorts.next();
 
     @TempDir
     private static Path folder;
@@ -105,6 +108,9 @@ class DocumentedConfigurationTest {
                 .replaceAll("\\bkey: \"?[\\w/.-]+\\.(?:key|pem)\"?", "key: " + tls.key())
                 .replace("\"…\"", "\"1234567890\"")
                 .replace("\"KEY\"", "\"secrets[0]\"")
+                // check-config loads a local handler's class, and connects to its database.
+                .replace("com.example.Payments", ScriptedHandler.class.getName())
+                .replace(":3306/shop", ":" + CLOSED_PORT + "/shop")
                 .replace("ENDPOINT", "shop");
     }
 
