@@ -72,6 +72,21 @@ public record GatewayConfig(
         statements = Collections.unmodifiableMap(new LinkedHashMap<>(statements));
     }
 
+    /** The routes whose handler names the saga. */
+    public List<String> routesOfSaga(String saga) {
+        return routes.values().stream()
+                .filter(route -> route.handler().equals(new SagaHandlerConfig(saga)))
+                .map(RouteConfig::name)
+                .toList();
+    }
+
+    /** The endpoints that feed one of those routes. */
+    public List<EndpointConfig> endpointsOfSaga(String saga) {
+        return endpoints.stream()
+                .filter(endpoint -> routesOfSaga(saga).stream().anyMatch(endpoint::feeds))
+                .toList();
+    }
+
     /** Loads a file and applies the overrides in the environment. */
     public static Loading load(Path file, Map<String, String> environment) {
         return new ConfigLoader(environment).load(file);
@@ -142,7 +157,8 @@ public record GatewayConfig(
         Path dataDir = section.value(DATA_DIR);
         Mode mode = section.optional(MODE, () -> database.isEmbedded() ? Mode.DEVELOPMENT : Mode.PRODUCTION);
         List<EndpointConfig> endpoints = section.list("endpoints", EndpointConfig::from);
-        Map<String, RouteConfig> routes = section.map("routes", RouteConfig::from);
+        SagasConfig sagas = section.one("sagas", SagasConfig::from);
+        Map<String, RouteConfig> routes = section.map("routes", (name, route) -> RouteConfig.from(name, route, sagas));
         WorkConfig work = section.one("work", keys -> WorkConfig.from(keys, routes.values()));
         DedupConfig dedup = section.one("dedup", DedupConfig::from);
         RetentionConfig retention = section.one("retention", RetentionConfig::from);
@@ -156,7 +172,6 @@ public record GatewayConfig(
         AskingConfig asking = section.one("asking", AskingConfig::from);
         IngestConfig ingest = section.one("ingest", IngestConfig::from);
         AlertsConfig alerts = section.one("alerts", AlertsConfig::from);
-        SagasConfig sagas = section.one("sagas", SagasConfig::from);
         sagas.validate(section, routes);
         if (mode == Mode.PRODUCTION && database.isEmbedded()) {
             section.problem(

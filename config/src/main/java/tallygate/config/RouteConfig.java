@@ -126,7 +126,7 @@ public record RouteConfig(
         return effects == Effects.EVERY_EVENT && !(handler instanceof SagaHandlerConfig && !events.isEmpty());
     }
 
-    static Optional<RouteConfig> from(String name, Section section) {
+    static Optional<RouteConfig> from(String name, Section section, SagasConfig sagas) {
         if (!Paths.NAME.matcher(name).matches()) {
             section.problem("is not a valid route name; allowed: "
                     + Kinds.name().allowed().english());
@@ -144,7 +144,7 @@ public record RouteConfig(
         List<String> events = section.optional(EVENTS).orElse(List.of());
         Optional<String> select = section.optional(SELECT);
         Duration selectWait = section.value(SELECT_WAIT);
-        boolean isSaga = handler.filter(SagaHandlerConfig.class::isInstance).isPresent();
+        boolean isSaga = handler.filter(sagas::isStartedBy).isPresent();
         Duration orderWait = section.optional(ORDER_WAIT, () -> isSaga ? SAGA_ORDER_WAIT : Duration.ZERO);
         Duration siblingWait = isSaga ? orderWait : section.optional(ORDER_WAIT).orElse(SIBLING_WAIT);
         CareConfig care = CareConfig.from(section, isPlugin);

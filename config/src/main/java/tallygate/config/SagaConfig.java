@@ -7,6 +7,7 @@ import tallygate.config.key.Group;
 import tallygate.config.key.Key;
 import tallygate.config.key.Kinds;
 import tallygate.config.key.Section;
+import tallygate.config.source.Paths;
 
 /**
  * One version of a saga definition.
@@ -36,7 +37,21 @@ public record SagaConfig(String name, int version, Duration timeLimit, Lock lock
         steps = List.copyOf(steps);
     }
 
+    /** Whether payments continue its sagas instead of starting them. */
+    public boolean awaitsPayment() {
+        return steps.stream().anyMatch(step -> step.awaitPayment().isPresent());
+    }
+
+    /** The steps that call a participant. */
+    public List<SagaStepConfig> calls() {
+        return steps.stream().filter(step -> step.awaitPayment().isEmpty()).toList();
+    }
+
     static Optional<SagaConfig> from(String name, Section section) {
+        if (!Paths.NAME.matcher(name).matches()) {
+            section.problem("is not a valid saga name; allowed: "
+                    + Kinds.name().allowed().english());
+        }
         int version = section.value(VERSION);
         Duration timeLimit = section.value(TIME_LIMIT);
         Lock lock = section.value(LOCK);
@@ -56,6 +71,9 @@ public record SagaConfig(String name, int version, Duration timeLimit, Lock lock
         if (steps.stream().filter(SagaStepConfig::isPivot).count() > 1) {
             section.problem("steps", "has more than one pivot");
         }
+        if (steps.stream().filter(step -> step.awaitPayment().isPresent()).count() > 1) {
+            section.problem("steps", "has more than one step with await-payment");
+        }
         if (steps.getFirst().isParallel()) {
             section.warning("steps", "parallel has no effect on the first step; set it on the second");
         }
@@ -64,6 +82,10 @@ public record SagaConfig(String name, int version, Duration timeLimit, Lock lock
             SagaStepConfig step = steps.get(i);
             boolean runsInParallel = step.isParallel()
                     || (i + 1 < steps.size() && steps.get(i + 1).isParallel());
+            if (step.awaitPayment().isPresent()) {
+                validateWait(section, step, steps.subList(0, i), runsInParallel);
+                continue;
+            }
             if (step.isPivot() && runsInParallel) {
                 section.problem("steps", "has a step parallel to the pivot " + step.name() + ", which must run alone");
             }
@@ -76,6 +98,27 @@ public record SagaConfig(String name, int version, Duration timeLimit, Lock lock
                         "steps",
                         "has no compensation for step " + step.name()
                                 + "; only the pivot and the steps after it may lack one");
+            }
+        }
+    }
+
+    private static void validateWait(
+            Section section, SagaStepConfig step, List<SagaStepConfig> earlier, boolean runsInParallel) {
+        if (runsInParallel) {
+            section.problem(
+                    "steps", "has a step parallel to " + step.name() + ", which awaits the payment and must run alone");
+        }
+        if (earlier.stream().anyMatch(SagaStepConfig::isPivot)) {
+            section.problem("steps", "awaits the payment after the pivot, so an unpaid order could not roll back");
+        }
+        AwaitPaymentConfig wait = step.awaitPayment().orElseThrow();
+        for (String pointer : List.of(wait.amount(), wait.currency())) {
+            if (pointer.startsWith("/steps/")
+                    && earlier.stream()
+                            .noneMatch(other -> (pointer + "/").startsWith("/steps/" + other.name() + "/"))) {
+                section.problem(
+                        "steps",
+                        "reads " + pointer + " in step " + step.name() + ", but no earlier step has that name");
             }
         }
     }

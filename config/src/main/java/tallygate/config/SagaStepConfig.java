@@ -17,6 +17,7 @@ import tallygate.config.key.Section;
  * @param isPivot the saga cannot roll back once this step completes
  * @param input the input mapping; empty passes the whole event and payload
  * @param output the result fields to keep; empty keeps all
+ * @param awaitPayment present if the step waits for the order's payment; it then has no participant and no action
  */
 public record SagaStepConfig(
         String name,
@@ -26,7 +27,8 @@ public record SagaStepConfig(
         Pauses pauses,
         Timeout timeout,
         Map<String, String> input,
-        Map<String, String> output) {
+        Map<String, String> output,
+        Optional<AwaitPaymentConfig> awaitPayment) {
     /** The participant and its operations. */
     public record Ways(String participant, String action, Optional<String> compensation, Optional<String> status) {}
 
@@ -51,8 +53,8 @@ public record SagaStepConfig(
     private static final String DEFAULT_DELAYS = "[2s, 5s, 15s]";
 
     private static final Key<String> NAME = Key.of("saga-step.name", Kinds.name());
-    private static final Key<String> PARTICIPANT = Key.of("saga-step.participant", Kinds.name());
-    private static final Key<String> ACTION = Key.of("saga-step.action", Kinds.line(TEXT_MAX));
+    private static final Key<String> PARTICIPANT = Key.optional("saga-step.participant", Kinds.name());
+    private static final Key<String> ACTION = Key.optional("saga-step.action", Kinds.line(TEXT_MAX));
     private static final Key<String> COMPENSATION = Key.optional("saga-step.compensation", Kinds.line(TEXT_MAX));
     private static final Key<String> STATUS = Key.optional("saga-step.status", Kinds.line(TEXT_MAX));
     private static final Key<Flag> PARALLEL = flag("parallel");
@@ -71,27 +73,41 @@ public record SagaStepConfig(
     private static final Key<List<String>> OUTPUT = mapping("output");
 
     static final Group GROUP = Group.of(
-            "sagas.definitions.NAME.steps",
-            "saga-step.section",
-            NAME,
-            PARTICIPANT,
-            ACTION,
-            COMPENSATION,
-            STATUS,
-            PARALLEL,
-            PIVOT,
-            RETRY,
-            RETRY_COMPENSATION,
-            TIMEOUT,
-            FLOOR,
-            CEILING,
-            FACTOR,
-            INPUT,
-            OUTPUT);
+                    "sagas.definitions.NAME.steps",
+                    "saga-step.section",
+                    NAME,
+                    PARTICIPANT,
+                    ACTION,
+                    COMPENSATION,
+                    STATUS,
+                    PARALLEL,
+                    PIVOT,
+                    RETRY,
+                    RETRY_COMPENSATION,
+                    TIMEOUT,
+                    FLOOR,
+                    CEILING,
+                    FACTOR,
+                    INPUT,
+                    OUTPUT)
+            .with(Group.Branch.one("await-payment", AwaitPaymentConfig.GROUP));
 
     public SagaStepConfig {
         input = Map.copyOf(input);
         output = Map.copyOf(output);
+    }
+
+    /** A step that calls a participant. */
+    public SagaStepConfig(
+            String name,
+            Ways ways,
+            boolean isParallel,
+            boolean isPivot,
+            Pauses pauses,
+            Timeout timeout,
+            Map<String, String> input,
+            Map<String, String> output) {
+        this(name, ways, isParallel, isPivot, pauses, timeout, input, output, Optional.empty());
     }
 
     private static Key<Flag> flag(String name) {
@@ -110,6 +126,9 @@ public record SagaStepConfig(
 
     static Optional<SagaStepConfig> from(Section section) {
         Optional<String> name = section.required(NAME);
+        if (section.isWritten("await-payment")) {
+            return awaitingPayment(section, name);
+        }
         Optional<String> participant = section.required(PARTICIPANT);
         Optional<String> action = section.required(ACTION);
         var pauses = new Pauses(section.value(RETRY), section.value(RETRY_COMPENSATION));
@@ -137,6 +156,24 @@ public record SagaStepConfig(
         }
         var ways = new Ways(participant.get(), action.get(), compensation, status);
         return Optional.of(new SagaStepConfig(name.get(), ways, isParallel, isPivot, pauses, timeout, input, output));
+    }
+
+    private static Optional<SagaStepConfig> awaitingPayment(Section section, Optional<String> name) {
+        GROUP.keys().stream()
+                .filter(key -> !key.equals(NAME) && section.isWritten(key.name()))
+                .forEach(key -> section.problem(key.name(), "cannot be set on a step with await-payment"));
+        Optional<AwaitPaymentConfig> wait = section.optional("await-payment", AwaitPaymentConfig::from);
+        return name.filter(_ -> wait.isPresent())
+                .map(step -> new SagaStepConfig(
+                        step,
+                        new Ways("", "", Optional.empty(), Optional.empty()),
+                        false,
+                        false,
+                        new Pauses(List.of(), List.of()),
+                        new Timeout(Duration.ZERO, Duration.ZERO, Duration.ZERO, 1),
+                        Map.of(),
+                        Map.of(),
+                        wait));
     }
 
     private static Map<String, String> pairs(Section section, String key, List<String> lines) {

@@ -6,6 +6,7 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import tallygate.config.key.Group;
 import tallygate.config.key.Key;
 import tallygate.config.key.Kind;
@@ -60,7 +61,7 @@ public record SagasConfig(
         Map<String, ParticipantConfig> participants = section.map("participants", ParticipantConfig::from);
         Map<String, SagaConfig> definitions = section.map("definitions", SagaConfig::from);
         List<String> known = section.namesBelow("participants");
-        definitions.forEach((name, saga) -> saga.steps().stream()
+        definitions.forEach((name, saga) -> saga.calls().stream()
                 .map(step -> step.ways().participant())
                 .filter(participant -> !known.contains(participant))
                 .distinct()
@@ -90,6 +91,19 @@ public record SagasConfig(
                 case HTTP -> {}
             }
         }
+    }
+
+    /** Whether the handler's payments continue sagas that wait for them. */
+    public boolean isContinuedBy(HandlerConfig handler) {
+        return handler instanceof SagaHandlerConfig(String saga)
+                && Optional.ofNullable(definitions.get(saga))
+                        .filter(SagaConfig::awaitsPayment)
+                        .isPresent();
+    }
+
+    /** Whether the handler starts a saga for each of its events. */
+    public boolean isStartedBy(HandlerConfig handler) {
+        return handler instanceof SagaHandlerConfig && !isContinuedBy(handler);
     }
 
     /** Checks that routes refer only to defined sagas. */

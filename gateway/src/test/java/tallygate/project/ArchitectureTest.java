@@ -114,7 +114,7 @@ class ArchitectureTest {
             Map.entry("privacy", Set.of()),
             Map.entry("reconcile", Set.of("alert", "audit", "discrepancy", "ledger", "payment", "task")),
             Map.entry("runtime", Set.of("alert", "task", "trace")),
-            Map.entry("saga", Set.of("alert", "audit", "runtime", "task", "trace")),
+            Map.entry("saga", Set.of("alert", "audit", "discrepancy", "ledger", "runtime", "task", "trace")),
             Map.entry("selection", Set.of("discrepancy", "ledger", "payment", "task")),
             Map.entry("task", Set.of("audit", "privacy")),
             Map.entry("trace", Set.of()),

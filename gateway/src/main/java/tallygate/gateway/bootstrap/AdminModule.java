@@ -379,7 +379,7 @@ public final class AdminModule {
         routes.addAll(new EndpointPages(views, endpoints, operations).routes());
 
         routes.addAll(new ApiPage(views, () -> routes).routes());
-        var sagas = new SagaStarter(stores.sagas(), stores.definitions());
+        var sagas = new SagaStarter(stores.sagas(), stores.definitions(), stores.arrivals());
         routes.addAll(new SagasApi(sagaAdmin(), approvals(), sagas::begin).routes());
 
         return routes;

@@ -372,7 +372,7 @@ public final class Gateway {
 
     private Optional<Handler> inProcessHandler(RouteConfig route) {
         return switch (route.handler()) {
-            case SagaHandlerConfig(String saga) -> Optional.of(sagas.handler(saga));
+            case SagaHandlerConfig saga -> Optional.of(sagas.handler(saga));
             case LocalHandlerConfig local -> Optional.of(localHandlers.handler(route, local));
             default -> Optional.empty();
         };

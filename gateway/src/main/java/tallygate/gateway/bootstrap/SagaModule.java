@@ -2,6 +2,8 @@ package tallygate.gateway.bootstrap;
 
 import java.time.Duration;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -13,18 +15,23 @@ import tallygate.callback.saga.Reply;
 import tallygate.callback.saga.StepResults;
 import tallygate.config.GatewayConfig;
 import tallygate.config.SagaConfig;
+import tallygate.config.SagaHandlerConfig;
 import tallygate.gateway.bootstrap.factory.ParticipantFactory;
 import tallygate.gateway.bootstrap.factory.SagaDefinitionFactory;
 import tallygate.gateway.mysql.MySqlStores;
 import tallygate.gateway.runtime.JobScheduler;
+import tallygate.gateway.runtime.NextRun;
 import tallygate.gateway.runtime.RuntimeContext;
 import tallygate.gateway.saga.MeasuredTimeouts;
 import tallygate.gateway.saga.NewSaga;
+import tallygate.gateway.saga.PaymentFeed;
+import tallygate.gateway.saga.PaymentStep;
 import tallygate.gateway.saga.SagaCatalog;
 import tallygate.gateway.saga.SagaDefinition;
 import tallygate.gateway.saga.SagaDefinitionStore;
 import tallygate.gateway.saga.SagaMaintenance;
 import tallygate.gateway.saga.SagaMetrics;
+import tallygate.gateway.saga.SagaPaymentHandler;
 import tallygate.gateway.saga.SagaStartHandler;
 import tallygate.gateway.saga.SagaWorker;
 
@@ -32,12 +39,15 @@ import tallygate.gateway.saga.SagaWorker;
 public final class SagaModule {
     private static final Logger log = LoggerFactory.getLogger(SagaModule.class);
 
+    private static final Duration UNDONE_INTERVAL = Duration.ofSeconds(5);
+
     private final MySqlStores stores;
     private final RuntimeContext runtime;
     private final JobScheduler jobs;
     private final ParticipantFactory participants;
 
     private volatile @Nullable SagaWorker worker;
+    private volatile @Nullable GatewayConfig config;
     private volatile @Nullable SagaMaintenance maintenance;
 
     public SagaModule(MySqlStores stores, RuntimeContext runtime) {
@@ -58,6 +68,7 @@ public final class SagaModule {
     /** The database must have this version's schema. */
     public void open(GatewayConfig config, long incarnation) {
 
+        this.config = config;
         var timeouts = new MeasuredTimeouts(stores.timeoutChanges(), runtime.alerts());
         SagaWorker started = new SagaWorker(
                 stores.sagas(),
@@ -85,10 +96,16 @@ public final class SagaModule {
                 config.sagas().patrolAt());
         currentMaintenance.start(jobs);
         maintenance = currentMaintenance;
+        jobs.schedulePaced(
+                "undone-sagas",
+                UNDONE_INTERVAL,
+                () -> NextRun.after(
+                        stores.sagaPayments().checkUndone(this::feed) ? Duration.ofMillis(200) : UNDONE_INTERVAL));
     }
 
     /** Running sagas keep their definitions and participants. */
     void reload(GatewayConfig config) {
+        this.config = config;
         SagaWorker current = worker;
         if (current != null) {
             current.catalog(catalog(config));
@@ -106,12 +123,19 @@ public final class SagaModule {
         }
     }
 
-    /** A route handler that starts the named saga for each task. */
-    Handler handler(String saga) {
+    /** A route handler that starts the named saga for each task, or continues it if it waits for a payment. */
+    Handler handler(SagaHandlerConfig handler) {
         SagaWorker current = worker;
-        return current == null
-                ? _ -> new Outcome.Misconfigured("the saga worker has not started")
-                : new SagaStartHandler(saga, current);
+        if (current == null) {
+            return _ -> new Outcome.Misconfigured("the saga worker has not started");
+        }
+        return Objects.requireNonNull(config).sagas().isContinuedBy(handler)
+                ? new SagaPaymentHandler(handler.saga(), feed(handler.saga()), stores.sagaPayments(), current::wake)
+                : new SagaStartHandler(handler.saga(), current);
+    }
+
+    private PaymentFeed feed(String saga) {
+        return SagaDefinitionFactory.feed(Objects.requireNonNull(config), saga);
     }
 
     /** Sagas executing on this node, excluding those waiting for a message or a delay. */
@@ -145,6 +169,9 @@ public final class SagaModule {
             }
         }
         Map<NewSaga.Kind, SagaDefinition> definitions = definitionStore.all();
-        return new SagaCatalog(definitions, participants.of(config.sagas().participants()));
+        return new SagaCatalog(
+                definitions,
+                participants.of(config.sagas().participants()),
+                Optional.of(new PaymentStep(stores.sagaPayments(), this::feed)));
     }
 }

@@ -1,5 +1,6 @@
 package tallygate.gateway.discrepancy;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -55,6 +56,7 @@ public enum DiscrepancyKind {
     SELECTION_CONFLICT("selection-conflict", Group.ROUTES),
     SIGNATURE_STALE("signature-stale", Group.ROUTES),
     WEBHOOK_MISSING("webhook-missing", Group.ROUTES),
+    PAID_BUT_UNDONE("paid-but-undone", Group.ROUTES),
     OUT_OF_ORDER("out-of-order", Group.ROUTES);
 
     /** The six differences between statements and books, and then two groups for operators. */
@@ -127,5 +129,15 @@ public enum DiscrepancyKind {
         return group.isOfStatements()
                 && group != Group.BALANCE_DIFFERS
                 && !Set.of(BEFORE_SWITCH, FUND_DIFFERS, FUND_FEE, ORDER_UNPAID).contains(this);
+    }
+
+    /** Whether it keeps its day, and so its month, from being complete. */
+    public boolean holdsDay() {
+        return this != PAID_BUT_UNDONE;
+    }
+
+    /** How long it may be open before it alerts. A compensation may have asked for a refund that is still to be booked. */
+    public Duration alertDelay() {
+        return this == PAID_BUT_UNDONE ? Duration.ofMinutes(10) : Duration.ZERO;
     }
 }

@@ -65,6 +65,7 @@ import tallygate.gateway.mysql.reconcile.MySqlStatementStore;
 import tallygate.gateway.mysql.saga.MySqlSagaAdminStore;
 import tallygate.gateway.mysql.saga.MySqlSagaDefinitionStore;
 import tallygate.gateway.mysql.saga.MySqlSagaMonitorStore;
+import tallygate.gateway.mysql.saga.MySqlSagaPaymentStore;
 import tallygate.gateway.mysql.saga.MySqlSagaStore;
 import tallygate.gateway.mysql.saga.MySqlTimeoutChanges;
 import tallygate.gateway.mysql.schema.CommitProbe;
@@ -113,6 +114,7 @@ import tallygate.gateway.saga.MeasuredTimeouts;
 import tallygate.gateway.saga.SagaAdminStore;
 import tallygate.gateway.saga.SagaDefinitionStore;
 import tallygate.gateway.saga.SagaMonitorStore;
+import tallygate.gateway.saga.SagaPaymentStore;
 import tallygate.gateway.saga.SagaStore;
 import tallygate.gateway.selection.SelectionStore;
 import tallygate.gateway.selection.StuckEntryStore;
@@ -288,6 +290,10 @@ public final class MySqlStores implements AutoCloseable {
 
     public SagaStore sagas() {
         return new MySqlSagaStore(pool);
+    }
+
+    public SagaPaymentStore sagaPayments() {
+        return new MySqlSagaPaymentStore(pool, DISCREPANCIES);
     }
 
     public SagaDefinitionStore definitions() {

@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 import tallygate.callback.provider.read.JsonReader;
 import tallygate.callback.provider.read.JsonValue;
 import tallygate.callback.provider.read.JsonWriter;
@@ -16,9 +17,47 @@ import tallygate.callback.provider.read.UnreadableException;
 
 /** Serialises a saga definition as JSON for running sagas. Contains participant names, never their secrets. */
 public final class DefinitionText {
+    /** The names that versions before 0.7.0 can read. */
+    private static final Pattern OLDER_NAME = Pattern.compile("[a-z0-9][a-z0-9_-]{0,63}");
+
     private DefinitionText() {}
 
     public static String write(SagaDefinition definition) {
+        boolean suitsOlderNodes = OLDER_NAME.matcher(definition.name()).matches()
+                && definition.steps().stream()
+                        .allMatch(step -> !step.awaitsPayment()
+                                && OLDER_NAME.matcher(step.name()).matches());
+        SequencedMap<String, JsonValue> all = fields(suitsOlderNodes ? definition : placeholder(definition));
+        if (!suitsOlderNodes) {
+            all.put("definition", new JsonValue.Fields(fields(definition)));
+        }
+        return JsonWriter.write(new JsonValue.Fields(all));
+    }
+
+    /**
+     * What an older node reads instead. It fails to start on a definition that it cannot read, but it never starts one of
+     * another name, and never claims one whose participant it lacks.
+     */
+    private static SagaDefinition placeholder(SagaDefinition definition) {
+        var operations = new Step.Operations("(needs 0.7.0)", "none", Optional.empty(), Optional.empty());
+        return new SagaDefinition(
+                "needs-a-newer-node",
+                definition.version(),
+                definition.timeLimit(),
+                definition.lock(),
+                definition.steps().stream()
+                        .map(step -> new Step(
+                                step.seq(),
+                                "step-" + step.seq(),
+                                step.seq(),
+                                step.seq() == 1,
+                                operations,
+                                step.rules(),
+                                Step.Mapping.WHOLE))
+                        .toList());
+    }
+
+    private static SequencedMap<String, JsonValue> fields(SagaDefinition definition) {
         SequencedMap<String, JsonValue> all = new LinkedHashMap<>();
         all.put("name", text(definition.name()));
         all.put("version", number(definition.version()));
@@ -28,7 +67,7 @@ public final class DefinitionText {
                 "steps",
                 new JsonValue.Items(
                         definition.steps().stream().map(DefinitionText::step).toList()));
-        return JsonWriter.write(new JsonValue.Fields(all));
+        return all;
     }
 
     private static JsonValue step(Step step) {
@@ -49,6 +88,7 @@ public final class DefinitionText {
         all.put("factor", text(Double.toString(timeout.factor())));
         all.put("input", map(step.mapping().input()));
         all.put("output", map(step.mapping().output()));
+        step.paymentWait().ifPresent(within -> all.put("paymentWait", text(within.toString())));
         return new JsonValue.Fields(all);
     }
 
@@ -74,7 +114,8 @@ public final class DefinitionText {
     /** @throws IllegalArgumentException when the text is not a definition */
     public static SagaDefinition read(String json) {
         try {
-            JsonValue all = JsonReader.read(json);
+            JsonValue stored = JsonReader.read(json);
+            JsonValue all = stored.members().getOrDefault("definition", stored);
             List<Step> steps = new ArrayList<>();
             for (JsonValue step :
                     all.members().getOrDefault("steps", new JsonValue.Nothing()).elements()) {
@@ -110,7 +151,10 @@ public final class DefinitionText {
                                 Duration.parse(step.scalarAt("/floor")),
                                 Duration.parse(step.scalarAt("/ceiling")),
                                 Double.parseDouble(step.scalarAt("/factor")))),
-                new Step.Mapping(map(step, "input"), map(step, "output")));
+                new Step.Mapping(map(step, "input"), map(step, "output")),
+                Optional.of(step.scalarAt("/paymentWait"))
+                        .filter(within -> !within.isEmpty())
+                        .map(Duration::parse));
     }
 
     private static RetryDelays delays(JsonValue step, String name) {

@@ -92,6 +92,9 @@ final class PlanBuilder {
 
     /** The status is queried once after each send, and again while the participant reports it as in progress. */
     private static boolean mayQuery(SagaLogEntry entry, Step step) {
+        if (step.awaitsPayment()) {
+            return true;
+        }
         boolean isOffered =
                 step.operations().status().isPresent() || !entry.statusUrl().isEmpty();
         return isOffered

@@ -12,6 +12,9 @@ final class ReplyClassifier {
 
     static SagaLogEntry after(PlannedCall call, Reply reply, Duration sagaAge, Duration timeLimit) {
         SagaLogEntry entry = call.entry();
+        if (call.step().awaitsPayment() && reply instanceof Reply.Accepted(String url, Duration wait)) {
+            return entry.accepted(wait, url);
+        }
         RetryDelays delays = call.step().rules().delays(entry.direction());
         return switch (call.kind()) {
             case SEND -> afterSend(entry, reply, delays, sagaAge, timeLimit);

@@ -13,8 +13,12 @@ import tallygate.callback.saga.Participant;
  *
  * @param definitions also older versions, for sagas that began with them
  * @param participants by name
+ * @param payments runs the steps that wait for a payment
  */
-public record SagaCatalog(Map<NewSaga.Kind, SagaDefinition> definitions, Map<String, Participant> participants) {
+public record SagaCatalog(
+        Map<NewSaga.Kind, SagaDefinition> definitions,
+        Map<String, Participant> participants,
+        Optional<PaymentStep> payments) {
     private static final Duration LEASE_MARGIN = Duration.ofSeconds(5);
 
     public SagaCatalog {
@@ -22,12 +26,18 @@ public record SagaCatalog(Map<NewSaga.Kind, SagaDefinition> definitions, Map<Str
         participants = Map.copyOf(participants);
     }
 
+    /** For definitions that wait for no payment. */
+    public SagaCatalog(Map<NewSaga.Kind, SagaDefinition> definitions, Map<String, Participant> participants) {
+        this(definitions, participants, Optional.empty());
+    }
+
     /** The definitions whose participants are all configured. */
     public Set<NewSaga.Kind> known() {
         return definitions.entrySet().stream()
                 .filter(entry -> entry.getValue().steps().stream()
-                        .allMatch(step ->
-                                participants.containsKey(step.operations().participant())))
+                        .allMatch(step -> step.awaitsPayment()
+                                ? payments.isPresent()
+                                : participants.containsKey(step.operations().participant())))
                 .map(Map.Entry::getKey)
                 .collect(Collectors.toUnmodifiableSet());
     }

@@ -25,9 +25,6 @@ public record SagaDefinition(String name, int version, Duration timeLimit, Lock 
 
     public SagaDefinition {
         steps = List.copyOf(steps);
-        if (!name.matches("[a-z0-9][a-z0-9_-]{0,63}")) {
-            throw new IllegalArgumentException("a saga's name has 1..64 of a-z, 0-9, _ and -, got '" + name + "'");
-        }
         if (version < 1 || !timeLimit.isPositive()) {
             throw new IllegalArgumentException(
                     "saga " + name + ": the version is at least 1 and the time limit above 0");
@@ -60,7 +57,9 @@ public record SagaDefinition(String name, int version, Duration timeLimit, Lock 
         }
         int last = pivots.isEmpty() ? Integer.MAX_VALUE : pivots.getFirst().stage();
         for (Step step : steps) {
-            if (step.stage() < last && step.operations().compensation().isEmpty()) {
+            if (step.stage() < last
+                    && !step.awaitsPayment()
+                    && step.operations().compensation().isEmpty()) {
                 throw new IllegalArgumentException("saga " + name + ": step " + step.name()
                         + " has no compensation, which only the pivot and the steps after it may lack");
             }
@@ -73,6 +72,20 @@ public record SagaDefinition(String name, int version, Duration timeLimit, Lock 
 
     public Step step(int seq) {
         return steps.get(seq - 1);
+    }
+
+    Optional<Step> paymentStep() {
+        return steps.stream().filter(Step::awaitsPayment).findFirst();
+    }
+
+    /** The part of a saga's age that counts towards the time limit; zero while it waits for its payment. */
+    Duration workingTime(SagaSnapshot saga) {
+        return paymentStep()
+                .flatMap(step -> saga.entry(Direction.FORWARD, step.seq()))
+                .map(wait -> wait.status() == StepStatus.DONE
+                        ? saga.age().minus(PaymentStep.waited(wait.response()))
+                        : Duration.ZERO)
+                .orElse(saga.age());
     }
 
     Optional<Step> pivot() {

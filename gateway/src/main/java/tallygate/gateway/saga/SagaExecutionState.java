@@ -85,7 +85,10 @@ final class SagaExecutionState {
             return;
         }
         SagaLogEntry after = ReplyClassifier.after(
-                new PlannedCall(call.kind(), call.step(), before), reply, saga.age(), definition.timeLimit());
+                new PlannedCall(call.kind(), call.step(), before),
+                reply,
+                definition.workingTime(saga),
+                definition.timeLimit());
         note(call, reply, took);
         var write = new Transition.Write(Optional.of(before), after, call.step().name());
         unwritten.merge(request, write, Transition.Write::then);
@@ -96,7 +99,7 @@ final class SagaExecutionState {
         boolean isFirstAttemptSuccess = reply instanceof Reply.Done
                 && call.kind() == PlannedCall.Kind.SEND
                 && call.entry().attempts() == 1;
-        if (isFirstAttemptSuccess) {
+        if (isFirstAttemptSuccess || call.step().awaitsPayment()) {
             return;
         }
         String detail = switch (reply) {

@@ -77,7 +77,10 @@ final class SagaPlanner {
             }
         }
         SagaSnapshot saga = builder.saga();
-        boolean isLate = saga.age().compareTo(builder.definition().timeLimit()) > 0;
+        boolean isLate = builder.definition()
+                        .workingTime(saga)
+                        .compareTo(builder.definition().timeLimit())
+                > 0;
         return isLate && !mayPivotHaveRun(builder) && !isAllDone(builder)
                 ? Optional.of(
                         "the time limit of " + builder.definition().timeLimit() + " for the forward phase was exceeded")
@@ -129,6 +132,13 @@ final class SagaPlanner {
      * Compensates stages in reverse order. A failed compensation is dead-lettered and does not block earlier stages.
      */
     private static Plan compensate(PlanBuilder builder, Duration lease) {
+        builder.definition()
+                .paymentStep()
+                .ifPresent(step -> builder.saga()
+                        .entry(Direction.FORWARD, step.seq())
+                        .filter(wait -> !wait.status().isSettled())
+                        .ifPresent(
+                                wait -> builder.settle(wait, StepStatus.FAILED, "an operator ended the wait", step)));
         List<Step> toCompensate = builder.definition().steps().stream()
                 .filter(step -> step.operations().compensation().isPresent())
                 .filter(step -> builder.saga()

@@ -1,15 +1,29 @@
 package tallygate.gateway.saga;
 
+import java.nio.charset.StandardCharsets;
 import java.util.Comparator;
 import java.util.Optional;
 import tallygate.callback.provider.read.JsonValue;
+import tallygate.gateway.task.ArrivalStore;
 
 /** Creates sagas requested through the API, for any node to claim. */
 public final class SagaStarter {
     private final SagaStore store;
     private final SagaDefinitionStore definitionStore;
+    private final ArrivalStore arrivals;
 
-    public SagaStarter(SagaStore store, SagaDefinitionStore definitionStore) {
+    /** A saga that waits for a payment cannot do without this part of the request. */
+    public static final class IncompleteException extends RuntimeException {
+        private static final long serialVersionUID = 1L;
+
+        /** @param part {@code bizId}, or a pointer into the payload */
+        IncompleteException(String part) {
+            super(part);
+        }
+    }
+
+    public SagaStarter(SagaStore store, SagaDefinitionStore definitionStore, ArrivalStore arrivals) {
+        this.arrivals = arrivals;
         this.store = store;
         this.definitionStore = definitionStore;
     }
@@ -26,14 +40,34 @@ public final class SagaStarter {
                 .filter(kept -> kept.name().equals(type))
                 .max(Comparator.comparingInt(SagaDefinition::version))
                 .orElseThrow(() -> new IllegalArgumentException("no saga is called " + type));
-        return store.start(
+        byte[] input = SagaStartHandler.payload(new JsonValue.Nothing(), payload);
+        definition.paymentStep().ifPresent(step -> requireOrderAndPrice(step, bizId, input));
+        StartResult started = store.start(
                 new NewSaga(
                         SagaId.derived(type, "api\n" + key),
                         new NewSaga.Kind(type, definition.version()),
                         bizId,
                         definition.lock(),
-                        SagaStartHandler.payload(new JsonValue.Nothing(), payload),
+                        input,
                         Optional.empty()),
                 Optional.empty());
+        if (definition.paymentStep().isPresent()) {
+            // A payment that came first has been waiting for this saga.
+            arrivals.arrived(bizId, Optional.empty());
+        }
+        return started;
+    }
+
+    private static void requireOrderAndPrice(Step step, String bizId, byte[] input) {
+        if (bizId.isEmpty()) {
+            throw new IncompleteException("bizId");
+        }
+        Optional<String> invalid = PaymentStep.invalidPointers(
+                        step, StepInput.read(new String(input, StandardCharsets.UTF_8)))
+                .filter(pointer -> pointer.startsWith("/payload"))
+                .findFirst();
+        if (invalid.isPresent()) {
+            throw new IncompleteException(invalid.get());
+        }
     }
 }

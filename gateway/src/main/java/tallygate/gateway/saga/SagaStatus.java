@@ -58,6 +58,11 @@ public enum SagaStatus {
         return next().isEmpty();
     }
 
+    /** True once its compensations have ended, well or not. */
+    public boolean isRolledBack() {
+        return this == COMPENSATED || this == COMPENSATION_FAILED;
+    }
+
     /** True if its effects can no longer change. Other sagas must be shown as in progress. */
     public boolean isFinal() {
         return this == COMPLETED || this == COMPENSATED;

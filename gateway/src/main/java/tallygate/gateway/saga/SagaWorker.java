@@ -270,7 +270,10 @@ public final class SagaWorker implements AutoCloseable, StepResults {
         void send(PlannedCall call, SagaExecution execution) {
             SagaSnapshot saga = execution.saga();
             threads.execute(() -> {
-                ParticipantInvoker.Result result = invoker.call(definition, runCatalog, saga, call);
+                ParticipantInvoker.Result result = call.step().awaitsPayment()
+                        ? new ParticipantInvoker.Result(
+                                runCatalog.payments().orElseThrow().check(definition, saga, call.step()), Duration.ZERO)
+                        : invoker.call(definition, runCatalog, saga, call);
                 synchronized (this) {
                     execution.onReply(call, result.reply(), result.took());
                     proceed(execution);

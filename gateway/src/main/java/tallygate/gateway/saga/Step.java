@@ -1,5 +1,6 @@
 package tallygate.gateway.saga;
 
+import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 
@@ -9,9 +10,17 @@ import java.util.Optional;
  * @param seq its place in the definition, from 1; part of its request ids
  * @param stage steps of one stage run at the same time; stages follow each other
  * @param isPivot after it is done the saga only goes forward
+ * @param paymentWait how long the step waits for the order's payment; empty if it calls a participant
  */
 public record Step(
-        int seq, String name, int stage, boolean isPivot, Operations operations, Rules rules, Mapping mapping) {
+        int seq,
+        String name,
+        int stage,
+        boolean isPivot,
+        Operations operations,
+        Rules rules,
+        Mapping mapping,
+        Optional<Duration> paymentWait) {
     /**
      * The participant and its operations.
      *
@@ -67,8 +76,28 @@ public record Step(
             throw new IllegalArgumentException(
                     "a step's position must be 1.." + SagaDefinition.STEPS_MAX + ", got " + seq);
         }
-        if (!name.matches("[a-z0-9][a-z0-9_-]{0,63}")) {
-            throw new IllegalArgumentException("a step's name has 1..64 of a-z, 0-9, _ and -, got '" + name + "'");
-        }
+    }
+
+    /** A step that calls a participant. */
+    public Step(int seq, String name, int stage, boolean isPivot, Operations operations, Rules rules, Mapping mapping) {
+        this(seq, name, stage, isPivot, operations, rules, mapping, Optional.empty());
+    }
+
+    /** A step that waits for the order's payment. Amount and currency are its input. */
+    public static Step awaitingPayment(
+            int seq, String name, int stage, Duration within, String amount, String currency) {
+        return new Step(
+                seq,
+                name,
+                stage,
+                false,
+                new Operations("(gateway)", "await-payment", Optional.empty(), Optional.empty()),
+                Rules.STANDARD,
+                new Mapping(Map.of("amount", amount, "currency", currency), Map.of()),
+                Optional.of(within));
+    }
+
+    public boolean awaitsPayment() {
+        return paymentWait.isPresent();
     }
 }

@@ -32,13 +32,13 @@ final class StepInput {
         return JsonWriter.write(new JsonValue.Fields(input));
     }
 
-    private static JsonValue value(JsonValue context, String from) {
+    static JsonValue value(JsonValue context, String from) {
         return from.startsWith("/")
                 ? context.at(JsonPath.of(from)).orElse(new JsonValue.Nothing())
                 : new JsonValue.Text(from);
     }
 
-    private static JsonValue context(SagaDefinition definition, SagaSnapshot saga) {
+    static JsonValue context(SagaDefinition definition, SagaSnapshot saga) {
         SequencedMap<String, JsonValue> context = new LinkedHashMap<>();
         read(new String(saga.payload(), StandardCharsets.UTF_8)).members().forEach(context::put);
         SequencedMap<String, JsonValue> steps = new LinkedHashMap<>();
@@ -67,7 +67,7 @@ final class StepInput {
                 .orElse(new JsonValue.Nothing());
     }
 
-    private static JsonValue read(String json) {
+    static JsonValue read(String json) {
         if (json.isEmpty()) {
             return new JsonValue.Nothing();
         }

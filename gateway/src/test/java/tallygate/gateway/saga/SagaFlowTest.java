@@ -58,7 +58,7 @@ class SagaFlowTest {
                         + sample.yaml("whsec_" + "c2FnYS1r".repeat(4)),
                 database);
         stores = gateway.stores();
-        starter = new SagaStarter(stores.sagas(), stores.definitions());
+        starter = new SagaStarter(stores.sagas(), stores.definitions(), stores.arrivals());
     }
 
     @AfterAll

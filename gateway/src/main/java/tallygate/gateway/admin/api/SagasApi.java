@@ -21,6 +21,7 @@ import tallygate.gateway.operations.ApprovalStore;
 import tallygate.gateway.operations.OperatorAction;
 import tallygate.gateway.saga.SagaAdminStore;
 import tallygate.gateway.saga.SagaId;
+import tallygate.gateway.saga.SagaStarter;
 import tallygate.gateway.saga.SagaStatus;
 import tallygate.gateway.saga.StartResult;
 
@@ -187,6 +188,9 @@ public final class SagasApi {
                 case StartResult.TaskLost _ ->
                     throw new IllegalStateException("a saga without a task cannot lose a task lease");
             };
+        } catch (SagaStarter.IncompleteException e) {
+            String part = String.valueOf(e.getMessage());
+            throw ProblemException.badRequest(part.startsWith("/") ? "payload" : part, "error.saga-incomplete", part);
         } catch (IllegalArgumentException e) {
             throw ProblemException.badRequest("saga", "error.unknown-saga", type);
         } catch (UnreadableException e) {

@@ -9,7 +9,6 @@ import tallygate.callback.provider.BoundProvider;
 import tallygate.callback.provider.Judgement;
 import tallygate.config.EndpointConfig;
 import tallygate.config.GatewayConfig;
-import tallygate.config.SagaHandlerConfig;
 import tallygate.gateway.payment.BookingContext;
 import tallygate.gateway.payment.PaymentTask;
 import tallygate.signature.RawRequest;
@@ -44,7 +43,7 @@ public final class ConfiguredBookingContext implements BookingContext {
                         route.events(),
                         route.orderWait(),
                         route.siblingWait(),
-                        route.handler() instanceof SagaHandlerConfig,
+                        current.sagas().isStartedBy(route.handler()),
                         route.sendsOriginal()));
     }
 

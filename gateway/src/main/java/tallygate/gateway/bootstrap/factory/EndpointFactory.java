@@ -85,7 +85,7 @@ public final class EndpointFactory {
                 newIds);
     }
 
-    private static boolean isTest(EndpointConfig endpoint) {
+    static boolean isTest(EndpointConfig endpoint) {
         return endpoint.credentials().value("environment").orElse(null) instanceof Credential.Text text
                 && text.secret().reveal().equals("test");
     }

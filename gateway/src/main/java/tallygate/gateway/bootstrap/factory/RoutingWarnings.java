@@ -16,8 +16,10 @@ import tallygate.config.GatewayConfig;
 import tallygate.config.HttpHandlerConfig;
 import tallygate.config.ResignConfig;
 import tallygate.config.RouteConfig;
-import tallygate.config.SagaHandlerConfig;
+import tallygate.config.SagaConfig;
+import tallygate.config.SagasConfig;
 import tallygate.config.key.Suggestion;
+import tallygate.config.source.Origin;
 import tallygate.config.source.Problem;
 import tallygate.gateway.task.EventSelector;
 
@@ -49,7 +51,7 @@ public final class RoutingWarnings {
             }
             for (RouteConfig route : config.routes().values()) {
                 if (endpoint.feeds(route.name())) {
-                    about(route, endpoint.provider())
+                    about(route, endpoint.provider(), config.sagas())
                             .forEach(text -> warnings.add(
                                     endpoint.credentials().problem("route", "route " + route.name() + " " + text)));
                 }
@@ -67,6 +69,16 @@ public final class RoutingWarnings {
                                 .getFirst()
                                 .credentials()
                                 .problem("route", "route " + route.name() + " " + text)));
+            }
+        }
+        for (SagaConfig saga : config.sagas().definitions().values()) {
+            if (saga.awaitsPayment() && config.endpointsOfSaga(saga.name()).isEmpty()) {
+                warnings.add(new Problem(
+                        "sagas.definitions." + saga.name(),
+                        Origin.NOWHERE,
+                        "no route feeds its step with await-payment, so every saga would roll back; give an endpoint a"
+                                + " route with handler: { kind: saga, saga: "
+                                + saga.name() + " }"));
             }
         }
         return warnings;
@@ -122,13 +134,17 @@ public final class RoutingWarnings {
                 : Optional.empty();
     }
 
-    private static List<String> about(RouteConfig route, String provider) {
+    private static List<String> about(RouteConfig route, String provider, SagasConfig sagas) {
         List<String> texts = new ArrayList<>();
         List<String> included = route.events().stream()
                 .filter(entry -> !entry.startsWith(EventSelector.EXCEPT_PREFIX))
                 .toList();
         boolean namesTypes = included.stream().anyMatch(entry -> !entry.startsWith(EventSelector.EFFECT_PREFIX));
-        if (route.handler() instanceof SagaHandlerConfig) {
+        if (sagas.isContinuedBy(route.handler())) {
+            if (!included.isEmpty() && !included.contains("*") && !included.contains("effect:*")) {
+                texts.add("continues a saga, which needs every payment, refund and correction; remove its events");
+            }
+        } else if (sagas.isStartedBy(route.handler())) {
             if (included.isEmpty() || included.contains("*")) {
                 texts.add("starts a saga for every event type, failed payments included; select them, as in events:"
                         + " [\"effect:paid\"]");

@@ -2,10 +2,15 @@ package tallygate.gateway.bootstrap.factory;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Predicate;
+import tallygate.config.AwaitPaymentConfig;
+import tallygate.config.EndpointConfig;
 import tallygate.config.GatewayConfig;
 import tallygate.config.SagaConfig;
 import tallygate.config.SagaStepConfig;
+import tallygate.gateway.ingest.UnsignedNotifications;
 import tallygate.gateway.mysql.MySqlStores;
+import tallygate.gateway.saga.PaymentFeed;
 import tallygate.gateway.saga.RetryDelays;
 import tallygate.gateway.saga.SagaDefinition;
 import tallygate.gateway.saga.Step;
@@ -45,6 +50,24 @@ public final class SagaDefinitionFactory {
         }
     }
 
+    public static PaymentFeed feed(GatewayConfig config, String saga) {
+        List<EndpointConfig> endpoints = config.endpointsOfSaga(saga);
+        Predicate<EndpointConfig> declares =
+                endpoint -> endpoint.credentials().value("environment").isPresent();
+        return new PaymentFeed(
+                config.routesOfSaga(saga),
+                endpoints.stream()
+                        .map(endpoint -> UnsignedNotifications.route(endpoint.provider()))
+                        .distinct()
+                        .toList(),
+                endpoints.stream().filter(declares).anyMatch(endpoint -> !EndpointFactory.isTest(endpoint)),
+                endpoints.stream()
+                        .filter(declares.negate())
+                        .map(EndpointConfig::account)
+                        .distinct()
+                        .toList());
+    }
+
     public static SagaDefinition of(SagaConfig saga) {
         List<Step> steps = new ArrayList<>();
         int stage = 0;
@@ -61,6 +84,10 @@ public final class SagaDefinitionFactory {
     }
 
     private static Step step(int seq, int stage, SagaStepConfig step) {
+        if (step.awaitPayment().isPresent()) {
+            AwaitPaymentConfig wait = step.awaitPayment().get();
+            return Step.awaitingPayment(seq, step.name(), stage, wait.within(), wait.amount(), wait.currency());
+        }
         SagaStepConfig.Timeout timeout = step.timeout();
         return new Step(
                 seq,

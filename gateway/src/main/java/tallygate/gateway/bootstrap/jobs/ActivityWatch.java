@@ -64,6 +64,8 @@ public final class ActivityWatch implements AutoCloseable {
             new Rest(LedgerMonitor.INTERVAL, Duration.ofSeconds(30)),
             "waiting-days",
             new Rest(WaitingDaysJob.INTERVAL, Duration.ofSeconds(30)),
+            "undone-sagas",
+            new Rest(Duration.ofSeconds(1), Duration.ofSeconds(30)),
             "retention",
             new Rest(RetentionJob.INTERVAL, Duration.ofMinutes(2)));
 

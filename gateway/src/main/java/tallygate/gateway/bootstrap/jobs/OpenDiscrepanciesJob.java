@@ -3,11 +3,13 @@ package tallygate.gateway.bootstrap.jobs;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
 import tallygate.gateway.alert.Alert;
 import tallygate.gateway.alert.AlertKind;
 import tallygate.gateway.alert.Alerts;
+import tallygate.gateway.discrepancy.DiscrepancyKind;
 import tallygate.gateway.discrepancy.DiscrepancyStore;
 
 /** Exports the number of unsettled discrepancies and alerts while there are any. */
@@ -27,11 +29,10 @@ final class OpenDiscrepanciesJob {
     }
 
     void run() {
-        long open = store.counts().stream()
-                .mapToLong(DiscrepancyStore.Count::unsettled)
-                .sum();
+        List<DiscrepancyStore.Count> counts = store.counts();
+        long open = counts.stream().mapToLong(DiscrepancyStore.Count::unsettled).sum();
         unsettled.set(open);
-        if (open == 0) {
+        if (counts.stream().noneMatch(OpenDiscrepanciesJob::isDue)) {
             alerts.resolve(AlertKind.DISCREPANCIES_OPEN, "reconcile");
         } else {
             alerts.raise(new Alert(
@@ -41,5 +42,12 @@ final class OpenDiscrepanciesJob {
                     "Open discrepancies: " + open,
                     Map.of("open", Long.toString(open))));
         }
+    }
+
+    private static boolean isDue(DiscrepancyStore.Count count) {
+        Duration delay = DiscrepancyKind.of(count.kind())
+                .map(DiscrepancyKind::alertDelay)
+                .orElse(Duration.ZERO);
+        return delay.isZero() || count.oldestSeconds() >= delay.toSeconds();
     }
 }

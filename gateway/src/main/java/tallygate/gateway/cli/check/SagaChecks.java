@@ -61,9 +61,9 @@ final class SagaChecks {
         List<String> shared = new ArrayList<>();
         sagas().forEach(saga -> {
             Set<String> operations = new HashSet<>();
-            saga.steps()
+            saga.calls()
                     .forEach(step -> operations.add(operation(step, step.ways().action())));
-            for (SagaStepConfig step : saga.steps()) {
+            for (SagaStepConfig step : saga.calls()) {
                 Optional<String> compensation = step.ways().compensation();
                 String name = saga.name() + "/" + step.name();
                 pairs.add(name + " " + step.ways().action() + " ← " + compensation.orElse("–"));
@@ -127,7 +127,7 @@ final class SagaChecks {
     private Observation timeouts() {
         List<String> faults = new ArrayList<>();
         List<String> measured = new ArrayList<>();
-        sagas().forEach(saga -> saga.steps().forEach(step -> {
+        sagas().forEach(saga -> saga.calls().forEach(step -> {
             String name = saga.name() + "/" + step.name();
             Optional<Evidence.StepTimeout> set = evidence.timeouts().stream()
                     .filter(one -> one.isForward()

@@ -58,7 +58,7 @@ final class DrillSagas implements DrillExercise.Restorable {
         this.results = results;
         this.random = random;
         this.run = run;
-        this.starter = new SagaStarter(stores.sagas(), stores.definitions());
+        this.starter = new SagaStarter(stores.sagas(), stores.definitions(), stores.arrivals());
     }
 
     /** A fault, injected either before an exercise starts its sagas or while they run. */

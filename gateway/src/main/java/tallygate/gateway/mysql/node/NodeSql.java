@@ -22,7 +22,9 @@ public final class NodeSql {
                   FROM (SELECT next_retry_time FROM async_task WHERE status = {task.pending} LIMIT 100) pending)
                OR EXISTS (SELECT 1 FROM async_task WHERE status = {task.processing})
                OR EXISTS (SELECT 1 FROM async_task WHERE link_due < UTC_TIMESTAMP(3) + INTERVAL 1 DAY)
-               OR EXISTS (SELECT 1 FROM saga_instance WHERE status IN ({saga.created}, {saga.running}, {saga.compensating}))
+               OR EXISTS (SELECT 1 FROM saga_instance FORCE INDEX (k_active)
+                           WHERE status IN ({saga.created}, {saga.running}, {saga.compensating}) AND held IN (0, 1) AND waits_until IS NULL)
+               OR EXISTS (SELECT 1 FROM saga_instance FORCE INDEX (k_due) WHERE status = {saga.running} AND next_retry_time <= UTC_TIMESTAMP(3))
                OR EXISTS (SELECT 1 FROM bulk_job WHERE status = {job.runs}) AS has_work,
                (SELECT COALESCE(MAX(id), 0) FROM audit_log) AS last_audit_id
         """;

@@ -86,6 +86,7 @@ public final class RetentionSql {
          WHERE id > ? AND id <= ? AND status IN ({saga.completed}, {saga.compensated}) AND LENGTH(payload) > 0
            AND COALESCE(ended_at, updated_at) < UTC_TIMESTAMP(3) - INTERVAL ? MICROSECOND
            AND NOT EXISTS (SELECT 1 FROM saga_rollback_review r WHERE r.saga_row = saga_instance.id)
+           AND NOT EXISTS (SELECT 1 FROM saga_undone u WHERE u.saga_row = saga_instance.id)
         """;
 
     static final String EMPTY_SAGA_RESPONSES = """

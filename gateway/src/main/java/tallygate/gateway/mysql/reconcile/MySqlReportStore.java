@@ -15,6 +15,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import tallygate.gateway.audit.Actor;
+import tallygate.gateway.discrepancy.DiscrepancyKind;
 import tallygate.gateway.discrepancy.DiscrepancyRow;
 import tallygate.gateway.discrepancy.DiscrepancyStore;
 import tallygate.gateway.mysql.audit.AuditSql;
@@ -103,11 +104,16 @@ public final class MySqlReportStore implements ReportStore {
             CertificateSql.LATEST + " AND c.is_complete = 0 AND c.confirmed_at > UTC_TIMESTAMP(3) - INTERVAL 100 DAY";
 
     private static final String IS_OPEN = "d.status <> {discrepancy.resolved}";
+    private static final String HOLDS_DAY = Stream.of(DiscrepancyKind.values())
+            .filter(kind -> !kind.holdsDay())
+            .map(DiscrepancyKind::code)
+            .collect(Collectors.joining("', '", " AND d.kind NOT IN ('", "')"));
     private static final String LAST_COMPLETE_DAY =
             "SELECT l.bill_day FROM (" + CertificateSql.LATEST.replace("c.body, ", "")
                     + " AND c.source = ? AND c.bill_day > UTC_DATE() - INTERVAL 400 DAY) l"
                     + " WHERE NOT EXISTS (SELECT 1 FROM discrepancy d FORCE INDEX (k_source) WHERE d.source = l.source"
-                    + " AND d.status IN ({discrepancy.open}, {discrepancy.in_work}) AND d.bill_day = l.bill_day)"
+                    + " AND d.status IN ({discrepancy.open}, {discrepancy.in_work}) AND d.bill_day = l.bill_day"
+                    + HOLDS_DAY + ")"
                     + " GROUP BY l.bill_day HAVING MIN(l.is_complete) ORDER BY l.bill_day DESC LIMIT 1";
     private static final String UNDATED = """
         SELECT d.id, COALESCE(t.occurred_at, t.created_at, d.opened_at) AS occurred_at,
@@ -119,7 +125,7 @@ public final class MySqlReportStore implements ReportStore {
     private static final String OPEN_BY_DAY =
             "SELECT d.bill_day, COUNT(*) AS open_count FROM discrepancy d FORCE INDEX (k_source) WHERE d.source = ?"
                     + " AND d.bill_day BETWEEN ? AND ? AND "
-                    + IS_OPEN + " GROUP BY d.bill_day";
+                    + IS_OPEN + HOLDS_DAY + " GROUP BY d.bill_day";
 
     private static final String APPROVED = DiscrepancySql.COLUMNS
             + " d FORCE INDEX (k_delivery) WHERE d.delivery = {delivery.approved} AND " + IS_OPEN + " LIMIT 1000";

@@ -22,9 +22,9 @@ public final class MySqlSagaMonitorStore implements SagaMonitorStore {
 
     private static final String STALLED = """
         SELECT s.saga_type, l.step_name, s.status, COUNT(*) AS total, MAX(s.biz_id) AS sample_order, COALESCE(MAX(l.last_error), '') AS sample_error
-        FROM saga_instance s FORCE INDEX (k_due)
+        FROM saga_instance s FORCE INDEX (k_active)
         STRAIGHT_JOIN saga_log l ON l.saga_id = s.saga_id
-        WHERE s.status IN ({saga.running}, {saga.compensating}) AND s.held = 0 AND l.action_status IN ({step.sent}, {step.unknown})
+        WHERE s.status IN ({saga.running}, {saga.compensating}) AND s.held = 0 AND s.waits_until IS NULL AND l.action_status IN ({step.sent}, {step.unknown})
           AND (l.request_id LIKE '%:c:%') = (s.status = {saga.compensating}) AND (l.last_error <> '' OR l.tries > 1)
           AND l.created_at <= UTC_TIMESTAMP(3) - INTERVAL ? MICROSECOND
         GROUP BY s.saga_type, l.step_name, s.status

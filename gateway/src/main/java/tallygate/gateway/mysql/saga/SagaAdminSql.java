@@ -25,7 +25,7 @@ final class SagaAdminSql {
 
     /** Names the statuses, so that finished sagas are not read. */
     static final String HELD = ROW + """
-         IGNORE INDEX (PRIMARY)
+         FORCE INDEX (k_active)
          WHERE status IN ({saga.created}, {saga.running}, {saga.compensating}, {saga.compensation_failed}) AND held = 1
          ORDER BY id
          LIMIT ?
@@ -93,7 +93,7 @@ final class SagaAdminSql {
     /** The new epoch fences the previous owner. */
     static final String RESUME = """
         UPDATE saga_instance
-           SET status = ?, held = 0, lease_owner = 0, lease_epoch = lease_epoch + 1, crashes = 0, ended_at = NULL,
+           SET status = ?, held = 0, lease_owner = 0, lease_epoch = lease_epoch + 1, crashes = 0, ended_at = NULL, waits_until = NULL,
                next_retry_time = UTC_TIMESTAMP(3), moves = moves + 1, updated_at = UTC_TIMESTAMP(3)
          WHERE id = ? AND status = ?
         """;

@@ -101,7 +101,8 @@ public final class SagaSql {
            SET next_retry_time = UTC_TIMESTAMP(3) + INTERVAL IF(? = 1 AND nudged = 1, 0, ?) MICROSECOND,
                nudged = 0, status = ?, current_step = GREATEST(current_step, ?), marks = GREATEST(marks, ?), held = ?,
                lease_owner = IF(? = 1, 0, lease_owner), held_lock = IF(? = 1, NULL, held_lock),
-               ended_at = IF(? = 1, UTC_TIMESTAMP(3), NULL), last_error = COALESCE(?, last_error), crashes = 0,
+               ended_at = IF(? = 1, UTC_TIMESTAMP(3), NULL), waits_until = IF(status = {saga.running}, waits_until, NULL),
+               last_error = COALESCE(?, last_error), crashes = 0,
                moves = moves + 1, updated_at = UTC_TIMESTAMP(3)
          WHERE id = ? AND lease_epoch = ? AND status = ?
         """;

@@ -67,6 +67,9 @@ final class SagaTransition {
             write(write);
         }
         writeDetails();
+        if (transition.to().isRolledBack()) {
+            UndoneSagas.watch(session, row());
+        }
         if (transition.to().isFinal()) {
             wakeNext();
         }

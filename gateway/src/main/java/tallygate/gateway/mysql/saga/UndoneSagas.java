@@ -1,0 +1,171 @@
+package tallygate.gateway.mysql.saga;
+
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.function.Function;
+import tallygate.gateway.discrepancy.DiscrepancyFinding;
+import tallygate.gateway.discrepancy.DiscrepancyKind;
+import tallygate.gateway.discrepancy.DiscrepancyStore;
+import tallygate.gateway.mysql.jdbc.JdbcSession;
+import tallygate.gateway.mysql.jdbc.TextColumns;
+import tallygate.gateway.mysql.jdbc.Transactor;
+import tallygate.gateway.mysql.payment.DiscrepancyWriter;
+import tallygate.gateway.saga.PaymentFeed;
+import tallygate.gateway.saga.SagaSnapshot;
+import tallygate.gateway.saga.UndoneSaga;
+
+/** The table {@code saga_undone}: keeps each rolled-back saga's {@code paid-but-undone} in step with its order's money. */
+final class UndoneSagas {
+    private static final int BATCH = 100;
+    private static final int REASON_CHARS_MAX = 300;
+    private static final String KIND = DiscrepancyKind.PAID_BUT_UNDONE.code();
+    /** A route need not deliver refunds, so the ledger is read again: often at first, and less often as the saga ages. */
+    private static final Duration RECHECK_MIN = Duration.ofSeconds(15);
+
+    private static final Duration RECHECK_MAX = Duration.ofMinutes(5);
+    private static final Duration RECHECK_REFUNDED = Duration.ofHours(12);
+    /** How long after the rollback a refund that fails reopens the discrepancy, on a route that delivers no refunds. */
+    private static final Duration WATCH_REFUNDED = Duration.ofDays(30);
+
+    /** An abandoned cart has neither a task nor a payment, and gets no row. */
+    private static final String WATCH = """
+        INSERT INTO saga_undone (saga_row)
+        SELECT s.id FROM saga_instance s
+         WHERE s.id = ? AND (s.task_id IS NOT NULL OR EXISTS (SELECT 1 FROM saga_payment p WHERE p.biz_id = s.biz_id))
+        ON DUPLICATE KEY UPDATE check_at = NULL
+        """;
+
+    private static final String DUE =
+            "SELECT saga_row FROM saga_undone WHERE check_at IS NULL OR check_at <= UTC_TIMESTAMP(3) ORDER BY check_at"
+                    + " LIMIT "
+                    + BATCH;
+    private static final String WATCHED = """
+        SELECT s.task_id, COALESCE(s.last_error, '') AS why, TIMESTAMPDIFF(SECOND, s.updated_at, UTC_TIMESTAMP(3)) AS age_seconds,
+               u.discrepancy_id, COALESCE(d.source, '') AS source, COALESCE(d.reference, '') AS reference
+          FROM saga_undone u JOIN saga_instance s ON s.id = u.saga_row LEFT JOIN discrepancy d ON d.id = u.discrepancy_id
+         WHERE u.saga_row = ?
+        """;
+    private static final String LAST_STEP = """
+        SELECT step_name, IF(action_status = {step.failed}, COALESCE(last_error, ''), '') AS error FROM saga_log
+         WHERE saga_id = ? AND request_id NOT LIKE '%:c:%'
+         ORDER BY action_status <> {step.failed}, action_status = {step.done}, step_seq DESC LIMIT 1
+        """;
+    private static final String CHECK_IN =
+            "UPDATE saga_undone SET discrepancy_id = ?, check_at = UTC_TIMESTAMP(3) + INTERVAL ? MICROSECOND WHERE"
+                    + " saga_row = ?";
+    private static final String FORGET = "DELETE FROM saga_undone WHERE saga_row = ?";
+
+    private record Watched(
+            long row,
+            OptionalLong task,
+            String why,
+            Duration age,
+            OptionalLong discrepancy,
+            String source,
+            String reference) {}
+
+    private record LastStep(String name, String error) {}
+
+    private final Transactor transactor;
+    private final DiscrepancyWriter discrepancies;
+
+    UndoneSagas(Transactor transactor, DiscrepancyWriter discrepancies) {
+        this.transactor = transactor;
+        this.discrepancies = discrepancies;
+    }
+
+    /** Has the saga checked at once. The caller has locked its row. */
+    static void watch(JdbcSession session, long row) throws SQLException {
+        session.update(WATCH, row);
+    }
+
+    /** @return whether more are due */
+    boolean checkDue(Function<String, PaymentFeed> feeds) {
+        List<Long> due = transactor.list("find undone sagas", row -> row.getLong("saga_row"), DUE);
+        for (long row : due) {
+            transactor.transaction("check undone saga", session -> check(session, row, feeds));
+        }
+        return due.size() == BATCH;
+    }
+
+    /** @return the number of rows changed in {@code saga_undone}, which is 0 if another node was first */
+    private int check(JdbcSession session, long row, Function<String, PaymentFeed> feeds) throws SQLException {
+        SagaSnapshot saga = SagaRows.snapshot(session, row);
+        OrderSagas order = OrderSagas.lock(session, saga);
+        Optional<Watched> found = session.prepare(WATCHED, row)
+                .first(one -> new Watched(
+                        row,
+                        one.optionalLong("task_id"),
+                        one.getString("why"),
+                        Duration.ofSeconds(one.getLong("age_seconds")),
+                        one.optionalLong("discrepancy_id"),
+                        one.text("source"),
+                        one.text("reference")));
+        if (found.isEmpty()) {
+            return 0;
+        }
+        Watched watched = found.get();
+        LastStep step = session.prepare(LAST_STEP, saga.id().value())
+                .first(one -> new LastStep(one.getString("step_name"), one.getString("error")))
+                .orElse(new LastStep("–", ""));
+        List<UndoneSaga.Other> others = order.ofType(saga.type()).stream()
+                .filter(other -> other.row() != row)
+                .map(other -> new UndoneSaga.Other(other.row(), other.id(), other.status(), other.task()))
+                .toList();
+        String reason = TextColumns.truncate(step.error().isEmpty() ? watched.why() : step.error(), REASON_CHARS_MAX);
+        return apply(
+                session,
+                watched,
+                new UndoneSaga(saga, watched.task(), others, step.name(), reason, order.money(feeds.apply(saga.type())))
+                        .verdict());
+    }
+
+    private int apply(JdbcSession session, Watched watched, UndoneSaga.Verdict verdict) throws SQLException {
+        return switch (verdict) {
+            case UndoneSaga.Verdict.Report(DiscrepancyFinding finding) -> {
+                DiscrepancyStore.Opened opened = discrepancies.opener().open(session, finding);
+                if (!watched.discrepancy().equals(OptionalLong.of(opened.id()))) {
+                    resolve(session, watched, "more money came; see discrepancy " + opened.id());
+                }
+                yield opened instanceof DiscrepancyStore.Opened.Settled
+                        ? session.update(FORGET, watched.row())
+                        : checkAgain(session, watched, OptionalLong.of(opened.id()), RECHECK_MAX);
+            }
+            case UndoneSaga.Verdict.Undecided _ -> checkAgain(session, watched, watched.discrepancy(), RECHECK_MIN);
+            case UndoneSaga.Verdict.NoMoney(boolean hadMoney) -> {
+                resolve(session, watched, "the order no longer holds the money");
+                yield hadMoney && watched.age().compareTo(WATCH_REFUNDED) < 0
+                        ? session.update(CHECK_IN, watched.discrepancy(), RECHECK_REFUNDED, watched.row())
+                        : session.update(FORGET, watched.row());
+            }
+            case UndoneSaga.Verdict.Superseded(UndoneSaga.Other by) -> {
+                resolve(
+                        session,
+                        watched,
+                        "saga " + by.id()
+                                + (by.status().isRolledBack()
+                                        ? " rolled back too, and is reported instead"
+                                        : " has completed"));
+                if (by.status().isRolledBack()) {
+                    watch(session, by.row());
+                }
+                yield session.update(FORGET, watched.row());
+            }
+        };
+    }
+
+    private static int checkAgain(JdbcSession session, Watched watched, OptionalLong discrepancy, Duration longest)
+            throws SQLException {
+        long seconds = Math.clamp(watched.age().toSeconds() / 60, RECHECK_MIN.toSeconds(), longest.toSeconds());
+        return session.update(CHECK_IN, discrepancy, Duration.ofSeconds(seconds), watched.row());
+    }
+
+    private void resolve(JdbcSession session, Watched watched, String how) throws SQLException {
+        if (watched.discrepancy().isPresent()) {
+            discrepancies.resolver().resolve(session, watched.source(), watched.reference(), KIND, how);
+        }
+    }
+}

@@ -1,0 +1,100 @@
+package tallygate.gateway.saga;
+
+import java.time.Duration;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import tallygate.callback.provider.read.JsonValue;
+import tallygate.callback.saga.Reply;
+import tallygate.config.value.DurationText;
+import tallygate.gateway.json.PlainJson;
+import tallygate.gateway.ledger.Money;
+
+/**
+ * The step {@code await-payment}. The planner sees a participant that is still working and wants to be asked again at the
+ * deadline, so the saga is released until then. A delivered payment makes that question due at once.
+ */
+public final class PaymentStep {
+    private static final Logger log = LoggerFactory.getLogger(PaymentStep.class);
+    private static final Duration RECHECK_MIN = Duration.ofSeconds(1);
+    private static final Duration RECHECK_MAX = Duration.ofSeconds(30);
+    private static final Map<String, Pattern> FORMATS =
+            Map.of("amount", Pattern.compile("[0-9]{1,18}"), "currency", Pattern.compile("[A-Za-z]{3}"));
+
+    private final SagaPaymentStore store;
+    private final Function<String, PaymentFeed> feeds;
+
+    /** @param feeds by the name of a definition */
+    public PaymentStep(SagaPaymentStore store, Function<String, PaymentFeed> feeds) {
+        this.store = store;
+        this.feeds = feeds;
+    }
+
+    Reply check(SagaDefinition definition, SagaSnapshot saga, Step step) {
+        try {
+            JsonValue context = StepInput.context(definition, saga);
+            Optional<String> invalid = invalidPointers(step, context).findFirst();
+            if (invalid.isPresent() || saga.bizId().isEmpty()) {
+                return new Reply.Failed(
+                        invalid.orElse("bizId") + " is missing or invalid, so no payment can be awaited", "");
+            }
+            var price = new Money(
+                    Long.parseLong(input(step, "amount", context)),
+                    input(step, "currency", context).toUpperCase(Locale.ROOT));
+            return reply(store.check(saga, step, price, feeds.apply(saga.type())), step, price);
+        } catch (RuntimeException e) {
+            log.warn("saga={} its payment could not be checked, retrying: {}", saga.id(), e.toString());
+            return new Reply.Accepted("", RECHECK_MIN);
+        }
+    }
+
+    private static Reply reply(SagaPaymentStore.Wait wait, Step step, Money price) {
+        return switch (wait) {
+            case SagaPaymentStore.Wait.Paid(Duration waited) ->
+                new Reply.Done(PlainJson.MAPPER
+                        .createObjectNode()
+                        .put("amountMinor", price.minor())
+                        .put("currency", price.currency())
+                        .put("waitedMillis", waited.toMillis())
+                        .toString());
+            case SagaPaymentStore.Wait.Open(Duration left) ->
+                new Reply.Accepted(
+                        "",
+                        left.isPositive()
+                                ? left
+                                : Duration.ofMillis(Math.clamp(
+                                        -left.toMillis() / 4, RECHECK_MIN.toMillis(), RECHECK_MAX.toMillis())));
+            case SagaPaymentStore.Wait.Expired(Money received) ->
+                new Reply.Failed(
+                        received.text() + " of " + price.text() + " was paid within "
+                                + DurationText.format(step.paymentWait().orElseThrow()),
+                        "");
+        };
+    }
+
+    /** How long the step with this result has waited. */
+    static Duration waited(String result) {
+        String millis = StepInput.read(result).scalarAt("/waitedMillis");
+        return millis.isEmpty() ? Duration.ZERO : Duration.ofMillis(Long.parseLong(millis));
+    }
+
+    /** The step's pointers that lead to no whole amount, or to no currency code. */
+    static Stream<String> invalidPointers(Step step, JsonValue context) {
+        return FORMATS.entrySet().stream()
+                .filter(format -> !format.getValue()
+                        .matcher(input(step, format.getKey(), context))
+                        .matches())
+                .map(format -> step.mapping().input().getOrDefault(format.getKey(), ""))
+                .sorted();
+    }
+
+    private static String input(Step step, String name, JsonValue context) {
+        return StepInput.value(context, step.mapping().input().getOrDefault(name, ""))
+                .scalar();
+    }
+}

@@ -1,0 +1,268 @@
+package tallygate.gateway.stepped;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static tallygate.gateway.saga.SagaStatus.COMPENSATED;
+import static tallygate.gateway.saga.SagaStatus.COMPLETED;
+import static tallygate.gateway.saga.SagaStatus.RUNNING;
+
+import java.nio.file.Path;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.List;
+import java.util.function.UnaryOperator;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import tallygate.gateway.audit.Actor;
+import tallygate.gateway.discrepancy.DiscrepancyMove;
+import tallygate.gateway.saga.SagaStatus;
+
+/** The ordinary checkout: reserve stock, wait for the customer's payment, ship. */
+@Tag("mysql")
+@Tag("slow")
+class CheckoutSagaFlowTest {
+    private static final String CONFIG = """
+        endpoints: [{ name: shop, provider: stripe, secrets: [SECRET], route: checkout },
+                    { name: direct, provider: stripe, secrets: [SECRET], route: fulfil }]
+        routes:
+          checkout: { handler: { kind: saga, saga: checkout } }
+          fulfil: { events: ["effect:paid"], handler: { kind: saga, saga: orderFulfil } }
+        sagas:
+          participants: { shop: { url: "RECEIVER" } }
+          definitions:
+            checkout:
+              time-limit: 5m
+              lock: none
+              steps:
+                - { name: stock, participant: shop, action: /freeze, compensation: /unfreeze }
+                - { name: pay, await-payment: { within: 30m, amount: /payload/amountMinor, currency: /payload/currency } }
+                - { name: ship, participant: shop, action: /ship, pivot: true }
+            orderFulfil:
+              steps: [{ name: shipGoods, participant: shop, action: /ship, pivot: true }]
+        """;
+    private static final Duration PAST_DEADLINE = Duration.ofMinutes(31);
+    private static final Duration MINUTE = Duration.ofMinutes(1);
+
+    private SteppedGateway gateway;
+    private int count;
+
+    @BeforeEach
+    void start(@TempDir Path folder) throws Exception {
+        gateway = new SteppedGateway(folder, CONFIG);
+    }
+
+    @AfterEach
+    void stop() throws Exception {
+        gateway.close();
+    }
+
+    private SteppedGateway.Response request(String order, String amount) {
+        return gateway.post("/api/v1/sagas", """
+            {"saga": "checkout", "key": "k%d", "bizId": "%s", "payload": {"amountMinor": %s, "currency": "usd"}}
+            """.formatted(++count, order, amount));
+    }
+
+    private void checkOut(String... orders) {
+        for (String order : orders) {
+            assertThat(request(order, "5000").status()).isEqualTo(200);
+        }
+        gateway.advance(Duration.ofSeconds(1));
+    }
+
+    private String pay(String order, long amount) throws Exception {
+        return pay("shop", order, amount, json -> json);
+    }
+
+    private String pay(String endpoint, String order, long amount, UnaryOperator<String> change) throws Exception {
+        String id = "p" + ++count;
+        String event =
+                change.apply(gateway.payment(id, amount).replace("\"order_id\":\"" + id, "\"order_id\":\"" + order));
+        assertThat(gateway.stripe(endpoint, event)).isEqualTo(200);
+        return id;
+    }
+
+    private void refund(String endpoint, String payment, long amount) throws Exception {
+        assertThat(gateway.stripe(endpoint, """
+            {"id":"evt_r%1$d","type":"refund.created","created":%4$d,"data":{"object":{"id":"re_%1$d","object":"refund",
+            "amount":%3$d,"currency":"usd","status":"succeeded","payment_intent":"pi_%2$s"}}}
+            """.formatted(
+                                ++count, payment, amount, gateway.now().getEpochSecond())))
+                .isEqualTo(200);
+    }
+
+    private List<SagaStatus> sagas(String order) throws SQLException {
+        return gateway.column("SELECT status FROM saga_instance WHERE biz_id = '" + order + "' ORDER BY id").stream()
+                .map(code -> SagaStatus.of(Integer.parseInt(code)))
+                .toList();
+    }
+
+    private List<String> reported() throws SQLException {
+        return gateway.column(
+                "SELECT CONCAT_WS(' ', kind, biz_id, ours_minor, currency) FROM discrepancy WHERE status <> 2");
+    }
+
+    private void act(String order, String action) throws SQLException {
+        String saga = gateway.column("SELECT saga_id FROM saga_instance WHERE biz_id = '" + order + "' ORDER BY id")
+                .getLast();
+        assertThat(gateway.post("/api/v1/sagas/" + saga + "/" + action, "{\"reason\": \"asked for\"}")
+                        .status())
+                .isEqualTo(200);
+        gateway.advance(MINUTE);
+    }
+
+    private String alerts() {
+        return gateway.get("/api/v1/alerts").body();
+    }
+
+    @Test
+    void paidOrdersShipAndAnAbandonedCartRollsBackQuietly() throws Exception {
+        pay("early", 5000);
+        gateway.advance(MINUTE);
+        checkOut("early", "parts", "abandoned");
+        pay("parts", 2000);
+        gateway.advance(Duration.ofSeconds(2));
+        assertThat(sagas("early")).containsExactly(COMPLETED);
+
+        long claims = gateway.number("SELECT SUM(lease_epoch) FROM saga_instance");
+        gateway.advance(Duration.ofMinutes(20));
+        assertThat(gateway.number("SELECT SUM(lease_epoch + lease_owner) FROM saga_instance"))
+                .as("neither polled nor leased")
+                .isEqualTo(claims);
+        assertThat(gateway.stores().nodes().activity().hasUnfinishedWork()).isFalse();
+        pay("parts", 3000);
+        gateway.runUntilIdle();
+        assertThat(sagas("parts")).containsExactly(COMPLETED);
+
+        gateway.advance(PAST_DEADLINE);
+        assertThat(sagas("abandoned")).containsExactly(COMPENSATED);
+        assertThat(gateway.receiver().requests("/ship")).hasSize(2);
+        assertThat(gateway.receiver().requests("/unfreeze")).hasSize(1);
+        assertThat(reported()).isEmpty();
+        assertThat(gateway.log()).doesNotContain("alert=saga");
+    }
+
+    @Test
+    void aPaymentAcknowledgedInTimeCountsHoweverLateItIsDelivered() throws Exception {
+        checkOut("A", "abandoned");
+        assertThat(gateway.command("routes", "pause", "checkout", "--reason", "deploy")
+                        .exit())
+                .isZero();
+        gateway.advance(Duration.ofMinutes(29));
+        pay("A", 5000);
+        gateway.pass(Duration.ofMinutes(5));
+        gateway.crashAndRestart().advance(Duration.ofHours(2));
+        assertThat(sagas("A")).containsExactly(RUNNING);
+        assertThat(sagas("abandoned")).containsExactly(COMPENSATED);
+
+        gateway.command("routes", "resume", "checkout", "--reason", "deployed");
+        gateway.advance(MINUTE);
+        assertThat(sagas("A")).containsExactly(COMPLETED);
+    }
+
+    @Test
+    void moneyOnAnUndoneOrderIsReportedUntilARefundOrACompletedSaga() throws Exception {
+        checkOut("late", "little", "euros");
+        String little = pay("little", 4999);
+        pay("shop", "euros", 5000, json -> json.replace("usd", "eur"));
+        gateway.runUntilIdle().pass(PAST_DEADLINE);
+        gateway.advance(Duration.ofSeconds(2));
+        pay("late", 5000);
+        gateway.advance(MINUTE);
+        assertThat(reported())
+                .containsExactlyInAnyOrder(
+                        "paid-but-undone late 5000 USD",
+                        "paid-but-undone little 4999 USD",
+                        "paid-but-undone euros 5000 EUR");
+        assertThat(gateway.column("SELECT detail FROM discrepancy WHERE biz_id = 'little'")
+                        .getFirst())
+                .contains("Order little holds USD 49.99", "at step pay: USD 49.99 of USD 50.00 was paid within 30m");
+        gateway.advance(Duration.ofMinutes(8));
+        assertThat(alerts()).doesNotContain("discrepancies-open");
+        gateway.advance(Duration.ofMinutes(4));
+        assertThat(alerts()).contains("discrepancies-open");
+
+        refund("shop", little, 4999);
+        act("late", "rerun");
+        assertThat(sagas("late")).containsExactly(COMPENSATED, COMPLETED);
+        assertThat(reported()).containsExactly("paid-but-undone euros 5000 EUR");
+    }
+
+    @Test
+    void anAcceptanceCoversOnlyTheMoneyThatItWasAbout() throws Exception {
+        checkOut("A");
+        pay("A", 1000);
+        act("A", "compensate");
+        var store = gateway.stores().discrepancies();
+        var open = store.find(gateway.number("SELECT id FROM discrepancy")).orElseThrow();
+        store.move(open.id(), open.version(), new DiscrepancyMove.Resolve("kept as credit"), new Actor("li", "test"));
+        gateway.advance(MINUTE);
+        assertThat(reported()).isEmpty();
+
+        pay("A", 4000);
+        gateway.advance(MINUTE);
+        assertThat(reported()).containsExactly("paid-but-undone A 5000 USD");
+    }
+
+    @Test
+    void noMoneyPaysTwoSagas() throws Exception {
+        checkOut("A", "A");
+        String first = pay("A", 5000);
+        gateway.advance(MINUTE);
+        assertThat(sagas("A")).containsExactlyInAnyOrder(COMPLETED, RUNNING);
+
+        refund("shop", first, 5000);
+        pay("A", 5000);
+        gateway.advance(MINUTE);
+        checkOut("A");
+        gateway.advance(PAST_DEADLINE).advance(MINUTE);
+        assertThat(sagas("A")).containsExactly(COMPLETED, COMPLETED, COMPENSATED);
+        assertThat(reported()).isEmpty();
+    }
+
+    @Test
+    void aRefusedSagaThatAPaymentStartedIsReportedEvenIfTheNextPaymentIsFulfilled() throws Exception {
+        gateway.receiver().respond("/ship", 409);
+        String refused = pay("direct", "A", 700, json -> json);
+        pay("direct", "B", 900, json -> json);
+        gateway.advance(MINUTE);
+        act("B", "rerun");
+        gateway.receiver().respond("/ship", 200);
+        pay("direct", "A", 700, json -> json);
+        gateway.advance(MINUTE);
+        assertThat(reported()).containsExactlyInAnyOrder("paid-but-undone A 700 USD", "paid-but-undone B 900 USD");
+
+        refund("direct", refused, 700);
+        act("B", "rerun");
+        assertThat(reported()).as("only the refund that the route leaves out").containsExactly("not-routed  -700 USD");
+    }
+
+    @Test
+    void testMoneyPaysOnlyOnARouteWithoutALiveEndpoint() throws Exception {
+        String config = CONFIG.replace("route: checkout", "route: checkout, environment: test");
+        UnaryOperator<String> asTest = json -> json.replace("\"type\"", "\"livemode\":false,\"type\"");
+        gateway.reload(config);
+        checkOut("trial", "live");
+        pay("shop", "trial", 5000, asTest);
+        gateway.runUntilIdle().reload(config.replace("route: fulfil", "route: checkout, environment: live"));
+        pay("shop", "live", 5000, asTest);
+        gateway.advance(PAST_DEADLINE).advance(MINUTE);
+
+        assertThat(sagas("trial")).containsExactly(COMPLETED);
+        assertThat(sagas("live")).containsExactly(COMPENSATED);
+        assertThat(reported()).isEmpty();
+    }
+
+    @Test
+    void aSagaThatNoPaymentCouldCompleteIsNamed() throws Exception {
+        assertThat(request("", "5000").body()).contains("bizId is missing");
+        for (String amount : List.of("50.5", "-1", "null", "{}")) {
+            assertThat(request("A", amount).body()).contains("/payload/amountMinor is missing or invalid");
+        }
+        assertThat(sagas("A")).isEmpty();
+        assertThat(gateway.command("check-config").out()).doesNotContain("await-payment", "every event");
+        gateway.writeConfig(CONFIG.replace("route: checkout", "route: fulfil"));
+        assertThat(gateway.command("check-config").out()).contains("no route feeds");
+    }
+}
