@@ -18,6 +18,7 @@ import tallygate.config.value.Secret;
  * @param url the base URL of an HTTP participant
  * @param secrets each adds a signature; empty sends unsigned requests
  * @param queue the queues of an AMQP participant
+ * @param success replaces the default rule for which response of an HTTP participant means done
  */
 public record ParticipantConfig(
         String name,
@@ -27,7 +28,8 @@ public record ParticipantConfig(
         List<Secret> secrets,
         Optional<ParticipantQueueConfig> queue,
         Optional<KafkaHandlerConfig> kafka,
-        HttpClientConfig client) {
+        HttpClientConfig client,
+        Optional<SuccessConfig> success) {
     /** The transport. */
     public enum Kind {
         HTTP,
@@ -66,10 +68,23 @@ public record ParticipantConfig(
                     TOPIC,
                     CLIENT_PROPERTIES)
             .plus(ParticipantQueueConfig.KEYS)
-            .with(HttpClientConfig.AUTH, HttpClientConfig.TLS);
+            .with(HttpClientConfig.AUTH, HttpClientConfig.TLS, Group.Branch.one("success-when", SuccessConfig.GROUP));
 
     public ParticipantConfig {
         secrets = List.copyOf(secrets);
+    }
+
+    /** With the default rule for success. */
+    public ParticipantConfig(
+            String name,
+            Kind kind,
+            Optional<URI> url,
+            Duration connectTimeout,
+            List<Secret> secrets,
+            Optional<ParticipantQueueConfig> queue,
+            Optional<KafkaHandlerConfig> kafka,
+            HttpClientConfig client) {
+        this(name, kind, url, connectTimeout, secrets, queue, kafka, client, Optional.empty());
     }
 
     static Optional<ParticipantConfig> from(String name, Section section) {
@@ -88,6 +103,9 @@ public record ParticipantConfig(
         Optional<ParticipantQueueConfig> queue = ParticipantQueueConfig.from(section, confirmWait, resultWithin);
         Optional<KafkaHandlerConfig> kafka = readKafka(section, confirmWait, resultWithin);
         HttpClientConfig client = HttpClientConfig.from(section, url);
+        Optional<SuccessConfig> success = section.optional(
+                        "success-when", below -> Optional.of(SuccessConfig.from(below)))
+                .filter(SuccessConfig::isExplicit);
         checkKeys(section, kind);
         boolean isComplete = switch (kind) {
             case HTTP -> url.isPresent();
@@ -96,7 +114,7 @@ public record ParticipantConfig(
             case LOCAL -> true;
         };
         return isComplete
-                ? Optional.of(new ParticipantConfig(name, kind, url, connect, secrets, queue, kafka, client))
+                ? Optional.of(new ParticipantConfig(name, kind, url, connect, secrets, queue, kafka, client, success))
                 : Optional.empty();
     }
 
@@ -114,7 +132,8 @@ public record ParticipantConfig(
     private static void checkKeys(Section section, Kind kind) {
         String condition = "with kind: " + kind.name().toLowerCase(Locale.ROOT);
         if (kind != Kind.HTTP) {
-            section.warnUnused(condition, "url", "connect-timeout", "secret", "headers", "auth", "tls", "proxy");
+            section.warnUnused(
+                    condition, "url", "connect-timeout", "secret", "headers", "auth", "tls", "proxy", "success-when");
         }
         if (kind == Kind.AMQP) {
             require(section, "an amqp participant needs its broker and its queue", "broker", "queue");

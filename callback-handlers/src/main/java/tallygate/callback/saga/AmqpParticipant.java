@@ -67,6 +67,11 @@ public final class AmqpParticipant implements Participant {
     }
 
     @Override
+    public boolean isBehindBroker() {
+        return true;
+    }
+
+    @Override
     public Reply ask(StepCall call) {
         return new Reply.Unknown("a RabbitMQ participant has no status query; the step is sent again");
     }

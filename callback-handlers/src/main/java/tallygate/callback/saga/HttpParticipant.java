@@ -7,7 +7,9 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.LongSupplier;
+import tallygate.callback.handler.HttpConfig;
 import tallygate.callback.handler.WebhookSigner;
 import tallygate.callback.outbound.Called;
 import tallygate.callback.outbound.ClientOptions;
@@ -29,6 +31,7 @@ public final class HttpParticipant implements Participant {
     private final WebhookSigner signer;
     private final HttpCalls calls;
     private final InstantSource clock;
+    private final Optional<HttpConfig.SuccessWhen> success;
 
     /**
      * @param base its operations are paths below it
@@ -41,6 +44,19 @@ public final class HttpParticipant implements Participant {
             ClientOptions client,
             InstantSource clock,
             LongSupplier nanos) {
+        this(base, secrets, connect, client, clock, nanos, Optional.empty());
+    }
+
+    /** @param success which response to an action or a compensation means done; empty for any 2xx with JSON or no body */
+    public HttpParticipant(
+            URI base,
+            List<String> secrets,
+            Duration connect,
+            ClientOptions client,
+            InstantSource clock,
+            LongSupplier nanos,
+            Optional<HttpConfig.SuccessWhen> success) {
+        this.success = success;
         this.base = base.toString().endsWith("/") ? base : URI.create(base + "/");
         this.server = HttpTarget.of(this.base);
         this.signer = new WebhookSigner(secrets);
@@ -58,7 +74,10 @@ public final class HttpParticipant implements Participant {
         headers.add(new Header("Content-Type", "application/json"));
         headers.addAll(headers(call, body));
         HttpTarget target = HttpTarget.of(base.resolve(withoutLeadingSlash(call.operation())));
-        return ParticipantResponses.ofSend(calls.call(new HttpCall("POST", target, headers, body), call.timeout()));
+        Called called = calls.call(new HttpCall("POST", target, headers, body), call.timeout());
+        return success.isPresent() && called instanceof Called.Answered answer
+                ? ParticipantResponses.ofSend(answer, success.get())
+                : ParticipantResponses.ofSend(called);
     }
 
     @Override

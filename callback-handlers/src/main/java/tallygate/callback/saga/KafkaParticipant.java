@@ -56,6 +56,11 @@ public final class KafkaParticipant implements Participant {
     }
 
     @Override
+    public boolean isBehindBroker() {
+        return true;
+    }
+
+    @Override
     public Reply ask(StepCall call) {
         return new Reply.Unknown("a Kafka participant has no status query; the step is sent again");
     }

@@ -29,4 +29,9 @@ public interface Participant extends AutoCloseable {
 
     @Override
     default void close() {}
+
+    /** Whether its {@link Reply.Accepted} only says that a broker has the request, not that the step is running. */
+    default boolean isBehindBroker() {
+        return false;
+    }
 }

@@ -4,7 +4,9 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Optional;
+import tallygate.callback.HtmlPage;
 import tallygate.callback.handler.ErrorBody;
+import tallygate.callback.handler.HttpConfig;
 import tallygate.callback.outbound.Called;
 import tallygate.callback.provider.read.JsonReader;
 import tallygate.callback.provider.read.JsonValue;
@@ -21,6 +23,24 @@ final class ParticipantResponses {
             case Called.NoAnswer(String why) -> new Reply.Unknown(why);
             case Called.Answered answer -> answered(answer);
         };
+    }
+
+    /** Applies the participant's {@code success-when}. A 202 still means "running" if only the range 2xx includes it. */
+    static Reply ofSend(Called.Answered answer, HttpConfig.SuccessWhen success) {
+        String body = new String(answer.body(), StandardCharsets.UTF_8)
+                .replaceFirst("^\uFEFF", "")
+                .strip();
+        boolean isRunning = answer.status() == 202 && success.statuses().contains(299);
+        if (!isRunning
+                && success.statuses().contains(answer.status())
+                && !answer.isCut()
+                && success.body().map(wanted -> wanted.strip().equals(body)).orElseGet(() -> !HtmlPage.matches(body))) {
+            String json = json(answer);
+            return new Reply.Done(json.isEmpty() ? "{}" : json);
+        }
+        return answer.status() / 100 == 2 && answer.status() != 202
+                ? new Reply.Unknown("HTTP " + answer.status() + ", which does not match success-when")
+                : answered(answer);
     }
 
     private static Reply answered(Called.Answered answer) {

@@ -38,15 +38,41 @@ final class ReplyClassifier {
         };
     }
 
+    /**
+     * A step that responds 202 is asked again with backoff, without spending attempts, until the time limit. A compensation
+     * may only begin then, so it gets as long again. After that the retry schedule applies.
+     */
+    static SagaLogEntry stillRunning(
+            PlannedCall call, String statusUrl, Duration retryAfter, Duration sagaAge, Duration timeLimit) {
+        SagaLogEntry entry = call.entry();
+        RetryDelays delays = call.step().rules().delays(entry.direction());
+        Duration left = timeLimit
+                .multipliedBy(entry.direction() == Direction.FORWARD ? 1 : 2)
+                .minus(sagaAge);
+        if (!left.isPositive()) {
+            return entry.accepted(delays.delay(entry.spentAttempts(), retryAfter), statusUrl);
+        }
+        if (statusUrl.isEmpty() && call.step().operations().status().isEmpty()) {
+            return entry.uncounted().accepted(backoff(sagaAge, delays.delay(1, retryAfter), left), "");
+        }
+        // The status queries have their own backoff. The send stays on record unless it would be the last one allowed.
+        return (entry.attempts() == 1 && delays.allows(1) ? entry : entry.uncounted())
+                .accepted(backoff(Duration.ZERO, retryAfter, left), statusUrl);
+    }
+
+    /** A quarter of the saga's age, but no further than just past the time that is left. */
+    private static Duration backoff(Duration sagaAge, Duration atLeast, Duration left) {
+        long backoff = Math.clamp(sagaAge.toMillis() / 4, MIN_WAIT.toMillis(), MAX_WAIT.toMillis());
+        return Duration.ofMillis(Math.min(Math.max(backoff, atLeast.toMillis()), left.toMillis() + 1));
+    }
+
     /** A step that has certainly not run waits for its participant until the time limit, without spending attempts. */
     private static SagaLogEntry unavailable(
             SagaLogEntry entry, Reply.Later reply, RetryDelays delays, Duration sagaAge, Duration timeLimit) {
         SagaLogEntry missed = entry.missed(Duration.ZERO, reply.error());
         if (entry.direction() == Direction.FORWARD && !missed.mayHaveRun() && sagaAge.compareTo(timeLimit) < 0) {
-            long backoff = Math.clamp(sagaAge.toMillis() / 4, MIN_WAIT.toMillis(), MAX_WAIT.toMillis());
-            long wait = Math.max(backoff, delays.delay(1, reply.notBefore()).toMillis());
             return entry.parked(
-                    Duration.ofMillis(Math.min(wait, timeLimit.minus(sagaAge).toMillis() + 1)), reply.error());
+                    backoff(sagaAge, delays.delay(1, reply.notBefore()), timeLimit.minus(sagaAge)), reply.error());
         }
         return delays.allows(missed.spentAttempts())
                 ? entry.missed(delays.delay(entry.attempts(), reply.notBefore()), reply.error())

@@ -63,4 +63,10 @@ public record SagaCatalog(
                 .filter(definition -> definition.name().equals(type))
                 .max(Comparator.comparingInt(SagaDefinition::version));
     }
+
+    /** Whether an accepted request of the step is known to be running. */
+    boolean reportsProgress(Step step) {
+        Participant participant = participants.get(step.operations().participant());
+        return participant != null && !participant.isBehindBroker();
+    }
 }

@@ -1,6 +1,7 @@
 package tallygate.gateway.saga;
 
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 
@@ -80,12 +81,18 @@ public record SagaDefinition(String name, int version, Duration timeLimit, Lock 
 
     /** The part of a saga's age that counts towards the time limit; zero while it waits for its payment. */
     Duration workingTime(SagaSnapshot saga) {
-        return paymentStep()
-                .flatMap(step -> saga.entry(Direction.FORWARD, step.seq()))
-                .map(wait -> wait.status() == StepStatus.DONE
-                        ? saga.age().minus(PaymentStep.waited(wait.response()))
-                        : Duration.ZERO)
-                .orElse(saga.age());
+        Optional<SagaLogEntry> wait = paymentStep().flatMap(step -> saga.entry(Direction.FORWARD, step.seq()));
+        if (wait.isEmpty()) {
+            return saga.age();
+        }
+        return switch (wait.get().status()) {
+            case DONE -> saga.age().minus(PaymentStep.waited(wait.get().response()));
+            case FAILED ->
+                Collections.max(List.of(
+                        Duration.ZERO,
+                        saga.age().minus(step(wait.get().seq()).paymentWait().orElseThrow())));
+            case SENT, UNKNOWN, COMPENSATED, COMPENSATION_FAILED -> Duration.ZERO;
+        };
     }
 
     Optional<Step> pivot() {

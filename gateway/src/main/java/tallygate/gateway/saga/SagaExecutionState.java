@@ -7,6 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import tallygate.callback.saga.Reply;
 
 /** The in-memory state of an executing saga: its next plan and the replies received. Recovery does not depend on it. */
@@ -14,6 +15,7 @@ final class SagaExecutionState {
     private final SagaDefinition definition;
     private final Duration lease;
     private final int crashesMax;
+    private final Predicate<Step> reportsProgress;
     private final Map<String, PlannedCall> inFlight = new HashMap<>();
     /** Changes that are not yet committed. */
     private final Map<String, Transition.Write> unwritten = new LinkedHashMap<>();
@@ -21,7 +23,13 @@ final class SagaExecutionState {
     private final List<Transition.Note> notes = new ArrayList<>();
     private SagaSnapshot saga;
 
-    SagaExecutionState(SagaDefinition definition, SagaSnapshot saga, Duration lease, int crashesMax) {
+    SagaExecutionState(
+            SagaDefinition definition,
+            SagaSnapshot saga,
+            Duration lease,
+            int crashesMax,
+            Predicate<Step> reportsProgress) {
+        this.reportsProgress = reportsProgress;
         this.definition = definition;
         this.saga = saga;
         this.lease = lease;
@@ -84,11 +92,12 @@ final class SagaExecutionState {
         if (before.status().isSettled()) {
             return;
         }
-        SagaLogEntry after = ReplyClassifier.after(
-                new PlannedCall(call.kind(), call.step(), before),
-                reply,
-                definition.workingTime(saga),
-                definition.timeLimit());
+        var current = new PlannedCall(call.kind(), call.step(), before);
+        SagaLogEntry after = reply instanceof Reply.Accepted(String url, Duration wait)
+                        && call.kind() == PlannedCall.Kind.SEND
+                        && reportsProgress.test(call.step())
+                ? ReplyClassifier.stillRunning(current, url, wait, definition.workingTime(saga), definition.timeLimit())
+                : ReplyClassifier.after(current, reply, definition.workingTime(saga), definition.timeLimit());
         note(call, reply, took);
         var write = new Transition.Write(Optional.of(before), after, call.step().name());
         unwritten.merge(request, write, Transition.Write::then);

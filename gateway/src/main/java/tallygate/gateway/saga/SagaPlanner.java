@@ -5,6 +5,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import tallygate.config.value.DurationText;
 
 /** Decides a saga's next transition and calls. Has no side effects, so it is tested without a database or clock. */
 final class SagaPlanner {
@@ -82,8 +83,8 @@ final class SagaPlanner {
                         .compareTo(builder.definition().timeLimit())
                 > 0;
         return isLate && !mayPivotHaveRun(builder) && !isAllDone(builder)
-                ? Optional.of(
-                        "the time limit of " + builder.definition().timeLimit() + " for the forward phase was exceeded")
+                ? Optional.of("the time limit of "
+                        + DurationText.format(builder.definition().timeLimit()) + " for the forward phase was exceeded")
                 : Optional.empty();
     }
 

@@ -212,7 +212,8 @@ public final class SagaWorker implements AutoCloseable, StepResults {
         inUse.acquire(now);
         var run = new Run(definition, now);
         run.proceed(new SagaExecution(
-                new SagaExecutionState(definition, saga, now.lease(definition, lease), crashesMax),
+                new SagaExecutionState(
+                        definition, saga, now.lease(definition, lease), crashesMax, now::reportsProgress),
                 new MeteredSagaStore(store, alerts, metrics, definition.name(), saga.bizId()),
                 run::send,
                 nanos,

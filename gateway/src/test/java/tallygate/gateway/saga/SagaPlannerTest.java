@@ -21,8 +21,8 @@ class SagaPlannerTest {
         private Plan plan;
 
         Drive(SagaDefinition definition) {
-            executionState =
-                    new SagaExecutionState(definition, Sagas.fresh(definition), Sagas.LEASE, Sagas.CRASHES_MAX);
+            executionState = new SagaExecutionState(
+                    definition, Sagas.fresh(definition), Sagas.LEASE, Sagas.CRASHES_MAX, _ -> false);
             plan = executionState.plan(Duration.ZERO);
             executionState.committed(plan);
         }

@@ -35,7 +35,7 @@ public interface SagaStoreContract {
     }
 
     private SagaExecutionState executionState(SagaSnapshot saga) {
-        return new SagaExecutionState(ORDER, saga, Sagas.LEASE, Sagas.CRASHES_MAX);
+        return new SagaExecutionState(ORDER, saga, Sagas.LEASE, Sagas.CRASHES_MAX, _ -> false);
     }
 
     @Test
@@ -158,7 +158,8 @@ public interface SagaStoreContract {
         SagaDefinition together =
                 new SagaDefinition(ORDER.name(), 1, Duration.ofMinutes(10), SagaDefinition.Lock.NONE, steps);
         SagaSnapshot saga = start("nudged", "");
-        SagaExecutionState executionState = new SagaExecutionState(together, saga, Sagas.LEASE, Sagas.CRASHES_MAX);
+        SagaExecutionState executionState =
+                new SagaExecutionState(together, saga, Sagas.LEASE, Sagas.CRASHES_MAX, _ -> false);
         List<PlannedCall> calls = begin(executionState).calls();
         executionState.onReply(calls.get(0), new Reply.Accepted("", Duration.ofMinutes(2)), Duration.ZERO);
         begin(executionState);
@@ -248,7 +249,8 @@ public interface SagaStoreContract {
                         step.seq(), step.name(), step.stage(), false, step.operations(), rules, step.mapping()))
                 .toList();
         var slow = new SagaDefinition(ORDER.name(), ORDER.version(), Duration.ofMinutes(10), ORDER.lock(), steps);
-        var executionState = new SagaExecutionState(slow, start("pause", ""), Sagas.LEASE, Sagas.CRASHES_MAX);
+        var executionState =
+                new SagaExecutionState(slow, start("pause", ""), Sagas.LEASE, Sagas.CRASHES_MAX, _ -> false);
         Plan plan = begin(executionState);
         executionState.onReply(plan.calls().getFirst(), new Reply.Unknown("timed out"), Duration.ZERO);
         assertThat(begin(executionState).transition().leaseAction()).isInstanceOf(Transition.LeaseAction.Release.class);

@@ -81,8 +81,8 @@ final class SimSagaNode {
                 if (saga.crashes() > 0) {
                     world.sometimes("taken-over");
                 }
-                SagaExecutionState executionState =
-                        new SagaExecutionState(world.plan().definition(), saga, SagaWorld.LEASE, Sagas.CRASHES_MAX);
+                SagaExecutionState executionState = new SagaExecutionState(
+                        world.plan().definition(), saga, SagaWorld.LEASE, Sagas.CRASHES_MAX, _ -> false);
                 drive(new SagaExecution(executionState, store, this::send, this::nanos, before, SagaWorld.LEASE));
             }
         } catch (StoreException e) {

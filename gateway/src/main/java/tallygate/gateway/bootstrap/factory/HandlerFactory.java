@@ -117,7 +117,7 @@ public final class HandlerFactory {
                 http.body().map(text -> BodyExpression.compile(text)));
     }
 
-    private static Set<Integer> statuses(StatusSet statuses) {
+    static Set<Integer> statuses(StatusSet statuses) {
         return IntStream.rangeClosed(STATUS_MIN, STATUS_MAX)
                 .filter(statuses::contains)
                 .boxed()

@@ -1,11 +1,13 @@
 package tallygate.gateway.bootstrap.factory;
 
+import com.rabbitmq.client.AMQP;
 import java.net.URI;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import tallygate.callback.handler.AmqpConfig;
 import tallygate.callback.handler.DoneWhen;
+import tallygate.callback.handler.HttpConfig;
 import tallygate.callback.saga.AmqpParticipant;
 import tallygate.callback.saga.HttpParticipant;
 import tallygate.callback.saga.KafkaParticipant;
@@ -54,7 +56,10 @@ public final class ParticipantFactory {
                         config.connectTimeout(),
                         ClientOptionsLoader.load(config.client()).withDefaults(runtime.clientDefaults()),
                         runtime.clock(),
-                        runtime.nanos());
+                        runtime.nanos(),
+                        config.success()
+                                .map(rule -> new HttpConfig.SuccessWhen(
+                                        HandlerFactory.statuses(rule.status()), rule.body(), true, false)));
             case AMQP -> queueParticipant(config.queue().orElseThrow());
             case KAFKA ->
                 new KafkaParticipant(
