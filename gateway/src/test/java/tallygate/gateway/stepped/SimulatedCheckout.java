@@ -1,0 +1,153 @@
+package tallygate.gateway.stepped;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SplittableRandom;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
+
+/**
+ * One order's history, drawn from its seed, and what must have become of it. Times are ticks; a cart waits for
+ * {@link #WAIT_TICKS}. The expectations come from what the customer and the shop did, never from the gateway's records.
+ */
+final class SimulatedCheckout {
+    static final long PRICE = 5000;
+    static final int WAIT_TICKS = 8;
+
+    enum Customer {
+        EARLY,
+        IN_TIME,
+        LAST_MILLISECOND,
+        LATE,
+        TWICE,
+        IN_PARTS,
+        TOO_LITTLE,
+        OTHER_CURRENCY,
+        NEVER
+    }
+
+    enum Webhook {
+        ONCE,
+        REPEATED,
+        LOST,
+        FOR_UNKNOWN_ORDER,
+        FOR_OTHER_CART
+    }
+
+    /** @param tick -1 for the last millisecond */
+    record Payment(String id, int tick, long amount, String currency, Webhook webhook, long refund, int laterTick) {}
+
+    final String order;
+    final Customer customer;
+    final int startTick;
+    final List<Payment> payments = new ArrayList<>();
+    final String refusedStep;
+    /** When an operator rolls the saga back; -1 for never. */
+    final int cancelTick;
+
+    final boolean isRerun;
+    final Set<String> frozen = ConcurrentHashMap.newKeySet();
+    final Set<String> released = ConcurrentHashMap.newKeySet();
+    final Set<String> shipped = ConcurrentHashMap.newKeySet();
+    private final SplittableRandom random;
+    final AtomicLong paidSoFar = new AtomicLong();
+    volatile boolean wasShippedUnpaid;
+    volatile boolean isRepaired;
+
+    SimulatedCheckout(long seed) {
+        random = new SplittableRandom(seed);
+        order = "o" + seed;
+        customer = Customer.values()[random.nextInt(Customer.values().length)];
+        startTick = random.nextInt(2, 6);
+        refusedStep = random.nextInt(6) > 0 ? "" : random.nextBoolean() ? "/freeze" : "/ship";
+        cancelTick = random.nextInt(15) == 0 ? inTime() : -1;
+        isRerun = random.nextBoolean();
+        switch (customer) {
+            case EARLY -> pays(random.nextInt(startTick), PRICE, "usd");
+            case IN_TIME -> pays(inTime(), PRICE, "usd");
+            case LAST_MILLISECOND -> pays(-1, PRICE, "usd");
+            case LATE -> pays(startTick + WAIT_TICKS + random.nextInt(6), PRICE, "usd");
+            case TWICE -> {
+                pays(inTime(), PRICE, "usd");
+                pays(inTime() + random.nextInt(6), PRICE, "usd");
+            }
+            case IN_PARTS -> {
+                long deposit = random.nextLong(2, PRICE - 1);
+                pays(inTime(), deposit, "usd");
+                pays(inTime(), PRICE - deposit, "usd");
+            }
+            case TOO_LITTLE -> pays(inTime(), PRICE - 1, "usd");
+            case OTHER_CURRENCY -> pays(inTime(), PRICE, "eur");
+            case NEVER -> {}
+        }
+    }
+
+    private int inTime() {
+        return startTick + random.nextInt(WAIT_TICKS - 1);
+    }
+
+    private void pays(int tick, long amount, String currency) {
+        Webhook webhook = Webhook.values()[random.nextInt(random.nextBoolean() ? 2 : Webhook.values().length)];
+        long refund = random.nextInt(5) > 0 ? 0 : random.nextBoolean() ? amount : amount / 2;
+        int later = (tick < 0 ? startTick + WAIT_TICKS + 8 : tick) + random.nextInt(1, 8);
+        payments.add(new Payment(order + "x" + payments.size(), tick, amount, currency, webhook, refund, later));
+    }
+
+    /** The shop's participant, which is idempotent per saga. */
+    int respond(String path, String saga) {
+        if ((path.equals(refusedStep) && !isRepaired) || (path.equals("/freeze") && released.contains(saga))) {
+            return 409;
+        }
+        if (path.equals("/ship") && paidSoFar.get() < PRICE) {
+            wasShippedUnpaid = true;
+        }
+        Map.of("/freeze", frozen, "/unfreeze", released, "/ship", shipped)
+                .get(path)
+                .add(saga);
+        return 200;
+    }
+
+    private long held() {
+        return payments.stream()
+                .mapToLong(payment -> payment.amount() - payment.refund())
+                .sum();
+    }
+
+    private boolean isGoodOrder() {
+        return !Set.of(Customer.LATE, Customer.TOO_LITTLE, Customer.OTHER_CURRENCY, Customer.NEVER)
+                        .contains(customer)
+                && refusedStep.isEmpty()
+                && cancelTick < 0
+                && payments.stream()
+                        .allMatch(payment -> payment.refund() == 0
+                                && Set.of(Webhook.ONCE, Webhook.REPEATED).contains(payment.webhook()));
+    }
+
+    /**
+     * @param reported the amounts of the order's open discrepancies
+     * @return how it has ended
+     */
+    String verify(List<String> reported, boolean wasEverReported) {
+        String story = "seed %s: %s, start %d, refused '%s', cancel %d, %s"
+                .formatted(order.substring(1), customer, startTick, refusedStep, cancelTick, payments);
+        assertThat(wasShippedUnpaid).as(story).isFalse();
+        assertThat(shipped).as(story).hasSizeLessThan(2);
+        assertThat(frozen.stream().filter(saga -> !released.contains(saga)))
+                .as(story)
+                .containsExactlyElementsOf(shipped);
+        assertThat(reported)
+                .as(story)
+                .isEqualTo(shipped.isEmpty() && held() > 0 ? List.of("paid-but-undone " + held()) : List.of());
+        if (isGoodOrder() || customer == Customer.NEVER) {
+            assertThat(wasEverReported).as(story).isFalse();
+        }
+        if (isGoodOrder() || (isRepaired && held() >= PRICE && customer != Customer.OTHER_CURRENCY)) {
+            assertThat(shipped).as(story).hasSize(1);
+        }
+        return !shipped.isEmpty() ? "fulfilled" : held() > 0 ? "reported" : "undone";
+    }
+}
