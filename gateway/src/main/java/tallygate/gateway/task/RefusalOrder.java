@@ -14,6 +14,12 @@ public final class RefusalOrder {
     /** From the commit of an attempt until it has woken the tasks behind it. */
     private static final Duration WAKE_UP = Duration.ofSeconds(1);
 
+    /**
+     * How long a refusal shows that the shop still refuses. Example: an event is refused at 10:00 and wakes the next
+     * one, but an open breaker, a pause or a restart delays that one's claim until 10:04. The shop may be back by then.
+     */
+    private static final Duration REFUSAL_VALID_FOR = Duration.ofSeconds(3);
+
     /** A server error is often a deadlock or a timeout, so early retries are awaited. */
     private static final int SERVER_ERROR_ATTEMPTS = 3;
 
@@ -64,8 +70,16 @@ public final class RefusalOrder {
             return Decision.WAIT;
         }
         // The last one has passed the others by this same rule.
-        if (isCurrent(inDoubt.getLast(), arrived, due)) {
-            return Decision.PASS;
+        Refused last = inDoubt.getLast();
+        if (isCurrent(last, arrived, due)) {
+            if (now.isBefore(last.at().plus(REFUSAL_VALID_FOR))) {
+                return Decision.PASS;
+            }
+            // A backlog of refused tasks may be what delayed the claim, and asking again at once would keep it up. The
+            // task asks at its next check.
+            if (last.firstSuccess().isEmpty()) {
+                return Decision.WAIT;
+            }
         }
         return new Decision(
                 false,

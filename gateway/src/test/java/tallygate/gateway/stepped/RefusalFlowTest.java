@@ -131,6 +131,41 @@ class RefusalFlowTest {
     }
 
     @Test
+    void aRefusalFromBeforeTheRouteStoodStillLetsNothingPass() throws Exception {
+        gateway.reload(CONFIG.replace("1s, 4s, 16s, 1m, 1m, 1m, 12h", "500ms, 12h"));
+        shopRefuses(400, _ -> true);
+        send("plugin", event("updated", 1));
+        gateway.stripe("plugin", event("deleted", 1));
+        for (int step = 0; step < 100 && gateway.receiver().requests("/").size() < 4; step++) {
+            gateway.pass(Duration.ofMillis(50));
+            gateway.runDueJobs();
+        }
+        assertThat(gateway.receiver().requests("/").getLast().body()).contains("deleted1");
+
+        // The second event becomes due just after the first was refused, but nothing is claimed until the shop is back.
+        gateway.pass(Duration.ofMinutes(2));
+        shopRefuses(400, _ -> false);
+        gateway.advance(Duration.ofMinutes(1));
+
+        assertThat(accepted).containsExactly("updated1", "deleted1");
+        assertThat(discrepancies()).isEmpty();
+    }
+
+    @Test
+    void aBacklogOfRefusedEventsDoesNotHoldBackTheEventsBehindThem() throws Exception {
+        gateway.reload(CONFIG.replace("breaker: { calls: 5 }\n", "requests-per-second: 4\n"));
+        shopRefuses(400, id -> id.startsWith("trial"));
+        send("plugin", crowd("trial_will_end"));
+        send("plugin", crowd("updated"));
+
+        for (int step = 0; step < 18 && accepted.size() < 30; step++) {
+            gateway.advance(SOON);
+        }
+
+        assertThat(accepted).hasSize(30).doesNotHaveDuplicates();
+    }
+
+    @Test
     void aBriefServerErrorKeepsTheOrder() throws Exception {
         shopRefuses(500, _ -> gateway.receiver().requests("/").size() < 2);
         send("plugin", event("created", 1), event("updated", 1));
