@@ -160,6 +160,7 @@ final class BookingScript {
                 case "earliest" -> event.second(0);
                 case "total" -> event.basis(PaymentFacts.Basis.RUNNING_TOTAL);
                 case "reverses" -> event.reverses(option[1]);
+                case "payment" -> event.ids(option[1]).transaction(option[1]);
                 case "rank" -> event.rank(Integer.parseInt(option[1]));
                 case "provisional" -> event.rank(PaymentFacts.PROVISIONAL_RANK);
                 case "test" -> event.mode(PaymentFacts.Mode.TEST);

@@ -69,6 +69,24 @@ class CorrectionFlowTest {
                         line -> assertThat(line).contains("EUR -7.00").containsIgnoringCase("delivered"));
     }
 
+    @Test
+    void anAdjustmentWaitsIfARefundWithoutAnOrderHasItsAmount() throws Exception {
+        start("");
+        shop.charge("A", 4500);
+        shop.refund("A", "re_1", 700);
+        gateway.advance(Duration.ofHours(1));
+        assertThat(shop.net("")).isEqualTo(3800);
+
+        adjustRefund("A", "7.00");
+
+        assertThat(shop.open(LedgerFindings.BOOKED_BY_HAND))
+                .singleElement()
+                .asString()
+                .contains("refunded:re_1");
+        assertThat(shop.net("A")).isZero();
+        assertThat(received()).doesNotContainKey("A");
+    }
+
     /** Elsewhere the order's number may have been used again, by a live payment whose webhook is lost. */
     @ParameterizedTest
     @ValueSource(booleans = {true, false})

@@ -213,6 +213,18 @@ class HandPlannerTest {
                                 now)));
     }
 
+    @ParameterizedTest
+    @CsvSource({"A, ''", "B, p"})
+    void anAdjustmentJoinsNeitherOfAnOrdersTwoPayments(String orderOfSecond, String joined) {
+        var first = new BookingScript(true);
+        first.run("event pay paid:p 100 A");
+        var second = new BookingScript(true);
+        second.run("event pay paid:q 100 " + orderOfSecond + " payment=q");
+        var planner = new AdjustmentPlanner(List.of(), List.of(first.fixture.payment, second.fixture.payment));
+
+        assertThat(planner.solePayment("A", false)).isEqualTo(joined);
+    }
+
     @Test
     void anAdjustmentJoinsItsOrdersOnlyPaymentAndRestoresOnlyAnEqualVoid() {
         var script = new BookingScript(true);

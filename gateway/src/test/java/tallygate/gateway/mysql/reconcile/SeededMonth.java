@@ -83,8 +83,12 @@ final class SeededMonth {
         }
         Trade sale = webhooks.getFirst();
         for (int refund = 1; refund <= 2; refund++) {
-            LocalDateTime time = DAYS.first().plusDays(random.nextInt(5)).atTime(14, refund);
-            webhooks.add(add(new Trade(sale.payment(), refund, sale.order(), time, -300, 0, sale.isOfSubMerchant())));
+            LocalDate day = DAYS.first().plusDays(random.nextInt(5));
+            // The last day's bills never have equal sums, so their rows are always paired.
+            LocalDateTime time = (isAlipay() && refund == 2 ? DAYS.last() : day).atTime(14, refund);
+            // In the fund bill, only its sign tells a returned fee from the payment's own.
+            long fee = isAlipay() ? -2 : 0;
+            webhooks.add(add(new Trade(sale.payment(), refund, sale.order(), time, -300, fee, sale.isOfSubMerchant())));
         }
         if (merchant != Merchant.STRIPE) {
             move("funds", "转账", -random.nextInt(100, 9_000), 1);
@@ -129,7 +133,8 @@ final class SeededMonth {
             if (merchant == Merchant.WECHAT_FEE_ACCOUNT) {
                 count("fee-account", trade.fee());
             } else if (trade.fee() != 0) {
-                funds.add(new Fund(arrival, business, flow(trade), "扣除交易手续费", -trade.fee(), 0));
+                funds.add(
+                        new Fund(arrival, business, flow(trade), trade.fee() > 0 ? "扣除交易手续费" : "退费", -trade.fee(), 0));
             }
         }
         return trade;
