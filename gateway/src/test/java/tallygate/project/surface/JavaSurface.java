@@ -10,12 +10,31 @@ import java.lang.classfile.MethodModel;
 import java.lang.classfile.constantpool.ClassEntry;
 import java.lang.reflect.AccessFlag;
 import java.util.List;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Public and protected types and members, with their generic signatures in class file notation. */
 final class JavaSurface {
+    /** The types that docs/en/java.md supports, with those nested in them. */
+    private static final Pattern SUPPORTED = Pattern.compile("""
+        tallygate[.](
+            callback[.](spring|receiver|guard)[.]\\w+
+          | callback[.]participant[.](Guard|Guarded|sample[.]SampleConsumer)
+          | callback[.]saga[.](LocalParticipant[$]LocalStep|StepCall|Reply)
+          | signature[.]Header
+          | loadtest[.]Main
+          | gateway[.]command[.]Main
+        )([$].+)?
+        """, Pattern.COMMENTS);
+
     private JavaSurface() {}
+
+    /** Whether a line of a surface is about a type that is public only for Tallygate's own modules. */
+    static boolean isUnsupported(String line) {
+        return line.startsWith("java ")
+                && !SUPPORTED.matcher(line.split(" ", 3)[1]).matches();
+    }
 
     static void addTo(Surface surface, CompiledClasses classes, String prefix) {
         classes.byName().forEach((name, type) -> {

@@ -6,6 +6,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -34,11 +36,11 @@ class ReleasedSurfaceTest {
             assertThat(version).as("tallygate.snapshot").matches("\\d+\\.\\d+\\.\\d+");
             Path file = SNAPSHOTS.resolve(version + ".txt");
             assertThat(file).as("a released snapshot is never rewritten").doesNotExist();
-            Files.writeString(file, current.text());
+            Files.writeString(file, current.snapshot());
         }
         try (Stream<Path> files = Files.list(SNAPSHOTS)) {
             List<Path> snapshots = files.filter(
-                            file -> file.getFileName().toString().matches("[\\d.]+\\.txt"))
+                            file -> file.getFileName().toString().matches("[\\d.]+(-addendum)?\\.txt"))
                     .sorted()
                     .toList();
             assertThat(snapshots).isNotEmpty();
@@ -91,6 +93,25 @@ class ReleasedSurfaceTest {
         String[] columns = CompiledClasses.constant(type, "HEADS").toString().split(",", -1);
         for (int i = 0; i < columns.length; i++) {
             surface.add("export", name, columns[i] + " = " + i);
+        }
+    }
+
+    @Test
+    void aNewSnapshotLeavesOutOnlyUnsupportedJavaTypes() throws Exception {
+        List<String> all = Files.readAllLines(SNAPSHOTS.resolve("0.6.0.txt"));
+
+        List<String> written = Surface.of(all).snapshot().lines().toList();
+
+        assertThat(written.stream().filter(line -> line.matches("java \\S+")))
+                .as("the 36 supported types of 0.6.0, and the program's entry point")
+                .hasSize(37)
+                .contains("java tallygate.callback.saga.LocalParticipant$LocalStep")
+                .doesNotContain("java tallygate.callback.saga.LocalParticipant");
+        for (String kept : List.of("(?!java ).*", "java tallygate.callback.receiver.Envelope.*")) {
+            Predicate<String> isKept = Pattern.compile(kept).asMatchPredicate();
+            assertThat(written.stream().filter(isKept).toList())
+                    .isNotEmpty()
+                    .isEqualTo(all.stream().filter(isKept).toList());
         }
     }
 

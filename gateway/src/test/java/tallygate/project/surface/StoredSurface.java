@@ -57,12 +57,25 @@ final class StoredSurface {
     /** Records, nested ones included, that are written as JSON or whose {@code toString()} is hashed. */
     private static final Pattern RECORDS = Pattern.compile(".*\\.(BenchResult|RebuildPreview|Sentence)(\\$.*)?");
 
-    /** Constants that are compared with stored text, or that split it. */
-    private static final Map<String, String> TEXTS = Map.of(
-            "ledger.HandBooking", "HOLD",
-            "mysql.approval.EditPayloadHandler", "SEPARATOR",
-            "mysql.approval.RevokeKeyHandler", "SEPARATOR",
-            "mysql.payment.BookingTransaction", "DEFERRED");
+    /** Constants that are stored, that are compared with stored text, or that split it. */
+    private static final List<String> TEXTS = List.of(
+            "callback.PaymentFacts.SUBSCRIPTION",
+            "callback.provider.recipe.KeyVerifier.DERIVED_ID_PREFIX",
+            "gateway.ingest.UnsignedNotifications.PREFIX",
+            "gateway.ledger.Fact.ADJUSTMENT_PREFIX",
+            "gateway.ledger.Fact.BY_HAND_PREFIX",
+            "gateway.ledger.HandBooking.HOLD",
+            "gateway.mysql.approval.EditPayloadHandler.SEPARATOR",
+            "gateway.mysql.approval.RevokeKeyHandler.SEPARATOR",
+            "gateway.mysql.jdbc.IdColumns.PREFIX",
+            "gateway.mysql.payment.BookingTransaction.DEFERRED",
+            "gateway.operations.AdjustmentTasks.EVENT_TYPE",
+            "gateway.payment.FollowUp.CORRECTION_TYPE",
+            "gateway.payment.FollowUp.EVENT_ID_PREFIX",
+            "gateway.reconcile.recovery.SkippedMoney.REFERENCE",
+            "gateway.task.EventRouting.TRIAL_PREFIX",
+            "gateway.task.OpeningFacts.ID_PREFIX",
+            "gateway.task.RecoveredRequests.MARK");
 
     private static final String COLUMNS = """
          FROM information_schema.columns
@@ -134,9 +147,10 @@ final class StoredSurface {
     }
 
     static void addTexts(Surface surface, CompiledClasses classes) throws ReflectiveOperationException, IOException {
-        for (var text : TEXTS.entrySet()) {
-            Object value = CompiledClasses.constant(GATEWAY + text.getKey(), text.getValue());
-            surface.add("text", shortName(text.getKey()) + "." + text.getValue(), "'" + value + "'");
+        for (String constant : TEXTS) {
+            String type = "tallygate." + constant.substring(0, constant.lastIndexOf('.'));
+            Object value = CompiledClasses.constant(type, shortName(constant));
+            surface.add("text", shortName(type) + "." + shortName(constant), "'" + value + "'");
         }
         surface.add("text DiscrepancyStore.RECONCILE", DiscrepancyStore.RECONCILE.name());
         Pattern.compile("(?<=last_error (NOT )?LIKE )'\\w[^']*'")
