@@ -82,6 +82,7 @@ class MoneySimulationTest {
     }
 
     @ParameterizedTest
+    @Tag("slow")
     @ValueSource(longs = {431, 7_300_167, 7_300_933, 7_300_056, 7_300_717, 8_672_107})
     void aRebuildIsRefusedWhereItCouldBeWrong(long seed) throws SQLException {
         playSeeds(seed, 1);
@@ -90,6 +91,7 @@ class MoneySimulationTest {
 
     /** Histories that few seeds reach. */
     @ParameterizedTest(name = "{0}")
+    @Tag("slow")
     @CsvSource(delimiter = '|', textBlock = """
         a reversal that is sent again without its effect | FAILED_CAPTURE | SAGA | false | SEND 1, SEND 11, CLAIM 3, SEND 7, RESPOND 13, RESPOND, CLAIM 3, RESPOND 14
         a reversal whose task expires before its target comes | CHECKOUT | HTTP | false | SEND 11, SEND 26, DELIVER_ALL, EXPIRE

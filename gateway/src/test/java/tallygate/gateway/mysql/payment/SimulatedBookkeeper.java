@@ -72,6 +72,9 @@ final class SimulatedBookkeeper {
     /** Typos that nothing from the provider will contradict, so only their author can find them. */
     private final Set<Booked> ownToFind = new LinkedHashSet<>();
 
+    /** Adjustments that it has voided because it had mistyped them, not because a discrepancy said so. */
+    private final Set<TaskId> voidedTypos = new HashSet<>();
+
     private final Set<RealMovement> lost = new HashSet<>();
     private final Set<EffectKey> toCompare = new HashSet<>();
     private boolean hasResolvedDelivery;
@@ -267,6 +270,7 @@ final class SimulatedBookkeeper {
         if (!voidAdjustment(booked)) {
             return "";
         }
+        voidedTypos.add(booked.adjustment());
         pause.run();
         String typed = adjust(booked.real(), Typo.NONE, booked.choice());
         if (typed.startsWith("refused")) {
@@ -330,15 +334,21 @@ final class SimulatedBookkeeper {
         return (isSame ? "same: " : "another: ") + question;
     }
 
-    /** A void has taken out the provider's event too. The money did move, so it runs the command that the discrepancy names. */
+    /**
+     * The void of a typo has taken out the provider's event too. The money did move, so it runs the command that the
+     * discrepancy names. Any other such void is the gateway's fault, which undoing it would hide.
+     */
     private String restoreConfirmed() {
         for (DiscrepancyRow row : open(LedgerFindings.UNBOOKED)) {
             Matcher advice = UNDO_ADVICE.matcher(row.finding().detail());
             if (advice.find()) {
-                approvals.request(
-                        new OperatorAction.UndoVoid(new TaskId(Long.parseLong(advice.group(1)))),
-                        PERSON,
-                        "it did move");
+                var adjustment = new TaskId(Long.parseLong(advice.group(1)));
+                assertThat(voidedTypos)
+                        .as(
+                                "only the void of a typo may need undoing: %s",
+                                row.finding().detail())
+                        .contains(adjustment);
+                approvals.request(new OperatorAction.UndoVoid(adjustment), PERSON, "it did move");
                 resolve(row.id());
                 return "restored: " + row.finding().detail();
             }

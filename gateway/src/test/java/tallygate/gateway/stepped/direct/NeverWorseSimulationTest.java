@@ -26,6 +26,7 @@ import tallygate.gateway.stepped.direct.ProviderHistory.Sender;
  * shop behind the gateway must not end worse unreported.
  * {@code -Dshop.seed=N} sets the first seed, and {@code -Dshop.seeds} their number.
  */
+@Tag("slow")
 class NeverWorseSimulationTest {
     private static final Logger log = LoggerFactory.getLogger(NeverWorseSimulationTest.class);
     private static final long FIRST_SEED = Long.getLong("shop.seed", 0);
@@ -33,6 +34,12 @@ class NeverWorseSimulationTest {
 
     /** Histories share a gateway and its clock, each with an account and a route of its own. */
     private static final int SEEDS_PER_GATEWAY = 40;
+
+    /** The share of orders that end right in a long run. With a direct webhook, it is 0.79. */
+    private static final double RIGHT_SHARE = 0.89;
+
+    /** How far below that a run may end by chance: 8 points with 80 seeds, and 1.6 with 2,000. */
+    private static final double SAMPLING_MARGIN = 0.7 / Math.sqrt(SEEDS);
 
     private static final Duration TICK = Duration.ofMinutes(4);
 
@@ -51,11 +58,13 @@ class NeverWorseSimulationTest {
                     .mapToObj(ProviderHistory::of)
                     .toList()));
         }
+        long right = verdicts.stream().filter(Verdict::isRight).count();
+        long rightDirectly = verdicts.stream().filter(Verdict::isRightDirectly).count();
         log.warn(
                 "orders={} rightDirectly={} right={} wrongAndReported={} rightAndReported={}",
                 verdicts.size(),
-                verdicts.stream().filter(Verdict::isRightDirectly).count(),
-                verdicts.stream().filter(Verdict::isRight).count(),
+                rightDirectly,
+                right,
                 verdicts.stream()
                         .filter(order -> !order.isRight() && order.isReported())
                         .count(),
@@ -64,6 +73,14 @@ class NeverWorseSimulationTest {
                         .count());
         assertThat(verdicts.stream().flatMap(order -> order.faults().stream()).collect(Collectors.joining("\n")))
                 .isEmpty();
+        // A gateway that reported orders instead of getting them right would have no faults. A replay of a few seeds is
+        // too small a sample.
+        if (SEEDS >= SEEDS_PER_GATEWAY) {
+            assertThat((double) right / verdicts.size())
+                    .as("the share of right orders")
+                    .isGreaterThanOrEqualTo(RIGHT_SHARE - SAMPLING_MARGIN);
+            assertThat(right).as("right orders, against a direct webhook").isGreaterThan(rightDirectly);
+        }
     }
 
     private List<Verdict> play(List<ProviderHistory> histories) throws Exception {
