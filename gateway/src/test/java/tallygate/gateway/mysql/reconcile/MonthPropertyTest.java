@@ -117,6 +117,19 @@ class MonthPropertyTest extends ReconcileRig {
     }
 
     @Test
+    void alipaysReturnedFeeIsPairedWithItsRefund() throws Exception {
+        var month = new SeededMonth(Merchant.ALIPAY, new SplittableRandom(6), 0, 2);
+
+        Settled settled = play(month).settled().getFirst();
+
+        assertThat(settled.fundItems())
+                .extracting(PeriodReports.InTransit::order)
+                .as("only the last sale, not the refunded order, waits for its fund rows")
+                .filteredOn(order -> !order.isEmpty())
+                .containsExactly(month.trades.get(month.trades.size() - 4).order());
+    }
+
+    @Test
     void aMonthClosedWithOneLineForTheFundBillKeepsIt() throws Exception {
         var month = new SeededMonth(Merchant.WECHAT, new SplittableRandom(1));
         Map<String, BigDecimal> totals = play(month).totals();

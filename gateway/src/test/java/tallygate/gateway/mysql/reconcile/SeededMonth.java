@@ -67,6 +67,11 @@ final class SeededMonth {
 
     /** @param rush further sales on the last day, one a second */
     SeededMonth(Merchant merchant, SplittableRandom random, int rush) {
+        this(merchant, random, rush, 0);
+    }
+
+    /** @param returnedFee unless it is 0, a third refund on the last day gets that much of its sale's fee back */
+    SeededMonth(Merchant merchant, SplittableRandom random, int rush, long returnedFee) {
         this.merchant = merchant;
         sell("PG-", OPENED.minusHours(1), random);
         sell("POS-", OPENED.plusHours(1), random);
@@ -83,12 +88,13 @@ final class SeededMonth {
         }
         Trade sale = webhooks.getFirst();
         for (int refund = 1; refund <= 2; refund++) {
-            LocalDate day = DAYS.first().plusDays(random.nextInt(5));
-            // The last day's bills never have equal sums, so their rows are always paired.
-            LocalDateTime time = (isAlipay() && refund == 2 ? DAYS.last() : day).atTime(14, refund);
-            // In the fund bill, only its sign tells a returned fee from the payment's own.
-            long fee = isAlipay() ? -2 : 0;
-            webhooks.add(add(new Trade(sale.payment(), refund, sale.order(), time, -300, fee, sale.isOfSubMerchant())));
+            LocalDateTime time = DAYS.first().plusDays(random.nextInt(5)).atTime(14, refund);
+            webhooks.add(add(new Trade(sale.payment(), refund, sale.order(), time, -300, 0, sale.isOfSubMerchant())));
+        }
+        if (returnedFee != 0) {
+            LocalDateTime time = DAYS.last().atTime(15, 0);
+            webhooks.add(
+                    add(new Trade(sale.payment(), 3, sale.order(), time, -300, -returnedFee, sale.isOfSubMerchant())));
         }
         if (merchant != Merchant.STRIPE) {
             move("funds", "转账", -random.nextInt(100, 9_000), 1);
