@@ -44,21 +44,6 @@ import tallygate.project.TestPorts;
 @Tag("mysql")
 @Tag("slow")
 class LocalHandlerFlowTest {
-    private static final String CONFIG = """
-        endpoints: [{ name: shop, provider: stripe, secrets: [SECRET], route: orders },
-                    { name: other, provider: stripe, secrets: [SECRET], route: other }]
-        routes:
-          other: { handler: { kind: http, url: "RECEIVER/other" } }
-          orders:
-            retry: { schedule: [5s, 5s, 5s, 5s, 5s, 5s], jitter: 0%% }
-            breaker: { calls: 0 }
-            handler:
-              kind: local
-              class: tallygate.gateway.stepped.ScriptedHandler
-              database: { url: "%s", username: %s, password: "%s", pool-size: 3 }
-              settings: { api-key: s3cr3t-of-the-shop }
-              timeout: 8s
-        """;
     private static final Duration RETRY = Duration.ofSeconds(6);
 
     private SteppedGateway gateway;
@@ -68,10 +53,24 @@ class LocalHandlerFlowTest {
     @BeforeEach
     void start(@TempDir Path folder) throws Exception {
         var database = TestDatabases.embedded();
-        config = CONFIG.formatted(
-                database.root().url(),
-                database.root().username(),
-                database.root().password());
+        config = """
+            endpoints: [{ name: shop, provider: stripe, secrets: [SECRET], route: orders },
+                        { name: other, provider: stripe, secrets: [SECRET], route: other }]
+            routes:
+              other: { handler: { kind: http, url: "RECEIVER/other" } }
+              orders:
+                retry: { schedule: [5s, 5s, 5s, 5s, 5s, 5s], jitter: 0%% }
+                breaker: { calls: 0 }
+                handler:
+                  kind: local
+                  class: tallygate.gateway.stepped.ScriptedHandler
+                  database: { url: "%s", username: %s, password: "%s", pool-size: 3 }
+                  settings: { api-key: s3cr3t-of-the-shop }
+                  timeout: 8s
+            """.formatted(
+                        database.root().url(),
+                        database.root().username(),
+                        database.root().password());
         gateway = new SteppedGateway(folder, config, database);
         gateway.execute(EffectGuard.TABLE);
         gateway.execute("CREATE TABLE booked (order_no VARCHAR(64), what VARCHAR(9), amount BIGINT)");
