@@ -6,7 +6,7 @@ import java.nio.file.Path;
  * A safeguard, the source patch that removes it, and the test that must then fail. {@code docs/testing/defences.txt} says what each is
  * for, and also lists those that only a running gateway or a simulation can check.
  */
-enum Safeguard {
+public enum Safeguard {
     TIMESTAMP_WINDOW(
             "callback-handlers:callback/provider/recipe/TimeRule",
             "if (age.compareTo(past) > 0) {",
@@ -292,6 +292,11 @@ enum Safeguard {
             "age.sinceRound().compareTo(STALLED) > 0;",
             "false;",
             "gateway.bootstrap.LoopHealthTest#oneStalledLoopFailsLiveness"),
+    LOCAL_HANDLER_KEY(
+            "gateway:gateway/local/HandlerInstance",
+            "if (!claim(connection, key))",
+            "if (key.isEmpty())",
+            "gateway.payment.LocalHandlerBookingFlowTest#everyKindOfDeliveryTakesEffectOnce"),
     CSRF_TOKEN(
             "gateway:gateway/admin/web/AdminDispatcher",
             "        return offered.isPresent() && Secrets.same(offered.get(), Secrets.formToken(call.cookie()));",
@@ -327,7 +332,7 @@ enum Safeguard {
         this.test = test;
     }
 
-    SourcePatch patch() {
+    public SourcePatch patch() {
         return patch;
     }
 
