@@ -3,6 +3,7 @@ import argparse
 import itertools
 import json
 import os
+import re
 import statistics
 import subprocess
 from pathlib import Path
@@ -30,10 +31,16 @@ class Driver:
         servers.empty_schema('tallygate')
         self.gateway = servers.gateway('tallygate', webhooks.STRIPE_ENDPOINT, servers.default_route('tallygate', **route))
 
+    def set_behaviour(self, behaviour: str) -> None:
+        urlopen(Request(self.servers.receiver_url(f'behaviour?answer={behaviour}'), method='PUT')).close()
+
+    def amount_received(self) -> int:
+        return int(json.load(urlopen(self.servers.receiver_url('sums')))['amountMinor'])
+
     def round(self, label: str, rate: int, behaviour: str = 'ok') -> Latency:
         """Exits unless the receiver ends with the amount acknowledged."""
         servers, gateway = self.servers, self.gateway
-        urlopen(Request(servers.receiver_url(f'behaviour?answer={behaviour}'), method='PUT')).close()
+        self.set_behaviour(behaviour)
         report = json.loads(subprocess.check_output([
             *self.tools, 'drive', '--url', f'http://127.0.0.1:{gateway.port}/callbacks/shop', '--secret', webhooks.STRIPE_SECRET,
             '--seed', str(next(self.seeds)), '--rate', str(rate), '--warmup', f'{min(6, self.seconds)}s', '--duration', f'{self.seconds}s']))
@@ -42,11 +49,28 @@ class Driver:
         done, micros = servers.sql.fetchone()[0], report['window']['latencyMicros']
         gateway.amount_sent += report['amountMinor']
         wait_until(lambda: not servers.is_busy(gateway), lambda: 'the gateway did not finish its tasks')
-        if (received := json.load(urlopen(servers.receiver_url('sums')))['amountMinor']) != gateway.amount_sent:
+        if (received := self.amount_received()) != gateway.amount_sent:
             raise SystemExit(f"the amount acknowledged is {gateway.amount_sent}, but the receiver has {received}: {report['whole']}")
         ack = Latency(micros['p50'] / 1000, micros['p99'] / 1000)
         print(f'{label}  receiver {behaviour:8}{done / self.seconds:6.0f} done/s  ACK p50 {ack.p50:.1f} ms  p99 {ack.p99:.1f} ms  sum {received} ok', flush=True)
         return ack
+
+
+class HandlerDriver(Driver):
+    """The receiver is a local handler without a database."""
+
+    def __init__(self, servers: Servers, seconds: int, **route: object) -> None:
+        servers.install_handlers()
+        super().__init__(servers, seconds, handler={'kind': 'local', 'class': 'SleepingHandler', 'settings': {'millis': '0'}}, **route)
+
+    def set_behaviour(self, behaviour: str) -> None:
+        """The reload also ends the previous handler's threads, so that they do not slow the next round."""
+        file, millis = Path('tallygate.yaml'), {'ok': 0, 'late:2s': 2000}[behaviour]
+        file.write_text(re.sub(r'"millis": "\d+"', f'"millis": "{millis}"', file.read_text()))
+        self.gateway.post('reload', {})
+
+    def amount_received(self) -> int:
+        return self.servers.amount_booked(self.gateway)
 
 
 def latency(servers: Servers, options: argparse.Namespace) -> None:
@@ -61,11 +85,19 @@ def latency(servers: Servers, options: argparse.Namespace) -> None:
 
 
 def slow_receiver(servers: Servers, options: argparse.Namespace) -> None:
-    """Offers 1,000 payments per second to a gateway sized for 512 MB, while the receiver takes no time or two seconds in turn."""
+    compare_with_slow(Driver, 1000, servers, options)
+
+
+def slow_handler(servers: Servers, options: argparse.Namespace) -> None:
+    compare_with_slow(HandlerDriver, 500, servers, options)
+
+
+def compare_with_slow(kind: type[Driver], rate: int, servers: Servers, options: argparse.Namespace) -> None:
+    """Offers so many payments per second to a gateway sized for 512 MB, while the receiver takes no time or two seconds in turn."""
     os.environ['TALLYGATE_JAVA_OPTS'] = '-XX:MaxRAM=512m -XX:MaxRAMPercentage=60 ' + os.environ.get('TALLYGATE_JAVA_OPTS', '')
-    driver = Driver(servers, options.seconds, concurrency=2000)
-    driver.round('cold', 1000, 'late:2s')
-    rounds = [[driver.round('warm', 1000, behaviour).p99 for behaviour in ('ok', 'late:2s')] for _ in range(options.rounds)]
+    driver = kind(servers, options.seconds, concurrency=2000)
+    driver.round('cold', rate, 'late:2s')
+    rounds = [[driver.round('warm', rate, behaviour).p99 for behaviour in ('ok', 'late:2s')] for _ in range(options.rounds)]
     fast, slow = map(statistics.median, zip(*rounds))
     peak = Path(f'/proc/{driver.gateway.pid}/status').read_text().partition('VmHWM:')[2].split()[0]
     print(f'Median ACK p99: {slow:.1f} ms = {slow / fast:.2f} x that with a fast receiver. Peak resident memory: {int(peak) // 1024} MiB')

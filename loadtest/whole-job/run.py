@@ -1,7 +1,9 @@
 #!/usr/bin/python3
 """Measures webhooks acknowledged, delivered and marked done per second. docs/contributing/benchmarks.md has the method, docs/en/capacity.md the results."""
 import argparse
+import base64
 import itertools
+import json
 import os
 import signal
 import statistics
@@ -16,6 +18,7 @@ from secrets import token_hex
 from typing import NamedTuple
 
 import aging
+import carts
 import fixed_rate
 import webhooks
 from servers import DRAIN_TIMEOUT_SECONDS, HERE, Servers, Service, wait_until
@@ -23,8 +26,9 @@ from servers import DRAIN_TIMEOUT_SECONDS, HERE, Servers, Service, wait_until
 RESENDS_MAX = 3
 WARM_UP_ROUNDS_MAX = 15
 WARM_GAIN = 0.95  # a round that costs less CPU than this share of the best one before it shows that a JVM is still compiling
-FIXED_RATE = {'latency': fixed_rate.latency, 'slow-receiver': fixed_rate.slow_receiver}
-RIVALS = {'node': 'Node', 'spring': 'Spring with db-scheduler', 'init': 'the route that init writes', 'aged': 'the aged database'}
+FIXED_RATE = {'latency': fixed_rate.latency, 'slow-receiver': fixed_rate.slow_receiver, 'slow-handler': fixed_rate.slow_handler}
+RIVALS = {'node': 'Node', 'spring': 'Spring with db-scheduler', 'init': 'the route that init writes', 'aged': 'the aged database',
+          'original': 'a route with format: original', 'encrypted': 'encrypted payloads', 'carts': 'a database with waiting carts'}
 
 
 class Round(NamedTuple):
@@ -72,8 +76,8 @@ def measure(servers: Servers, service: Service, label: str, amounts: dict[int, i
     elapsed, cpu, database_cpu = time.monotonic() - start, service.cpu_seconds() - cpu, servers.database.cpu_seconds() - database_cpu
     service.amount_sent += 0 if repeat else amounts[sent]
     # nginx writes its log with a delay.
-    wait_until(lambda: servers.books.sum(service.name) == service.amount_sent,
-               lambda: f'{service.name}: the amount sent is {service.amount_sent}, but the receiver has {servers.books.sum(service.name)}')
+    wait_until(lambda: servers.amount_booked(service) == service.amount_sent,
+               lambda: f'{service.name}: the amount sent is {service.amount_sent}, but the receiver has {servers.amount_booked(service)}')
     print(f'{label:11}{service.name:10}{sent / elapsed:7.0f} done/s {sent / sending:7.0f} ACK/s  ACK p99 {p99:4.0f} ms  '
           f'CPU per event {cpu / sent * 1e6:.0f} µs + database {database_cpu / sent * 1e6:.0f} µs  sum {service.amount_sent} ok', flush=True)
     return Round(sent / elapsed, sent / sending, sent, cpu / sent)
@@ -121,21 +125,43 @@ def aged_gateway(servers: Servers, scenario: webhooks.Scenario, options: argpars
 def start_rival(servers: Servers, name: str, scenario: webhooks.Scenario, options: argparse.Namespace) -> Service:
     if name == 'aged':
         return aged_gateway(servers, scenario, options)
+    if name in ('node', 'spring'):
+        return servers.node() if name == 'node' else servers.spring(options.handler)
+    servers.empty_schema(name)
+    gateway = servers.gateway(name, scenario.endpoint, configuration(servers, name, options))
+    if name == 'carts':
+        carts.fill(servers, gateway, options.carts)
+    return gateway
+
+
+def configuration(servers: Servers, name: str, options: argparse.Namespace) -> str:
+    """The sections in which the gateways differ."""
     if name == 'init':
-        servers.empty_schema(name)
-        return servers.gateway(name, scenario.endpoint, servers.init_route(name))
-    return servers.node() if name == 'node' else servers.spring()
+        return servers.init_route(name)
+    if name == 'original':
+        return servers.default_route(name, handler={'kind': 'http', 'url': servers.receiver_url(name), 'format': 'original'})
+    if options.handler:
+        return servers.handler_route(name, options.pool_size)
+    routes = carts.routes(servers, name) if 'carts' in options.against else servers.default_route(name)
+    if name == 'encrypted':
+        return routes + '\nprivacy: ' + json.dumps({'keys': [{'id': 'first', 'key': base64.b64encode(os.urandom(32)).decode()}]})
+    return routes
 
 
 def throughput(servers: Servers, options: argparse.Namespace) -> None:
     scenario = webhooks.SCENARIOS[options.scenario]
     scenario = scenario._replace(size=options.size or scenario.size)
     lifecycles = webhooks.lifecycles(scenario, options.refunds, options.duplicates)
+    if options.handler:
+        servers.install_handlers()
     rivals = [start_rival(servers, name, scenario, options) for name in options.against]
     if options.rounds == 0:
         return
     servers.empty_schema('tallygate')
-    gateway = servers.gateway('tallygate', scenario.endpoint, servers.default_route('tallygate'))
+    gateway = servers.gateway('tallygate', scenario.endpoint, configuration(servers, 'tallygate', options))
+    with_carts = next((rival for rival in rivals if rival.name == 'carts'), None)
+    if with_carts and options.idle_seconds:
+        carts.report_idle(servers, [gateway, with_carts], options.idle_seconds)
     services, amounts = [gateway, *rivals], write_requests(lifecycles, options.requests)
     cold = rounds = [measure(servers, service, 'cold', amounts, options.seconds) for service in services]
     if options.warm_up:
@@ -145,6 +171,8 @@ def throughput(servers: Servers, options: argparse.Namespace) -> None:
         amounts = write_requests(lifecycles, request_count(rounds, options))
         rounds = [measure(servers, service, 'warm', amounts, options.seconds) for service in services]
         warm.append(rounds)
+    if with_carts:
+        carts.check(servers, with_carts, options.carts)
     for title, measured in (('Cold', [cold]), ('Warm median', warm)):
         rate, *others = (statistics.median(result.done_per_second for result in column) for column in zip(*measured))
         print(f'{title}: {rate:.0f} events/s')
@@ -171,6 +199,10 @@ def parse_options() -> argparse.Namespace:
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument('scenario', choices=[*webhooks.SCENARIOS, *FIXED_RATE])
     parser.add_argument('--against', nargs='*', choices=list(RIVALS), help='what takes turns with the gateway; for Stripe, node by default')
+    parser.add_argument('--handler', action='store_true', help="each service runs the shop's transaction itself; against spring by default")
+    parser.add_argument('--pool-size', type=int, default=32, help="connections of the gateway's handler; Spring has 32")
+    parser.add_argument('--carts', type=int, default=100_000, help='sagas that wait for their payment')
+    parser.add_argument('--idle-seconds', type=int, default=60, help='how long to count the idle statements with and without carts; 0 skips that')
     parser.add_argument('--restart', action='store_true', help='finally compare duplicates with new events, each after a restart')
     parser.add_argument('--distant', action='store_true', help='add 1 ms to each database round trip and 3 ms to each disk sync')
     parser.add_argument('--connections', type=int, default=64, help='webhooks in flight')
@@ -188,9 +220,12 @@ def parse_options() -> argparse.Namespace:
     options = parser.parse_args()
     is_stripe = options.scenario.startswith('stripe')
     if options.against is None:
-        options.against = ['node'] if is_stripe else []
-    if not is_stripe and set(options.against) - {'aged'}:
-        parser.error('node, spring and init take Stripe events only')
+        options.against = ['spring'] if options.handler else ['node'] if is_stripe else []
+    if options.handler:
+        if options.scenario not in ('stripe', 'wechatpay-v3') or set(options.against) - {'spring'}:
+            parser.error('--handler takes stripe or wechatpay-v3, and no rival but spring')
+    elif not is_stripe and set(options.against) - {'aged', 'encrypted', 'carts'}:
+        parser.error('node, spring, init and original take Stripe events only')
     if options.rounds < (0 if 'aged' in options.against else 1) or options.seconds < 1:
         parser.error('--rounds and --seconds must be at least 1')
     return options

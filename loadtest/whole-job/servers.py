@@ -3,6 +3,7 @@ import base64
 import getpass
 import json
 import os
+import shutil
 import signal
 import socket
 import subprocess
@@ -12,10 +13,11 @@ from collections.abc import Callable
 from contextlib import ExitStack
 from dataclasses import dataclass
 from pathlib import Path
-from urllib.request import urlopen
+from urllib.request import Request, urlopen
 
 import pymysql
 import receiver
+import shop
 import webhooks
 from pymysql.cursors import Cursor
 
@@ -44,6 +46,12 @@ class Service:
         pids = [str(self.pid), *Path(f'/proc/{self.pid}/task/{self.pid}/children').read_text().split()]
         stats = (Path(f'/proc/{pid}/stat').read_text().rpartition(')')[2].split() for pid in pids)
         return sum(int(stat[11]) + int(stat[12]) for stat in stats) / os.sysconf('SC_CLK_TCK')
+
+    def post(self, path: str, body: dict[str, object]) -> None:
+        """Calls a gateway's management API."""
+        token = Path(self.name + '-data/management-token').read_text().strip()
+        urlopen(Request(self.ready_url.replace('readyz', 'api/v1/' + path), json.dumps(body).encode(),
+                        {'Authorization': 'Bearer ' + token, 'Content-Type': 'application/json'})).close()
 
     def start(self) -> None:
         log = Path(self.name + '.log')
@@ -94,6 +102,7 @@ class Servers:
     def __init__(self, cleanup: ExitStack, home: Path, kept_data: Path | None, is_distant: bool, connections: int) -> None:
         self.connections = connections  # over which each service gets its webhooks
         self.cleanup, self.home, self.books = cleanup, home, receiver.Books()
+        self.shops: dict[str, str] = {}  # the schema of each service that runs the shop's transaction
         data, port = kept_data or Path.cwd() / 'db', unused_port()
         options = ['--no-defaults', f'--user={getpass.getuser()}', f'--datadir={data}', f'--tmpdir={Path.cwd()}']
         if not (data / 'mysql').exists():
@@ -131,9 +140,31 @@ class Servers:
     def empty_schema(self, name: str) -> None:
         self.sql.execute(f'CREATE OR REPLACE DATABASE {name}')
 
-    def default_route(self, name: str, **settings: object) -> str:
+    def http_handler(self, name: str) -> dict[str, object]:
         secret = 'whsec_' + base64.b64encode(os.urandom(24)).decode()
-        return 'routes: ' + json.dumps({'stripe': {'handler': {'kind': 'http', 'url': self.receiver_url(name), 'secret': secret}, **settings}})
+        return {'kind': 'http', 'url': self.receiver_url(name), 'secret': secret}
+
+    def default_route(self, name: str, **settings: object) -> str:
+        return 'routes: ' + json.dumps({'stripe': {'handler': self.http_handler(name), **settings}})
+
+    def install_handlers(self) -> None:
+        """Switches to a copy of the distribution that has this folder's handlers in lib/ext."""
+        self.home = shutil.copytree(self.home, Path.cwd() / 'home')
+        subprocess.check_call([java() + 'c', '-proc:none', '-cp', f'{self.home}/lib/*', '-d', 'handlers', *HERE.glob('*.java'),
+                               SPRING.parent / 'src/main/java/tallygate/baselines/OrderBooking.java'])
+        (self.home / 'lib/ext').mkdir(exist_ok=True)
+        shutil.move(shutil.make_archive('handlers', 'zip', 'handlers'), self.home / 'lib/ext/handlers.jar')
+
+    def handler_route(self, name: str, pool_size: int) -> str:
+        schema = self.shops[name] = name + '_shop'
+        self.empty_schema(schema)
+        shop.create(self.sql, schema)
+        return self.default_route(name, handler={'kind': 'local', 'class': 'OrderHandler', 'database': {
+            'url': f'jdbc:mysql://127.0.0.1:{self.database.port}/{schema}?useServerPrepStmts=true',  # as in the Spring service
+            'username': 'bench', 'password': 'bench', 'pool-size': pool_size}})
+
+    def amount_booked(self, service: Service) -> int:
+        return shop.booked(self.sql, self.shops[service.name]) if service.name in self.shops else self.books.sum(service.name)
 
     def init_route(self, name: str) -> str:
         """The routes section that `tallygate init` writes."""
@@ -144,10 +175,11 @@ class Servers:
     def gateway(self, name: str, endpoint: dict[str, object], routes: str) -> Service:
         """Starts a gateway on the schema of that name. Its route is called stripe, as `init` calls it."""
         port, management = unused_port(), unused_port()
+        self.sql.execute(f"GRANT ALL ON *.* TO {name} IDENTIFIED BY 'bench'")
         sections = {
             'server': {'callbacks': {'bind': f'127.0.0.1:{port}'}, 'management': {'bind': f'127.0.0.1:{management}'}, 'drain': {'delay': '0s'}},
             'data-dir': name + '-data',
-            'database': {'url': f'jdbc:mysql://127.0.0.1:{self.database.port}/{name}', 'username': 'bench', 'password': 'bench'},
+            'database': {'url': f'jdbc:mysql://127.0.0.1:{self.database.port}/{name}', 'username': name, 'password': 'bench'},
             'endpoints': [{'name': 'shop', 'route': 'stripe', **endpoint}]}
         Path(name + '.yaml').write_text(''.join(f'{key}: {json.dumps(value)}\n' for key, value in sections.items()) + routes)
         return self.start(Service(name, port, [self.home / 'bin/tallygate', 'serve', '--config', name + '.yaml'],
@@ -164,16 +196,20 @@ class Servers:
         return self.start(Service('node', port, ['env', 'NODE_PATH=node_modules', 'node', HERE / 'baseline.js', port, self.database.port,
                                                  self.receiver.port, webhooks.STRIPE_SECRET], unfinished=('async_task WHERE status = 1',)))
 
-    def spring(self) -> Service:
+    def spring(self, is_in_process: bool) -> Service:
         if not (SPRING / 'lib').exists():
             sys.exit('Build the Spring service first: mvn -Pbaselines -DskipTests package -pl loadtest/baselines')
         self.empty_schema('spring')
+        if is_in_process:
+            self.shops['spring'] = 'spring'
+            shop.create(self.sql, 'spring')
         port = unused_port()
         return self.start(Service('spring', port, [
             java(), '-XX:+UseParallelGC', '-Xms1g', '-Xmx1g', '-cp', f'{SPRING}/classes:{SPRING}/lib/*', 'tallygate.baselines.SpringService',
             f'--server.port={port}', f'--spring.datasource.url=jdbc:mysql://127.0.0.1:{self.database.port}/spring',
             '--spring.datasource.username=bench', '--spring.datasource.password=bench', f'--webhooks.secret={webhooks.STRIPE_SECRET}',
-            f'--webhooks.receiver={self.receiver_url("spring")}'], unfinished=('scheduled_tasks',)))
+            f'--wechat.api-key={webhooks.WECHAT_API_KEY}', '--wechat.public-key=' + ''.join(webhooks.PUBLIC_KEY.splitlines()[1:-1]),
+            f'--webhooks.in-process={is_in_process}', f'--webhooks.receiver={self.receiver_url("spring")}'], unfinished=('scheduled_tasks',)))
 
     def is_busy(self, service: Service) -> bool:
         return any(self.sql.execute(f'SELECT 1 FROM {service.name}.{rows} LIMIT 1') for rows in service.unfinished)

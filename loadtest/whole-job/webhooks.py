@@ -52,16 +52,17 @@ def stripe_event(payment: Payment, kind: str, **fields: object) -> str:
     return post(f'Stripe-Signature: t={now},v1={signature}\r\n', body)
 
 
-def stripe_refunds(payment: Payment) -> list[str]:
+def stripe_refunds(payment: Payment, **fields: object) -> list[str]:
     if not payment.refund:
         return []
     return [stripe_event(payment, 'refund.created', id='re_' + payment.id, amount=payment.refund,
-                         payment_intent='pi_' + payment.id, charge='ch_' + payment.id)]
+                         payment_intent='pi_' + payment.id, charge='ch_' + payment.id, **fields)]
 
 
 def stripe(payment: Payment) -> list[str]:
+    metadata = {'order_id': 'o' + payment.id}
     return [stripe_event(payment, 'payment_intent.succeeded', id='pi_' + payment.id, amount=payment.amount,
-                         amount_received=payment.amount, metadata={'order_id': 'o' + payment.id}), *stripe_refunds(payment)]
+                         amount_received=payment.amount, metadata=metadata), *stripe_refunds(payment, metadata=metadata)]
 
 
 def stripe_checkout(payment: Payment) -> list[str]:

@@ -98,7 +98,8 @@ class KilledHandlerIT {
     private void start(String jvmOptions) throws Exception {
         assumeTrue(MariaDb.isHere(), "no MariaDB of Debian (/usr/sbin/mariadbd) is installed");
         database = MariaDb.fresh(folder.resolve("database"));
-        database.sql("CREATE DATABASE shop", "GRANT ALL ON shop.* TO tallygate@'127.0.0.1'", "USE shop", EffectGuard.TABLE);
+        database.sql(
+                "CREATE DATABASE shop", "GRANT ALL ON shop.* TO tallygate@'127.0.0.1'", "USE shop", EffectGuard.TABLE);
         for (String table : PointsHandler.TABLES) {
             database.sql("CREATE TABLE shop." + table + " (order_id VARCHAR(64), delta_minor BIGINT)");
         }
@@ -135,7 +136,8 @@ class KilledHandlerIT {
 
     @Test
     void withoutTheKeyAKillAfterCommitBooksTwice() throws Exception {
-        start(AgentJar.option(folder, PatchAgent.class, "$1") + Safeguard.LOCAL_HANDLER_KEY.patch().compile(folder));
+        start(AgentJar.option(folder, PatchAgent.class, "$1")
+                + Safeguard.LOCAL_HANDLER_KEY.patch().compile(folder));
         killDuringDelivery(Moment.AFTER_COMMIT, "A", 5000);
 
         assertThat(rows("ledger_entry")).containsOnlyOnce("A 5000");
@@ -150,7 +152,11 @@ class KilledHandlerIT {
         }
         String movement = send(order, delta);
         Node victim = await().atMost(SOON)
-                .until(() -> nodes.stream().filter(node -> node.proxy.hasBroken()).findAny(), Optional::isPresent)
+                .until(
+                        () -> nodes.stream()
+                                .filter(node -> node.proxy.hasBroken())
+                                .findAny(),
+                        Optional::isPresent)
                 .orElseThrow();
         nodes.forEach(node -> node.proxy.heal());
         // The kill finds these other orders at any stage.
@@ -159,7 +165,8 @@ class KilledHandlerIT {
             send(other, 900);
             send(other, -300);
         }
-        assertThat(rows("shop.coupons", Connection.TRANSACTION_READ_UNCOMMITTED)).containsOnlyOnce(movement);
+        assertThat(rows("shop.coupons", Connection.TRANSACTION_READ_UNCOMMITTED))
+                .containsOnlyOnce(movement);
         await().atMost(SOON).until(() -> rows("shop.coupons").contains(movement) == isCommitted);
         var tables = new Tables(database);
         String task = "SELECT COUNT(*) FROM async_task WHERE event_id = 'evt_" + order + delta + "' AND ";
@@ -176,15 +183,16 @@ class KilledHandlerIT {
             {"id":"evt_%1$s%2$d","type":"payment_intent.succeeded","created":%3$d,"data":{"object":{"id":"pi_%1$s",
             "object":"payment_intent","amount_received":%2$d,"currency":"usd","status":"succeeded","metadata":{"order_id":"%1$s"}}}}
             """ : """
-            {"id":"evt_%1$s-%2$d","type":"refund.created","created":%3$d,"data":{"object":{"id":"re_%1$s",
-            "object":"refund","amount":%2$d,"currency":"usd","status":"succeeded","payment_intent":"pi_%1$s"}}}
-            """;
+                {"id":"evt_%1$s-%2$d","type":"refund.created","created":%3$d,"data":{"object":{"id":"re_%1$s",
+                "object":"refund","amount":%2$d,"currency":"usd","status":"succeeded","payment_intent":"pi_%1$s"}}}
+                """;
         var callback = StripeCallback.signed(
                 event.formatted(order, Math.abs(delta), Instant.now().getEpochSecond()), Sender.SECRET);
         for (Node node : nodes) {
             await().atMost(SOON)
                     .pollDelay(Duration.ZERO)
-                    .until(() -> new Sender().send(node.gateway, order, callback).status() == 200);
+                    .until(() ->
+                            new Sender().send(node.gateway, order, callback).status() == 200);
         }
         sent.add(order + " " + delta);
         return sent.getLast();

@@ -86,7 +86,8 @@ class LocalHandlerBookingFlowTest {
         assertNewRows("S 0");
 
         long calls = completedCalls();
-        for (String task : gateway.column("SELECT task_id FROM ledger_entry UNION SELECT id FROM async_task WHERE biz_id = 'S'")) {
+        for (String task :
+                gateway.column("SELECT task_id FROM ledger_entry UNION SELECT id FROM async_task WHERE biz_id = 'S'")) {
             shop.approved("deliveries", "resend", task);
         }
         assertNewRows();

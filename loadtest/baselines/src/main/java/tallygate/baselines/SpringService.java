@@ -6,14 +6,16 @@ import com.github.kagkarlsson.scheduler.task.FailureHandler;
 import com.github.kagkarlsson.scheduler.task.helper.OneTimeTask;
 import com.github.kagkarlsson.scheduler.task.helper.Tasks;
 import java.time.Duration;
+import java.util.function.Consumer;
 import javax.sql.DataSource;
+import org.springframework.beans.factory.annotation.Value;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.autoconfigure.SpringBootApplication;
 import org.springframework.boot.sql.init.dependency.DependsOnDatabaseInitialization;
 import org.springframework.context.annotation.Bean;
 import org.springframework.jdbc.datasource.TransactionAwareDataSourceProxy;
 
-/** Verifies a Stripe webhook, stores it with a delivery task, and acknowledges it. db-scheduler delivers and retries. */
+/** Verifies a webhook, stores it with a task, and acknowledges it. db-scheduler delivers or books it, and retries. */
 @SpringBootApplication
 public class SpringService {
     /** As many calls at once as a route of the gateway makes by default. */
@@ -26,11 +28,13 @@ public class SpringService {
     }
 
     @Bean
-    OneTimeTask<Void> deliveryTask(EventDelivery delivery) {
+    OneTimeTask<Void> deliveryTask(
+            EventDelivery delivery, EventBooking booking, @Value("${webhooks.in-process}") boolean isInProcess) {
+        Consumer<String> work = isInProcess ? booking::book : delivery::deliver;
         return Tasks.oneTime("deliver")
                 .onFailure(new FailureHandler.MaxRetriesFailureHandler<>(
                         RETRIES_MAX, new FailureHandler.ExponentialBackoffFailureHandler<>(Duration.ofSeconds(1), 2)))
-                .execute((instance, _) -> delivery.deliver(instance.getId()));
+                .execute((instance, _) -> work.accept(instance.getId()));
     }
 
     /** Lock-and-fetch is db-scheduler's strategy for high throughput. The proxy lets scheduling join a transaction. */
