@@ -168,7 +168,11 @@ class LauncherIT {
 
     private static Stream<String> shippedJars() {
         Path lib = RunningGateway.launcher().getParent().resolveSibling("lib");
-        return Stream.of(lib.toFile().list()).filter(name -> name.endsWith(".jar"));
+        return Stream.concat(
+                Stream.of(lib.toFile().list()).filter(name -> name.endsWith(".jar")),
+                Stream.of(lib.resolve("receiver").toFile().list())
+                        .filter(name -> name.startsWith("tallygate-receiver-"))
+                        .map(name -> "receiver/" + name));
     }
 
     private static String gatewayJar() {

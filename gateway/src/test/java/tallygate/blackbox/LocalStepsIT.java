@@ -62,8 +62,8 @@ class LocalStepsIT {
         Files.copy(
                 RunningGateway.launcher(),
                 Files.createDirectory(home.resolve("bin")).resolve("tallygate"));
-        try (var shipped =
-                Files.newDirectoryStream(RunningGateway.launcher().getParent().resolveSibling("lib"), "*.jar")) {
+        try (var shipped = Files.newDirectoryStream(
+                RunningGateway.launcher().getParent().resolveSibling("lib"), "{*.jar,receiver}")) {
             for (Path jar : shipped) {
                 Files.createSymbolicLink(ext.resolveSibling(jar.getFileName()), jar.toAbsolutePath());
             }

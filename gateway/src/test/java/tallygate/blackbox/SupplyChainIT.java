@@ -108,6 +108,7 @@ class SupplyChainIT {
     @Tag("full")
     void sbomListsExactlyTheShippedJars() throws IOException {
         Map<String, String> shipped = without(jars("lib", "lib/embedded"), "tallygate-gateway-");
+        shipped.putAll(without(jars("lib/receiver"), "tallygate-spring-boot-starter-"));
         Map<String, String> listed = listed(bom("sbom"));
         assertThat(difference(shipped, listed)).as("shipped, and not listed").isEmpty();
         assertThat(difference(listed, shipped)).as("listed, and not shipped").isEmpty();

@@ -1,59 +1,46 @@
 package tallygate.gateway.stepped;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.net.URL;
 import java.net.URLClassLoader;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.sql.Connection;
 import java.sql.Driver;
 import java.sql.ResultSet;
 import java.sql.Statement;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Properties;
 import java.util.concurrent.Callable;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tallygate.callback.participant.Guard;
-import tallygate.project.TestPorts;
+import tallygate.project.PostgreSqlServer;
 
 /** The example shop on a private server of Debian's PostgreSQL package. */
 @Tag("ci")
 class ExampleShopOnPostgreSqlTest {
-    private static final Path VERSIONS = Path.of("/usr/lib/postgresql");
-
     @TempDir
     Path folder;
 
     @Test
     void booksAndCompensatesOnceThroughDuplicatesAndFailures() throws Exception {
-        assumeTrue(Files.isDirectory(VERSIONS), "no PostgreSQL here: Debian's postgresql is not installed");
-        Files.setPosixFilePermissions(folder, PosixFilePermissions.fromString("rwxrwxrwx"));
-        int port = TestPorts.next();
-        String url = "jdbc:postgresql://127.0.0.1:" + port + "/postgres?user=shop";
         var shop = new ShopProcess(folder);
-        run("initdb", "--no-sync", "--auth=trust", "--username=shop", "data");
-        run("pg_ctl", "start", "-D", "data", "-l", "server.log", "-o", "-h 127.0.0.1 -k '' -F -p " + port);
         URL driver =
                 ShopProcess.SHOP.resolve("target/lib/postgresql.jar").toUri().toURL();
-        try (var loader = new URLClassLoader(new URL[] {driver});
+        try (var server = new PostgreSqlServer(folder);
+                var loader = new URLClassLoader(new URL[] {driver});
                 Connection connection = loader.loadClass("org.postgresql.Driver")
                         .asSubclass(Driver.class)
                         .getConstructor()
                         .newInstance()
-                        .connect(url, new Properties());
+                        .connect(server.url(), new Properties());
                 Statement sql = connection.createStatement()) {
-            shop.start(url, "shop", "", "postgresql.sql");
+            shop.start(server.url(), "shop", "", "postgresql.sql");
             sql.execute("INSERT INTO orders (order_no, currency) VALUES ('A', 'USD'), ('B:caught', 'USD')");
             sql.execute("INSERT INTO applied_effect VALUES ('old')");
 
@@ -82,7 +69,6 @@ class ExampleShopOnPostgreSqlTest {
             assertThat(new Guard().clean(connection, 30, 10)).isEqualTo(1);
         } finally {
             shop.kill();
-            run("pg_ctl", "stop", "-D", "data", "-m", "immediate");
         }
     }
 
@@ -99,27 +85,5 @@ class ExampleShopOnPostgreSqlTest {
             row.next();
             return row.getLong(1);
         }
-    }
-
-    /** PostgreSQL does not run as root, so root runs it as the package's own user. */
-    private void run(String program, String... arguments) throws Exception {
-        var command = new ArrayList<String>();
-        if (System.getProperty("user.name").equals("root")) {
-            command.addAll(List.of("/usr/sbin/runuser", "-u", "postgres", "--"));
-        }
-        try (Stream<Path> versions = Files.list(VERSIONS)) {
-            command.add(versions.map(version -> version.resolve("bin/" + program))
-                    .filter(Files::exists)
-                    .findFirst()
-                    .orElseThrow()
-                    .toString());
-        }
-        command.addAll(List.of(arguments));
-        Process process = new ProcessBuilder(command)
-                .directory(folder.toFile())
-                .redirectErrorStream(true)
-                .start();
-        String output = new String(process.getInputStream().readAllBytes(), UTF_8);
-        assertThat(process.waitFor()).as(output).isZero();
     }
 }
