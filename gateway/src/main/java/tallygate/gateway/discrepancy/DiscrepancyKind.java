@@ -133,7 +133,7 @@ public enum DiscrepancyKind {
 
     /** Whether it keeps its day, and so its month, from being complete. */
     public boolean holdsDay() {
-        return this != PAID_BUT_UNDONE;
+        return this != PAID_BUT_UNDONE && this != OUT_OF_ORDER;
     }
 
     /** How long it may be open before it alerts. A compensation may have asked for a refund that is still to be booked. */

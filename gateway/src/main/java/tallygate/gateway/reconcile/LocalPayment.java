@@ -64,7 +64,11 @@ public record LocalPayment(
         return status == TaskStatus.SUCCESS || status == TaskStatus.COMPENSATED;
     }
 
-    /** Whether it moved money. */
+    public LocalPayment asFinished() {
+return new LocalPayment(id, endpoint, bizId, effect, transaction, amountMinor, currency, TaskStatus.COMPENSATED, isVoided, staysVoided, occurredAt);
+}
+
+/** Whether it moved money. */
     public boolean mustBeListed() {
         return sign() != 0 && !amountMinor.equals(OptionalLong.of(0));
     }

@@ -1,5 +1,6 @@
 package tallygate.gateway.mysql.reconcile;
 
+import java.util.Set;
 import java.sql.SQLException;
 import java.util.Collection;
 import java.util.Comparator;
@@ -30,12 +31,22 @@ final class BookedTasks {
                     + " AND payment_flags & {flag.voided} = 0",
             "?");
 
-    private BookedTasks() {}
+    private static final MultiRowSql WITHHELD = MultiRowSql.of("SELECT id FROM async_task FORCE INDEX (PRIMARY) WHERE id IN ((…))"
+ + " AND payment_flags & {flag.ignored} <> 0 AND payment_flags & {flag.original_format} <> 0" + " AND payment_flags & {flag.not_selected} = 0", "?");
 
-    static Map<TaskId, LocalPayment> byIds(JdbcSession session, Collection<TaskId> ids) throws SQLException {
-        return Batches.list(session, BY_ID, ids, BookedTasks::task).stream()
-                .collect(Collectors.toMap(LocalPayment::id, task -> task));
-    }
+private BookedTasks() {}
+
+    /** A delivery that the shop has no use for counts as finished. */
+static Map<TaskId, LocalPayment> byIds(JdbcSession session, Collection<TaskId> ids) throws SQLException {
+        List<LocalPayment> tasks = Batches.list(session, BY_ID, ids, BookedTasks::task);
+Set<TaskId> unwanted = new UnwantedEvents(session).among(tasks.stream().filter(task -> !task.isFinished()).map(LocalPayment::id).toList());
+return tasks.stream().collect(Collectors.toMap(LocalPayment::id, task -> unwanted.contains(task.id()) ? task.asFinished() : task));
+}
+
+/** Those of the tasks that a route with {@code format: original} leaves out. */
+static List<TaskId> withheldFromPlugin(JdbcSession session, Collection<TaskId> ids) throws SQLException {
+return Batches.list(session, WITHHELD, ids, row -> row.taskId("id"));
+}
 
     static List<LocalPayment> withoutEffect(JdbcSession session, String source, Collection<String> orders)
             throws SQLException {

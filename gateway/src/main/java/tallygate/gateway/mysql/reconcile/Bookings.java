@@ -61,7 +61,8 @@ final class Bookings {
 
     /**
      * @param entry the standing entry; empty for an effect that is voided, held or without an amount yet
-     * @param isIgnored the main route does not select the event
+     * @param isIgnored the main route does not select the event. Not so under {@code format: original}, where the shop
+     *     hears of the money by other events
      */
     record Booking(LocalPayment local, Optional<Entry> entry, boolean isIgnored) {
         static Booking voided(TaskId task, EffectKey effect, boolean staysVoided) {
@@ -77,6 +78,7 @@ final class Bookings {
     private final JdbcSession session;
     private final String source;
     private final Set<String> damaged = new HashSet<>();
+private final Set<TaskId> withheldFromPlugin = new HashSet<>();
 
     Bookings(JdbcSession session, String source) {
         this.session = session;
@@ -228,10 +230,12 @@ final class Bookings {
                         .ifPresent(effect -> tasks.add(firstTask(payment, effect)));
             }
         }
-        return BookedTasks.byIds(session, tasks);
+        Map<TaskId, LocalPayment> carriers = BookedTasks.byIds(session, tasks);
+withheldFromPlugin.addAll(BookedTasks.withheldFromPlugin(session, carriers.values().stream().filter(task -> task.status() == TaskStatus.COMPENSATED).map(LocalPayment::id).toList()));
+return carriers;
     }
 
-    private static Optional<Booking> booking(Payment payment, EffectKey effect, Map<TaskId, LocalPayment> carriers) {
+    private Optional<Booking> booking(Payment payment, EffectKey effect, Map<TaskId, LocalPayment> carriers) {
         Map<EffectKey, Entry> standing = EntryRules.standing(payment.entries());
         Entry own = standing.get(effect);
         if (own == null) {
@@ -273,7 +277,8 @@ final class Bookings {
                 false,
                 false,
                 Optional.of(entry.time()));
-        return Optional.of(new Booking(local, Optional.of(entry), isIgnored(payment, entry.effect())));
+        boolean isWithheld = payment.taskOf(entry).filter(withheldFromPlugin::contains).isPresent();
+return Optional.of(new Booking(local, Optional.of(entry), !isWithheld && isIgnored(payment, entry.effect())));
     }
 
     /** An effect that is held, or whose amount is not known yet, stands by the task of its first event. */

@@ -22,10 +22,12 @@ final class CertificateSql {
                     WHEN t.status = {task.pending} AND t.wait_reason <> {wait.none} THEN 'parked' ELSE 'open' END AS state,
                t.effect_of IS NOT NULL AS linked,
                COALESCE(t.remote_address, '') LIKE 'recovered:%' AS recovered,
+               IF(t.status IN ({task.pending}, {task.processing}, {task.failed}) AND t.attempts > 0 AND t.effect_of IS NULL
+                  AND t.payment_flags & {flag.original_format} <> 0, t.id, NULL) AS tried_original,
                COUNT(*) AS tasks
           FROM async_task t FORCE INDEX (PRIMARY)
          WHERE (…) AND
-        """ + IN_DAY + " GROUP BY t.endpoint, state, linked, recovered";
+        """ + IN_DAY + " GROUP BY t.endpoint, state, linked, recovered, tried_original";
 
     /**
      * What is booked and delivered for a file's rows. A booking counts only for its first row of the day, and for the first row

@@ -1,5 +1,8 @@
 package tallygate.gateway.mysql.reconcile;
 
+import java.util.Set;
+import java.util.Optional;
+import tallygate.gateway.task.TaskId;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
@@ -42,16 +45,19 @@ final class DayTasks {
 
     private record Scanned(Instant time, byte[] key, long task) {}
 
-    private DayTasks() {}
+    /** @param triedOriginal an unfinished delivery to a plugin is counted alone, since the shop may have no use for it */
+private record Counted(TaskTotal total, Optional<TaskId> triedOriginal) {}
+
+private DayTasks() {}
 
     static List<TaskTotal> totals(JdbcSession session, String source, StatementFormat.Day day) throws SQLException {
         byte[] account = IdColumns.column(source);
         long last = TaskIds.firstOf(day.to().plus(MARGIN));
-        List<TaskTotal> totals = new ArrayList<>();
+        List<Counted> totals = new ArrayList<>();
         for (DayCounts.Range range : DayCounts.ranges(
                 session, TaskIds.firstOf(day.from().minus(MARGIN)), last, CertificateSql.TASK_RANGE_END)) {
             totals.addAll(session.prepare(BY_RANGE, range.after(), range.last(), account, day.from(), day.to())
-                    .list(DayTasks::total));
+                    .list(DayTasks::counted));
         }
         LongStream.Builder late = LongStream.builder();
         addCarriers(session, account, day, last, late);
@@ -63,10 +69,16 @@ final class DayTasks {
                 Batches.parts(late.build().sorted().distinct().boxed().toList())) {
             totals.addAll(session.prepare(BY_IDS.exactly(ids.size()), ids.toArray())
                     .addAll(account, day.from(), day.to())
-                    .list(DayTasks::total));
+                    .list(DayTasks::counted));
         }
-        return totals;
-    }
+        Set<TaskId> unwanted = new UnwantedEvents(session).among(totals.stream().flatMap(counted -> counted.triedOriginal().stream()).toList());
+return totals.stream().map(counted -> counted.triedOriginal().filter(unwanted::contains).isPresent()
+ ? new TaskTotal(counted.total().endpoint(), "unwanted", false, counted.total().isRecovered(), 1) : counted.total()).toList();
+}
+
+private static Counted counted(Row row) throws SQLException {
+return new Counted(total(row), row.optionalTaskId("tried_original"));
+}
 
     private static TaskTotal total(Row row) throws SQLException {
         return new TaskTotal(
