@@ -130,11 +130,11 @@ public record CompletenessCertificate(
         for (String state : new String[] {"done", "parked", "open", "failed", "compensated"}) {
             to.put(state, count(own, total -> !total.isLinked() && total.state().equals(state)));
         }
-long unwanted = count(own, total -> total.state().equals("unwanted"));
-// Left out at zero, so that the digest of an unchanged day stays the same.
-if (unwanted > 0) {
-to.put("unwanted", unwanted);
-}
+        long unwanted = count(own, total -> total.state().equals("unwanted"));
+        // Left out at zero, so that the digest of an unchanged day stays the same.
+        if (unwanted > 0) {
+            to.put("unwanted", unwanted);
+        }
     }
 
     private static long count(List<DayTotals.TaskTotal> totals, Predicate<DayTotals.TaskTotal> which) {

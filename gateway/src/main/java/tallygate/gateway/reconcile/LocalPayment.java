@@ -65,10 +65,21 @@ public record LocalPayment(
     }
 
     public LocalPayment asFinished() {
-return new LocalPayment(id, endpoint, bizId, effect, transaction, amountMinor, currency, TaskStatus.COMPENSATED, isVoided, staysVoided, occurredAt);
-}
+        return new LocalPayment(
+                id,
+                endpoint,
+                bizId,
+                effect,
+                transaction,
+                amountMinor,
+                currency,
+                TaskStatus.COMPENSATED,
+                isVoided,
+                staysVoided,
+                occurredAt);
+    }
 
-/** Whether it moved money. */
+    /** Whether it moved money. */
     public boolean mustBeListed() {
         return sign() != 0 && !amountMinor.equals(OptionalLong.of(0));
     }

@@ -22,14 +22,25 @@ public final class RefusalWatch extends HandlerDecorator {
     /** Event types come from verified webhooks, but a provider may put ids into them. */
     private static final int TYPES_MAX = 1_000;
 
+    private static final Outcome NO_CONTENT = new Outcome.Done("HTTP 204");
+
     private final Function<String, Optional<BoundProvider>> providers;
     private final InstantSource clock;
+    private final boolean doubts204;
     private final Map<String, Outcome> usual = new ConcurrentHashMap<>();
     private final Set<Outcome> refusals = ConcurrentHashMap.newKeySet();
 
-    /** @param providers by endpoint name */
-    public RefusalWatch(Handler delegate, Function<String, Optional<BoundProvider>> providers, InstantSource clock) {
+    /**
+     * @param providers by endpoint name
+     * @param doubts204 also tests the first 204 to a Stripe event, with which WooCommerce refuses from the start
+     */
+    public RefusalWatch(
+            Handler delegate,
+            Function<String, Optional<BoundProvider>> providers,
+            InstantSource clock,
+            boolean doubts204) {
         super(delegate);
+        this.doubts204 = doubts204;
         this.providers = providers;
         this.clock = clock;
     }
@@ -50,7 +61,12 @@ public final class RefusalWatch extends HandlerDecorator {
         if (outcome.equals(before)) {
             return outcome;
         }
-        if (refusals.contains(outcome) || (before != null && isResponseToForgery(outcome, delivery))) {
+        boolean isDoubtful = before != null
+                || (doubts204
+                        && outcome.equals(NO_CONTENT)
+                        && delivery.provider().equals("stripe")
+                        && !usual.containsValue(outcome));
+        if (refusals.contains(outcome) || (isDoubtful && isResponseToForgery(outcome, delivery))) {
             refusals.add(outcome);
             return new Outcome.Misconfigured("the shop has begun to respond " + response
                     + ", as it does to a wrong signature; check its webhook secret with check-receiver, or list the"

@@ -33,7 +33,8 @@ class RefusalWatchTest {
                         : refusal;
             },
             _ -> Optional.of(GATEWAY),
-            InstantSource.fixed(NOW));
+            InstantSource.fixed(NOW),
+            true);
 
     private static BoundProvider stripe(String secret) {
         var keys = new Credentials(Map.of("secrets", new Credentials.Value.Text(secret)));
@@ -65,5 +66,21 @@ class RefusalWatchTest {
         assertThat(deliver()).isEqualTo(acceptance);
         assertThat(deliver()).isEqualTo(acceptance);
         assertThat(sent).as("one forgery").hasSize(4);
+    }
+
+    @Test
+    void aShopThatAcceptsWith204IsTestedOnce() throws InterruptedException {
+        acceptance = refusal;
+        refusal = new Outcome.Unknown("HTTP 400");
+        assertThat(List.of(deliver(), deliver())).containsOnly(acceptance);
+        assertThat(sent).as("one forgery").hasSize(3);
+    }
+
+    @Test
+    void aShopThatRefusesWith204FromTheStartLosesNothing() throws InterruptedException {
+        shop = stripe("whsec_other");
+        assertThat(deliver()).isInstanceOf(Outcome.Misconfigured.class);
+        shop = GATEWAY;
+        assertThat(deliver()).isEqualTo(acceptance);
     }
 }

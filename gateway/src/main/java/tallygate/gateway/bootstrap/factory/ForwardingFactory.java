@@ -14,6 +14,7 @@ import tallygate.config.GatewayConfig;
 import tallygate.config.HttpHandlerConfig;
 import tallygate.config.ResignConfig;
 import tallygate.config.RouteConfig;
+import tallygate.config.SuccessConfig;
 import tallygate.gateway.ingest.endpoint.Endpoint;
 import tallygate.gateway.mysql.MySqlStores;
 import tallygate.gateway.runtime.RuntimeContext;
@@ -53,7 +54,9 @@ public final class ForwardingFactory {
                             ? new RefusalWatch(
                                     route.handler(),
                                     name -> endpoints.apply(name).map(Endpoint::bound),
-                                    runtime.clock())
+                                    runtime.clock(),
+                                    // A route that accepts even error pages has always accepted any 204.
+                                    http.success().htmlPage() == SuccessConfig.HtmlPage.RETRY)
                             : route.handler();
                     var handler = new ForwardingHandler(
                             sender,

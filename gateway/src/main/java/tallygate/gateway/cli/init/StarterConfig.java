@@ -177,7 +177,10 @@ final class StarterConfig {
                                     .map(type -> ConfigFiles.scalar(EventSelector.EXCEPT_PREFIX + type))
                                     .collect(Collectors.joining(", "))));
         }
-        routes.append(delivery(shop, keys.provider().equals("stripe"))).append("      format: original\n");
+        routes.append(delivery(
+                        shop,
+                        keys.provider().equals("stripe") && shop.toString().contains("wc-api")))
+                .append("      format: original\n");
     }
 
     private static String delivery(URI receiver, boolean excludes204) {

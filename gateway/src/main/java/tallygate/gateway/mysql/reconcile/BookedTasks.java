@@ -1,12 +1,12 @@
 package tallygate.gateway.mysql.reconcile;
 
-import java.util.Set;
 import java.sql.SQLException;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import tallygate.gateway.mysql.jdbc.Batches;
 import tallygate.gateway.mysql.jdbc.IdColumns;
@@ -31,22 +31,31 @@ final class BookedTasks {
                     + " AND payment_flags & {flag.voided} = 0",
             "?");
 
-    private static final MultiRowSql WITHHELD = MultiRowSql.of("SELECT id FROM async_task FORCE INDEX (PRIMARY) WHERE id IN ((…))"
- + " AND payment_flags & {flag.ignored} <> 0 AND payment_flags & {flag.original_format} <> 0" + " AND payment_flags & {flag.not_selected} = 0", "?");
+    private static final MultiRowSql WITHHELD = MultiRowSql.of(
+            "SELECT id FROM async_task FORCE INDEX (PRIMARY) WHERE id IN ((…))"
+                    + " AND payment_flags & {flag.ignored} <> 0 AND payment_flags & {flag.original_format} <> 0"
+                    + " AND payment_flags & {flag.not_selected} = 0",
+            "?");
 
-private BookedTasks() {}
+    private BookedTasks() {}
 
     /** A delivery that the shop has no use for counts as finished. */
-static Map<TaskId, LocalPayment> byIds(JdbcSession session, Collection<TaskId> ids) throws SQLException {
+    static Map<TaskId, LocalPayment> byIds(JdbcSession session, Collection<TaskId> ids) throws SQLException {
         List<LocalPayment> tasks = Batches.list(session, BY_ID, ids, BookedTasks::task);
-Set<TaskId> unwanted = new UnwantedEvents(session).among(tasks.stream().filter(task -> !task.isFinished()).map(LocalPayment::id).toList());
-return tasks.stream().collect(Collectors.toMap(LocalPayment::id, task -> unwanted.contains(task.id()) ? task.asFinished() : task));
-}
+        Set<TaskId> unwanted = new UnwantedEvents(session)
+                .among(tasks.stream()
+                        .filter(task -> !task.isFinished())
+                        .map(LocalPayment::id)
+                        .toList());
+        return tasks.stream()
+                .collect(Collectors.toMap(
+                        LocalPayment::id, task -> unwanted.contains(task.id()) ? task.asFinished() : task));
+    }
 
-/** Those of the tasks that a route with {@code format: original} leaves out. */
-static List<TaskId> withheldFromPlugin(JdbcSession session, Collection<TaskId> ids) throws SQLException {
-return Batches.list(session, WITHHELD, ids, row -> row.taskId("id"));
-}
+    /** Those of the tasks that a route with {@code format: original} leaves out. */
+    static List<TaskId> withheldFromPlugin(JdbcSession session, Collection<TaskId> ids) throws SQLException {
+        return Batches.list(session, WITHHELD, ids, row -> row.taskId("id"));
+    }
 
     static List<LocalPayment> withoutEffect(JdbcSession session, String source, Collection<String> orders)
             throws SQLException {

@@ -78,7 +78,7 @@ final class Bookings {
     private final JdbcSession session;
     private final String source;
     private final Set<String> damaged = new HashSet<>();
-private final Set<TaskId> withheldFromPlugin = new HashSet<>();
+    private final Set<TaskId> withheldFromPlugin = new HashSet<>();
 
     Bookings(JdbcSession session, String source) {
         this.session = session;
@@ -231,8 +231,13 @@ private final Set<TaskId> withheldFromPlugin = new HashSet<>();
             }
         }
         Map<TaskId, LocalPayment> carriers = BookedTasks.byIds(session, tasks);
-withheldFromPlugin.addAll(BookedTasks.withheldFromPlugin(session, carriers.values().stream().filter(task -> task.status() == TaskStatus.COMPENSATED).map(LocalPayment::id).toList()));
-return carriers;
+        withheldFromPlugin.addAll(BookedTasks.withheldFromPlugin(
+                session,
+                carriers.values().stream()
+                        .filter(task -> task.status() == TaskStatus.COMPENSATED)
+                        .map(LocalPayment::id)
+                        .toList()));
+        return carriers;
     }
 
     private Optional<Booking> booking(Payment payment, EffectKey effect, Map<TaskId, LocalPayment> carriers) {
@@ -277,8 +282,9 @@ return carriers;
                 false,
                 false,
                 Optional.of(entry.time()));
-        boolean isWithheld = payment.taskOf(entry).filter(withheldFromPlugin::contains).isPresent();
-return Optional.of(new Booking(local, Optional.of(entry), !isWithheld && isIgnored(payment, entry.effect())));
+        boolean isWithheld =
+                payment.taskOf(entry).filter(withheldFromPlugin::contains).isPresent();
+        return Optional.of(new Booking(local, Optional.of(entry), !isWithheld && isIgnored(payment, entry.effect())));
     }
 
     /** An effect that is held, or whose amount is not known yet, stands by the task of its first event. */

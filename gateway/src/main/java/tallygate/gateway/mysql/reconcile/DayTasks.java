@@ -1,13 +1,12 @@
 package tallygate.gateway.mysql.reconcile;
 
-import java.util.Set;
-import java.util.Optional;
-import tallygate.gateway.task.TaskId;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 import java.util.stream.LongStream;
 import tallygate.gateway.mysql.jdbc.Batches;
 import tallygate.gateway.mysql.jdbc.IdColumns;
@@ -16,6 +15,7 @@ import tallygate.gateway.mysql.jdbc.MultiRowSql;
 import tallygate.gateway.mysql.jdbc.Row;
 import tallygate.gateway.reconcile.DayTotals.TaskTotal;
 import tallygate.gateway.reconcile.statement.StatementFormat;
+import tallygate.gateway.task.TaskId;
 import tallygate.gateway.task.TaskIds;
 import tallygate.gateway.task.TaskStatus;
 
@@ -46,9 +46,9 @@ final class DayTasks {
     private record Scanned(Instant time, byte[] key, long task) {}
 
     /** @param triedOriginal an unfinished delivery to a plugin is counted alone, since the shop may have no use for it */
-private record Counted(TaskTotal total, Optional<TaskId> triedOriginal) {}
+    private record Counted(TaskTotal total, Optional<TaskId> triedOriginal) {}
 
-private DayTasks() {}
+    private DayTasks() {}
 
     static List<TaskTotal> totals(JdbcSession session, String source, StatementFormat.Day day) throws SQLException {
         byte[] account = IdColumns.column(source);
@@ -71,14 +71,26 @@ private DayTasks() {}
                     .addAll(account, day.from(), day.to())
                     .list(DayTasks::counted));
         }
-        Set<TaskId> unwanted = new UnwantedEvents(session).among(totals.stream().flatMap(counted -> counted.triedOriginal().stream()).toList());
-return totals.stream().map(counted -> counted.triedOriginal().filter(unwanted::contains).isPresent()
- ? new TaskTotal(counted.total().endpoint(), "unwanted", false, counted.total().isRecovered(), 1) : counted.total()).toList();
-}
+        Set<TaskId> unwanted = new UnwantedEvents(session)
+                .among(totals.stream()
+                        .flatMap(counted -> counted.triedOriginal().stream())
+                        .toList());
+        return totals.stream()
+                .map(counted ->
+                        counted.triedOriginal().filter(unwanted::contains).isPresent()
+                                ? new TaskTotal(
+                                        counted.total().endpoint(),
+                                        "unwanted",
+                                        false,
+                                        counted.total().isRecovered(),
+                                        1)
+                                : counted.total())
+                .toList();
+    }
 
-private static Counted counted(Row row) throws SQLException {
-return new Counted(total(row), row.optionalTaskId("tried_original"));
-}
+    private static Counted counted(Row row) throws SQLException {
+        return new Counted(total(row), row.optionalTaskId("tried_original"));
+    }
 
     private static TaskTotal total(Row row) throws SQLException {
         return new TaskTotal(

@@ -1,25 +1,25 @@
 package tallygate.gateway.mysql.reconcile;
 
-import java.util.Set;
-import tallygate.callback.PaymentFacts;
-import java.util.Map;
+import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
-import tallygate.gateway.task.PaymentInfo;
-import tallygate.gateway.mysql.encryption.PaymentColumns;
-import tallygate.gateway.mysql.jdbc.Batches;
-import tallygate.gateway.task.TaskId;
-import tallygate.gateway.payment.Payment;
-import tallygate.gateway.mysql.payment.CustomerIndex;
-import tallygate.gateway.mysql.jdbc.IdColumns;
-import java.sql.SQLException;
 import java.util.Collection;
-import tallygate.gateway.mysql.jdbc.JdbcSession;
-import tallygate.gateway.ledger.Fact;
-import tallygate.gateway.mysql.jdbc.MultiRowSql;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import tallygate.callback.PaymentFacts;
+import tallygate.gateway.ledger.Fact;
+import tallygate.gateway.mysql.encryption.PaymentColumns;
+import tallygate.gateway.mysql.jdbc.Batches;
+import tallygate.gateway.mysql.jdbc.IdColumns;
+import tallygate.gateway.mysql.jdbc.JdbcSession;
+import tallygate.gateway.mysql.jdbc.MultiRowSql;
+import tallygate.gateway.mysql.payment.CustomerIndex;
+import tallygate.gateway.payment.Payment;
+import tallygate.gateway.task.PaymentInfo;
+import tallygate.gateway.task.TaskId;
 
 /**
  * Finds the deliveries under {@code format: original} that the shop refuses because it has no use for them. They hold no
@@ -41,10 +41,13 @@ final class UnwantedEvents {
          WHERE attempts > 0
         """;
     private static final String IS_ACCEPTED = " WHERE source = ? AND status = {task.success} AND attempts > 0";
-    private static final MultiRowSql ACCEPTED_MEMBERS = MultiRowSql.of("SELECT effect_of FROM async_task FORCE INDEX (PRIMARY)" + IS_ACCEPTED + " AND id IN ((…))", "?");
+    private static final MultiRowSql ACCEPTED_MEMBERS = MultiRowSql.of(
+            "SELECT effect_of FROM async_task FORCE INDEX (PRIMARY)" + IS_ACCEPTED + " AND id IN ((…))", "?");
     private static final String NEARBY = IS_ACCEPTED + " AND COALESCE(occurred_at, created_at) BETWEEN ? AND ?";
-    private static final String ACCEPTED_OF_ORDER = "SELECT 1 FROM async_task FORCE INDEX (k_biz)" + NEARBY + " AND biz_id = ? LIMIT 1";
-    private static final String ACCEPTED_OF_OBJECT = "SELECT 1 FROM async_task FORCE INDEX (k_txn)" + NEARBY + " AND provider_txn_id = ? LIMIT 1";
+    private static final String ACCEPTED_OF_ORDER =
+            "SELECT 1 FROM async_task FORCE INDEX (k_biz)" + NEARBY + " AND biz_id = ? LIMIT 1";
+    private static final String ACCEPTED_OF_OBJECT =
+            "SELECT 1 FROM async_task FORCE INDEX (k_txn)" + NEARBY + " AND provider_txn_id = ? LIMIT 1";
 
     private record Refused(TaskId id, int lane, byte[] source, byte[] order, String type, PaymentInfo info) {
         boolean concernsMoney() {
@@ -61,8 +64,17 @@ final class UnwantedEvents {
 
     Set<TaskId> among(Collection<TaskId> unfinished) throws SQLException {
         Set<TaskId> unwanted = new HashSet<>();
-        for (Refused event : Batches.list(session, REFUSED, unfinished, row -> new Refused(row.taskId("id"), row.getInt("lane"),
-                row.getBytes("source"), row.getBytes("biz_id"), row.getString("event_type"), PaymentColumns.read(row)))) {
+        for (Refused event : Batches.list(
+                session,
+                REFUSED,
+                unfinished,
+                row -> new Refused(
+                        row.taskId("id"),
+                        row.getInt("lane"),
+                        row.getBytes("source"),
+                        row.getBytes("biz_id"),
+                        row.getString("event_type"),
+                        PaymentColumns.read(row)))) {
             if (event.concernsMoney() ? isCoveredByAnother(event) : isOfUnwantedType(event)) {
                 unwanted.add(event.id());
             }
@@ -83,9 +95,11 @@ final class UnwantedEvents {
     private boolean isCoveredByAnother(Refused event) throws SQLException {
         for (Payment payment : CustomerIndex.paymentsOf(session, List.of(event.id()))) {
             Payment purchase = payment.periodOf(event.info().paymentId());
-            List<Long> carriers = Batches.list(session, ACCEPTED_MEMBERS, purchase.taskIds(), row -> row.getLong("effect_of"), event.source());
+            List<Long> carriers = Batches.list(
+                    session, ACCEPTED_MEMBERS, purchase.taskIds(), row -> row.getLong("effect_of"), event.source());
             boolean isSameMovementAccepted = carriers.contains(event.id().value());
-            if (isSameMovementAccepted || (isOfUnwantedType(event) && (!carriers.isEmpty() || hasAcceptedNearby(event, purchase)))) {
+            if (isSameMovementAccepted
+                    || (isOfUnwantedType(event) && (!carriers.isEmpty() || hasAcceptedNearby(event, purchase)))) {
                 return true;
             }
         }
@@ -97,12 +111,19 @@ final class UnwantedEvents {
         List<Instant> times = purchase.facts().stream().map(Fact::time).sorted().toList();
         Instant from = times.getFirst().minus(SAME_PURCHASE);
         Instant to = times.getLast().plus(SAME_PURCHASE);
-        for (String id : purchase.facts().stream().flatMap(fact -> fact.ids().stream()).distinct().toList()) {
-            String object = id.startsWith(PaymentFacts.SUBSCRIPTION) ? id.substring(PaymentFacts.SUBSCRIPTION.length()) : id;
-            if (session.prepare(ACCEPTED_OF_OBJECT, event.source(), from, to, IdColumns.column(object)).exists()) {
+        for (String id : purchase.facts().stream()
+                .flatMap(fact -> fact.ids().stream())
+                .distinct()
+                .toList()) {
+            String object =
+                    id.startsWith(PaymentFacts.SUBSCRIPTION) ? id.substring(PaymentFacts.SUBSCRIPTION.length()) : id;
+            if (session.prepare(ACCEPTED_OF_OBJECT, event.source(), from, to, IdColumns.column(object))
+                    .exists()) {
                 return true;
             }
         }
-        return event.order().length > 0 && session.prepare(ACCEPTED_OF_ORDER, event.source(), from, to, event.order()).exists();
+        return event.order().length > 0
+                && session.prepare(ACCEPTED_OF_ORDER, event.source(), from, to, event.order())
+                        .exists();
     }
 }

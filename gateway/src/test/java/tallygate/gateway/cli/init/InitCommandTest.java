@@ -24,6 +24,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import tallygate.callback.provider.catalog.Providers;
 import tallygate.config.GatewayConfig;
+import tallygate.config.HttpHandlerConfig;
 import tallygate.config.Loading;
 import tallygate.config.LocalHandlerConfig;
 import tallygate.config.RouteConfig;
@@ -416,5 +417,14 @@ class InitCommandTest {
         assertThat(run(0, "verify", "--endpoint", "stripe", request.toString()))
                 .contains("GENUINE")
                 .doesNotContain("test=true");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"/?wc-api=wc_stripe, false", "/wc-api/wc_stripe/, false", "/payments-webhook, true"})
+    void onlyWooCommerceRefusesWith204(String path, boolean isSuccess) throws Exception {
+        run(0, "init", "--provider=stripe", "--format=original", "--forward-to=http://127.0.0.1:9000" + path);
+
+        var handler = (HttpHandlerConfig) written().routes().get("stripe").handler();
+        assertThat(handler.success().status().contains(204)).isEqualTo(isSuccess);
     }
 }
