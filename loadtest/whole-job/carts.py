@@ -6,7 +6,7 @@ from secrets import token_hex
 
 from servers import Servers, Service, wait_until
 
-SETTLE_SECONDS = 15
+SETTLE_SECONDS = 45  # a gateway polls at full speed for 30 s after its start or an API call
 
 
 def routes(servers: Servers, name: str) -> str:

@@ -85,17 +85,18 @@ def latency(servers: Servers, options: argparse.Namespace) -> None:
 
 
 def slow_receiver(servers: Servers, options: argparse.Namespace) -> None:
-    compare_with_slow(Driver, 1000, servers, options)
+    compare_with_slow(Driver, 1000, 2000, servers, options)
 
 
 def slow_handler(servers: Servers, options: argparse.Namespace) -> None:
-    compare_with_slow(HandlerDriver, 500, servers, options)
+    """The rate needs 1,000 calls at once. Each has a thread, so the limit leaves only a tenth more for catching up."""
+    compare_with_slow(HandlerDriver, 500, 1100, servers, options)
 
 
-def compare_with_slow(kind: type[Driver], rate: int, servers: Servers, options: argparse.Namespace) -> None:
+def compare_with_slow(kind: type[Driver], rate: int, concurrency: int, servers: Servers, options: argparse.Namespace) -> None:
     """Offers so many payments per second to a gateway sized for 512 MB, while the receiver takes no time or two seconds in turn."""
     os.environ['TALLYGATE_JAVA_OPTS'] = '-XX:MaxRAM=512m -XX:MaxRAMPercentage=60 ' + os.environ.get('TALLYGATE_JAVA_OPTS', '')
-    driver = kind(servers, options.seconds, concurrency=2000)
+    driver = kind(servers, options.seconds, concurrency=concurrency)
     driver.round('cold', rate, 'late:2s')
     rounds = [[driver.round('warm', rate, behaviour).p99 for behaviour in ('ok', 'late:2s')] for _ in range(options.rounds)]
     fast, slow = map(statistics.median, zip(*rounds))
