@@ -73,6 +73,9 @@ record HandlerClass(String name) {
         try {
             CodeSource source =
                     constructor().getDeclaringClass().getProtectionDomain().getCodeSource();
+            if (source == null || source.getLocation() == null) {
+                return "";
+            }
             MessageDigest digest = MessageDigest.getInstance("SHA-256");
             try (var jar = new DigestInputStream(
                     Files.newInputStream(Path.of(source.getLocation().toURI())), digest)) {

@@ -20,16 +20,6 @@ import tallygate.gateway.stepped.SteppedGateway;
 @Tag("mysql")
 @Tag("slow")
 class LocalHandlerBookingFlowTest {
-    private static final String CONFIG = """
-        endpoints: [{ name: shop, provider: stripe, secrets: [SECRET], route: orders }]
-        statements: { shop: { format: stripe, recover: statement } }
-        routes:
-          orders:
-            handler:
-              kind: local
-              class: tallygate.gateway.stepped.ScriptedHandler
-              database: { url: "%s", username: %s, password: "%s" }
-        """;
     private static final String POINTS = "SELECT CONCAT(order_no, ' ', amount) FROM booked WHERE what = 'points'";
 
     @TempDir
@@ -42,7 +32,17 @@ class LocalHandlerBookingFlowTest {
     void start() throws Exception {
         var database = TestDatabases.embedded();
         var root = database.root();
-        gateway = new SteppedGateway(folder, CONFIG.formatted(root.url(), root.username(), root.password()), database);
+        String config = """
+            endpoints: [{ name: shop, provider: stripe, secrets: [SECRET], route: orders }]
+            statements: { shop: { format: stripe, recover: statement } }
+            routes:
+              orders:
+                handler:
+                  kind: local
+                  class: tallygate.gateway.stepped.ScriptedHandler
+                  database: { url: "%s", username: %s, password: "%s" }
+            """.formatted(root.url(), root.username(), root.password());
+        gateway = new SteppedGateway(folder, config, database);
         gateway.execute(EffectGuard.TABLE);
         gateway.execute("CREATE TABLE booked (order_no VARCHAR(64), what VARCHAR(9), amount BIGINT)");
     }
