@@ -2,16 +2,23 @@
 @import tallygate.gateway.admin.console.view.OrderView
 @import tallygate.gateway.admin.console.view.PageContext
 @import tallygate.gateway.admin.console.view.PaymentWording
+@import tallygate.gateway.admin.console.view.SagaWording
 @param PageContext context
 @param OrderView view
 !{var order = view.order(); String title = order.id().isEmpty() ? context.text("payments.no-order") : context.text("order.order-named", order.id());}
 @template.layout(context = context, title = title, content = @`
 <div class="lead"><div><h1><bdi>${context.truncate(title, 120)}</bdi></h1></div></div>
 @if(view.isCorrected())<p class="say" role="status">${context.text("order.corrected")}</p>@endif
-@if(!order.id().isEmpty() && !(view.isCorrected() && order.summary().isEmpty()))<div class="say ${PaymentWording.tone(order, !view.discrepancies().isEmpty())}" role="status"><h2>${PaymentWording.headline(context, order)}</h2>@if(!order.isComplete())<p>${context.text("payments.incomplete")}</p>@endif</div>@endif
-@for(var open : view.discrepancies())
+@if(!order.id().isEmpty() && !(view.isCorrected() && order.summary().isEmpty()))<div class="say ${PaymentWording.tone(order)}" role="status"><h2>${PaymentWording.headline(context, order)}</h2>@if(!order.isComplete())<p>${context.text("payments.incomplete")}</p>@endif</div>@endif
+@for(var open : order.discrepancies())
 <div class="say wait"><h2><a href="/discrepancies/${open.id()}">${context.text("discrepancy.discrepancy-named", open.id())} · ${context.truncate(DiscrepancyKinds.of(context, open.finding().kind()), 100)}</a></h2><p><bdi>${context.truncate(OrderView.detail(context, open), 1000)}</bdi></p></div>
 @endfor
+@if(!order.sagas().isEmpty())
+<section class="card" aria-labelledby="sagas"><header><h2 id="sagas">${context.text("common.sagas")}</h2></header>
+<table class="cards"><thead><tr><th scope="col">${context.text("common.saga")}</th><th scope="col">${context.text("common.status")}</th><th scope="col">${context.text("common.created")}</th></tr></thead><tbody>
+@for(var saga : order.sagas())<tr><th scope="row"><a href="${SagaWording.address(saga.id())}"><bdi>${context.truncate(saga.type(), 64)}</bdi></a></th>@template.cell(context, context.text("common.status"), SagaWording.state(context, saga), false, false, "")<td class="nowrap" data-label="${context.text("common.created")}">${context.time(saga.createdAt())}</td></tr>
+@endfor</tbody></table></section>
+@endif
 @if(!order.ledger().entries().isEmpty())
 <section class="card" aria-labelledby="entries"><header><h2 id="entries">${context.text("ledger.entries")}</h2></header>@template.ledgerEntries(context, order.ledger().entries(), false)</section>
 @endif

@@ -133,11 +133,21 @@ public enum AlertKind {
             case EVENT_CONFLICT -> "/conflicts";
             case ENDPOINT_REFUSES_EVERYTHING, OWN_MERCHANT_REJECTED -> "/rejected";
             case SAGA_DEAD_LETTER, SAGA_PATROL -> "/dead-letters";
+            case SAGA_ROLLED_BACK -> "/sagas/" + encode(subject);
+            case SAGA_HELD, SAGA_WAITING, SAGA_COMPENSATION_STUCK, SAGA_STEP_SLOW, SAGA_UNKNOWN_KIND -> {
+                String order = facts.getOrDefault("biz_id", "");
+                yield order.isEmpty() ? "/sagas" : "/sagas?order=" + encode(order);
+            }
             case null, default ->
                 subject.equals(facts.get("route"))
-                        ? "/lanes/" + encode(subject)
-                        : pageNamedBy(facts, "saga", "task", "endpoint").orElse("/alerts");
+                        ? routePage(subject)
+                        : pageNamedBy(facts, "task", "endpoint").orElse("/alerts");
         };
+    }
+
+    /** An internal queue, such as {@code (booking)}, has no page of its own. */
+    private static String routePage(String route) {
+        return route.startsWith("(") ? "/lanes" : "/lanes/" + encode(route);
     }
 
     /** The console page of the first of these facts that is there. */

@@ -101,8 +101,12 @@ public record AlertText(String node, Optional<URI> console, Language language) {
 
     /** The console page of the alert's subject. */
     Optional<URI> link(Alert alert) {
-        String page = AlertKind.pageNamedBy(alert.facts(), "task", "saga")
-                .orElseGet(() -> AlertKind.pageOf(alert.kind(), alert.subject(), alert.facts()));
+        // The fact "saga" may name a definition. A dead letter's subject is a request id, which starts with its saga's
+        // id.
+        String page = alert.kind().equals(AlertKind.SAGA_DEAD_LETTER.code())
+                ? "/sagas/" + alert.subject().replaceFirst(":.*", "")
+                : AlertKind.pageNamedBy(alert.facts(), "task")
+                        .orElseGet(() -> AlertKind.pageOf(alert.kind(), alert.subject(), alert.facts()));
         return console.map(base -> URI.create(base.toString().replaceAll("/+$", "") + page));
     }
 

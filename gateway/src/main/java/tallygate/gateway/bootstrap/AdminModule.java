@@ -284,21 +284,13 @@ public final class AdminModule {
         routes.addAll(new OverviewPage(views, overview, this::coverage, new ActivityReader(stores.ledger())).routes());
         routes.addAll(alerts.routes());
         routes.addAll(new AlertsPage(views, overview).routes());
-        var payments = new PaymentListApi(stores.paymentList(), orderLedger());
+        var payments = new PaymentListApi(stores.paymentList(), orderLedger(), sagaAdmin(), stores.discrepancies());
         var taskPages = new TaskPages(
-                views,
-                operations,
-                stores.admin(),
-                tasks,
-                stores.probes(),
-                payments,
-                stores.discrepancies(),
-                this::configSummary,
-                routeStatus);
+                views, operations, stores.admin(), tasks, stores.probes(), payments, this::configSummary, routeStatus);
         routes.addAll(taskPages.routes());
         routes.addAll(new DeliveryActions(stores.admin(), operations, tasks, stores.discrepancies()).routes());
         routes.addAll(payments.routes());
-        routes.addAll(new PaymentListPages(views, stores.paymentList(), taskPages::namesATask).routes());
+        routes.addAll(new PaymentListPages(views, stores.paymentList(), payments, taskPages::namesATask).routes());
         routes.addAll(new RequestPages(
                         views,
                         stores.admin(),
@@ -323,7 +315,8 @@ public final class AdminModule {
                         stores.reconciliation().reports(),
                         this::coverage)
                 .routes());
-        routes.addAll(new DiscrepancyPages(views, discrepancies, stores.ledger(), stores.admin()).routes());
+        routes.addAll(
+                new DiscrepancyPages(views, discrepancies, stores.ledger(), stores.admin(), sagaAdmin()).routes());
         routes.addAll(new StatementPages(
                         views, stores.statements(), () -> configSummary().accounts())
                 .routes());

@@ -3,6 +3,7 @@ package tallygate.gateway.saga;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import tallygate.callback.provider.read.JsonValue;
 import tallygate.gateway.audit.Actor;
 
@@ -13,6 +14,8 @@ public interface SagaAdminStore {
      *
      * @param isHeld suspended until an operator decides
      * @param isFinal false while its effects may still change, so reports must not rely on them
+     * @param waitsUntil the deadline, while it waits for its payment
+     * @param task the one that started it, which its reruns keep; empty if the API did
      */
     record Row(
             long row,
@@ -26,7 +29,9 @@ public interface SagaAdminStore {
             boolean isFinal,
             String error,
             Instant createdAt,
-            Instant updatedAt) {}
+            Instant updatedAt,
+            Optional<Instant> waitsUntil,
+            OptionalLong task) {}
 
     /**
      * One entry of a saga's timeline.
@@ -86,6 +91,11 @@ public interface SagaAdminStore {
     List<Line> timeline(SagaId id);
 
     List<Letter> deadLetters(boolean onlyOpen, int limit);
+
+    List<Letter> openDeadLetters(SagaId id);
+
+    /** Retries all open dead letters of a saga. Retrying only one resumes the saga, which then refuses the next. */
+    ActionResult retryDeadLetters(SagaId id, Actor actor, String reason);
 
     /** Retries the request from the start of its schedule. */
     ActionResult retry(String requestId, Actor actor, String reason);

@@ -208,6 +208,28 @@ class MonthCloseFlowTest {
     }
 
     @Test
+    void aPaidOrderWhoseSagaRolledBackHoldsNoDayOrMonthOpen() throws Exception {
+        gateway.reload(
+                CONFIG.formatted("", "recover: never").replace("http, url: \"RECEIVER/orders\"", "saga, saga: fulfil")
+                        + """
+                        sagas:
+                          participants: { shop: { url: "RECEIVER" } }
+                          definitions: { fulfil: { steps: [{ name: ship, participant: shop, action: /ship, pivot: true }] } }
+                        """);
+        gateway.receiver().respond("/ship", 409);
+        pay("A", 4500, "eur", 0);
+        gateway.advance(Duration.ofMinutes(1));
+        upload("activity", ACTIVITY + charge("A", 45, "45.00,eur", 0));
+
+        assertThat(gateway.stores().statements().certificates(first))
+                .singleElement()
+                .matches(day -> day.isComplete());
+        assertThat(month().path("complete").asBoolean()).isTrue();
+        assertThat(gateway.post(books("/close"), "{}").status()).isEqualTo(200);
+        assertThat(openKinds()).containsExactly("paid-but-undone");
+    }
+
+    @Test
     void anAcceptedPaymentIsNeverRecoveredAndAChangedAmountIsOpenAgain() throws Exception {
         upload("activity", ACTIVITY + charge("C", 7, "7.00,eur", 2));
         acceptAll();

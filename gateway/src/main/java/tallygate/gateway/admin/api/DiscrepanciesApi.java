@@ -16,6 +16,7 @@ import tallygate.gateway.admin.web.AdminResponse;
 import tallygate.gateway.admin.web.AdminRoute;
 import tallygate.gateway.admin.web.Page;
 import tallygate.gateway.admin.web.ProblemException;
+import tallygate.gateway.discrepancy.DiscrepancyKind;
 import tallygate.gateway.discrepancy.DiscrepancyMove;
 import tallygate.gateway.discrepancy.DiscrepancyQuery;
 import tallygate.gateway.discrepancy.DiscrepancyRow;
@@ -25,6 +26,8 @@ import tallygate.gateway.identity.Permission;
 import tallygate.gateway.payment.LedgerFindings;
 import tallygate.gateway.reconcile.StatementStore;
 import tallygate.gateway.reconcile.StoredCertificate;
+import tallygate.gateway.saga.SagaId;
+import tallygate.gateway.saga.UndoneSaga;
 
 /** Lists, assigns and resolves discrepancies, and lists completeness certificates. */
 public final class DiscrepanciesApi {
@@ -67,7 +70,8 @@ public final class DiscrepanciesApi {
             Instant openedAt,
             Instant seenAt,
             Optional<String> day,
-            String delivery) {
+            String delivery,
+            Optional<String> sagaId) {
         public static DiscrepancyView of(DiscrepancyRow row, Language language) {
             return new DiscrepancyView(
                     Long.toString(row.id()),
@@ -88,7 +92,8 @@ public final class DiscrepanciesApi {
                     row.openedAt(),
                     row.seenAt(),
                     row.finding().day().map(LocalDate::toString),
-                    row.finding().delivery().name().toLowerCase(Locale.ROOT));
+                    row.finding().delivery().name().toLowerCase(Locale.ROOT),
+                    sagaOf(row).map(SagaId::value));
         }
     }
 
@@ -122,6 +127,13 @@ public final class DiscrepanciesApi {
                     stored.madeAt(),
                     stored.body());
         }
+    }
+
+    /** The saga that has rolled back; empty unless the kind is {@code paid-but-undone}. */
+    public static Optional<SagaId> sagaOf(DiscrepancyRow discrepancy) {
+        return Optional.of(discrepancy.finding())
+                .filter(finding -> finding.kind().equals(DiscrepancyKind.PAID_BUT_UNDONE.code()))
+                .map(UndoneSaga::sagaOf);
     }
 
     public List<AdminRoute> routes() {

@@ -8,16 +8,22 @@ import tallygate.gateway.admin.web.AdminResponse;
 import tallygate.gateway.admin.web.AdminRoute;
 import tallygate.gateway.admin.web.Page;
 import tallygate.gateway.admin.web.ProblemException;
+import tallygate.gateway.discrepancy.DiscrepancyQuery;
+import tallygate.gateway.discrepancy.DiscrepancyRow;
+import tallygate.gateway.discrepancy.DiscrepancyStore;
 import tallygate.gateway.identity.Permission;
 import tallygate.gateway.order.PaymentLine;
 import tallygate.gateway.order.PaymentList;
 import tallygate.gateway.order.PaymentSummary;
 import tallygate.gateway.payment.LedgerStore;
 import tallygate.gateway.payment.OrderLedger;
+import tallygate.gateway.saga.OrderSagaState;
+import tallygate.gateway.saga.SagaAdminStore;
 
 /** The list of payments, and what became of one order. */
 public final class PaymentListApi {
     private static final int TEXT_MAX = 300;
+    private static final int RELATED_MAX = 50;
 
     public record NetAmount(String currency, long netMinor) {}
 
@@ -53,10 +59,29 @@ public final class PaymentListApi {
             List<RouteDelivery> deliveries,
             boolean test,
             boolean complete,
-            List<LedgerApi.LedgerEntry> entries) {}
+            List<LedgerApi.LedgerEntry> entries,
+            String sagaState,
+            List<SagasApi.View> sagas,
+            List<DiscrepanciesApi.DiscrepancyView> discrepancies) {}
 
-    /** @param summary empty if the order has no entry */
-    public record Order(String id, OrderLedger.Account ledger, Optional<PaymentSummary> summary) {
+    /**
+     * @param summary empty if the order has no entry
+     * @param sagas newest first
+     * @param discrepancies the unresolved ones
+     */
+    public record Order(
+            String id,
+            OrderLedger.Account ledger,
+            Optional<PaymentSummary> summary,
+            List<SagaAdminStore.Row> sagas,
+            List<DiscrepancyRow> discrepancies) {
+        public static final Order NONE =
+                new Order("", OrderLedger.Account.NONE, Optional.empty(), List.of(), List.of());
+
+        public OrderSagaState sagaState() {
+            return OrderSagaState.of(sagas);
+        }
+
         /** False while an amount is not known, or the tasks of an earlier version may be missing. */
         public boolean isComplete() {
             return ledger.isComplete() && ledger.totals().stream().allMatch(total -> total.unknownAmounts() == 0);
@@ -69,10 +94,15 @@ public final class PaymentListApi {
 
     private final PaymentList payments;
     private final OrderLedger orders;
+    private final SagaAdminStore sagas;
+    private final DiscrepancyStore discrepancies;
 
-    public PaymentListApi(PaymentList payments, OrderLedger orders) {
+    public PaymentListApi(
+            PaymentList payments, OrderLedger orders, SagaAdminStore sagas, DiscrepancyStore discrepancies) {
         this.payments = payments;
         this.orders = orders;
+        this.sagas = sagas;
+        this.discrepancies = discrepancies;
     }
 
     public List<AdminRoute> routes() {
@@ -87,6 +117,7 @@ public final class PaymentListApi {
                         .lists(ListedPayment.class),
                 AdminRoute.get("/api/v1/order", Permission.READ, "orders.summary", this::summary)
                         .query("orderId", "the merchant's order number")
+                        .query("lang", StatementsApi.LANG)
                         .responseType(OrderSummary.class));
     }
 
@@ -108,7 +139,20 @@ public final class PaymentListApi {
 
     public Order order(String id) {
         OrderLedger.Account account = orders.of(id);
-        return new Order(id, account, payments.summary(id, account.entries()));
+        return new Order(
+                id,
+                account,
+                payments.summary(id, account.entries()),
+                sagasOf(id),
+                id.isEmpty()
+                        ? List.of()
+                        : discrepancies.list(
+                                DiscrepancyQuery.unsettled(RELATED_MAX).ofOrder(id)));
+    }
+
+    /** Newest first. */
+    public List<SagaAdminStore.Row> sagasOf(String order) {
+        return order.isEmpty() ? List.of() : sagas.list(Optional.empty(), Optional.of(order), 0, RELATED_MAX);
     }
 
     private AdminResponse list(AdminRequest call) {
@@ -128,7 +172,12 @@ public final class PaymentListApi {
                 order.summary().map(PaymentListApi::deliveriesOf).orElse(List.of()),
                 order.isTest(),
                 order.isComplete(),
-                order.ledger().entries().stream().map(LedgerApi.LedgerEntry::of).toList()));
+                order.ledger().entries().stream().map(LedgerApi.LedgerEntry::of).toList(),
+                order.sagaState().code(),
+                order.sagas().stream().map(SagasApi.View::of).toList(),
+                order.discrepancies().stream()
+                        .map(row -> DiscrepanciesApi.DiscrepancyView.of(row, StatementsApi.language(call)))
+                        .toList()));
     }
 
     private static List<NetAmount> netOf(PaymentSummary summary) {

@@ -78,7 +78,8 @@ public final class SagasApi {
             boolean isFinal,
             String error,
             Instant createdAt,
-            Instant updatedAt) {
+            Instant updatedAt,
+            Optional<Instant> waitsUntil) {
         static View of(SagaAdminStore.Row row) {
             return new View(
                     Long.toString(row.row()),
@@ -92,7 +93,8 @@ public final class SagasApi {
                     row.isFinal(),
                     row.error(),
                     row.createdAt(),
-                    row.updatedAt());
+                    row.updatedAt(),
+                    row.waitsUntil());
         }
     }
 

@@ -16,6 +16,7 @@ import tallygate.gateway.admin.console.view.Listing.Row;
 import tallygate.gateway.admin.console.view.PageContext;
 import tallygate.gateway.admin.console.view.PaymentWording;
 import tallygate.gateway.admin.console.view.QuestionView;
+import tallygate.gateway.admin.console.view.SagaWording;
 import tallygate.gateway.admin.console.view.Views;
 import tallygate.gateway.admin.web.AdminRequest;
 import tallygate.gateway.admin.web.AdminResponse;
@@ -33,6 +34,8 @@ import tallygate.gateway.identity.Permission;
 import tallygate.gateway.payment.HandQuestion;
 import tallygate.gateway.payment.LedgerFindings;
 import tallygate.gateway.payment.LedgerStore;
+import tallygate.gateway.saga.SagaAdminStore;
+import tallygate.gateway.saga.SagaStatus;
 import tallygate.gateway.task.AdminStore;
 import tallygate.gateway.task.TaskId;
 import tallygate.gateway.task.TaskRow;
@@ -47,8 +50,11 @@ public final class DiscrepancyPages {
     private final DiscrepancyStore store;
     private final LedgerStore ledger;
     private final AdminStore tasks;
+    private final SagaAdminStore sagas;
 
-    public DiscrepancyPages(Views views, DiscrepancyMoves moves, LedgerStore ledger, AdminStore tasks) {
+    public DiscrepancyPages(
+            Views views, DiscrepancyMoves moves, LedgerStore ledger, AdminStore tasks, SagaAdminStore sagas) {
+        this.sagas = sagas;
         this.ledger = ledger;
         this.tasks = tasks;
         this.views = views;
@@ -203,9 +209,26 @@ public final class DiscrepancyPages {
         } else {
             finding.task().ifPresent(task -> list.link(context.text("order.open"), "/tasks/" + task + "/order"));
         }
+        DiscrepanciesApi.sagaOf(discrepancy)
+                .flatMap(sagas::find)
+                .ifPresent(saga -> addSaga(context, list, discrepancy, saga));
         list.link(context.text("alerts.runbook"), "/alerts/runbooks/discrepancies/" + LocalUrls.encode(finding.kind()));
         Listing shown = context.may("reconcile") ? withForms(context, list, discrepancy) : list;
         return views.table(call, shown);
+    }
+
+    private void addSaga(PageContext context, Listing list, DiscrepancyRow discrepancy, SagaAdminStore.Row saga) {
+        list.link(context.text("saga.open"), SagaWording.address(saga.id()));
+        if (discrepancy.status() == DiscrepancyStatus.RESOLVED) {
+            return;
+        }
+        if (sagas.find(saga.id().rerun()).isPresent()) {
+            list.note(context.text("saga.was-run-again"), "");
+        } else if (saga.status() != SagaStatus.COMPENSATED) {
+            list.note(context.text("saga.repair-first"), "wait");
+        } else if (context.may("operate")) {
+            SagaPages.offerRerun(context, list, saga.id());
+        }
     }
 
     private static Listing withForms(PageContext context, Listing list, DiscrepancyRow discrepancy) {

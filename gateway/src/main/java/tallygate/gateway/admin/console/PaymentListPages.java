@@ -5,7 +5,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import tallygate.gateway.admin.api.LedgerApi;
 import tallygate.gateway.admin.api.PaymentListApi;
 import tallygate.gateway.admin.api.ReceivedRange;
@@ -20,8 +22,10 @@ import tallygate.gateway.admin.web.LocalUrls;
 import tallygate.gateway.admin.web.ProblemException;
 import tallygate.gateway.identity.Permission;
 import tallygate.gateway.operations.TaskSearch;
+import tallygate.gateway.order.PaymentLine;
 import tallygate.gateway.order.PaymentList;
 import tallygate.gateway.payment.LedgerStore;
+import tallygate.gateway.saga.OrderSagaState;
 
 /** The console's main list, which is also the target of its search. */
 public final class PaymentListPages {
@@ -33,13 +37,15 @@ public final class PaymentListPages {
 
     private final Views views;
     private final PaymentList payments;
+    private final PaymentListApi orders;
 
     private final Predicate<String> namesATask;
 
     /** @param namesATask whether a text is exactly the order, event, transaction or id of some task */
-    public PaymentListPages(Views views, PaymentList payments, Predicate<String> namesATask) {
+    public PaymentListPages(Views views, PaymentList payments, PaymentListApi orders, Predicate<String> namesATask) {
         this.views = views;
         this.payments = payments;
+        this.orders = orders;
 
         this.namesATask = namesATask;
     }
@@ -73,13 +79,29 @@ public final class PaymentListPages {
                     && found.lines().stream().allMatch(line -> line.order().equals(text))) {
                 return AdminResponse.seeOther(PaymentWording.address(text));
             }
+            if (found.lines().isEmpty() && !orders.sagasOf(text).isEmpty()) {
+                return AdminResponse.seeOther(PaymentWording.address(text));
+            }
             if (!text.isEmpty() && found.lines().isEmpty() && namesATask.test(text)) {
                 return AdminResponse.seeOther("/tasks?q=" + LocalUrls.encode(text));
             }
         }
         var filters = new TaskList.Filters(given).with("q", text).with("test", Boolean.toString(isTest));
+        PageContext context = views.context(call);
+        Set<String> undone = context.waiting().hasSagas() ? undoneOrders(found) : Set.of();
         return views.page(
-                call, "paymentList", Map.of("found", found, "filters", filters, "isFiltered", !given.isEmpty()));
+                200,
+                context,
+                "paymentList",
+                Map.of("found", found, "filters", filters, "isFiltered", !given.isEmpty(), "undone", undone));
+    }
+
+    private Set<String> undoneOrders(PaymentList.Found found) {
+        return found.lines().stream()
+                .map(PaymentLine::order)
+                .distinct()
+                .filter(order -> OrderSagaState.of(orders.sagasOf(order)) == OrderSagaState.ROLLED_BACK)
+                .collect(Collectors.toSet());
     }
 
     private PaymentList.Found find(AdminRequest call, boolean isTest) {

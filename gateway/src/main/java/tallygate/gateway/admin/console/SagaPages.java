@@ -12,7 +12,9 @@ import tallygate.gateway.admin.console.view.Listing;
 import tallygate.gateway.admin.console.view.Listing.Cell;
 import tallygate.gateway.admin.console.view.Listing.Row;
 import tallygate.gateway.admin.console.view.PageContext;
+import tallygate.gateway.admin.console.view.PaymentWording;
 import tallygate.gateway.admin.console.view.SagaSteps;
+import tallygate.gateway.admin.console.view.SagaWording;
 import tallygate.gateway.admin.console.view.Views;
 import tallygate.gateway.admin.web.AdminRequest;
 import tallygate.gateway.admin.web.AdminResponse;
@@ -20,6 +22,7 @@ import tallygate.gateway.admin.web.AdminRoute;
 import tallygate.gateway.admin.web.LocalUrls;
 import tallygate.gateway.admin.web.Notice;
 import tallygate.gateway.admin.web.ProblemException;
+import tallygate.gateway.discrepancy.Sentence;
 import tallygate.gateway.identity.Permission;
 import tallygate.gateway.operations.ApprovalStore;
 import tallygate.gateway.saga.SagaAdminStore;
@@ -29,6 +32,8 @@ import tallygate.gateway.saga.SagaStatus;
 /** Sagas, their steps and their dead letters. */
 public final class SagaPages {
     private static final int ROWS = 50;
+    private static final int DEAD_LETTERS_MAX = 200;
+    private static final String RETRY_REASON = "retried in the console";
 
     private final Views views;
     private final SagaAdminStore store;
@@ -51,7 +56,11 @@ public final class SagaPages {
                 AdminRoute.post("/sagas/{id}/rerun", Permission.OPERATE, this::rerun)
                         .requiringConfirmation(),
                 AdminRoute.post("/sagas/{id}/accept-rollback", Permission.OPERATE, this::acceptRollback),
+                AdminRoute.post("/sagas/{id}/retry", Permission.OPERATE, this::retrySaga),
+                AdminRoute.post("/dead-letters/retry", Permission.OPERATE, this::retryListed),
                 AdminRoute.post("/dead-letters/{request}/retry", Permission.OPERATE, this::retry),
+                AdminRoute.post("/dead-letters/{request}/skip", Permission.OPERATE, this::skip)
+                        .requiringConfirmation(),
                 AdminRoute.get("/dead-letters", Permission.READ, this::deadLetters));
     }
 
@@ -65,17 +74,10 @@ public final class SagaPages {
         for (SagaAdminStore.Row saga : found.subList(0, Math.min(ROWS, found.size()))) {
             rows.add(new Row(
                     saga.id().value(),
-                    "/sagas/" + LocalUrls.encode(saga.id().value()),
+                    SagaWording.address(saga.id()),
                     Cell.of(saga.id().value(), saga.type() + " " + saga.version()),
-                    Cell.link(
-                            context.shortened(saga.bizId()),
-                            saga.bizId().isEmpty()
-                                    ? ""
-                                    : "/sagas/" + LocalUrls.encode(saga.id().value())),
-                    Cell.withIcon(
-                            sign(saga.status()),
-                            status(context, saga.status()),
-                            saga.isHeld() ? (context.text("saga.on-hold") + " " + saga.error()).strip() : saga.error()),
+                    order(context, saga.bizId()),
+                    SagaWording.state(context, saga),
                     Cell.of(Integer.toString(saga.step())),
                     Cell.of(context.ago(saga.updatedAt()))));
         }
@@ -90,7 +92,7 @@ public final class SagaPages {
                                 : "");
         for (SagaStatus status : List.of(SagaStatus.RUNNING, SagaStatus.COMPENSATING, SagaStatus.COMPENSATION_FAILED)) {
             if (wanted.filter(status::equals).isEmpty()) {
-                list.link(status(context, status), "/sagas?status=" + word(status));
+                list.link(SagaWording.status(context, status), "/sagas?status=" + word(status));
             }
         }
         if (wanted.isPresent()) {
@@ -110,26 +112,8 @@ public final class SagaPages {
                 .findFirst();
     }
 
-    private static String sign(SagaStatus status) {
-        return switch (status) {
-            case CREATED -> "pending";
-            case RUNNING -> "processing";
-            case COMPLETED -> "success";
-            case COMPENSATING -> "waits";
-            case COMPENSATED -> "compensated";
-            case COMPENSATION_FAILED -> "dead";
-        };
-    }
-
-    private static String status(PageContext context, SagaStatus status) {
-        return switch (status) {
-            case CREATED -> context.text("saga.created");
-            case RUNNING -> context.text("common.running");
-            case COMPLETED -> context.text("common.completed");
-            case COMPENSATING -> context.text("saga.compensating");
-            case COMPENSATED -> context.text("saga.compensated");
-            case COMPENSATION_FAILED -> context.text("saga.compensation-failed");
-        };
+    private static Cell order(PageContext context, String order) {
+        return order.isEmpty() ? Cell.of("–") : Cell.link(context.shortened(order), PaymentWording.address(order));
     }
 
     private AdminResponse saga(AdminRequest call) {
@@ -145,36 +129,71 @@ public final class SagaPages {
                         Cell.of(context.time(line.at())),
                         Cell.of(SagaSteps.word(context, line.what()), line.who()),
                         Cell.of(line.step(), line.request()),
-                        Cell.of(line.outcome(), line.detail())))
+                        Cell.of(
+                                SagaWording.outcome(context, line.outcome()),
+                                SagaWording.error(context, line.detail()))))
                 .toList();
+        Cell state = SagaWording.state(context, saga);
         Listing list = new Listing(
                         context,
                         context.text("saga.saga-named", saga.id().value()),
-                        status(context, saga.status()) + " · " + saga.type() + " · " + saga.bizId(),
+                        state.text() + " · " + saga.type() + " · " + saga.bizId(),
                         rows)
                 .columns("common.time", "common.event", "saga.step", "saga.outcome")
                 .emptyText(context.text("saga.nothing-happened-yet"), "")
                 .parent(context.text("common.sagas"), "/sagas")
                 .note(
                         saga.status() == SagaStatus.COMPENSATED
-                                ? SagaSteps.rollback(context, steps).orElse(saga.error())
-                                : saga.error(),
-                        "wait");
-        if (context.may("operate")) {
-            String path = "/sagas/" + LocalUrls.encode(saga.id().value()) + "/";
-            if (saga.status() == SagaStatus.RUNNING) {
-                addAction(context, list, context.text("saga.compensate"), path + "compensate");
-            } else if (saga.status() == SagaStatus.COMPENSATION_FAILED) {
+                                ? SagaSteps.rollback(context, steps).orElse(state.more())
+                                : state.more(),
+                        saga.waitsUntil().isPresent() ? "" : "wait");
+        if (!saga.bizId().isEmpty()) {
+            list.link(context.text("order.open"), PaymentWording.address(saga.bizId()));
+        }
+        Optional<SagaAdminStore.Row> rerun = store.find(saga.id().rerun());
+        if (rerun.isPresent()) {
+            list.link(
+                    context.text("saga.open-rerun"),
+                    SagaWording.address(rerun.get().id()));
+        } else if (context.may("operate")) {
+            addActions(context, list, saga);
+        }
+        return views.page(call, "saga", Map.of("list", list, "steps", steps));
+    }
+
+    private void addActions(PageContext context, Listing list, SagaAdminStore.Row saga) {
+        String path = SagaWording.address(saga.id()) + "/";
+        List<SagaAdminStore.Letter> letters = store.openDeadLetters(saga.id());
+        if (!letters.isEmpty()) {
+            list.choice(context.text("saga.retry-now"), context.text("saga.retry-hint"), path + "retry");
+        }
+        for (SagaAdminStore.Letter letter : letters) {
+            list.choice(
+                    context.text("saga.skip-named", context.shortened(letter.step())),
+                    context.text("saga.skip-hint"),
+                    "/dead-letters/" + LocalUrls.encode(letter.requestId()) + "/skip",
+                    Listing.Field.text(context.text("common.reason"), "reason"));
+        }
+        switch (saga.status()) {
+            case RUNNING -> addAction(context, list, context.text("saga.compensate"), path + "compensate");
+            case COMPENSATION_FAILED ->
                 addAction(context, list, context.text("saga.mark-compensated"), path + "settle");
-            } else if (saga.status() == SagaStatus.COMPENSATED
-                    && store.find(saga.id().rerun()).isEmpty()) {
-                addAction(context, list, context.text("saga.run-again"), path + "rerun");
+            case COMPENSATED -> {
+                offerRerun(context, list, saga.id());
                 if (store.awaitsReview(saga.id())) {
                     addAction(context, list, context.text("saga.accept-rollback"), path + "accept-rollback");
                 }
             }
+            case CREATED, COMPLETED, COMPENSATING -> {}
         }
-        return views.page(call, "saga", Map.of("list", list, "steps", steps));
+    }
+
+    static void offerRerun(PageContext context, Listing list, SagaId saga) {
+        list.choice(
+                context.text("saga.run-again"),
+                context.text("saga.run-again-hint"),
+                SagaWording.address(saga) + "/rerun",
+                Listing.Field.text(context.text("common.reason"), "reason"));
     }
 
     private static SagaId id(AdminRequest call) {
@@ -234,37 +253,85 @@ public final class SagaPages {
 
     private AdminResponse retry(AdminRequest call) {
         return toResponse(
+                call, "notice.retried", store.retry(call.path("request"), call.actor(), RETRY_REASON), "/dead-letters");
+    }
+
+    private AdminResponse retrySaga(AdminRequest call) {
+        SagaId id = id(call);
+        return toResponse(
                 call,
                 "notice.retried",
-                store.retry(call.path("request"), call.actor(), "retried in the console"),
-                "/dead-letters");
+                store.retryDeadLetters(id, call.actor(), RETRY_REASON),
+                SagaWording.address(id));
+    }
+
+    private AdminResponse retryListed(AdminRequest call) {
+        List<SagaId> sagas = store.deadLetters(true, DEAD_LETTERS_MAX).stream()
+                .map(SagaAdminStore.Letter::saga)
+                .distinct()
+                .toList();
+        int retried = 0;
+        for (SagaId saga : sagas) {
+            if (store.retryDeadLetters(saga, call.actor(), RETRY_REASON) == SagaAdminStore.ActionResult.MADE) {
+                retried++;
+            }
+        }
+        return new Notice(retried > 0, Sentence.of("notice.sagas-retried", retried, sagas.size()))
+                .showOn(call, "/dead-letters");
+    }
+
+    private AdminResponse skip(AdminRequest call) {
+        return toResponse(
+                call,
+                "notice.request-skipped",
+                store.skip(call.path("request"), call.actor(), call.formReason()),
+                call.formPage().orElse("/dead-letters"));
+    }
+
+    private static Cell actions(PageContext context, SagaAdminStore.Letter letter) {
+        var retry = new Listing.Button(
+                context.text("saga.retry-now"), "/dead-letters/" + LocalUrls.encode(letter.requestId()) + "/retry");
+        return context.may("operate")
+                ? new Cell(
+                        context.text("saga.skip"),
+                        "",
+                        "",
+                        List.of(retry),
+                        SagaWording.address(letter.saga()) + "#actions")
+                : Cell.of("–");
     }
 
     private AdminResponse deadLetters(AdminRequest call) {
         PageContext context = views.context(call);
-        List<Row> rows = store.deadLetters(true, 200).stream()
+        List<Row> rows = store.deadLetters(true, DEAD_LETTERS_MAX).stream()
                 .map(letter -> new Row(
                         Long.toString(letter.id()),
-                        "/sagas/" + LocalUrls.encode(letter.saga().value()),
+                        SagaWording.address(letter.saga()),
                         Cell.of("DL-" + letter.id(), letter.saga().value()),
+                        order(context, letter.bizId()),
                         Cell.of(letter.step()),
-                        Cell.withIcon("dead", Integer.toString(letter.tries()), letter.error()),
-                        Cell.of(letter.owner().isEmpty() ? "–" : letter.owner()),
-                        new Cell(
-                                context.ago(letter.createdAt()),
-                                "",
-                                "",
-                                context.may("operate")
-                                        ? List.of(new Listing.Button(
-                                                context.text("saga.retry-now"),
-                                                "/dead-letters/" + LocalUrls.encode(letter.requestId()) + "/retry"))
-                                        : List.of())))
+                        Cell.withIcon(
+                                "dead", Integer.toString(letter.tries()), SagaWording.error(context, letter.error())),
+                        Cell.of(context.ago(letter.createdAt()), letter.owner()),
+                        actions(context, letter)))
                 .toList();
         Listing list = new Listing(
                         context, context.text("saga.dead-letters"), context.text("saga.requests-ran-out-retries"), rows)
-                .columns("saga.dead-letter", "saga.step", "saga.attempts-last-error", "saga.owner", "common.created")
+                .columns(
+                        "saga.dead-letter",
+                        "common.order",
+                        "saga.step",
+                        "saga.attempts-last-error",
+                        "common.created",
+                        "saga.actions")
                 .whenEmpty("saga.no-open-dead-letter", "saga.saga-requests-run-out")
                 .parent(context.text("common.sagas"), "/sagas");
+        if (context.may("operate") && rows.size() > 1) {
+            list.choice(
+                    context.text("saga.retry-listed", rows.size()),
+                    context.text("saga.retry-hint"),
+                    "/dead-letters/retry");
+        }
         return views.table(call, list);
     }
 }

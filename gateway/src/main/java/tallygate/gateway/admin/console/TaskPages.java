@@ -24,14 +24,10 @@ import tallygate.gateway.admin.web.AdminRequest;
 import tallygate.gateway.admin.web.AdminResponse;
 import tallygate.gateway.admin.web.AdminRoute;
 import tallygate.gateway.admin.web.ProblemException;
-import tallygate.gateway.discrepancy.DiscrepancyQuery;
-import tallygate.gateway.discrepancy.DiscrepancyRow;
-import tallygate.gateway.discrepancy.DiscrepancyStore;
 import tallygate.gateway.identity.Permission;
 import tallygate.gateway.operations.OperationsStore;
 import tallygate.gateway.operations.TaskSearch;
 import tallygate.gateway.operations.TimelineEntry;
-import tallygate.gateway.payment.OrderLedger;
 import tallygate.gateway.privacy.Masking;
 import tallygate.gateway.task.AdminStore;
 import tallygate.gateway.task.ProbeStore;
@@ -52,7 +48,6 @@ public final class TaskPages {
     private final TasksApi tasksApi;
     private final ProbeStore probes;
     private final PaymentListApi orders;
-    private final DiscrepancyStore discrepancies;
     private final Supplier<ConfigSummary> config;
     private final RouteStatusReader routeStatus;
 
@@ -63,7 +58,6 @@ public final class TaskPages {
             TasksApi tasksApi,
             ProbeStore probes,
             PaymentListApi orders,
-            DiscrepancyStore discrepancies,
             Supplier<ConfigSummary> config,
             RouteStatusReader routeStatus) {
         this.views = views;
@@ -72,7 +66,6 @@ public final class TaskPages {
         this.tasksApi = tasksApi;
         this.probes = probes;
         this.orders = orders;
-        this.discrepancies = discrepancies;
         this.config = config;
         this.routeStatus = routeStatus;
     }
@@ -108,22 +101,21 @@ public final class TaskPages {
     /** A delivery without an order has the page to itself. */
     private AdminResponse orderOfDelivery(AdminRequest call) {
         TaskRow task = find(call);
-        var none = new PaymentListApi.Order("", OrderLedger.Account.NONE, Optional.empty());
-        return order(call, task.bizId().isEmpty() ? none : orders.order(task.bizId()), Stream.of(task.id()));
+        return order(
+                call,
+                task.bizId().isEmpty() ? PaymentListApi.Order.NONE : orders.order(task.bizId()),
+                Stream.of(task.id()));
     }
 
     private AdminResponse order(AdminRequest call, PaymentListApi.Order order, Stream<TaskId> requested) {
-        List<DiscrepancyRow> open = new ArrayList<>();
         List<TaskRow> tasks = new ArrayList<>();
         if (!order.id().isEmpty()) {
-            open.addAll(discrepancies.list(
-                    DiscrepancyQuery.unsettled(EXTRA_ROWS_MAX).ofOrder(order.id())));
             tasks.addAll(operations.ofOrder(order.id()));
         }
         // That list is capped, and lacks a held event that does not have its order yet.
         Set<TaskId> listed = tasks.stream().map(TaskRow::id).collect(Collectors.toCollection(HashSet::new));
-        Stream<TaskId> doubted =
-                open.stream().flatMap(row -> row.finding().task().stream().mapToObj(TaskId::new));
+        Stream<TaskId> doubted = order.discrepancies().stream()
+                .flatMap(row -> row.finding().task().stream().mapToObj(TaskId::new));
         Stream<TaskId> owed = order.ledger().entries().stream()
                 .filter(entry -> entry.delivery().isOpen())
                 .flatMap(entry -> entry.task().stream());
@@ -132,7 +124,7 @@ public final class TaskPages {
                 .limit(EXTRA_ROWS_MAX)
                 .forEach(id -> store.find(id).ifPresent(tasks::add));
         boolean isCorrected = call.query("corrected").isPresent();
-        return views.page(call, "order", Map.of("view", new OrderView(order, describe(tasks), open, isCorrected)));
+        return views.page(call, "order", Map.of("view", new OrderView(order, describe(tasks), isCorrected)));
     }
 
     private AdminResponse delivery(AdminRequest call) {

@@ -7,14 +7,18 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.util.Map;
 import java.util.Optional;
 import java.util.StringJoiner;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import tallygate.gateway.cli.support.AdminApiMixin;
 import tallygate.gateway.cli.support.Table;
+import tallygate.gateway.cli.support.Terminal;
 import tallygate.gateway.ledger.Money;
 import tallygate.gateway.privacy.DisplayText;
+import tallygate.gateway.saga.SagaErrorText;
 
 /** Finds payments and shows what became of an order. */
 @Command(name = "payments", mixinStandardHelpOptions = true)
@@ -24,7 +28,13 @@ public final class PaymentsCommand {
             @Mixin AdminApiMixin gateway,
             @Parameters(paramLabel = "ORDER", descriptionKey = "ledger-shown-order") String order) {
         return gateway.run(
-                api -> api.get(AdminApiMixin.path("/api/v1/order", Map.of("orderId", Optional.of(order)))),
+                api -> api.get(AdminApiMixin.path(
+                        "/api/v1/order",
+                        Map.of(
+                                "orderId",
+                                Optional.of(order),
+                                "lang",
+                                Optional.of(Terminal.language().locale().getLanguage())))),
                 PaymentsCommand::summary);
     }
 
@@ -63,6 +73,10 @@ public final class PaymentsCommand {
         routes.forEach(route ->
                 headline.add((routes.size() == 1 ? "" : route.path("route").asText() + ": ")
                         + route.path("delivery").asText()));
+        String sagaState = order.path("sagaState").asText("none");
+        if (!sagaState.equals("none")) {
+            headline.add("saga " + sagaState);
+        }
         return headline.toString();
     }
 
@@ -73,6 +87,33 @@ public final class PaymentsCommand {
         entries.column("amount", entry -> major(entry, "deltaMinor"));
         return DisplayText.text(headline(order))
                 + (order.path("entries").isEmpty() ? "" : "\n" + entries.rows(order.path("entries")))
+                + lines(order.path("sagas"), PaymentsCommand::saga)
+                + lines(order.path("discrepancies"), PaymentsCommand::discrepancy)
                 + (order.path("complete").asBoolean() ? "" : "\n" + message("ledger.incomplete"));
+    }
+
+    private static String lines(JsonNode items, Function<JsonNode, String> line) {
+        return items.valueStream()
+                .map(item -> "\n" + DisplayText.text(line.apply(item)).replace('\n', ' '))
+                .collect(Collectors.joining());
+    }
+
+    private static String saga(JsonNode saga) {
+        String detail = saga.hasNonNull("waitsUntil")
+                ? message("ledger.saga-waits", saga.path("waitsUntil").asText())
+                : SagaErrorText.read(saga.path("error").asText()).in(Terminal.language());
+        return message(
+                "ledger.saga",
+                saga.path("sagaId").asText(),
+                saga.path("type").asText(),
+                saga.path("status").asText() + (detail.isEmpty() ? "" : " · " + detail));
+    }
+
+    private static String discrepancy(JsonNode open) {
+        return message(
+                "ledger.discrepancy",
+                open.path("id").asText(),
+                open.path("kind").asText(),
+                open.path("detail").asText());
     }
 }

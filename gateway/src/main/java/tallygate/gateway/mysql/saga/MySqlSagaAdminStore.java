@@ -66,7 +66,9 @@ public final class MySqlSagaAdminStore implements SagaAdminStore {
                     status.isFinal(),
                     row.getString("last_error"),
                     row.instant("created_at"),
-                    row.instant("updated_at"));
+                    row.instant("updated_at"),
+                    row.optionalInstant("waits_until").filter(_ -> status == SagaStatus.RUNNING),
+                    row.optionalLong("task_id"));
         });
     }
 
@@ -93,19 +95,28 @@ public final class MySqlSagaAdminStore implements SagaAdminStore {
     }
 
     private static List<Letter> deadLetters(JdbcSession session, boolean onlyOpen, int limit) throws SQLException {
-        return session.prepare(SagaAdminSql.DEAD_LETTERS, onlyOpen, limit)
-                .list(row -> new Letter(
-                        row.getLong("id"),
-                        new SagaId(row.getString("saga_id")),
-                        row.getString("request_id"),
-                        row.getString("step_name"),
-                        row.getInt("tries"),
-                        row.getString("last_error"),
-                        row.getInt("status") == Codes.DeadLetter.OPEN.ordinal(),
-                        row.getString("owner"),
-                        row.getString("resolution"),
-                        row.instant("created_at"),
-                        row.text("biz_id")));
+        return letters(session.prepare(SagaAdminSql.DEAD_LETTERS, onlyOpen, limit));
+    }
+
+    @Override
+    public List<Letter> openDeadLetters(SagaId id) {
+        return transactor.read(
+                "dead letters of saga", session -> letters(session.prepare(SagaAdminSql.OPEN_LETTERS_OF, id.value())));
+    }
+
+    private static List<Letter> letters(Params query) throws SQLException {
+        return query.list(row -> new Letter(
+                row.getLong("id"),
+                new SagaId(row.getString("saga_id")),
+                row.getString("request_id"),
+                row.getString("step_name"),
+                row.getInt("tries"),
+                row.getString("last_error"),
+                row.getInt("status") == Codes.DeadLetter.OPEN.ordinal(),
+                row.getString("owner"),
+                row.getString("resolution"),
+                row.instant("created_at"),
+                row.text("biz_id")));
     }
 
     @Override
@@ -117,7 +128,15 @@ public final class MySqlSagaAdminStore implements SagaAdminStore {
     }
 
     /** The saga's row under its lock. */
-    private record LockedSaga(long row, SagaStatus status, boolean isHeld) {}
+    private record LockedSaga(long row, SagaStatus status, boolean isHeld) {
+        boolean needsOperator() {
+            return isHeld || status == SagaStatus.COMPENSATION_FAILED;
+        }
+
+        SagaStatus resumed() {
+            return status == SagaStatus.COMPENSATION_FAILED ? SagaStatus.COMPENSATING : status;
+        }
+    }
 
     private static Optional<LockedSaga> lock(JdbcSession session, String saga) throws SQLException {
         return session.prepare(SagaAdminSql.LOCKED, saga)
@@ -151,19 +170,27 @@ public final class MySqlSagaAdminStore implements SagaAdminStore {
             if (saga.isEmpty() || locked.isEmpty()) {
                 return ActionResult.MISSING;
             }
-            boolean isWaiting = locked.get().isHeld() || locked.get().status() == SagaStatus.COMPENSATION_FAILED;
-            if (!isWaiting || change.run(session) != 1) {
+            if (!locked.get().needsOperator() || change.run(session) != 1) {
                 return ActionResult.STALE;
             }
-            session.update(
-                    SagaAdminSql.RESOLVE, actor.name(), TextColumns.truncate(action + ": " + reason, 1000), requestId);
-            SagaStatus to = locked.get().status() == SagaStatus.COMPENSATION_FAILED
-                    ? SagaStatus.COMPENSATING
-                    : locked.get().status();
-            resume(session, locked.get(), to);
-            audit(session, actor, action, saga.get(), locked.get().status().name(), requestId + " " + to, reason);
+            resume(session, locked.get(), locked.get().resumed());
+            recordDecision(session, saga.get(), locked.get(), requestId, actor, action, reason);
             return ActionResult.MADE;
         });
+    }
+
+    private static void recordDecision(
+            JdbcSession session,
+            String saga,
+            LockedSaga locked,
+            String requestId,
+            Actor actor,
+            String action,
+            String reason)
+            throws SQLException {
+        session.update(
+                SagaAdminSql.RESOLVE, actor.name(), TextColumns.truncate(action + ": " + reason, 1000), requestId);
+        audit(session, actor, action, saga, locked.status().name(), requestId + " " + locked.resumed(), reason);
     }
 
     private static void resume(JdbcSession session, LockedSaga locked, SagaStatus to) throws SQLException {
@@ -177,6 +204,27 @@ public final class MySqlSagaAdminStore implements SagaAdminStore {
     @Override
     public ActionResult retry(String requestId, Actor actor, String reason) {
         return decide(requestId, actor, "saga-retry", reason, session -> session.update(SagaAdminSql.RETRY, requestId));
+    }
+
+    @Override
+    public ActionResult retryDeadLetters(SagaId id, Actor actor, String reason) {
+        return onLocked(id, "saga-retry", (session, locked) -> {
+            if (!locked.needsOperator()) {
+                return ActionResult.STALE;
+            }
+            boolean isAnyRetried = false;
+            for (Letter letter : letters(session.prepare(SagaAdminSql.OPEN_LETTERS_OF, id.value()))) {
+                if (session.update(SagaAdminSql.RETRY, letter.requestId()) == 1) {
+                    recordDecision(session, id.value(), locked, letter.requestId(), actor, "saga-retry", reason);
+                    isAnyRetried = true;
+                }
+            }
+            if (!isAnyRetried) {
+                return ActionResult.STALE;
+            }
+            resume(session, locked, locked.resumed());
+            return ActionResult.MADE;
+        });
     }
 
     @Override

@@ -8,7 +8,7 @@ import tallygate.gateway.saga.SagaStatus;
 final class SagaAdminSql {
     private static final String ROW = """
         SELECT id, saga_id, saga_type, version, biz_id, status, current_step, held, COALESCE(last_error, '') AS last_error, created_at,
-               updated_at
+               updated_at, waits_until, task_id
           FROM saga_instance
         """;
 
@@ -18,7 +18,8 @@ final class SagaAdminSql {
     static String list(Optional<SagaStatus> status, Optional<String> bizId) {
         boolean isOfFew =
                 bizId.isEmpty() && status.filter(one -> !one.isFinal()).isPresent();
-        return ROW + (isOfFew ? " FORCE INDEX (k_due)" : "") + " WHERE id < ?"
+        return ROW + (isOfFew ? " FORCE INDEX (k_due)" : "") + (bizId.isPresent() ? " FORCE INDEX (k_biz)" : "")
+                + " WHERE id < ?"
                 + (status.isPresent() ? " AND status = ?" : "")
                 + (bizId.isPresent() ? " AND biz_id = ?" : "") + " ORDER BY id DESC LIMIT ?";
     }
@@ -44,14 +45,15 @@ final class SagaAdminSql {
          WHERE request_id = ?
         """;
 
-    static final String DEAD_LETTERS = """
+    private static final String LETTER = """
         SELECT id, saga_id, request_id, step_name, tries, last_error, status, owner, resolution, created_at,
                    COALESCE((SELECT s.biz_id FROM saga_instance s WHERE s.saga_id = d.saga_id), '') AS biz_id
             FROM compensation_dead_letter d
-         WHERE status = {letter.open} OR ? = 0
-         ORDER BY status, id
-         LIMIT ?
         """;
+
+    static final String DEAD_LETTERS = LETTER + " WHERE status = {letter.open} OR ? = 0 ORDER BY status, id LIMIT ?";
+
+    static final String OPEN_LETTERS_OF = LETTER + " WHERE saga_id = ? AND status = {letter.open} ORDER BY id";
 
     static final String TIMELINE = """
         SELECT created_at, 'sent' AS kind, request_id, step_name, 1 AS number, '' AS outcome, '' AS detail, '' AS actor, '' AS response

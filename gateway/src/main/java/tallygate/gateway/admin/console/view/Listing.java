@@ -192,7 +192,7 @@ public final class Listing {
     }
 
     /** A form that says what its button does. */
-    Listing choice(String button, String consequence, String action, Field... fields) {
+    public Listing choice(String button, String consequence, String action, Field... fields) {
         forms.add(new Form(button, consequence, action, button, List.of(fields)));
         return this;
     }

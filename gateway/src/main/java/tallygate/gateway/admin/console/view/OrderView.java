@@ -16,11 +16,8 @@ import tallygate.gateway.task.TaskId;
  * @param order its id is empty on the page of a delivery that has no order
  * @param isCorrected the reader has just made a correction, which booking enters a moment later
  */
-public record OrderView(
-        PaymentListApi.Order order,
-        List<DeliveryView> events,
-        List<DiscrepancyRow> discrepancies,
-        boolean isCorrected) {
+public record OrderView(PaymentListApi.Order order, List<DeliveryView> events, boolean isCorrected) {
+
     public List<DeliveryView> events(boolean areSent) {
         return events.stream()
                 .filter(event -> event.row().isDelivery() == areSent)
@@ -51,7 +48,7 @@ public record OrderView(
 
     /** The ids of the open discrepancies about this delivery. */
     public List<Long> discrepanciesOf(DeliveryView delivery) {
-        return discrepancies.stream()
+        return order.discrepancies().stream()
                 .filter(open -> open.finding()
                         .task()
                         .equals(OptionalLong.of(delivery.row().id().value())))

@@ -2,6 +2,8 @@ package tallygate.gateway.admin.console.view;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import tallygate.gateway.admin.api.PaymentListApi;
 import tallygate.gateway.admin.api.TaskView;
@@ -11,6 +13,7 @@ import tallygate.gateway.order.PaymentLine;
 import tallygate.gateway.order.PaymentState;
 import tallygate.gateway.order.PaymentSummary;
 import tallygate.gateway.payment.LedgerRow.Delivery;
+import tallygate.gateway.saga.OrderSagaState;
 
 /** How the console words a payment or an order: "Charged back · net EUR 0.00 · delivered to games". */
 public final class PaymentWording {
@@ -44,8 +47,11 @@ public final class PaymentWording {
     }
 
     public static String headline(PageContext context, PaymentListApi.Order order) {
+        OrderSagaState sagas = order.sagaState();
+        String sagaState = sagas == OrderSagaState.NONE ? "" : " · " + context.label("saga-state", sagas.code());
         if (order.summary().isEmpty()) {
-            return context.text(order.isComplete() ? "payments.none-for-order" : "payments.not-known-yet");
+            String unpaid = sagas == OrderSagaState.NONE ? "payments.none-for-order" : "payments.not-paid";
+            return context.text(order.isComplete() ? unpaid : "payments.not-known-yet") + sagaState;
         }
         PaymentSummary summary = order.summary().get();
         List<String> parts = new ArrayList<>();
@@ -54,15 +60,17 @@ public final class PaymentWording {
         }
         parts.add(context.label("payment-state", summary.state().code()));
         parts.add(context.text("payments.net", amounts(context, summary.net())));
-        summary.deliveries()
-                .forEach((route, delivery) -> parts.add(
-                        route.equals(context.onlyRoute())
-                                ? context.label("route-delivery", "only-" + delivery.code())
-                                : context.text("route-delivery." + delivery.code(), context.truncate(route, 64))));
+        // Beside a rollback, "delivered" would read as if the customer had got the goods.
+        Map<String, Delivery> shown = new TreeMap<>(summary.deliveries());
+        shown.values().removeIf(delivery -> delivery == Delivery.DELIVERED && sagas == OrderSagaState.ROLLED_BACK);
+        shown.forEach((route, delivery) -> parts.add(
+                route.equals(context.onlyRoute())
+                        ? context.label("route-delivery", "only-" + delivery.code())
+                        : context.text("route-delivery." + delivery.code(), context.truncate(route, 64))));
         if (summary.deliveries().isEmpty()) {
             parts.add(context.text("payments.no-route"));
         }
-        return String.join(" · ", parts);
+        return String.join(" · ", parts) + sagaState;
     }
 
     public static String amounts(PageContext context, List<Money> amounts) {
@@ -71,18 +79,26 @@ public final class PaymentWording {
                 .collect(Collectors.joining(", "));
     }
 
-    /** Good only if the money has come, has stayed, is not in doubt, and every route has it. */
-    public static String tone(PaymentListApi.Order order, boolean hasDiscrepancies) {
+    /** Good only if the money has come, has stayed, is not in doubt, every route has it, and its sagas completed. */
+    public static String tone(PaymentListApi.Order order) {
         if (order.summary().isEmpty()) {
             return order.isComplete() ? "" : "wait";
         }
         PaymentSummary summary = order.summary().get();
+        boolean hasDiscrepancies = !order.discrepancies().isEmpty();
+        boolean isUnfulfilled = switch (order.sagaState()) {
+            case ROLLED_BACK -> summary.net().stream().anyMatch(net -> net.minor() > 0);
+            case HELD, RUNNING, AWAITING_PAYMENT -> true;
+            case COMPLETED, NONE -> false;
+        };
         if (summary.deliveries().containsValue(Delivery.FAILED)
+                || (isUnfulfilled && hasDiscrepancies && order.sagaState() == OrderSagaState.ROLLED_BACK)
                 || sign(summary.state()).equals("failed")) {
             return "fault";
         }
         if (!order.isComplete()
                 || hasDiscrepancies
+                || isUnfulfilled
                 || summary.deliveries().values().stream().anyMatch(Delivery::isOpen)) {
             return "wait";
         }

@@ -34,7 +34,10 @@ public final class SagaSteps {
             if (!line.step().isEmpty() && request.find()) {
                 int step = Integer.parseInt(request.group(2));
                 Map<Integer, Box> way = request.group(1) == null ? forward : back;
-                way.put(step, box(context, line));
+                // A request's status may have the time of its first send, and then either line can come first.
+                if (!line.what().equals("sent") || !way.containsKey(step)) {
+                    way.put(step, box(context, line));
+                }
             }
         }
         List<Step> steps = new ArrayList<>();
@@ -72,12 +75,18 @@ public final class SagaSteps {
             default -> "processing";
         };
         String word = word(context, line.what());
-        return new Box(sign, line.step(), line.detail().isEmpty() ? word : word + ": " + line.detail());
+        return new Box(
+                sign,
+                line.step(),
+                line.detail().isEmpty()
+                        ? word
+                        : context.text("saga.with-detail", word, SagaWording.error(context, line.detail())));
     }
 
     /** The label of a timeline entry, which may be an operator's action. */
     public static String word(PageContext context, String what) {
         return switch (what) {
+            case "waits" -> context.text("saga.waiting");
             case "sent" -> context.text("saga.sent");
             case "done" -> context.text("common.completed");
             case "failed" -> context.text("saga.failed");
