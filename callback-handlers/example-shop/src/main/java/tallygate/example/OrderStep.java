@@ -14,12 +14,16 @@ record OrderStep(SagaMapper shop) implements SagaParticipant {
 
     @Override
     public @Nullable Object perform(SagaRequest request) {
-        shop.placeOrder(request.bizId(), request.input().path("currency").asText());
+        // A saga that is run again finds the order that its first run has cancelled.
+        if (!shop.reopenOrder(request.bizId())) {
+            shop.placeOrder(request.bizId(), request.input().path("currency").asText());
+        }
         return null;
     }
 
     @Override
     public void compensate(SagaRequest request) {
+        // A real shop also closes the provider's order here, so that the customer can no longer pay it.
         shop.cancelOrder(request.bizId());
     }
 }

@@ -4,7 +4,7 @@ import org.apache.ibatis.annotations.Insert;
 import org.apache.ibatis.annotations.Mapper;
 import org.apache.ibatis.annotations.Update;
 
-/** The writes of the order saga. In a larger shop each step is a service with a database of its own. */
+/** The writes of the order sagas. In a larger shop each step is a service with a database of its own. */
 @Mapper
 interface SagaMapper {
     @Insert("INSERT INTO orders (order_no, currency, state) VALUES (#{order}, #{currency}, 'placed')")
@@ -12,6 +12,12 @@ interface SagaMapper {
 
     @Update("UPDATE orders SET state = 'cancelled' WHERE order_no = #{order}")
     void cancelOrder(String order);
+
+    @Update("UPDATE orders SET state = 'placed' WHERE order_no = #{order} AND state = 'cancelled'")
+    boolean reopenOrder(String order);
+
+    @Update("UPDATE orders SET state = 'shipped' WHERE order_no = #{order} AND state = 'placed'")
+    boolean ship(String order);
 
     @Update("UPDATE stock SET available = available - #{quantity} WHERE goods = #{goods} AND available >= #{quantity}")
     boolean takeStock(String goods, int quantity);

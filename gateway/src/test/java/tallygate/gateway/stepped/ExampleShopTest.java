@@ -335,6 +335,38 @@ class ExampleShopTest {
         assertThat(placeOrder("F", 100)).isEqualTo("4 cancelled 5 unused 100");
     }
 
+    @Test
+    void theCheckoutShipsWhatIsPaidAndALateOrderOnceItIsRunAgain(@TempDir Path folder) throws Exception {
+        try (var checkout = new SteppedGateway(folder, shop.gatewayConfig().replace("within: 35m", "within: 20s"))) {
+            for (String id : List.of("cart-abandoned", "cart-late", "cart-paid")) {
+                gateway.execute("INSERT INTO stock VALUES ('" + id + "', 5)");
+                gateway.execute("INSERT INTO coupon (code) VALUES ('" + id + "')");
+                checkout.post("/api/v1/sagas", """
+                    {"saga":"checkout","key":"%1$s","bizId":"%1$s",
+                     "payload":{"currency":"USD","goods":"%1$s","quantity":2,"coupon":"%1$s","amountMinor":800}}
+                    """.formatted(id));
+            }
+            checkout.advance(Duration.ofSeconds(2)).stripe("checkout", checkout.payment("cart-paid", 800));
+            checkout.advance(Duration.ofSeconds(30)).stripe("checkout", checkout.payment("cart-late", 800));
+            checkout.advance(Duration.ofMinutes(1));
+            assertThat(carts()).containsExactly("cancelled 0 5 unused", "cancelled 800 5 unused", "shipped 800 3 used");
+
+            List<String> undone = checkout.get("/api/v1/discrepancies").json().findValuesAsText("sagaId");
+            assertThat(undone).hasSize(1);
+            checkout.post("/api/v1/sagas/" + undone.getFirst() + "/rerun", "{\"reason\":\"paid late\"}");
+            checkout.advance(Duration.ofSeconds(10));
+            assertThat(carts()).containsExactly("cancelled 0 5 unused", "shipped 800 3 used", "shipped 800 3 used");
+        }
+    }
+
+    private List<String> carts() throws Exception {
+        return gateway.column("""
+            SELECT CONCAT_WS(' ', o.state, o.paid_minor, k.available, IF(c.used_by IS NULL, 'unused', 'used'))
+              FROM orders o JOIN stock k ON k.goods = o.order_no JOIN coupon c ON c.code = o.order_no
+             WHERE o.order_no LIKE 'cart-%' ORDER BY o.order_no
+            """);
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"en", "zh"})
     void theManualsSnippetsComeFromTheShop(String language) {
