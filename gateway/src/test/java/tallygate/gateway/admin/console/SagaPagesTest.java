@@ -1,0 +1,186 @@
+package tallygate.gateway.admin.console;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import tallygate.gateway.admin.AdminRig;
+import tallygate.gateway.admin.Browser;
+import tallygate.gateway.identity.Role;
+import tallygate.gateway.mysql.ServerReads;
+import tallygate.gateway.stepped.SteppedGateway;
+import tallygate.project.Repository;
+
+/** What an operator sees of the sagas that payments start, and how they repair them. */
+@Tag("mysql")
+@Tag("slow")
+class SagaPagesTest {
+    private static final String CONFIG = """
+        endpoints: [{ name: shop, provider: stripe, secrets: [SECRET], route: orders }]
+        routes: { orders: { events: ["effect:paid"], handler: { kind: saga, saga: fulfil } } }
+        sagas:
+          participants: { shop: { url: "RECEIVER" } }
+          definitions:
+            fulfil:
+              steps:
+                - { name: stock, participant: shop, action: /stock, compensation: /undo/stock }
+                - { name: coupon, participant: shop, action: /coupon, compensation: /undo/coupon }
+                - { name: ship, participant: shop, action: /ship, pivot: true }
+                - { name: mail, participant: shop, action: /mail }
+        """;
+    private static final Duration MINUTE = Duration.ofMinutes(1);
+
+    private SteppedGateway gateway;
+    private AdminRig console;
+    private Browser operator;
+
+    @BeforeEach
+    void start(@TempDir Path folder) throws Exception {
+        gateway = new SteppedGateway(folder, CONFIG);
+        console = new AdminRig("", gateway.database());
+        operator = console.signIn("lin", Role.OPERATOR);
+    }
+
+    @AfterEach
+    void stop() throws Exception {
+        console.close();
+        gateway.close();
+    }
+
+    private void pay(String... orders) throws Exception {
+        for (String order : orders) {
+            gateway.stripe("shop", gateway.payment(order, 5000));
+        }
+        gateway.advance(MINUTE);
+    }
+
+    private String page(String address) {
+        var reply = operator.get(address);
+        assertThat(reply.status()).as(address).isEqualTo(200);
+        return AdminRig.body(reply);
+    }
+
+    private String ofOrder(String order, String pointer) {
+        return gateway.get("/api/v1/order?orderId=" + order).json().at(pointer).asText();
+    }
+
+    private String sagaPage(String order) {
+        return "/sagas/" + ofOrder(order, "/sagas/0/sagaId");
+    }
+
+    private String press(String page, String button) {
+        String notice = operator.press(operator.form(page, button));
+        gateway.advance(Duration.ofSeconds(5));
+        return notice;
+    }
+
+    @Test
+    void deadLettersShowTheirOrderAndAreSkippedOrRetriedTogether() throws Exception {
+        gateway.receiver().respond("/ship", 409);
+        gateway.receiver().respond("/undo", 500);
+        pay("A", "B", "C");
+        gateway.advance(Duration.ofMinutes(10)).advance(Duration.ofMinutes(10));
+        assertThat(page("/dead-letters")).contains("/order?orderId=A", "Skip…", "Retry these 6");
+        assertThat(page("/discrepancies/" + ofOrder("A", "/discrepancies/0/id")))
+                .contains("Retry or skip its dead letters")
+                .doesNotContain("/rerun");
+        Browser viewer = console.signIn("vera", Role.VIEWER);
+        assertThat(AdminRig.body(viewer.get(sagaPage("A")))).doesNotContain("/retry", "/skip");
+        assertThat(viewer.post("/dead-letters/retry", Map.of()).status()).isEqualTo(403);
+
+        gateway.receiver().respond("/undo", 200);
+        int calls = gateway.receiver().requests("/undo").size();
+        Browser.Form outdated = operator.form(sagaPage("A"), "Retry now");
+        assertThat(press(sagaPage("A"), "Retry now")).contains("Another attempt is queued");
+        assertThat(ofOrder("A", "/sagas/0/status")).isEqualTo("compensated");
+        assertThat(operator.press(outdated)).isNotEmpty().doesNotContain("Another attempt is queued");
+        assertThat(press(sagaPage("B"), "Skip coupon")).contains("The request is skipped");
+        assertThat(press("/dead-letters", "Retry these 3")).contains("2 of 2");
+
+        assertThat(gateway.column("SELECT status FROM saga_instance")).containsExactly("4", "4", "4");
+        assertThat(gateway.receiver().requests("/undo")).hasSize(calls + 5);
+        assertThat(gateway.number("SELECT COUNT(*) FROM audit_log WHERE action IN ('saga-retry', 'saga-skip')"))
+                .isEqualTo(6);
+        assertThat(page("/dead-letters")).contains("No open dead letter");
+    }
+
+    @Test
+    void theAlertsOfAHeldAndARolledBackSagaLeadToThem() throws Exception {
+        gateway.receiver().respond("/mail", 409);
+        pay("held");
+        gateway.receiver().respond("/stock", 500);
+        pay("exhausted");
+        gateway.advance(Duration.ofMinutes(2));
+
+        assertThat(page("/alerts"))
+                .contains(sagaPage("exhausted"), "/sagas?order=held")
+                .doesNotContain("/sagas/fulfil");
+        assertThat(page("/sagas?order=held")).contains(sagaPage("held"));
+        assertThat(page("/order?orderId=held")).contains("saga on hold").doesNotContain("say good");
+        gateway.receiver().respond("/mail", 200);
+        press(sagaPage("held"), "Retry now");
+        assertThat(page("/order?orderId=held")).contains("saga completed", "say good");
+    }
+
+    @Test
+    void pagesDoNotReadTheCartsOfOtherOrders() throws Exception {
+        pay("A");
+        gateway.execute("""
+            INSERT INTO saga_instance (saga_id, saga_type, version, biz_id, payload, status, waits_until, next_retry_time)
+            WITH RECURSIVE seq (n) AS (SELECT 1 UNION ALL SELECT n + 1 FROM seq WHERE n < 100)
+            SELECT CONCAT(a.n, '-', b.n), 'checkout', 1, CONCAT(a.n, '-', b.n), '', IF(a.n > 50, 1, 4),
+                   IF(a.n > 50, UTC_TIMESTAMP() + INTERVAL 1 DAY, NULL), UTC_TIMESTAMP() + INTERVAL 1 DAY
+              FROM seq a, seq b
+            """);
+        for (String address : List.of("/", "/alerts", "/payments", "/order?orderId=A", "/sagas", "/dead-letters")) {
+            long before = ServerReads.of(gateway.database());
+            page(address);
+            assertThat(ServerReads.of(gateway.database()) - before).as(address).isLessThan(1_000);
+        }
+    }
+
+    @Test
+    void undoneOrdersAreShownAsSuchAndTheUpgradeGuideListsThem() throws Exception {
+        gateway.receiver().respond("/ship", 409);
+        pay("undone", "refunded", "rerun", "renewed");
+        gateway.receiver().respond("/ship", 200);
+        gateway.stripe("shop", gateway.payment("renewed", 5000).replace("_renewed", "_june"));
+        gateway.stripe("shop", """
+            {"id":"evt_r","type":"refund.created","created":%d,"data":{"object":{"id":"re_1","object":"refund",
+            "amount":5000,"currency":"usd","status":"succeeded","payment_intent":"pi_refunded"}}}
+            """.formatted(gateway.now().getEpochSecond()));
+        press("/discrepancies/" + ofOrder("rerun", "/discrepancies/0/id"), "Run again");
+        pay("good");
+
+        assertThat(List.of("undone", "renewed", "rerun", "good", "unknown"))
+                .map(order -> ofOrder(order, "/sagaState"))
+                .containsExactly("rolled-back", "rolled-back", "completed", "completed", "none");
+        assertThat(sagaPage("undone")).isEqualTo("/sagas/" + ofOrder("undone", "/discrepancies/0/sagaId"));
+        assertThat(gateway.command("payments", "show", "undone").out())
+                .contains(
+                        "saga rolled-back",
+                        "(fulfil): compensated · step ship failed",
+                        "(paid-but-undone): Order undone holds USD 50.00");
+
+        // What an earlier version leaves behind.
+        gateway.execute("DELETE FROM saga_undone");
+        gateway.execute("DELETE FROM discrepancy");
+        gateway.restart().advance(Duration.ofMinutes(10));
+        assertThat(gateway.column("SELECT kind FROM discrepancy")).doesNotContain("paid-but-undone");
+        assertThat(page("/order?orderId=undone"))
+                .contains("Paid · net USD 50.00 · saga rolled back")
+                .doesNotContain("say good");
+        for (String language : List.of("en", "zh")) {
+            String query = Repository.text(Path.of("docs", language, "upgrade.md"))
+                    .replaceFirst("(?s).*<!-- paid-but-undone -->\n```sql(.*?)```.*", "$1");
+            assertThat(gateway.column(query)).containsExactlyInAnyOrder("undone", "renewed");
+        }
+    }
+}
