@@ -6,7 +6,7 @@ from secrets import token_hex
 
 from servers import Servers, Service, wait_until
 
-SETTLE_SECONDS = 45  # a gateway polls at full speed for 30 s after its start or an API call
+SETTLE_SECONDS = 70  # a new gateway polls at full speed for about a minute
 
 
 def routes(servers: Servers, name: str) -> str:
