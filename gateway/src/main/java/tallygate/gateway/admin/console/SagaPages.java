@@ -128,9 +128,9 @@ public final class SagaPages {
                         "",
                         Cell.of(context.time(line.at())),
                         Cell.of(SagaSteps.word(context, line.what()), line.who()),
-                        Cell.of(line.step(), line.request()),
+                        Cell.of(line.step(), line.request().replace(saga.id() + ":", "…:")),
                         Cell.of(
-                                SagaWording.outcome(context, line.outcome()),
+                                SagaWording.outcome(context, line.outcome().replace(saga.id() + ":", "…:")),
                                 SagaWording.error(context, line.detail()))))
                 .toList();
         Cell state = SagaWording.state(context, saga);
@@ -277,7 +277,7 @@ public final class SagaPages {
             }
         }
         return new Notice(retried > 0, Sentence.of("notice.sagas-retried", retried, sagas.size()))
-                .showOn(call, "/dead-letters");
+                .showOnFormPage(call, "/dead-letters");
     }
 
     private AdminResponse skip(AdminRequest call) {

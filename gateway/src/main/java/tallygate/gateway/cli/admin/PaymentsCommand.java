@@ -70,10 +70,14 @@ public final class PaymentsCommand {
                                         net.path("currency").asText())
                                 .text()));
         JsonNode routes = order.path("deliveries");
-        routes.forEach(route ->
-                headline.add((routes.size() == 1 ? "" : route.path("route").asText() + ": ")
-                        + route.path("delivery").asText()));
         String sagaState = order.path("sagaState").asText("none");
+        // Beside a rollback, "delivered" would read as if the customer had got the goods.
+        routes.valueStream()
+                .filter(route -> !(sagaState.equals("rolled-back")
+                        && route.path("delivery").asText().equals("delivered")))
+                .forEach(route -> headline.add(
+                        (routes.size() == 1 ? "" : route.path("route").asText() + ": ")
+                                + route.path("delivery").asText()));
         if (!sagaState.equals("none")) {
             headline.add("saga " + sagaState);
         }

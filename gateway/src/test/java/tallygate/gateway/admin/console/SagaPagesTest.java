@@ -165,7 +165,7 @@ class SagaPagesTest {
         assertThat(sagaPage("undone")).isEqualTo("/sagas/" + ofOrder("undone", "/discrepancies/0/sagaId"));
         assertThat(gateway.command("payments", "show", "undone").out())
                 .contains(
-                        "saga rolled-back",
+                        "paid · net USD 50.00 · saga rolled-back",
                         "(fulfil): compensated · step ship failed",
                         "(paid-but-undone): Order undone holds USD 50.00");
 

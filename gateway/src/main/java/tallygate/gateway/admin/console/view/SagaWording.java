@@ -20,13 +20,14 @@ public final class SagaWording {
         if (saga.isHeld()) {
             return Listing.Cell.withIcon("dead", context.text("saga.on-hold"), error(context, saga.error()));
         }
+        // A saga that completed after a retry still has its last error.
+        String error = saga.status() == SagaStatus.COMPLETED ? "" : error(context, saga.error());
         return saga.waitsUntil()
                 .map(deadline -> Listing.Cell.withIcon(
                         "pending",
                         context.text("saga.awaits-payment"),
                         context.text("saga.waits-until", context.time(deadline))))
-                .orElseGet(() -> Listing.Cell.withIcon(
-                        sign(saga.status()), status(context, saga.status()), error(context, saga.error())));
+                .orElseGet(() -> Listing.Cell.withIcon(sign(saga.status()), status(context, saga.status()), error));
     }
 
     public static String error(PageContext context, String stored) {
