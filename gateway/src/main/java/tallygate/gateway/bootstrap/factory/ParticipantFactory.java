@@ -1,6 +1,5 @@
 package tallygate.gateway.bootstrap.factory;
 
-import com.rabbitmq.client.AMQP;
 import java.net.URI;
 import java.util.HashMap;
 import java.util.Map;
