@@ -107,7 +107,7 @@ public record UndoneSaga(
                 Money.sums(held.amounts()),
                 saga.type(),
                 step,
-                reason.isEmpty() ? Sentence.of("saga.undone-by-operator") : reason);
+                reason.isEmpty() ? Sentence.of("saga.undone-by-operator") : SagaErrorText.read(reason));
         Money first = held.amounts().getFirst();
         return new DiscrepancyFinding(
                 DiscrepancyKind.PAID_BUT_UNDONE.code(),

@@ -22,6 +22,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.slf4j.LoggerFactory;
 import tallygate.config.GatewayConfig;
 import tallygate.config.Loading;
 import tallygate.config.key.Group;
@@ -109,7 +110,7 @@ class AcceptedConfigurationTest {
         var sections = (Group) schema.get(null);
         draw(sections, root, "");
         Files.writeString(file, root.toPrettyString());
-        System.out.println("seed " + seed + ": " + root);
+        LoggerFactory.getLogger(getClass()).warn("seed {}: {}", seed, root);
 
         assertThat(drawn)
                 .containsAll(

@@ -24,6 +24,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.slf4j.LoggerFactory;
 import tallygate.gateway.audit.Actor;
 import tallygate.gateway.operations.OperatorAction;
 import tallygate.gateway.saga.SagaId;
@@ -105,11 +106,12 @@ class CheckoutSimulationTest {
                         order.verify(
                                 gateway.column(
                                         "SELECT CONCAT_WS(' ', kind, ours_minor)" + ofOrder + " AND status <> 2"),
-                                gateway.number("SELECT COUNT(*)" + ofOrder) > 0),
+                                gateway.number("SELECT COUNT(*)" + ofOrder) > 0,
+                                deliveries(order)),
                         1,
                         Integer::sum);
             }
-            System.out.println("checkout seeds from " + first + ": " + ends);
+            LoggerFactory.getLogger(getClass()).warn("checkout seeds from {}: {}", first, ends);
             assertThat(gateway.column("SELECT biz_id FROM saga_instance WHERE status NOT IN (2, 4)"))
                     .isEmpty();
             assertThat(gateway.column("SELECT detail FROM discrepancy WHERE status <> 2 AND biz_id NOT LIKE 'o%'"))
@@ -300,5 +302,12 @@ class CheckoutSimulationTest {
                 gateway.stores().sagaAdmin().rerun(UndoneSaga.sagaOf(finding), OPERATOR, "restocked");
             }
         }
+    }
+
+    private List<String> deliveries(SimulatedCheckout order) throws SQLException {
+        return gateway.column(
+                "SELECT CONCAT_WS(' ', event_id, biz_id, effect_key, status, attempts, last_error) FROM async_task"
+                        + " WHERE biz_id REGEXP '"
+                        + order.order + "(x|$)'");
     }
 }

@@ -129,11 +129,12 @@ final class SimulatedCheckout {
 
     /**
      * @param reported the amounts of the order's open discrepancies
+     * @param deliveries only for the message of a failure
      * @return how it has ended
      */
-    String verify(List<String> reported, boolean wasEverReported) {
-        String story = "seed %s: %s, start %d, refused '%s', cancel %d, %s"
-                .formatted(order.substring(1), customer, startTick, refusedStep, cancelTick, payments);
+    String verify(List<String> reported, boolean wasEverReported, List<String> deliveries) {
+        String story = "seed %s: %s, start %d, refused '%s', cancel %d, %s, %s"
+                .formatted(order.substring(1), customer, startTick, refusedStep, cancelTick, payments, deliveries);
         assertThat(wasShippedUnpaid).as(story).isFalse();
         assertThat(shipped).as(story).hasSizeLessThan(2);
         assertThat(frozen.stream().filter(saga -> !released.contains(saga)))

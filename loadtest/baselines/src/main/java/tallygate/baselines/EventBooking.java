@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import org.springframework.dao.DuplicateKeyException;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.support.TransactionTemplate;
@@ -25,7 +26,7 @@ class EventBooking {
 
     void book(String eventId) {
         transaction.executeWithoutResult(_ -> {
-            if (jdbc.update("INSERT IGNORE INTO applied_effect VALUES (?)", eventId) == 1) {
+            if (isNew(eventId)) {
                 jdbc.query("SELECT order_id, payload FROM webhook_event WHERE event_id = ?", this::write, eventId);
             }
         });
@@ -50,6 +51,14 @@ class EventBooking {
             return event.path("type").asText().equals("refund.created") ? -amount : amount;
         } catch (IOException e) {
             throw new UncheckedIOException(e);
+        }
+    }
+
+    private boolean isNew(String eventId) {
+        try {
+            return jdbc.update("INSERT INTO applied_effect VALUES (?)", eventId) == 1;
+        } catch (DuplicateKeyException _) {
+            return false;
         }
     }
 }
