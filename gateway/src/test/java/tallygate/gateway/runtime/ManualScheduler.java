@@ -1,7 +1,9 @@
 package tallygate.gateway.runtime;
 
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.LongSupplier;
 
@@ -12,7 +14,7 @@ public final class ManualScheduler implements JobRunner {
 
     private final LongSupplier nanos;
     private final List<Scheduled> jobs = new CopyOnWriteArrayList<>();
-    private final List<String> suspended = new ArrayList<>();
+    private final Set<String> suspended = new HashSet<>();
 
     private static final class Scheduled {
         final BackgroundJob job;

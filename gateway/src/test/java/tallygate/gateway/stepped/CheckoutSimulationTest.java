@@ -35,7 +35,7 @@ import tallygate.gateway.stepped.StubReceiver.Reply;
 import tallygate.gateway.task.TaskId;
 
 /**
- * Every order ends paid and fulfilled, or without money and undone, or reported. Each seed is one order. Up to 200 share
+ * Every order ends paid and fulfilled, or without money and undone, or reported. Each seed is one order. Up to 400 share
  * two nodes, whose crashes and booking delays follow from the first seed. Replay or extend a run with
  * {@code -Dcheckout.seed=N -Dcheckout.seeds=2000}.
  */
@@ -45,7 +45,7 @@ class CheckoutSimulationTest {
     private static final long FIRST_SEED = Long.getLong("checkout.seed", 1);
     private static final int SEEDS =
             Integer.getInteger("checkout.seeds", Math.max(100, Integer.getInteger("sim.histories", 0) / 15));
-    private static final int ORDERS_PER_RUN = 200;
+    private static final int ORDERS_PER_RUN = 400;
     private static final Duration TICK = Duration.ofMinutes(1);
     private static final int TICKS = 32;
     private static final String CONFIG = """
