@@ -312,7 +312,14 @@ public final class Gateway {
         }
         return switch (reloading) {
             case Reloading.Refused(var problems) -> rejectReload(problems);
-            case Reloading.Ready(var running, var plan) -> applyReload(running, plan, bindings);
+            case Reloading.Ready(var running, var plan) -> {
+                try (var opened = localHandlers.openChanged(
+                        running.config().routes(), loaded.config().routes())) {
+                    yield opened.failures().isEmpty()
+                            ? applyReload(running, plan, bindings)
+                            : rejectReload(opened.failures());
+                }
+            }
         };
     }
 

@@ -52,7 +52,11 @@ record FailureText(LocalHandlerConfig config) {
 
     private String describe(Throwable failure) {
         return failure.getClass().getName() + ": " + message(failure)
-                + Stream.concat(Stream.of(failure.getStackTrace()).limit(FRAMES_MAX), ownFrame(failure).stream())
+                + Stream.concat(
+                                Stream.of(failure.getStackTrace()).limit(FRAMES_MAX),
+                                new HandlerClass(config.className())
+                                        .ownFrames(failure.getStackTrace())
+                                        .limit(FRAMES_MAX))
                         .distinct()
                         .filter(frame -> !frame.getClassName().startsWith(FailureText.class.getPackageName()))
                         .map(frame -> "\n  at " + frame)

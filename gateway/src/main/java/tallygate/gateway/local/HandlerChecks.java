@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
@@ -38,9 +39,7 @@ public record HandlerChecks(List<Problem> problems, List<Problem> unreachable) {
     public static HandlerChecks ofChanged(GatewayConfig config, Map<String, RouteConfig> running) {
         var found = new HandlerChecks(new ArrayList<>(), new ArrayList<>());
         config.routes().forEach((name, route) -> {
-            RouteConfig before = running.get(name);
-            if (route.handler() instanceof LocalHandlerConfig local
-                    && (before == null || !before.handler().equals(local))) {
+            changedHandler(route, running).ifPresent(local -> {
                 String path = "routes." + name + ".handler";
                 found.checkClass(path + ".class", local);
                 local.database()
@@ -48,9 +47,17 @@ public record HandlerChecks(List<Problem> problems, List<Problem> unreachable) {
                                 database.url().isPresent() || !config.database().isEmbedded())
                         .ifPresent(
                                 database -> found.checkDatabase(path + ".database", database, new FailureText(local)));
-            }
+            });
         });
         return found;
+    }
+
+    static Optional<LocalHandlerConfig> changedHandler(RouteConfig route, Map<String, RouteConfig> running) {
+        RouteConfig before = running.get(route.name());
+        return route.handler() instanceof LocalHandlerConfig local
+                        && (before == null || !before.handler().equals(local))
+                ? Optional.of(local)
+                : Optional.empty();
     }
 
     /** The routes whose jar on disk is no longer the one that runs. */

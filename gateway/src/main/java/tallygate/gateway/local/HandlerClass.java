@@ -91,9 +91,11 @@ record HandlerClass(String name) {
 
     /** The innermost frame in the handler's package or below it, which is the line that its author looks for. */
     Optional<StackTraceElement> ownFrame(StackTraceElement[] frames) {
+        return ownFrames(frames).findFirst();
+    }
+
+    Stream<StackTraceElement> ownFrames(StackTraceElement[] frames) {
         String prefix = name.contains(".") ? name.substring(0, name.lastIndexOf('.') + 1) : name;
-        return Stream.of(frames)
-                .filter(frame -> frame.getClassName().startsWith(prefix))
-                .findFirst();
+        return Stream.of(frames).filter(frame -> frame.getClassName().startsWith(prefix));
     }
 }

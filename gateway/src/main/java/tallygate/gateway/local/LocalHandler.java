@@ -45,6 +45,7 @@ final class LocalHandler implements NonBlockingHandler {
     private final Semaphore slots;
     private final ExecutorService threads;
     private final Set<HandlerCall> calls = ConcurrentHashMap.newKeySet();
+    private final CompletableFuture<Outcome> opened = new CompletableFuture<>();
     /** Each configuration that uses the handler closes it once. */
     private final AtomicInteger users = new AtomicInteger(1);
 
@@ -67,12 +68,24 @@ final class LocalHandler implements NonBlockingHandler {
     void open() {
         slots.acquireUninterruptibly();
         start("", _ -> {}, instance::open).outcome().thenAccept(outcome -> {
+            opened.complete(outcome);
             switch (outcome) {
-                case Outcome.Misconfigured(String error) -> log.error("route={} {}; its deliveries wait", route, error);
-                case Outcome.Retry(String error, var _) -> log.warn("route={} {}; its deliveries wait", route, error);
+                case Outcome.Misconfigured(String error) ->
+                    log.error("route={} {}; each delivery tries again", route, error);
+                case Outcome.Retry(String error, var _) ->
+                    log.warn("route={} {}; each delivery tries again", route, error);
                 default -> log.info("route={} class={} the handler is open", route, config.className());
             }
         });
+    }
+
+    /** Why the user's object cannot be opened; empty if it is open, takes longer than this, or waits for its database. */
+    Optional<String> awaitOpenFailure(Duration wait) {
+        return opened.thenApply(outcome -> outcome instanceof Outcome.Misconfigured(String error)
+                        ? Optional.of(error)
+                        : Optional.<String>empty())
+                .completeOnTimeout(Optional.empty(), wait.toMillis(), TimeUnit.MILLISECONDS)
+                .join();
     }
 
     /** Keeps the handler for a reloaded configuration, unless that changes it. */

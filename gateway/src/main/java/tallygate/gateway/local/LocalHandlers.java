@@ -25,6 +25,7 @@ import tallygate.signature.HashAlgorithm;
 /** A node's local handlers, across reloads. One job enforces their timeouts and reports calls that do not return. */
 public final class LocalHandlers {
     private static final Duration INTERVAL = Duration.ofMillis(200);
+    private static final Duration OPEN_WAIT = Duration.ofSeconds(5);
     private static final Duration CLOSE_WAIT = Duration.ofSeconds(5);
 
     private final RuntimeContext runtime;
@@ -45,6 +46,32 @@ public final class LocalHandlers {
 
     /** The route's handler, which the caller closes. An unchanged one keeps its object, pool and slots. */
     public Handler handler(RouteConfig route, LocalHandlerConfig written) {
+        return retainOrOpen(route, written);
+    }
+
+    /** Handlers that were opened ahead of a reload. Those that the reload has not taken up end when this is closed. */
+    public record Opened(List<Handler> handlers, List<String> failures) implements AutoCloseable {
+        @Override
+        public void close() {
+            handlers.forEach(Handler::close);
+        }
+    }
+
+    /** Opens the new and changed handlers while the running ones still work, so that a reload can be refused. */
+    public Opened openChanged(Map<String, RouteConfig> next, Map<String, RouteConfig> running) {
+        var opened = new Opened(new ArrayList<>(), new ArrayList<>());
+        for (RouteConfig route : next.values()) {
+            HandlerChecks.changedHandler(route, running).ifPresent(local -> {
+                LocalHandler handler = retainOrOpen(route, local);
+                opened.handlers().add(handler);
+                handler.awaitOpenFailure(OPEN_WAIT)
+                        .ifPresent(error -> opened.failures().add("routes." + route.name() + ".handler: " + error));
+            });
+        }
+        return opened;
+    }
+
+    private LocalHandler retainOrOpen(RouteConfig route, LocalHandlerConfig written) {
         var config = new LocalHandlerConfig(
                 written.className(),
                 written.name(),

@@ -41,7 +41,7 @@ final class RouteAlarms {
         if ((isFirst || now - logged >= REPEAT_NANOS) && alarm.loggedNanos.compareAndSet(logged, now)) {
             log.error(
                     "event=ROUTE_REFUSED route={} refusals={} error=\"{}\"; retrying on schedule. Check the handler's"
-                            + " URL and credentials, and that the receiver is deployed",
+                            + " settings, and that the receiver is deployed",
                     route,
                     alarm.rejections.get(),
                     error);

@@ -493,7 +493,17 @@ class LocalHandlerFlowTest {
         gateway.reload(config).advance(RETRY);
         assertThat(ScriptedHandler.LIFECYCLE.poll(1, TimeUnit.MINUTES)).isEqualTo("close first");
 
-        gateway.reload(first.replace("first", "broken"));
+        gateway.writeConfig(first.replace("first", "broken"));
+        assertThat(gateway.node().reload())
+                .isInstanceOf(Management.Reload.Kept.class)
+                .asString()
+                .contains("could not be opened");
+        pay("kept");
+        gateway.runUntilIdle();
+        assertBookedOnce("kept");
+        ScriptedHandler.LIFECYCLE.clear();
+
+        gateway.restart();
         pay("A");
         gateway.runUntilIdle();
         assertThat(ScriptedHandler.LIFECYCLE)
