@@ -25,9 +25,11 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.slf4j.LoggerFactory;
+import tallygate.callback.provider.read.JsonReader;
 import tallygate.gateway.audit.Actor;
 import tallygate.gateway.operations.OperatorAction;
 import tallygate.gateway.saga.SagaId;
+import tallygate.gateway.saga.SagaStarter;
 import tallygate.gateway.saga.UndoneSaga;
 import tallygate.gateway.stepped.SimulatedCheckout.Payment;
 import tallygate.gateway.stepped.SimulatedCheckout.Webhook;
@@ -216,11 +218,11 @@ class CheckoutSimulationTest {
         }
     }
 
+    /** Not through the API, whose rate limit does not refill while the clock stands still. */
     private void checkOut(String order, long price) {
-        assertThat(gateway.post("/api/v1/sagas", """
-            {"saga": "checkout", "key": "%1$s", "bizId": "%1$s", "payload": {"amountMinor": %2$d}}
-            """.formatted(order, price)).status())
-                .isEqualTo(200);
+        var stores = gateway.stores();
+        new SagaStarter(stores.sagas(), stores.definitions(), stores.arrivals())
+                .begin("checkout", order, order, JsonReader.readOrNothing("{\"amountMinor\": " + price + "}"));
     }
 
     private static String namedOrder(SimulatedCheckout order, Payment payment) {
