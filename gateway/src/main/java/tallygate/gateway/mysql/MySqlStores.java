@@ -79,6 +79,7 @@ import tallygate.gateway.mysql.schema.Restored;
 import tallygate.gateway.mysql.schema.RestoredQueries;
 import tallygate.gateway.mysql.task.ClaimTransaction;
 import tallygate.gateway.mysql.task.CompletionTransaction;
+import tallygate.gateway.mysql.task.KnownRefusals;
 import tallygate.gateway.mysql.task.LaneIds;
 import tallygate.gateway.mysql.task.LateResultLease;
 import tallygate.gateway.mysql.task.MySqlArrivalStore;
@@ -125,6 +126,7 @@ import tallygate.gateway.task.DuplicateStore;
 import tallygate.gateway.task.IntakeStore;
 import tallygate.gateway.task.LaneStore;
 import tallygate.gateway.task.LateState;
+import tallygate.gateway.task.LeasedTask;
 import tallygate.gateway.task.ProbeStore;
 import tallygate.gateway.task.RejectedStore;
 import tallygate.gateway.task.RetentionStore;
@@ -138,6 +140,7 @@ public final class MySqlStores implements AutoCloseable {
     private static final Duration WORK_TIMEOUT = Duration.ofSeconds(5);
     private static final DiscrepancyWriter DISCREPANCIES = MySqlDiscrepancyStore.WRITER;
 
+    private final KnownRefusals refusals = new KnownRefusals();
     private final DatabaseSettings settings;
     private final ConnectionFactory connector;
     private final LongSupplier nanos;
@@ -220,9 +223,9 @@ public final class MySqlStores implements AutoCloseable {
     /** A work store with two dedicated connections. */
     public WorkStore work() {
         return new MySqlWorkStore(
-                new ClaimTransaction(openDedicated("claimer", WORK_TIMEOUT).inTransactions(), lanes, cipher),
-                new CompletionTransaction(openDedicated("completer", WORK_TIMEOUT), new AttemptResponses(cipher)),
-                new LateResultLease(pool, cipher));
+                new ClaimTransaction(openDedicated("claimer", WORK_TIMEOUT).inTransactions(), lanes, cipher, refusals),
+ new CompletionTransaction(openDedicated("completer", WORK_TIMEOUT), new AttemptResponses(cipher)),
+                new LateResultLease(pool, cipher), refusals);
     }
 
     public byte[] resultKey() {
@@ -325,10 +328,10 @@ public final class MySqlStores implements AutoCloseable {
     }
 
     public TaskHealthStore taskHealth() {
-        return new MySqlTaskHealthStore(pool);
+        return new MySqlTaskHealthStore(pool, refusals);
     }
 
-    public Function<TaskId, Optional<LateState>> lateStates() {
+    public Function<LeasedTask, Optional<LateState>> lateStates() {
         return task -> pool.read("find newer events", session -> RelatedTasks.lateState(session, task));
     }
 

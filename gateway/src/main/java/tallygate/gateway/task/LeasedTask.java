@@ -12,6 +12,7 @@ import tallygate.signature.RawRequest;
  *
  * @param statusUrl where to poll for the result of an accepted attempt; empty for none
  * @param age time since the row was created, by the database's clock
+ * @param isInOrder it was found to be no {@link LateState} when it was leased; false if that is not known
  */
 public record LeasedTask(
         Lease lease,
@@ -21,8 +22,12 @@ public record LeasedTask(
         Duration age,
         String statusUrl,
         RawRequest request,
-        byte[] content)
+        byte[] content, boolean isInOrder)
         implements StoredTask {
+
+    public LeasedTask(Lease lease, TaskSubject subject, AttemptHistory history, Instant createdAt, Duration age, String statusUrl, RawRequest request, byte[] content) {
+        this(lease, subject, history, createdAt, age, statusUrl, request, content, false);
+    }
 
     /**
      * A task that was inserted leased, for the hand-over in memory.
@@ -69,11 +74,15 @@ public record LeasedTask(
     }
 
     private LeasedTask with(TaskSubject other) {
-        return new LeasedTask(lease, other, history, createdAt, age, statusUrl, request, content);
+        return new LeasedTask(lease, other, history, createdAt, age, statusUrl, request, content, isInOrder);
     }
 
     public LeasedTask withPayload(RawRequest request, byte[] content) {
-        return new LeasedTask(lease, subject, history, createdAt, age, statusUrl, request, content);
+        return new LeasedTask(lease, subject, history, createdAt, age, statusUrl, request, content, isInOrder);
+    }
+
+    public LeasedTask inOrder() {
+        return new LeasedTask(lease, subject, history, createdAt, age, statusUrl, request, content, true);
     }
 
     /** Omits the request, which may contain signatures or personal data. */

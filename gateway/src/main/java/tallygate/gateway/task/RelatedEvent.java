@@ -57,6 +57,10 @@ public record RelatedEvent(
 
     /** Shops often ignore updates of an object whose creation they have missed. */
     public boolean isCreation() {
+        return isCreation(type);
+    }
+
+    static boolean isCreation(String type) {
         return type.toLowerCase(Locale.ROOT).endsWith("created");
     }
 
@@ -65,7 +69,7 @@ public record RelatedEvent(
         return money() != Direction.NOTHING;
     }
 
-    private Direction money() {
+    Direction money() {
         int sign = EffectKeys.kind(":" + effect).map(EffectKind::sign).orElse(0);
         return sign == 0 ? announced : Direction.of(sign);
     }

@@ -1,17 +1,14 @@
 package tallygate.gateway.task;
 
-import java.time.Instant;
-
 /**
  * The task that brings a {@link RelatedEvent} to a route.
  *
  * @param hasAmount a shop may credit it, as it may an invoice, even if the ledger books nothing
+ * @param isSent the receiver has accepted it, or is getting it now
  * @param isRefused the receiver refused its latest attempt
  */
-public record RelatedTask(
-        TaskId task,
-        RelatedEvent event,
-        Instant receivedAt,
-        boolean hasAmount,
-        boolean isDelivered,
-        boolean isRefused) {}
+public record RelatedTask(Arrival arrival, RelatedEvent event, boolean hasAmount, boolean isSent, boolean isRefused) {
+    public TaskId task() {
+        return arrival.task();
+    }
+}

@@ -35,13 +35,22 @@ public interface WorkStore {
     /** Makes the next parked task of the business key due now. */
     void wakeNext(String route, String bizId);
 
+    default void wakeNext(String route, Set<String> bizIds) {
+        bizIds.forEach(bizId -> wakeNext(route, bizId));
+    }
+
     /**
-     * In a lane that is ordered by payment, makes the parked tasks that are related to this one due now. A store that does not
+     * In a lane that is ordered by payment, makes the parked tasks that are related to these due now. A store that does not
      * order by payment has none.
      *
      * @return whether any is due now
      */
-    default boolean wakeRelated(TaskId ended) {
+    default boolean wakeRelated(List<TaskId> ended) {
+        return false;
+    }
+
+    /** Whether the route's shop is known to refuse every event of the type. Does no I/O. */
+    default boolean isUnwanted(String route, String type) {
         return false;
     }
 

@@ -78,7 +78,7 @@ public final class LateResultHandler implements LateResults {
             return Taken.NOT_OURS;
         }
         reporter.committed(task, transition, task.age());
-        orderedWaker.onCommitted(route, task, transition);
+        orderedWaker.onCommitted(List.of(new OrderedTaskWaker.Ended(route, task, transition)));
         return Taken.APPLIED;
     }
 }

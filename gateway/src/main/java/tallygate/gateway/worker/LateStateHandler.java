@@ -3,6 +3,7 @@ package tallygate.gateway.worker;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import tallygate.callback.Delivery;
@@ -16,24 +17,27 @@ import tallygate.gateway.discrepancy.Sentence;
 import tallygate.gateway.task.AdminStore;
 import tallygate.gateway.task.ChangeResult;
 import tallygate.gateway.task.LateState;
+import tallygate.gateway.task.LeasedHandler;
+import tallygate.gateway.task.LeasedTask;
 import tallygate.gateway.task.RelatedEvent;
 import tallygate.gateway.task.StateChange;
 import tallygate.gateway.task.StoreException;
+import tallygate.gateway.task.StripeEvents;
 import tallygate.gateway.task.TaskId;
 import tallygate.gateway.task.TaskStatus;
 
 /** After a plugin has accepted a {@link LateState}, sends the newest state again and reports the order of events. */
-public final class LateStateHandler extends HandlerDecorator {
+public final class LateStateHandler extends HandlerDecorator implements LeasedHandler {
     private static final Logger log = LoggerFactory.getLogger(LateStateHandler.class);
     private static final Actor GATEWAY = new Actor("ordering", "gateway");
 
-    private final Function<TaskId, Optional<LateState>> lateStates;
+    private final Function<LeasedTask, Optional<LateState>> lateStates;
     private final AdminStore tasks;
     private final DiscrepancyStore discrepancies;
 
     public LateStateHandler(
             Handler delegate,
-            Function<TaskId, Optional<LateState>> lateStates,
+            Function<LeasedTask, Optional<LateState>> lateStates,
             AdminStore tasks,
             DiscrepancyStore discrepancies) {
         super(delegate);
@@ -43,18 +47,19 @@ public final class LateStateHandler extends HandlerDecorator {
     }
 
     @Override
-    public Outcome handle(Delivery delivery) throws InterruptedException {
+    public Outcome handle(LeasedTask task) throws InterruptedException {
         Optional<LateState> late;
         try {
             // Read first, so that a database failure does not repeat an ordinary delivery.
-            late = lateStates.apply(new TaskId(delivery.taskId()));
+            late = task.isInOrder() ? Optional.empty() : lateStates.apply(task);
         } catch (StoreException e) {
             return new Outcome.Retry("the related events could not be read: " + e.getMessage(), Optional.empty());
         }
+        Delivery delivery = DeliveryFactory.of(task);
         Outcome outcome = delegate.handle(delivery);
         if (late.isPresent() && outcome instanceof Outcome.Done) {
             try {
-                repair(delivery, late.get());
+                repair(delivery, late.get(), subject(task, late.get()));
             } catch (StoreException e) {
                 return new Outcome.Unknown("the order of events could not be recorded: " + e.getMessage());
             }
@@ -62,7 +67,15 @@ public final class LateStateHandler extends HandlerDecorator {
         return outcome;
     }
 
-    private void repair(Delivery delivery, LateState state) {
+    /** The subscription or payment, which has one open discrepancy however many of its events are late. */
+    private static String subject(LeasedTask task, LateState state) {
+        return Stream.of(StripeEvents.subscriptionOf(task.eventType(), task.content()), task.payment().paymentId(), state.late().event().object())
+                .filter(id -> !id.isEmpty())
+                .findFirst()
+                .orElse(task.bizId());
+    }
+
+    private void repair(Delivery delivery, LateState state, String subject) {
         TaskId newest = state.newest().task();
         boolean isRepeated = state.canRepeatNewest()
                 && tasks.change(new StateChange(
@@ -78,20 +91,25 @@ public final class LateStateHandler extends HandlerDecorator {
                 delivery.route(),
                 newest,
                 isRepeated);
-        if (!state.needsReport()) {
-            return;
-        }
         RelatedEvent late = state.late().event();
         Sentence why = Sentence.of(
                 isRepeated ? "webhook.late-repeated" : "webhook.late",
                 late.type(),
-                delivery.bizId().isEmpty() ? late.object() : delivery.bizId(),
+                delivery.bizId().isEmpty() ? subject : delivery.bizId(),
                 state.newest().event().type(),
                 newest);
-        discrepancies.open(new DiscrepancyFinding(
+        // An operator who has resolved an earlier report has not seen this event.
+        String reference = subject;
+        for (int number = 2; discrepancies.open(finding(delivery, reference, why)) instanceof DiscrepancyStore.Opened.Settled; number++) {
+            reference = subject + "#" + number;
+        }
+    }
+
+    private static DiscrepancyFinding finding(Delivery delivery, String reference, Sentence why) {
+        return new DiscrepancyFinding(
                 DiscrepancyKind.OUT_OF_ORDER.code(),
                 delivery.source(),
-                Long.toString(delivery.taskId()),
+                reference,
                 "delivery",
                 OptionalLong.of(delivery.taskId()),
                 delivery.bizId(),
@@ -101,6 +119,6 @@ public final class LateStateHandler extends HandlerDecorator {
                 why.english(),
                 Optional.empty(),
                 why,
-                DiscrepancyFinding.Delivery.UNAVAILABLE));
+                DiscrepancyFinding.Delivery.UNAVAILABLE);
     }
 }

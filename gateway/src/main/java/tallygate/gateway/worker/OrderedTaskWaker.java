@@ -1,6 +1,12 @@
 package tallygate.gateway.worker;
 
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import tallygate.gateway.alert.Alert;
@@ -9,6 +15,7 @@ import tallygate.gateway.runtime.RuntimeContext;
 import tallygate.gateway.task.LeasedTask;
 import tallygate.gateway.task.Ordering;
 import tallygate.gateway.task.StoreException;
+import tallygate.gateway.task.TaskId;
 import tallygate.gateway.task.TaskStatus;
 import tallygate.gateway.task.TaskTransition;
 import tallygate.gateway.task.WorkStore;
@@ -17,6 +24,7 @@ import tallygate.gateway.worker.policy.WorkRoute;
 /** In ordered lanes, wakes the next task with the same business key when a task finishes. */
 final class OrderedTaskWaker {
     private static final Logger log = LoggerFactory.getLogger(OrderedTaskWaker.class);
+    private static final int ATTEMPTS_MAX = 2;
 
     private final WorkStore store;
     private final Runnable onWoken;
@@ -30,36 +38,51 @@ final class OrderedTaskWaker {
         this.metrics = metrics;
     }
 
-    /** Call after the transition is committed. If the wake-up fails, the next task becomes due later anyway. */
-    void onCommitted(WorkRoute route, LeasedTask task, TaskTransition transition) {
-        String bizId = task.bizId();
-        TaskStatus end = transition.target();
-        if (route.rules().order().isEmpty()) {
-            return;
+    record Ended(WorkRoute route, LeasedTask task, TaskTransition transition) {}
+
+    /** Call after the transitions are committed. If a wake-up fails, the next task becomes due later anyway. */
+    void onCommitted(List<Ended> completions) {
+        List<TaskId> ofPayments = new ArrayList<>();
+        Map<String, Set<String>> keysByRoute = new TreeMap<>();
+        for (Ended completion : completions) {
+            Optional<Ordering> ordering = completion.route().rules().order();
+            LeasedTask task = completion.task();
+            TaskStatus end = completion.transition().target();
+            // Ordered by payment, a task that is to be retried may have stopped blocking.
+            if (ordering.isEmpty() || (!ordering.get().isByPayment() && (task.bizId().isEmpty() || end == TaskStatus.PENDING))) {
+                continue;
+            }
+            if (end == TaskStatus.FAILED && ordering.get().isFailureBlocking()) {
+                alertBlocked(task);
+            } else if (ordering.get().isByPayment()) {
+                ofPayments.add(task.lease().id());
+            } else {
+                keysByRoute.computeIfAbsent(task.route(), _ -> new TreeSet<>()).add(task.bizId());
+            }
         }
-        Ordering ordering = route.rules().order().get();
-        // Ordered by payment, a task that is to be retried may have stopped blocking.
-        if (!ordering.isByPayment() && (bizId.isEmpty() || end == TaskStatus.PENDING)) {
-            return;
-        }
-        if (end == TaskStatus.FAILED && ordering.isFailureBlocking()) {
-            alertBlocked(task);
-            return;
-        }
-        try {
-            if (ordering.isByPayment()) {
-                if (store.wakeRelated(task.lease().id())) {
+        keysByRoute.forEach((route, keys) -> wake(() -> store.wakeNext(route, keys)));
+        if (!ofPayments.isEmpty()) {
+            wake(() -> {
+                if (store.wakeRelated(ofPayments)) {
                     onWoken.run();
                 }
-            } else {
-                store.wakeNext(route.name(), bizId);
+            });
+        }
+    }
+
+    /** Waking several tasks can deadlock with a booking of the same ones, and is then tried again. */
+    private void wake(Runnable statements) {
+        for (int attempt = 0; attempt < ATTEMPTS_MAX; attempt++) {
+            try {
+                statements.run();
+                return;
+            } catch (StoreException e) {
+                metrics.storeFailed(WorkerMetrics.Loop.TURNS, e.kind());
+                log.debug("kind={} could not wake the next ordered tasks; they will be rechecked", e.kind());
+                if (e.kind() != StoreException.Kind.TRANSIENT) {
+                    return;
+                }
             }
-        } catch (StoreException e) {
-            metrics.storeFailed(WorkerMetrics.Loop.TURNS, e.kind());
-            log.debug(
-                    "route={} kind={} could not wake the next ordered task; it will be rechecked later",
-                    route.name(),
-                    e.kind());
         }
     }
 

@@ -155,11 +155,11 @@ final class OutcomeWriter {
         for (Completion completion : finished) {
             boolean isLost = lost.contains(completion.transition().lease());
             reporter.report(completion, isLost, isInDoubt);
-            if (!isLost) {
-                orderedWaker.onCommitted(
-                        completion.inFlight().route(), completion.inFlight().task(), completion.transition());
-            }
-            release(completion.inFlight());
+        }
+        try {
+            orderedWaker.onCommitted(finished.stream().filter(completion -> !lost.contains(completion.transition().lease())).map(completion -> new OrderedTaskWaker.Ended(completion.inFlight().route(), completion.inFlight().task(), completion.transition())).toList());
+        } finally {
+            finished.forEach(completion -> release(completion.inFlight()));
         }
     }
 

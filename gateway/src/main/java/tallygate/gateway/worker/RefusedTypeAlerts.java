@@ -1,7 +1,9 @@
 package tallygate.gateway.worker;
 
 import com.fasterxml.jackson.databind.node.TextNode;
+import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -15,10 +17,8 @@ import tallygate.gateway.task.EventSelector;
 import tallygate.gateway.task.RefusedType;
 import tallygate.gateway.task.TaskRow;
 
-/** Keeps one alert for each refused event type that its route still selects. */
+/** Keeps one alert for each route that still selects event types which its receiver refuses. */
 public final class RefusedTypeAlerts {
-    private static final int MAX_SUBJECT_LENGTH = 250;
-
     private final AlertManager alerts;
     private volatile Map<String, List<String>> events = Map.of();
 
@@ -33,22 +33,25 @@ public final class RefusedTypeAlerts {
 
     /** @param failing a task of each failing route. While other types fail too, no further type is blamed. */
     public void update(List<RefusedType> types, Collection<TaskRow> failing) {
-        Set<String> open = alerts.unresolved(AlertKind.EVENT_TYPE_REFUSED).stream()
-                .map(Alert::subject)
-                .collect(Collectors.toSet());
+        Map<String, Alert> open = new HashMap<>();
+        alerts.unresolved(AlertKind.EVENT_TYPE_REFUSED).forEach(alert -> open.put(alert.subject(), alert));
         Set<String> broken = failing.stream()
                 .filter(task -> types.stream()
                         .noneMatch(refused -> refused.route().equals(task.route())
                                 && refused.type().equals(task.eventType())))
                 .map(TaskRow::route)
                 .collect(Collectors.toSet());
-        alerts.replace(
-                AlertKind.EVENT_TYPE_REFUSED,
-                types.stream()
-                        .filter(this::isSelected)
-                        .filter(refused -> open.contains(subject(refused)) || !broken.contains(refused.route()))
-                        .map(this::alert)
-                        .toList());
+        List<Alert> current = new ArrayList<>();
+        types.stream().filter(this::isSelected).collect(Collectors.groupingBy(RefusedType::route)).forEach((route, refused) -> {
+            Alert before = open.get(route);
+            if (!broken.contains(route)) {
+                current.add(alert(route, refused));
+            } else if (before != null) {
+                // An alert from before a restart has no facts.
+                current.add(before.facts().containsKey(AlertWording.SETTING) ? before : alert(route, refused));
+            }
+        });
+        alerts.replace(AlertKind.EVENT_TYPE_REFUSED, current);
     }
 
     private boolean isSelected(RefusedType refused) {
@@ -62,34 +65,29 @@ public final class RefusedTypeAlerts {
                         && entries.stream().anyMatch(entry -> entry.startsWith(EventSelector.EFFECT_PREFIX)));
     }
 
-    private static String subject(RefusedType refused) {
-        return ErrorText.of(refused.route() + "/" + refused.type(), MAX_SUBJECT_LENGTH);
-    }
-
-    private Alert alert(RefusedType refused) {
-        String entry = EventSelector.EXCEPT_PREFIX + refused.type();
-        String setting = Stream.concat(events.getOrDefault(refused.route(), List.of()).stream(), Stream.of(entry))
+    /** The summary names no type, because the alert is sent again when its summary changes. */
+    private Alert alert(String route, List<RefusedType> refused) {
+        List<String> types = refused.stream().map(RefusedType::type).sorted().toList();
+        boolean movesMoney = refused.stream().anyMatch(RefusedType::movesMoney);
+        String setting = Stream.concat(events.getOrDefault(route, List.of()).stream(), types.stream().map(type -> EventSelector.EXCEPT_PREFIX + type))
                 .map(text -> TextNode.valueOf(text).toString())
                 .collect(Collectors.joining(", ", "events: [", "]"));
         String summary =
-                "The receiver always refuses %s. If it does not need this type, add \"%s\" to routes.%s.events and reload."
-                        .formatted(refused.type(), entry, refused.route());
+                "The receiver always refuses some event types. If it does not need them, leave them out in routes.%s.events and reload.".formatted(route);
         var alert = new Alert(
                 AlertKind.EVENT_TYPE_REFUSED,
-                subject(refused),
+                route,
                 Alert.Severity.WARNING,
-                refused.movesMoney()
+                movesMoney
                         ? summary
-                                + " Warning: these events move money, which the receiver must then learn of in another"
+                                + " Warning: some of these events move money, which the receiver must then learn of in another"
                                 + " way."
                         : summary,
                 Map.of(
                         "route",
-                        refused.route(),
-                        AlertWording.EVENT_TYPE,
-                        refused.type(),
-                        AlertWording.SETTING,
+                        route, AlertWording.EVENT_TYPE,
+                        String.join(", ", types), AlertWording.SETTING,
                         setting));
-        return refused.movesMoney() ? alert.withFact(AlertWording.MOVES_MONEY, "true") : alert;
+        return movesMoney ? alert.withFact(AlertWording.MOVES_MONEY, "true") : alert;
     }
 }

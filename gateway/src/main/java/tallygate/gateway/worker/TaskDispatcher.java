@@ -3,6 +3,7 @@ package tallygate.gateway.worker;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiPredicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import tallygate.callback.FailedCall;
@@ -10,6 +11,7 @@ import tallygate.callback.Outcome;
 import tallygate.gateway.runtime.RuntimeContext;
 import tallygate.gateway.task.LeasedHandler;
 import tallygate.gateway.task.LeasedTask;
+import tallygate.gateway.task.Ordering;
 import tallygate.gateway.task.PaymentInfo;
 import tallygate.gateway.task.TaskTransition;
 import tallygate.gateway.worker.limit.ReceiverSignal;
@@ -30,6 +32,9 @@ final class TaskDispatcher {
     private final BreakerAlerts breakers;
     private final Runnable onBadHandler;
 
+    /** By route and event type. */
+    private final BiPredicate<String, String> isAlwaysRefused;
+
     /** Runs one task: calls {@link #beforeCall}, then the handler, then {@link #afterCall}. */
     @FunctionalInterface
     interface Launcher {
@@ -41,7 +46,7 @@ final class TaskDispatcher {
             OutcomeWriter outcomeWriter,
             Launcher launcher,
             BadHandlerDetector badHandlerDetector,
-            Runnable onBadHandler,
+            Runnable onBadHandler, BiPredicate<String, String> isAlwaysRefused,
             RuntimeContext runtime,
             WorkerMetrics metrics) {
         this.inFlightTasks = inFlightTasks;
@@ -49,6 +54,7 @@ final class TaskDispatcher {
         this.launcher = launcher;
         this.badHandlerDetector = badHandlerDetector;
         this.onBadHandler = onBadHandler;
+this.isAlwaysRefused = isAlwaysRefused;
         this.runtime = runtime;
         this.metrics = metrics;
         this.alarms = new RouteAlarms(runtime, metrics);
@@ -185,6 +191,11 @@ final class TaskDispatcher {
             alarms.waitedTooLong(inFlight.task());
         }
         FailedCall call = inFlight.failedCall;
+        if (call != null && call.isRefusal() && transition instanceof TaskTransition.Retry retry
+                && inFlight.route().rules().order().map(Ordering::passesRefused).orElse(true)
+                && isAlwaysRefused.test(inFlight.task().route(), inFlight.task().eventType())) {
+            transition = TransitionPolicy.rarely(retry, inFlight.task(), inFlight.route().policy());
+        }
         return call == null ? transition : transition.withCall(call);
     }
 

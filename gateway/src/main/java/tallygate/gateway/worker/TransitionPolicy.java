@@ -18,6 +18,7 @@ import tallygate.gateway.worker.policy.WorkRoute;
 /** Maps the outcome of an attempt to a task transition. Has no side effects. */
 public final class TransitionPolicy {
     private static final Duration BREAKER_WAIT_MIN = Duration.ofMillis(200);
+    private static final Duration RARE_RETRY = Duration.ofHours(1);
 
     private TransitionPolicy() {}
 
@@ -66,6 +67,13 @@ public final class TransitionPolicy {
                 new TaskTransition.Fail(
                         task.lease(), known(task, LastOutcome.REFUSED), ErrorText.of("permanent: " + error));
         };
+    }
+
+    /** Puts off the retry of a type that the shop always refuses, but not beyond the route's deadline. */
+    static TaskTransition rarely(TaskTransition.Retry retry, LeasedTask task, RetryPolicy policy) {
+        Duration delay = policy.forBizType(task.bizType()).deadline().map(deadline -> deadline.minus(task.age()))
+                .filter(left -> left.compareTo(RARE_RETRY) < 0).orElse(RARE_RETRY);
+        return delay.compareTo(retry.delay()) > 0 ? new TaskTransition.Retry(retry.lease(), delay, retry.outcome(), retry.error()) : retry;
     }
 
     /**

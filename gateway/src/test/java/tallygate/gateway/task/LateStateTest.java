@@ -17,8 +17,9 @@ class LateStateTest {
         created 0 900, updated 0 901                 | in order
         updated 0 900, deleted 0 901                 | in order
         deleted 5 6, updated 0 900                   | deleted repeated reported
-        updated 1 2, created 0 3                     | updated repeated
-        updated 0 2, created 0 3                     | updated repeated
+        updated 1 2, created 0 3                     | in order
+        updated 0 2, created 0 3                     | in order
+        updated 0 2, created 0 900                   | updated repeated reported
         deleted 9 10, paused 5 11, updated 0 900     | deleted repeated reported
         deleted 5 6, updated 0 1                     | deleted repeated reported
         created 0 1, deleted 5 6, updated 0 900      | deleted repeated reported
@@ -28,6 +29,17 @@ class LateStateTest {
         invoice 5 6, updated 0 900                   | invoice reported
         updated 5 6, paid:p 0 900                    | in order
         paid:p 0 1, refunded:r 5 6, paid:p 0 7776000 | in order
+        deleted 5 6, updated 0 1 undelayed           | in order
+        customer.subscription.deleted 1 2, invoice.paid 0 900           | customer.subscription.deleted repeated reported
+        customer.subscription.deleted 1 2, invoice.payment_failed 0 900 | customer.subscription.deleted repeated reported
+        customer.subscription.updated 99 99, invoice.paid 0 900         | customer.subscription.updated repeated reported
+        customer.subscription.updated 1 2, invoice.paid 0 900           | in order
+        customer.subscription.deleted 1 2, invoice.paid 0 3             | in order
+        customer.subscription.deleted 1 2, invoice.paid 5 900           | in order
+        customer.subscription.deleted 1 2, invoice.sent 0 900           | in order
+        invoice.paid 1 2, invoice.payment_succeeded 0 900               | in order
+        invoice.paid 1 2, invoice.created 0 900                         | in order
+        invoice.paid 1 2, invoice.payment_failed 0 900                  | invoice.paid reported
         """)
     void repeatsOnlyAStateAndReportsWhatADirectShopMightNotHaveSeen(String history, String expected) {
         List<RelatedTask> tasks = new ArrayList<>();
@@ -36,24 +48,21 @@ class LateStateTest {
             long arrival = Long.parseLong(words[2]);
             var event = new RelatedEvent(
                     words[0],
-                    "object",
+                    words[0].startsWith("customer.") ? "sub_1" : "object",
                     Instant.ofEpochSecond(Long.parseLong(words[1])),
                     words[0].contains(":") ? words[0] : "",
                     Direction.NOTHING,
                     false);
-            tasks.add(new RelatedTask(
-                    new TaskId(arrival),
-                    event,
-                    Instant.ofEpochSecond(arrival),
-                    words[0].equals("invoice"),
+            // The ids run against the order of arrival, as they can with several writers.
+            tasks.add(new RelatedTask(new Arrival(Instant.ofEpochSecond(arrival), new TaskId(10_000_000 - arrival)), event, words[0].startsWith("invoice"),
                     true,
                     false));
         }
 
-        assertThat(LateState.of(tasks.getLast(), tasks)
+        assertThat(LateState.of(tasks.getLast(), !history.endsWith("undelayed"), "sub_1", tasks)
                         .map(late -> late.newest().event().type()
                                 + (late.canRepeatNewest() ? " repeated" : "")
-                                + (late.needsReport() ? " reported" : ""))
+                                + " reported")
                         .orElse("in order"))
                 .isEqualTo(expected);
     }

@@ -46,10 +46,12 @@ public final class ClaimTransaction {
     private final LaneIds lanes;
     private final LowWaterMarks lowWater = new LowWaterMarks();
     private final PayloadCipher cipher;
+    private final KnownRefusals refusals;
     /** The queries force an index, so they fail outright if it was dropped. */
     private boolean isIndexMissing;
 
-    public ClaimTransaction(DedicatedConnection connection, LaneIds lanes, PayloadCipher cipher) {
+    public ClaimTransaction(DedicatedConnection connection, LaneIds lanes, PayloadCipher cipher, KnownRefusals refusals) {
+this.refusals = refusals;
         this.cipher = cipher;
         this.connection = connection;
         this.lanes = lanes;
@@ -202,8 +204,7 @@ public final class ClaimTransaction {
         }
         Request claimRequest = step.request();
         List<LeasedRows.Claimed> eligible = claimRequest.ordering().isPresent()
-                ? OrderedClaimFilter.heads(
-                        session, taken, claimRequest.ordering().get())
+                ? new OrderedClaimFilter(session, claimRequest.ordering().get(), refusals).heads(taken)
                 : taken;
         lease(session, claimRequest, eligible);
         List<LeasedTask> claimed = new ArrayList<>(eligible.size());

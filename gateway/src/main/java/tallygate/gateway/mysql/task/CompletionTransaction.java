@@ -173,19 +173,20 @@ public final class CompletionTransaction {
         connection.transaction("wake next", session -> {
             Optional<TaskId> next = session.prepare(TaskOrderingSql.NEXT, IdColumns.column(bizId), route)
                     .first(row -> row.taskId("id"));
-            return next.isPresent() ? session.update(TaskOrderingSql.WAKE, next.get()) : 0;
+            return next.isPresent() ? session.update(TaskOrderingSql.WAKE.exactly(1), next.get()) : 0;
         });
     }
 
-    /** Each update waits for a claim that is parking its row, so that no wake-up is lost. */
-    boolean wakeRelated(TaskId ended) {
+    void wakeNext(String route, Set<String> bizIds) {
+        connection.autocommit("find waiting keys", session -> Batches.list(session, TaskOrderingSql.WAITING_KEYS, IdColumns.columns(bizIds), row -> row.text("biz_id"), route))
+                .forEach(bizId -> wakeNext(route, bizId));
+    }
+
+    boolean wakeRelated(List<TaskId> ended, KnownRefusals refusals) {
         return connection.autocommit("wake related", session -> {
-            List<TaskId> waiting = session.prepare(TaskOrderingSql.PENDING_RELATED, TaskOrderingSql.related(ended))
-                    .list(row -> row.taskId("id"));
-            for (TaskId task : waiting) {
-                session.update(TaskOrderingSql.WAKE, task);
-            }
-            return !waiting.isEmpty();
+            Set<TaskId> next = Relatives.nextAfter(session, ended, refusals);
+            Batches.updateAll(session, TaskOrderingSql.WAKE, next);
+            return !next.isEmpty();
         });
     }
 

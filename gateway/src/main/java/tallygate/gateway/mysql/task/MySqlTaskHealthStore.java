@@ -59,9 +59,11 @@ public final class MySqlTaskHealthStore implements TaskHealthStore {
     private record Retried(long id, Instant failingSince) {}
 
     private final Transactor transactor;
+    private final KnownRefusals known;
     private final Map<String, RouteRefusals> refusals = new ConcurrentHashMap<>();
 
-    public MySqlTaskHealthStore(Transactor transactor) {
+    public MySqlTaskHealthStore(Transactor transactor, KnownRefusals known) {
+this.known = known;
         this.transactor = transactor;
     }
 
@@ -107,7 +109,7 @@ public final class MySqlTaskHealthStore implements TaskHealthStore {
     }
 
     private RouteRefusals refusals(JdbcSession session, LaneIds.Lane lane, boolean hasFailures) throws SQLException {
-        RouteRefusals route = refusals.computeIfAbsent(lane.route(), _ -> new RouteRefusals(lane));
+        RouteRefusals route = refusals.computeIfAbsent(lane.route(), _ -> new RouteRefusals(lane, known));
         if (hasFailures || !route.types().isEmpty()) {
             route.survey(session);
         }

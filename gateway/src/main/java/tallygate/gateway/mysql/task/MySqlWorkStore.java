@@ -18,8 +18,10 @@ public final class MySqlWorkStore implements WorkStore {
     private final ClaimTransaction claims;
     private final CompletionTransaction completions;
     private final LateResultLease takeOver;
+    private final KnownRefusals refusals;
 
-    public MySqlWorkStore(ClaimTransaction claims, CompletionTransaction completions, LateResultLease takeOver) {
+    public MySqlWorkStore(ClaimTransaction claims, CompletionTransaction completions, LateResultLease takeOver, KnownRefusals refusals) {
+this.refusals = refusals;
         this.claims = claims;
         this.completions = completions;
         this.takeOver = takeOver;
@@ -48,8 +50,18 @@ public final class MySqlWorkStore implements WorkStore {
     }
 
     @Override
-    public boolean wakeRelated(TaskId ended) {
-        return completions.wakeRelated(ended);
+    public void wakeNext(String route, Set<String> bizIds) {
+        completions.wakeNext(route, bizIds);
+    }
+
+    @Override
+    public boolean wakeRelated(List<TaskId> ended) {
+        return completions.wakeRelated(ended, refusals);
+    }
+
+    @Override
+    public boolean isUnwanted(String route, String type) {
+        return refusals.isUnwanted(route, type);
     }
 
     @Override

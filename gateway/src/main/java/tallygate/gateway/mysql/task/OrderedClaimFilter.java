@@ -1,14 +1,13 @@
 package tallygate.gateway.mysql.task;
 
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
@@ -18,7 +17,9 @@ import tallygate.gateway.mysql.jdbc.MultiRowSql;
 import tallygate.gateway.mysql.jdbc.Row;
 import tallygate.gateway.task.LeasedTask;
 import tallygate.gateway.task.Ordering;
+import tallygate.gateway.task.QueuedTask;
 import tallygate.gateway.task.RefusalOrder;
+import tallygate.gateway.task.StripeEvents;
 import tallygate.gateway.task.TaskId;
 import tallygate.gateway.task.TaskStatus;
 
@@ -30,79 +31,109 @@ final class OrderedClaimFilter {
     /** Minimum delay before a parked task is rechecked without a wake-up. Grows with its age. */
     private static final long RECHECK_MICROS = 30_000_000;
 
-    private OrderedClaimFilter() {}
+    private final JdbcSession session;
+    private final Ordering ordering;
+    private final KnownRefusals refusals;
+    private final List<LeasedRows.Claimed> heads = new ArrayList<>();
+    private final List<TaskId> young = new ArrayList<>();
+    private final List<TaskId> behind = new ArrayList<>();
 
-    /** @param age in microseconds */
-    private record Position(long age, boolean hasOlder) {}
+    /** Refused tasks that must be attempted again before another may pass them. */
+    private final Set<TaskId> attemptFirst = new TreeSet<>();
 
-    static List<LeasedRows.Claimed> heads(JdbcSession session, List<LeasedRows.Claimed> locked, Ordering ordering)
-            throws SQLException {
-        MultiRowSql query = ordering.isByPayment() ? TaskOrderingSql.POSITION_BY_PAYMENT : TaskOrderingSql.POSITION;
-        Map<Long, Position> positions = positions(session, query, locked, ordering);
-        List<LeasedRows.Claimed> heads = new ArrayList<>();
-        List<Long> young = new ArrayList<>();
-        List<LeasedRows.Claimed> behind = new ArrayList<>();
-        long settle = ordering.settle().toMillis() * 1000;
-        for (LeasedRows.Claimed row : locked) {
-            long id = row.task().lease().id().value();
-            Position position = positions.get(id);
-            if (position == null) {
-                throw new IllegalStateException("task " + id + " vanished under its lock");
-            }
-            if (row.task().bizId().isEmpty() && !ordering.isByPayment()) {
-                heads.add(row);
-            } else if (position.hasOlder()) {
-                behind.add(row);
-            } else if (settle > 0 && position.age() < settle) {
-                young.add(id);
-            } else {
-                heads.add(row);
-            }
-        }
-        Set<TaskId> attemptFirst = ordering.passesRefused() ? passRefused(session, behind, heads, ordering) : Set.of();
+    /** For one claim. */
+    OrderedClaimFilter(JdbcSession session, Ordering ordering, KnownRefusals refusals) {
+        this.session = session;
+        this.ordering = ordering;
+        this.refusals = refusals;
+    }
+
+    private record Position(Duration age, boolean hasOlder) {}
+
+    List<LeasedRows.Claimed> heads(List<LeasedRows.Claimed> locked) throws SQLException {
         if (ordering.isByPayment()) {
-            List<LeasedRows.Claimed> early = heads.stream()
-                    .filter(row -> heads.stream().anyMatch(other -> takesBack(row.task(), other.task())))
-                    .toList();
-            heads.removeAll(early);
-            behind.addAll(early);
+            placeByPayment(locked);
+        } else {
+            placeByKey(locked);
         }
-        park(session, TaskOrderingSql.LET_SETTLE, settle, young);
-        park(
-                session,
-                TaskOrderingSql.PARK,
-                RECHECK_MICROS,
-                behind.stream().map(row -> id(row).value()).toList());
+        park(TaskOrderingSql.LET_SETTLE, ordering.settle().toMillis() * 1000, young);
+        park(TaskOrderingSql.PARK, RECHECK_MICROS, behind);
         RefusedTasks.makeDue(session, attemptFirst);
         return heads;
     }
 
-    /**
-     * Moves to the heads what is behind only refused tasks and may pass them.
-     *
-     * @return the refused tasks that must be attempted again first
-     */
-    private static Set<TaskId> passRefused(
-            JdbcSession session, List<LeasedRows.Claimed> behind, List<LeasedRows.Claimed> heads, Ordering ordering)
-            throws SQLException {
-        Map<Long, Position> positions = positions(session, TaskOrderingSql.POSITION_WITHOUT_REFUSED, behind, ordering);
-        Set<TaskId> starting =
-                heads.stream().map(OrderedClaimFilter::id).collect(Collectors.toCollection(HashSet::new));
-        Set<TaskId> attemptFirst = new TreeSet<>();
-        behind.sort(Comparator.comparing((LeasedRows.Claimed row) -> row.task().createdAt())
-                .thenComparing(OrderedClaimFilter::id));
-        for (LeasedRows.Claimed row : behind) {
-            if (!Objects.requireNonNull(positions.get(id(row).value())).hasOlder()) {
-                RefusalOrder.Decision decision = RefusedTasks.decide(session, row, starting);
-                attemptFirst.addAll(decision.attemptFirst());
-                if (decision.passes()) {
-                    starting.add(id(row));
-                    heads.add(row);
-                }
+    private void place(LeasedRows.Claimed row, Position position) {
+        if (position.hasOlder()) {
+            behind.add(id(row));
+        } else if (ordering.settle().isPositive() && position.age().compareTo(ordering.settle()) < 0) {
+            young.add(id(row));
+        } else {
+            heads.add(row);
+        }
+    }
+
+    private void placeByKey(List<LeasedRows.Claimed> locked) throws SQLException {
+        TaskStatus blocking = ordering.isFailureBlocking() ? TaskStatus.FAILED : TaskStatus.PROCESSING;
+        Map<TaskId, Position> positions = new HashMap<>();
+        Row.Handler collect = row -> positions.put(row.taskId("id"), new Position(Duration.ofMillis(row.getLong("age_micros") / 1000), row.getBoolean("has_older")));
+        Batches.forEach(session, TaskOrderingSql.POSITION, locked.stream().map(OrderedClaimFilter::id).sorted().toList(), collect, blocking.code());
+        for (LeasedRows.Claimed row : locked) {
+            Position position = positions.get(id(row));
+            if (position == null) {
+                throw new IllegalStateException("task " + id(row) + " vanished under its lock");
+            }
+            if (row.task().bizId().isEmpty()) {
+                heads.add(row);
+            } else {
+                place(row, position);
             }
         }
-        behind.removeIf(row -> starting.contains(id(row)));
-        return attemptFirst;
+    }
+
+    private void placeByPayment(List<LeasedRows.Claimed> locked) throws SQLException {
+        Relatives relatives = Relatives.ofCandidates(session,
+                locked.stream().collect(Collectors.toMap(OrderedClaimFilter::id, row -> row.task().payment())), ordering.isFailureBlocking());
+        List<LeasedRows.Claimed> byArrival = new ArrayList<>(locked);
+        byArrival.sort(Comparator.comparing(row -> relatives.candidate(id(row)).arrival()));
+        for (LeasedRows.Claimed row : byArrival) {
+            QueuedTask task = relatives.candidate(id(row));
+            List<QueuedTask> before = relatives.of(task).stream().filter(other -> blocks(other, task)).toList();
+            boolean isInOrder = task.isPrompt()
+                    || (relatives.isNewest(task) && !isUnwanted(task)
+                            && !(StripeEvents.setsSubscription(task.type()) && !StripeEvents.subscriptionOf(task.type(), row.task().content()).isEmpty()));
+            place(isInOrder ? new LeasedRows.Claimed(row.task().inOrder(), row.due(), row.effectOf()) : row,
+                    new Position(task.progress().age(), !before.isEmpty() && !passes(row, task, before)));
+        }
+        List<LeasedRows.Claimed> early = heads.stream()
+                .filter(row -> heads.stream().anyMatch(other -> takesBack(row.task(), other.task()) && !isUnwanted(relatives.candidate(id(other)))))
+                .toList();
+        heads.removeAll(early);
+        early.forEach(row -> behind.add(id(row)));
+        heads.sort(Comparator.comparing(row -> isUnwanted(relatives.candidate(id(row)))));
+    }
+
+    /** Unwanted events delay no others. Those that are due together keep their order, in case the shop is repaired. */
+    private boolean blocks(QueuedTask other, QueuedTask task) {
+        return other.blocks(task, ordering.isFailureBlocking())
+                && (!isUnwanted(other) || (isUnwanted(task) && (other.isRunning() || other.awaitsTurn())));
+    }
+
+    private boolean isUnwanted(QueuedTask task) {
+        return ordering.passesRefused() && refusals.isUnwanted(task.route(), task.type());
+    }
+
+    /** Whether the tasks before this one are all refused, and {@link RefusalOrder} lets it pass them. */
+    private boolean passes(LeasedRows.Claimed row, QueuedTask task, List<QueuedTask> before) throws SQLException {
+        if (!ordering.passesRefused() || before.stream().anyMatch(other -> !other.progress().isRefused() || isUnwanted(other) || isStarting(other))) {
+            return false;
+        }
+        RefusalOrder.Decision decision = RefusedTasks.decide(session, row, task, before);
+        attemptFirst.addAll(decision.attemptFirst());
+        return decision.passes();
+    }
+
+    private boolean isStarting(QueuedTask task) {
+        return heads.stream().anyMatch(head -> id(head).equals(task.id()));
     }
 
     /** A payment passes a refund or dispute that came first and was turned down, so both can be heads. They must not run together. */
@@ -118,23 +149,7 @@ final class OrderedClaimFilter {
         return row.task().lease().id();
     }
 
-    private static Map<Long, Position> positions(
-            JdbcSession session, MultiRowSql query, List<LeasedRows.Claimed> rows, Ordering ordering)
-            throws SQLException {
-        List<Long> ids = rows.stream()
-                .map(row -> row.task().lease().id().value())
-                .sorted()
-                .toList();
-        TaskStatus blocking = ordering.isFailureBlocking() ? TaskStatus.FAILED : TaskStatus.PROCESSING;
-        Map<Long, Position> positions = new HashMap<>();
-        Row.Handler collect = row ->
-                positions.put(row.getLong("id"), new Position(row.getLong("age_micros"), row.getBoolean("has_older")));
-        Batches.forEach(session, query, ids, collect, blocking.code());
-        return positions;
-    }
-
-    private static void park(JdbcSession session, MultiRowSql statement, long micros, List<Long> ids)
-            throws SQLException {
+    private void park(MultiRowSql statement, long micros, List<TaskId> ids) throws SQLException {
         int parked = Batches.updateAll(session, statement, ids.stream().sorted().toList(), micros);
         if (parked != ids.size()) {
             throw new IllegalStateException(

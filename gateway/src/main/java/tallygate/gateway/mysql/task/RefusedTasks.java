@@ -4,27 +4,20 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
-import java.util.Collections;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.stream.Collectors;
 import tallygate.gateway.mysql.jdbc.Batches;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
 import tallygate.gateway.mysql.jdbc.MultiRowSql;
+import tallygate.gateway.task.QueuedTask;
 import tallygate.gateway.task.RefusalOrder;
 import tallygate.gateway.task.RefusalOrder.Refused;
 import tallygate.gateway.task.TaskId;
 
 /** Reads what {@link RefusalOrder} needs, and brings forward the attempts that it asks for. */
 final class RefusedTasks {
-    /** The latest of each relation. */
-    private static final String OLDER = TaskOrderingSql.RELATIONS.stream()
-            .map(relation -> "(SELECT o.id, c.occurred_at < o.occurred_at AS is_later FROM (SELECT {task.processing} AS"
-                    + " blocking) p, async_task c STRAIGHT_JOIN async_task o "
-                    + relation + " AND c.id = ? " + TaskOrderingSql.BLOCKS + " ORDER BY o.id DESC LIMIT 32)")
-            .collect(Collectors.joining(" UNION "));
+    /** The latest ones have passed the others. */
+    private static final int OLDER_MAX = 32;
 
     /** A finished task's next_retry_time is when it finished. */
     private static final String SUCCESS = """
@@ -62,27 +55,19 @@ final class RefusedTasks {
 
     private RefusedTasks() {}
 
-    /** @param starting the tasks that this claim leases */
-    static RefusalOrder.Decision decide(JdbcSession session, LeasedRows.Claimed candidate, Set<TaskId> starting)
+    /** @param before the refused tasks that block the candidate, oldest first */
+    static RefusalOrder.Decision decide(JdbcSession session, LeasedRows.Claimed candidate, QueuedTask task, List<QueuedTask> before)
             throws SQLException {
-        TaskId id = candidate.task().lease().id();
-        Map<TaskId, Boolean> happenedLater = session.prepare(OLDER, TaskOrderingSql.related(id))
-                .map(row -> row.taskId("id"), row -> row.getBoolean("is_later"));
-        if (!Collections.disjoint(starting, happenedLater.keySet())) {
-            return RefusalOrder.Decision.WAIT;
-        }
-        List<Refused> older = read(session, List.copyOf(happenedLater.keySet()));
-        if (older.size() < happenedLater.size()) {
-            return RefusalOrder.Decision.WAIT;
-        }
         // An event that happened before a refused one may be what the shop waits for.
+        List<TaskId> earlier = before.reversed().stream().filter(other -> !other.happenedAfter(task)).limit(OLDER_MAX).map(QueuedTask::id).toList();
+        List<Refused> older = read(session, earlier);
+        if (older.size() < earlier.size()) {
+            return RefusalOrder.Decision.WAIT;
+        }
         return RefusalOrder.decide(
                 candidate.task().createdAt(),
                 candidate.due(),
-                read(session, List.of(id)).stream().findFirst(),
-                older.stream()
-                        .filter(other -> !happenedLater.getOrDefault(other.task(), false))
-                        .toList(),
+                task.progress().isRefused() ? read(session, List.of(task.id())).stream().findFirst() : Optional.empty(), older,
                 candidate.task().createdAt().plus(candidate.task().age()));
     }
 

@@ -9,18 +9,20 @@ import tallygate.gateway.mysql.encryption.PaymentColumns;
 import tallygate.gateway.mysql.jdbc.IdColumns;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
 import tallygate.gateway.mysql.jdbc.Row;
+import tallygate.gateway.task.Arrival;
 import tallygate.gateway.task.LateState;
+import tallygate.gateway.task.LeasedTask;
 import tallygate.gateway.task.PaymentInfo;
 import tallygate.gateway.task.RelatedEvent;
 import tallygate.gateway.task.RelatedTask;
-import tallygate.gateway.task.TaskId;
+import tallygate.gateway.task.StripeEvents;
 
 /** Finds the events that a route gets about the same object, payment or order as a given one. */
 public final class RelatedTasks {
     private static final String SELECT = """
         SELECT id, source, biz_id, event_type, provider_txn_id, occurred_at, created_at, payment_flags, payment_facts,
                LEFT(remote_address, 10) = 'recovered:' AS is_copy, amount_minor IS NOT NULL AS has_amount,
-               status = {task.success} AND attempts > 0 AS is_delivered, %s AS is_refused
+               status IN ({task.processing}, {task.success}) AND attempts > 0 AS is_sent, %s AS is_refused
           FROM async_task o
         """.formatted(TaskOrderingSql.IS_REFUSED);
 
@@ -53,17 +55,17 @@ public final class RelatedTasks {
         return related;
     }
 
-    /** Present if the route has had an event that is newer than this task's. */
-    public static Optional<LateState> lateState(JdbcSession session, TaskId task) throws SQLException {
-        return session.prepare(BY_ID, task)
-                .first(row -> LateState.of(
-                        read(row),
-                        of(
-                                session,
-                                row.text("source"),
-                                row.text("biz_id"),
-                                row.text("provider_txn_id"),
-                                PaymentColumns.read(row))))
+    /** Present if the route has had an event that this task's may undo. */
+    public static Optional<LateState> lateState(JdbcSession session, LeasedTask task) throws SQLException {
+        String subscription = StripeEvents.subscriptionOf(task.eventType(), task.content());
+        boolean wasDelayed = LateState.wasDelayed(task.lease().epoch() - 1, task.age());
+        return session.prepare(BY_ID, task.lease().id())
+                .first(row -> {
+                    String source = row.text("source");
+                    List<RelatedTask> related = new ArrayList<>(find(session, BY_OBJECT, subscription, source));
+                    related.addAll(of(session, source, row.text("biz_id"), row.text("provider_txn_id"), PaymentColumns.read(row)));
+                    return LateState.of(read(row), wasDelayed, subscription, related);
+                })
                 .flatMap(late -> late);
     }
 
@@ -85,11 +87,8 @@ public final class RelatedTasks {
                 ledger.announcement().direction(),
                 row.getBoolean("is_copy"));
         return new RelatedTask(
-                row.taskId("id"),
-                event,
-                row.instant("created_at"),
-                row.getBoolean("has_amount"),
-                row.getBoolean("is_delivered"),
+                new Arrival(row.instant("created_at"), row.taskId("id")), event,row.getBoolean("has_amount"),
+                row.getBoolean("is_sent"),
                 row.getBoolean("is_refused"));
     }
 }

@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -36,8 +37,11 @@ final class RouteRefusals {
     private static final Duration RATIO_WINDOW = Duration.ofMinutes(10);
     private static final int WINDOW = 5_000;
 
+    /** A shop may refuse a type that it wants for one or two objects, such as updates of what it never saw created. */
+    private static final int UNWANTED_FROM_OBJECTS = 3;
+
     private static final String SELECT = """
-        SELECT id, event_type, biz_type, next_retry_time, payment_flags, payment_facts, status = {task.failed} AS is_failed,
+        SELECT id, event_type, provider_txn_id, biz_type, next_retry_time, payment_flags, payment_facts, status = {task.failed} AS is_failed,
                effect_key IS NOT NULL OR effect_of IS NOT NULL AS has_effect,
                wait_reason = {wait.order} AND attempts = 0 AND created_at < UTC_TIMESTAMP(3) - INTERVAL 1 MINUTE AS is_blocked,
                (SELECT ended_at FROM task_attempt WHERE task_id = t.id AND refusal_status > 0 ORDER BY lease_epoch LIMIT 1) AS first_refused,
@@ -78,7 +82,7 @@ final class RouteRefusals {
     /** @param isRefused its latest attempt was */
     private record Delivery(
             long id,
-            String type,
+            String type, String object, boolean isOriginal,
             Instant time,
             boolean isFailed,
             boolean isBlocked,
@@ -87,6 +91,8 @@ final class RouteRefusals {
             List<Instant> refusals) {}
 
     private final LaneIds.Lane lane;
+    private final KnownRefusals shared;
+    private final Set<String> unwanted = new HashSet<>();
     private final Set<String> accepted = new HashSet<>();
     private Instant acceptedReadUntil = Instant.EPOCH;
     private Instant nextSurvey = Instant.EPOCH;
@@ -96,7 +102,8 @@ final class RouteRefusals {
     private Instant failedReadUntil = Instant.EPOCH;
     private Optional<Delivery> latestFailure = Optional.empty();
 
-    RouteRefusals(LaneIds.Lane lane) {
+    RouteRefusals(LaneIds.Lane lane, KnownRefusals shared) {
+this.shared = shared;
         this.lane = lane;
     }
 
@@ -117,21 +124,22 @@ final class RouteRefusals {
         }
         List<Delivery> unsettled = session.prepare(UNSETTLED, lane.number(), lane.number(), lane.number())
                 .list(RouteRefusals::read);
-        Set<RefusedType> found = new HashSet<>();
-        for (List<Delivery> ofType : unsettled.stream()
-                .collect(Collectors.groupingBy(Delivery::type))
-                .values()) {
-            String type = ofType.getFirst().type();
-            if (!type.isEmpty() && !accepted.contains(type) && isRefusedByWorkingReceiver(session, ofType)) {
-                found.add(new RefusedType(lane.route(), type, ofType.stream().anyMatch(Delivery::movesMoney)));
-            }
-        }
-        if (!found.isEmpty()) {
+        Map<String, List<Delivery>> byType = unsettled.stream().filter(task -> !task.type().isEmpty()).collect(Collectors.groupingBy(Delivery::type));
+        byType.values().removeIf(ofType -> refusalTimes(ofType).isEmpty());
+        if (!accepted.containsAll(byType.keySet())) {
             accepted.addAll(session.prepare(ACCEPTED_TYPES, lane.number(), acceptedReadUntil)
                     .list(row -> row.getString("event_type")));
             acceptedReadUntil = now.minus(COMMIT_MARGIN);
-            found.removeIf(refused -> accepted.contains(refused.type()));
         }
+        byType.keySet().removeAll(accepted);
+        Set<RefusedType> found = refusedTypes(session, byType);
+        unwanted.retainAll(byType.keySet());
+        for (List<Delivery> ofType : byType.values()) {
+            if (!unwanted.contains(ofType.getFirst().type()) && isUnwanted(session, ofType)) {
+                unwanted.add(ofType.getFirst().type());
+            }
+        }
+        shared.set(lane.route(), unwanted);
         if (!found.equals(types)) {
             types = Set.copyOf(found);
             forgetFailures();
@@ -144,18 +152,51 @@ final class RouteRefusals {
         nextSurvey = now.plus(REST_PER_ROW.multipliedBy(unsettled.size()));
     }
 
-    /** A broken receiver sends the same responses, so it takes a success between two refusals. */
-    private boolean isRefusedByWorkingReceiver(JdbcSession session, List<Delivery> ofType) throws SQLException {
-        List<Instant> refusals =
-                ofType.stream().flatMap(task -> task.refusals().stream()).toList();
-        return !refusals.isEmpty()
-                && (isKnown(ofType.getFirst().type())
-                        || session.prepare(
-                                        SUCCESS_BETWEEN,
-                                        lane.number(),
-                                        Collections.min(refusals),
-                                        Collections.max(refusals).minus(OUTAGE_MARGIN))
-                                .exists());
+    /**
+     * A broken receiver sends the same responses, so it takes a success between two refusals. A shop gets a purchase's
+     * events in any order, so there the success may come just before them. Once it refuses one type, the others that it
+     * never accepted need no proof; its outages show in the types that it did accept.
+     *
+     * @param byType the types that were refused and never accepted
+     */
+    private Set<RefusedType> refusedTypes(JdbcSession session, Map<String, List<Delivery>> byType) throws SQLException {
+        Set<RefusedType> proven = new HashSet<>();
+        Set<RefusedType> likely = new HashSet<>();
+        for (List<Delivery> ofType : byType.values()) {
+            Delivery any = ofType.getFirst();
+            var type = new RefusedType(lane.route(), any.type(), ofType.stream().anyMatch(Delivery::movesMoney));
+            Instant first = Collections.min(refusalTimes(ofType));
+            if (isKnown(any.type()) || isRefusedAfterSuccess(session, ofType, any.isOriginal() ? first.minus(OUTAGE_MARGIN) : first)) {
+                proven.add(type);
+            } else if (any.isOriginal()) {
+                likely.add(type);
+            }
+        }
+        if (!proven.isEmpty()) {
+            proven.addAll(likely);
+        }
+        return proven;
+    }
+
+    /** An unwanted type loses its place in the order and its quick retries, so it takes more proof than the alert. */
+    private boolean isUnwanted(JdbcSession session, List<Delivery> ofType) throws SQLException {
+        Optional<Instant> since = ofType.stream()
+                .filter(task -> task.isOriginal() && !task.refusals().isEmpty())
+                .collect(Collectors.groupingBy(task -> task.object().isEmpty() ? Long.toString(task.id()) : task.object()))
+                .values().stream()
+                .map(ofObject -> Collections.min(refusalTimes(ofObject)))
+                .sorted()
+                .skip(UNWANTED_FROM_OBJECTS - 1)
+                .findFirst();
+        return since.isPresent() && isRefusedAfterSuccess(session, ofType, since.get());
+    }
+
+    private boolean isRefusedAfterSuccess(JdbcSession session, List<Delivery> ofType, Instant since) throws SQLException {
+        return session.prepare(SUCCESS_BETWEEN, lane.number(), since, Collections.max(refusalTimes(ofType)).minus(OUTAGE_MARGIN)).exists();
+    }
+
+    private static List<Instant> refusalTimes(List<Delivery> tasks) {
+        return tasks.stream().flatMap(task -> task.refusals().stream()).toList();
     }
 
     /** Those of the tasks that say nothing about the route's health. Empty while deliveries wait for their turn behind others. */
@@ -226,7 +267,7 @@ final class RouteRefusals {
         }
         return new Delivery(
                 row.getLong("id"),
-                row.getString("event_type"),
+                row.getString("event_type"), row.text("provider_txn_id"), payment.forwardsOriginal(),
                 row.instant("next_retry_time"),
                 row.getBoolean("is_failed"),
                 row.getBoolean("is_blocked"),

@@ -11,10 +11,11 @@ import tallygate.gateway.stepped.direct.ProviderHistory.Event;
  *
  * @param isRight the shop has what it would have after all events, once each and in order
  * @param isReported a discrepancy about the order is open
+ * @param isOutOfOrder one of them is {@code out-of-order}
  */
-record Verdict(boolean isRightDirectly, boolean isRight, boolean isReported, List<String> faults) {
+record Verdict(boolean isRightDirectly, boolean isRight, boolean isReported, boolean isOutOfOrder, List<String> faults) {
 
-    static List<Verdict> of(ProviderHistory history, ModelShop shop, Predicate<String> isReported)
+    static List<Verdict> of(ProviderHistory history, ModelShop shop, Predicate<String> isReported, Predicate<String> isOutOfOrder)
             throws GeneralSecurityException {
         var ideal = new ModelShop(history.habits());
         history.events().forEach(ideal::tell);
@@ -39,10 +40,11 @@ record Verdict(boolean isRightDirectly, boolean isRight, boolean isReported, Lis
                             + " report");
                 }
             }
+            if (isOutOfOrder.test(order)) System.out.println("OOO " + isRight(shop, ideal, order, history) + shop.accepted(order).stream().map(e -> e.step()+""+e.number()).toList());
             verdicts.add(new Verdict(
                     isRight(direct, ideal, order, history),
                     isRight(shop, ideal, order, history),
-                    isReported.test(order),
+                    isReported.test(order), isOutOfOrder.test(order),
                     faults.stream()
                             .map(fault -> "seed %d, %s, order %s: %s. The shop (%s) accepted %s"
                                     .formatted(

@@ -1,0 +1,56 @@
+package tallygate.gateway.task;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.io.IOException;
+import java.util.Set;
+import tallygate.gateway.json.PlainJson;
+
+/** What the order of Stripe's events means to a shop, where the ledger's facts do not say. */
+public final class StripeEvents {
+    private static final Set<String> PAID = Set.of("invoice.paid", "invoice.payment_succeeded", "invoice_payment.paid",
+            "checkout.session.completed", "checkout.session.async_payment_succeeded");
+    private static final Set<String> UNPAID = Set.of("invoice.payment_failed", "invoice.payment_action_required");
+    private static final Set<String> PREPARATIONS = Set.of("payment_intent.created", "invoice.created", "invoice.finalized");
+
+    private StripeEvents() {}
+
+    /** Whether the event says that a purchase is paid, even if another event books the money. */
+    static boolean confirmsPayment(String type) {
+        return PAID.contains(type);
+    }
+
+    /** Whether the event only says that a payment will be asked for. */
+    static boolean preparesPayment(String type) {
+        return PREPARATIONS.contains(type);
+    }
+
+    /** Whether shops activate or suspend a subscription on this event, although it is about another object. */
+    public static boolean setsSubscription(String type) {
+        return PAID.contains(type) || UNPAID.contains(type);
+    }
+
+    static boolean stopsSubscription(String type) {
+        return type.equals("customer.subscription.deleted") || type.equals("customer.subscription.paused");
+    }
+
+    static boolean changesSubscription(String type) {
+        return type.equals("customer.subscription.updated") || type.equals("customer.subscription.resumed");
+    }
+
+    /**
+     * The subscription of an invoice or a Checkout Session; empty for any other event. It is read from the payload,
+     * because the ledger stores it only where a payment needs it to find its order.
+     */
+    public static String subscriptionOf(String type, byte[] content) {
+        if (!type.startsWith("invoice.") && !type.startsWith("checkout.session.")) {
+            return "";
+        }
+        try {
+            JsonNode object = PlainJson.MAPPER.readTree(content).at("/data/object");
+            return object.path("subscription").asText(object.at("/parent/subscription_details/subscription").asText(""));
+        } catch (IOException _) {
+            // Another provider may use the same names.
+            return "";
+        }
+    }
+}
