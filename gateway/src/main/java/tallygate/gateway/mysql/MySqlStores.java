@@ -224,8 +224,9 @@ public final class MySqlStores implements AutoCloseable {
     public WorkStore work() {
         return new MySqlWorkStore(
                 new ClaimTransaction(openDedicated("claimer", WORK_TIMEOUT).inTransactions(), lanes, cipher, refusals),
- new CompletionTransaction(openDedicated("completer", WORK_TIMEOUT), new AttemptResponses(cipher)),
-                new LateResultLease(pool, cipher), refusals);
+                new CompletionTransaction(openDedicated("completer", WORK_TIMEOUT), new AttemptResponses(cipher)),
+                new LateResultLease(pool, cipher),
+                refusals);
     }
 
     public byte[] resultKey() {

@@ -120,7 +120,10 @@ public final class Booker {
         Booked booked;
         try {
             booked = dedicated.bookNew(
-                    tasks, change -> reserve(change, stored, now, leased), delivery.owner(), delivery.lease());
+                    tasks,
+                    (change, isInOrder) -> reserve(change, isInOrder, stored, now, leased),
+                    delivery.owner(),
+                    delivery.lease());
         } catch (RuntimeException e) {
             leased.forEach(task -> delivery.worker().release(task.route()));
             leased.clear();
@@ -146,18 +149,23 @@ public final class Booker {
         return failure.kind() == StoreException.Kind.TRANSIENT || failure.kind() == StoreException.Kind.REFUSED;
     }
 
-    private boolean reserve(TaskChange change, Map<TaskId, NewTask> stored, Instant now, List<LeasedTask> leased) {
+    private boolean reserve(
+            TaskChange change, boolean isInOrder, Map<TaskId, NewTask> stored, Instant now, List<LeasedTask> leased) {
         NewTask task = stored.get(change.task().id());
-        if (task == null || !delivery.worker().reserve(task.route())) {
+        if (task == null
+                || !(isInOrder
+                        ? delivery.worker().reserveInOrder(task.route())
+                        : delivery.worker().reserve(task.route()))) {
             return false;
         }
         PaymentTask.Booking booking = change.booking();
         String key = booking.effectKey().isEmpty()
                 ? change.relatedKey()
                 : booking.info().publicKey(booking.effectKey());
-        leased.add(LeasedTask.handedOver(task, task.id(), now)
+        LeasedTask booked = LeasedTask.handedOver(task, task.id(), now)
                 .withBooking(booking.order(), booking.amountMinor(), booking.currency(), booking.info())
-                .withEffectKey(key));
+                .withEffectKey(key);
+        leased.add(isInOrder ? booked.inOrder() : booked);
         return true;
     }
 

@@ -2,7 +2,6 @@ package tallygate.gateway.payment;
 
 import java.time.Duration;
 import java.util.List;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
 import tallygate.gateway.task.TaskId;
 
@@ -23,12 +22,19 @@ public interface BookingStore {
         }
     }
 
+    /** Reserves a worker's capacity for a task. */
+    @FunctionalInterface
+    interface Reservation {
+        /** @param isInOrder it goes to a plugin, no other task has to precede it, and it is no late state */
+        boolean reserve(TaskChange change, boolean isInOrder);
+    }
+
     /**
      * Books tasks that this node has just stored, without reading them. Fails as a whole if one of them has changed.
      *
      * @param lease asked for each task that is to be delivered; true leases it to {@code owner} in the same transaction
      */
-    Booked bookNew(List<PaymentTask> tasks, Predicate<TaskChange> lease, long owner, Duration duration);
+    Booked bookNew(List<PaymentTask> tasks, Reservation lease, long owner, Duration duration);
 
     /** Books stored tasks. One that cannot be booked is reported and deferred, and the others are booked without it. */
     Booked book(List<TaskId> tasks);

@@ -10,7 +10,8 @@ import java.util.Comparator;
  * @param at by the database's clock
  */
 public record Arrival(Instant at, TaskId task) implements Comparable<Arrival> {
-    private static final Comparator<Arrival> ORDER = Comparator.comparing(Arrival::at).thenComparing(Arrival::task);
+    private static final Comparator<Arrival> ORDER =
+            Comparator.comparing(Arrival::at).thenComparing(Arrival::task);
 
     @Override
     public int compareTo(Arrival other) {

@@ -8,6 +8,11 @@ public interface HandOver {
     /** Reserves capacity for one task. If false (full, unknown or ordered route, or draining), insert it as pending. */
     boolean reserve(String route);
 
+    /** The same for a task that no other has to precede. A route with the order of {@code format: original} takes it too. */
+    default boolean reserveInOrder(String route) {
+        return reserve(route);
+    }
+
     /** How many reservations for the route would succeed now. */
     default int capacity(String route) {
         return Integer.MAX_VALUE;

@@ -39,12 +39,14 @@ public record LateState(RelatedTask late, RelatedTask newest) {
      * @param subscription the one that the event bills; empty for none
      * @param related the route's events about the same object, payment, order or subscription
      */
-    public static Optional<LateState> of(RelatedTask next, boolean wasDelayed, String subscription, List<RelatedTask> related) {
+    public static Optional<LateState> of(
+            RelatedTask next, boolean wasDelayed, String subscription, List<RelatedTask> related) {
         List<RelatedTask> delivered = related.stream()
                 .filter(other -> other.isSent() && !other.task().equals(next.task()))
                 .toList();
-        List<RelatedTask> newer =
-                delivered.stream().filter(other -> undoes(next, other) || undoesSubscription(next.event(), subscription, other.event())).toList();
+        List<RelatedTask> newer = delivered.stream()
+                .filter(other -> undoes(next, other) || undoesSubscription(next.event(), subscription, other.event()))
+                .toList();
         // Some providers date every notice by its payment, as Alipay does the end of a trade. Such a time says nothing
         // about later money.
         boolean hasPaymentTime = delivered.stream()
@@ -55,7 +57,8 @@ public record LateState(RelatedTask late, RelatedTask newest) {
                         && newer.stream().allMatch(other -> other.event().isOfMoney()))) {
             return Optional.empty();
         }
-        boolean wasOvertaken = wasDelayed && newer.stream().anyMatch(other -> next.arrival().isBefore(other.arrival()));
+        boolean wasOvertaken =
+                wasDelayed && newer.stream().anyMatch(other -> next.arrival().isBefore(other.arrival()));
         return wasOvertaken || arrivedLate(next.event().time(), next.arrival())
                 ? Optional.of(new LateState(next, Collections.max(newer, BY_AGE)))
                 : Optional.empty();
@@ -70,8 +73,13 @@ public record LateState(RelatedTask late, RelatedTask newest) {
     private static boolean undoes(RelatedTask next, RelatedTask other) {
         String type = next.event().type();
         boolean bothSayPaid = StripeEvents.confirmsPayment(type)
-                && (other.event().money() == Direction.IN || StripeEvents.confirmsPayment(other.event().type()));
-        return other.event().replaces(next.event()) && BY_AGE.compare(other, next) > 0 && !bothSayPaid && !StripeEvents.preparesPayment(type);
+                && (other.event().money() == Direction.IN
+                        || StripeEvents.confirmsPayment(other.event().type()));
+        return other.event().replaces(next.event())
+                && BY_AGE.compare(other, next) > 0
+                && !bothSayPaid
+                && !StripeEvents.preparesPayment(type)
+                && !StripeEvents.isReminder(other.event().type());
     }
 
     /**
@@ -79,9 +87,11 @@ public record LateState(RelatedTask late, RelatedTask newest) {
      * invoice is that invoice's own result, so the two agree.
      */
     private static boolean undoesSubscription(RelatedEvent next, String subscription, RelatedEvent other) {
-        return StripeEvents.setsSubscription(next.type()) && other.object().equals(subscription)
+        return StripeEvents.setsSubscription(next.type())
+                && other.object().equals(subscription)
                 && (StripeEvents.stopsSubscription(other.type())
                         ? !other.time().isBefore(next.time())
-                        : StripeEvents.changesSubscription(other.type()) && other.time().isAfter(next.time().plus(PROMPT)));
+                        : StripeEvents.changesSubscription(other.type())
+                                && other.time().isAfter(next.time().plus(PROMPT)));
     }
 }

@@ -22,10 +22,19 @@ public record LeasedTask(
         Duration age,
         String statusUrl,
         RawRequest request,
-        byte[] content, boolean isInOrder)
+        byte[] content,
+        boolean isInOrder)
         implements StoredTask {
 
-    public LeasedTask(Lease lease, TaskSubject subject, AttemptHistory history, Instant createdAt, Duration age, String statusUrl, RawRequest request, byte[] content) {
+    public LeasedTask(
+            Lease lease,
+            TaskSubject subject,
+            AttemptHistory history,
+            Instant createdAt,
+            Duration age,
+            String statusUrl,
+            RawRequest request,
+            byte[] content) {
         this(lease, subject, history, createdAt, age, statusUrl, request, content, false);
     }
 

@@ -13,15 +13,30 @@ import java.util.Optional;
  * @param ids of its object and its payment
  * @param flags only the flags are filled in
  */
-public record QueuedTask(Arrival arrival, String route, String order, List<String> ids, String bizType, String type,
-        Optional<Instant> occurredAt, PaymentInfo flags, Progress progress) {
+public record QueuedTask(
+        Arrival arrival,
+        String route,
+        String order,
+        List<String> ids,
+        String bizType,
+        String type,
+        Optional<Instant> occurredAt,
+        PaymentInfo flags,
+        Progress progress) {
 
     /**
      * @param leases how often it was leased or reopened
      * @param isDue it is pending in its route's lane and its time has come
      * @param isRefused the receiver refused its latest attempt
      */
-    public record Progress(TaskStatus status, WaitReason waitReason, int leases, int retries, boolean isDue, boolean isRefused, Duration age) {}
+    public record Progress(
+            TaskStatus status,
+            WaitReason waitReason,
+            int leases,
+            int retries,
+            boolean isDue,
+            boolean isRefused,
+            Duration age) {}
 
     public TaskId id() {
         return arrival.task();
@@ -38,7 +53,8 @@ public record QueuedTask(Arrival arrival, String route, String order, List<Strin
 
     /** Whether the two are on one route and share the order or an id. */
     public boolean queuesWith(QueuedTask other) {
-        return route.equals(other.route) && !id().equals(other.id())
+        return route.equals(other.route)
+                && !id().equals(other.id())
                 && ((!order.isEmpty() && order.equals(other.order)) || !Collections.disjoint(ids, other.ids));
     }
 
@@ -48,7 +64,8 @@ public record QueuedTask(Arrival arrival, String route, String order, List<Strin
      * for, or a released copy that a plugin cannot read block its webhook.
      */
     public boolean blocks(QueuedTask next, boolean isFailureBlocking) {
-        boolean isUnfinished = progress.status() == TaskStatus.PENDING || (isFailureBlocking && progress.status() == TaskStatus.FAILED);
+        boolean isUnfinished = progress.status() == TaskStatus.PENDING
+                || (isFailureBlocking && progress.status() == TaskStatus.FAILED);
         boolean stepsAside = waitsFor(WaitReason.HELD)
                 || flags.isIgnored()
                 || (flags.isRecovered() && flags.forwardsOriginal())
@@ -58,21 +75,33 @@ public record QueuedTask(Arrival arrival, String route, String order, List<Strin
         return queuesWith(next) && (isRunning() || (isUnfinished && !stepsAside && arrival.isBefore(next.arrival)));
     }
 
+    /** Unlike {@link #blocks}, this includes a task that steps aside, which a claim may be leasing just now. */
+    public boolean mayRunBefore(QueuedTask next) {
+        return queuesWith(next)
+                && (isRunning()
+                        || (progress.status() == TaskStatus.PENDING
+                                && !flags.isIgnored()
+                                && arrival.isBefore(next.arrival)));
+    }
+
     /** By the provider's clock; false if either has no time. */
     public boolean happenedAfter(QueuedTask other) {
-        return occurredAt.isPresent() && other.occurredAt.filter(occurredAt.get()::isAfter).isPresent();
+        return occurredAt.isPresent()
+                && other.occurredAt.filter(occurredAt.get()::isAfter).isPresent();
     }
 
     /** Whether {@link LateState} leaves the task's next attempt alone, whatever the shop has had before. */
     public boolean isPrompt() {
         return occurredAt.isEmpty()
-                || !(LateState.arrivedLate(occurredAt.get(), arrival) || LateState.wasDelayed(progress.leases(), progress.age()));
+                || !(LateState.arrivedLate(occurredAt.get(), arrival)
+                        || LateState.wasDelayed(progress.leases(), progress.age()));
     }
 
     /** Whether the shop may get this event before the other, although it is the newer. {@link LateState} decides. */
     public boolean mayOvertake(QueuedTask other) {
         boolean mayBeNewer = happenedAfter(other)
-                || (occurredAt.equals(other.occurredAt) && (other.arrival.isBefore(arrival) || RelatedEvent.isCreation(other.type)));
+                || (occurredAt.equals(other.occurredAt)
+                        && (other.arrival.isBefore(arrival) || RelatedEvent.isCreation(other.type)));
         return mayBeNewer && !flags.isIgnored() && (progress.leases() > 0 || !other.blocks(this, false));
     }
 

@@ -7,10 +7,15 @@ import tallygate.gateway.json.PlainJson;
 
 /** What the order of Stripe's events means to a shop, where the ledger's facts do not say. */
 public final class StripeEvents {
-    private static final Set<String> PAID = Set.of("invoice.paid", "invoice.payment_succeeded", "invoice_payment.paid",
-            "checkout.session.completed", "checkout.session.async_payment_succeeded");
+    private static final Set<String> PAID = Set.of(
+            "invoice.paid",
+            "invoice.payment_succeeded",
+            "invoice_payment.paid",
+            "checkout.session.completed",
+            "checkout.session.async_payment_succeeded");
     private static final Set<String> UNPAID = Set.of("invoice.payment_failed", "invoice.payment_action_required");
-    private static final Set<String> PREPARATIONS = Set.of("payment_intent.created", "invoice.created", "invoice.finalized");
+    private static final Set<String> PREPARATIONS =
+            Set.of("payment_intent.created", "invoice.created", "invoice.finalized");
 
     private StripeEvents() {}
 
@@ -27,6 +32,11 @@ public final class StripeEvents {
     /** Whether shops activate or suspend a subscription on this event, although it is about another object. */
     public static boolean setsSubscription(String type) {
         return PAID.contains(type) || UNPAID.contains(type);
+    }
+
+    /** A reminder changes nothing, so no late event undoes it. */
+    static boolean isReminder(String type) {
+        return type.equals("customer.subscription.trial_will_end");
     }
 
     static boolean stopsSubscription(String type) {
@@ -47,7 +57,9 @@ public final class StripeEvents {
         }
         try {
             JsonNode object = PlainJson.MAPPER.readTree(content).at("/data/object");
-            return object.path("subscription").asText(object.at("/parent/subscription_details/subscription").asText(""));
+            return object.path("subscription")
+                    .asText(object.at("/parent/subscription_details/subscription")
+                            .asText(""));
         } catch (IOException _) {
             // Another provider may use the same names.
             return "";

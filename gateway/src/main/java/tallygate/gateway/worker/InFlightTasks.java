@@ -54,7 +54,11 @@ final class InFlightTasks {
     }
 
     synchronized boolean reserve(String route) {
-        return isAccepting() && routeQueues.reserve(route);
+        return isAccepting() && routeQueues.reserve(route, false);
+    }
+
+    synchronized boolean reserveInOrder(String route) {
+        return isAccepting() && routeQueues.reserve(route, true);
     }
 
     synchronized void release(String route) {

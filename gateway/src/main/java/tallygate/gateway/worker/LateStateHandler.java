@@ -69,7 +69,10 @@ public final class LateStateHandler extends HandlerDecorator implements LeasedHa
 
     /** The subscription or payment, which has one open discrepancy however many of its events are late. */
     private static String subject(LeasedTask task, LateState state) {
-        return Stream.of(StripeEvents.subscriptionOf(task.eventType(), task.content()), task.payment().paymentId(), state.late().event().object())
+        return Stream.of(
+                        StripeEvents.subscriptionOf(task.eventType(), task.content()),
+                        task.payment().paymentId(),
+                        state.late().event().object())
                 .filter(id -> !id.isEmpty())
                 .findFirst()
                 .orElse(task.bizId());
@@ -100,7 +103,9 @@ public final class LateStateHandler extends HandlerDecorator implements LeasedHa
                 newest);
         // An operator who has resolved an earlier report has not seen this event.
         String reference = subject;
-        for (int number = 2; discrepancies.open(finding(delivery, reference, why)) instanceof DiscrepancyStore.Opened.Settled; number++) {
+        for (int number = 2;
+                discrepancies.open(finding(delivery, reference, why)) instanceof DiscrepancyStore.Opened.Settled;
+                number++) {
             reference = subject + "#" + number;
         }
     }

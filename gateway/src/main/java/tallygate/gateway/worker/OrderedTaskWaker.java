@@ -49,7 +49,8 @@ final class OrderedTaskWaker {
             LeasedTask task = completion.task();
             TaskStatus end = completion.transition().target();
             // Ordered by payment, a task that is to be retried may have stopped blocking.
-            if (ordering.isEmpty() || (!ordering.get().isByPayment() && (task.bizId().isEmpty() || end == TaskStatus.PENDING))) {
+            if (ordering.isEmpty()
+                    || (!ordering.get().isByPayment() && (task.bizId().isEmpty() || end == TaskStatus.PENDING))) {
                 continue;
             }
             if (end == TaskStatus.FAILED && ordering.get().isFailureBlocking()) {

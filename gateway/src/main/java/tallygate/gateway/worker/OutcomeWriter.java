@@ -157,7 +157,11 @@ final class OutcomeWriter {
             reporter.report(completion, isLost, isInDoubt);
         }
         try {
-            orderedWaker.onCommitted(finished.stream().filter(completion -> !lost.contains(completion.transition().lease())).map(completion -> new OrderedTaskWaker.Ended(completion.inFlight().route(), completion.inFlight().task(), completion.transition())).toList());
+            orderedWaker.onCommitted(finished.stream()
+                    .filter(completion -> !lost.contains(completion.transition().lease()))
+                    .map(completion -> new OrderedTaskWaker.Ended(
+                            completion.inFlight().route(), completion.inFlight().task(), completion.transition()))
+                    .toList());
         } finally {
             finished.forEach(completion -> release(completion.inFlight()));
         }

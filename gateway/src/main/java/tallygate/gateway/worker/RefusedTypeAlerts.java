@@ -42,15 +42,18 @@ public final class RefusedTypeAlerts {
                 .map(TaskRow::route)
                 .collect(Collectors.toSet());
         List<Alert> current = new ArrayList<>();
-        types.stream().filter(this::isSelected).collect(Collectors.groupingBy(RefusedType::route)).forEach((route, refused) -> {
-            Alert before = open.get(route);
-            if (!broken.contains(route)) {
-                current.add(alert(route, refused));
-            } else if (before != null) {
-                // An alert from before a restart has no facts.
-                current.add(before.facts().containsKey(AlertWording.SETTING) ? before : alert(route, refused));
-            }
-        });
+        types.stream()
+                .filter(this::isSelected)
+                .collect(Collectors.groupingBy(RefusedType::route))
+                .forEach((route, refused) -> {
+                    Alert before = open.get(route);
+                    if (!broken.contains(route)) {
+                        current.add(alert(route, refused));
+                    } else if (before != null) {
+                        // An alert from before a restart has no facts.
+                        current.add(before.facts().containsKey(AlertWording.SETTING) ? before : alert(route, refused));
+                    }
+                });
         alerts.replace(AlertKind.EVENT_TYPE_REFUSED, current);
     }
 
@@ -69,24 +72,29 @@ public final class RefusedTypeAlerts {
     private Alert alert(String route, List<RefusedType> refused) {
         List<String> types = refused.stream().map(RefusedType::type).sorted().toList();
         boolean movesMoney = refused.stream().anyMatch(RefusedType::movesMoney);
-        String setting = Stream.concat(events.getOrDefault(route, List.of()).stream(), types.stream().map(type -> EventSelector.EXCEPT_PREFIX + type))
+        String setting = Stream.concat(
+                        events.getOrDefault(route, List.of()).stream(),
+                        types.stream().map(type -> EventSelector.EXCEPT_PREFIX + type))
                 .map(text -> TextNode.valueOf(text).toString())
                 .collect(Collectors.joining(", ", "events: [", "]"));
         String summary =
-                "The receiver always refuses some event types. If it does not need them, leave them out in routes.%s.events and reload.".formatted(route);
+                "The receiver always refuses some event types. If it does not need them, leave them out in routes.%s.events and reload."
+                        .formatted(route);
         var alert = new Alert(
                 AlertKind.EVENT_TYPE_REFUSED,
                 route,
                 Alert.Severity.WARNING,
                 movesMoney
                         ? summary
-                                + " Warning: some of these events move money, which the receiver must then learn of in another"
-                                + " way."
+                                + " Warning: some of these events move money, which the receiver must then learn of in"
+                                + " another way."
                         : summary,
                 Map.of(
                         "route",
-                        route, AlertWording.EVENT_TYPE,
-                        String.join(", ", types), AlertWording.SETTING,
+                        route,
+                        AlertWording.EVENT_TYPE,
+                        String.join(", ", types),
+                        AlertWording.SETTING,
                         setting));
         return movesMoney ? alert.withFact(AlertWording.MOVES_MONEY, "true") : alert;
     }

@@ -62,9 +62,13 @@ final class RouteQueue {
         return Math.max(0, effectiveCapacityLeft());
     }
 
-    /** Tasks of ordered lanes are always claimed, never handed over. */
-    boolean acceptsHandOvers() {
-        return !isRemoved && route.rules().order().isEmpty();
+    /** Under an order that the user wrote, tasks must settle first, so they are always claimed. */
+    boolean acceptsHandOvers(boolean isInOrder) {
+        return !isRemoved
+                && route.rules()
+                        .order()
+                        .map(order -> isInOrder && order.passesRefused())
+                        .orElse(true);
     }
 
     /** Leaves a quarter of the capacity to claims, so that older tasks do not starve under overload. */

@@ -81,9 +81,9 @@ final class RouteQueues {
                                 + task.route() + ", which this node does not know"));
     }
 
-    boolean reserve(String route) {
+    boolean reserve(String route, boolean isInOrder) {
         RouteQueue routeQueue = queues.get(route);
-        if (routeQueue == null || !routeQueue.acceptsHandOvers()) {
+        if (routeQueue == null || !routeQueue.acceptsHandOvers(isInOrder)) {
             return false;
         }
         if (routeQueue.capacityForHandOver() <= 0) {

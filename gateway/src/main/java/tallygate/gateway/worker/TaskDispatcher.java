@@ -46,7 +46,8 @@ final class TaskDispatcher {
             OutcomeWriter outcomeWriter,
             Launcher launcher,
             BadHandlerDetector badHandlerDetector,
-            Runnable onBadHandler, BiPredicate<String, String> isAlwaysRefused,
+            Runnable onBadHandler,
+            BiPredicate<String, String> isAlwaysRefused,
             RuntimeContext runtime,
             WorkerMetrics metrics) {
         this.inFlightTasks = inFlightTasks;
@@ -54,7 +55,7 @@ final class TaskDispatcher {
         this.launcher = launcher;
         this.badHandlerDetector = badHandlerDetector;
         this.onBadHandler = onBadHandler;
-this.isAlwaysRefused = isAlwaysRefused;
+        this.isAlwaysRefused = isAlwaysRefused;
         this.runtime = runtime;
         this.metrics = metrics;
         this.alarms = new RouteAlarms(runtime, metrics);
@@ -191,10 +192,13 @@ this.isAlwaysRefused = isAlwaysRefused;
             alarms.waitedTooLong(inFlight.task());
         }
         FailedCall call = inFlight.failedCall;
-        if (call != null && call.isRefusal() && transition instanceof TaskTransition.Retry retry
+        if (call != null
+                && call.isRefusal()
+                && transition instanceof TaskTransition.Retry retry
                 && inFlight.route().rules().order().map(Ordering::passesRefused).orElse(true)
                 && isAlwaysRefused.test(inFlight.task().route(), inFlight.task().eventType())) {
-            transition = TransitionPolicy.rarely(retry, inFlight.task(), inFlight.route().policy());
+            transition = TransitionPolicy.rarely(
+                    retry, inFlight.task(), inFlight.route().policy());
         }
         return call == null ? transition : transition.withCall(call);
     }

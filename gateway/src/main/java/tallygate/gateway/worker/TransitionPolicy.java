@@ -71,9 +71,14 @@ public final class TransitionPolicy {
 
     /** Puts off the retry of a type that the shop always refuses, but not beyond the route's deadline. */
     static TaskTransition rarely(TaskTransition.Retry retry, LeasedTask task, RetryPolicy policy) {
-        Duration delay = policy.forBizType(task.bizType()).deadline().map(deadline -> deadline.minus(task.age()))
-                .filter(left -> left.compareTo(RARE_RETRY) < 0).orElse(RARE_RETRY);
-        return delay.compareTo(retry.delay()) > 0 ? new TaskTransition.Retry(retry.lease(), delay, retry.outcome(), retry.error()) : retry;
+        Duration delay = policy.forBizType(task.bizType())
+                .deadline()
+                .map(deadline -> deadline.minus(task.age()))
+                .filter(left -> left.compareTo(RARE_RETRY) < 0)
+                .orElse(RARE_RETRY);
+        return delay.compareTo(retry.delay()) > 0
+                ? new TaskTransition.Retry(retry.lease(), delay, retry.outcome(), retry.error())
+                : retry;
     }
 
     /**

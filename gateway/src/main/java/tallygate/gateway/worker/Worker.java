@@ -174,11 +174,16 @@ public final class Worker {
         }
 
         @Override
+        public boolean reserveInOrder(String route) {
+            return engine.inFlightTasks().reserveInOrder(route);
+        }
+
+        @Override
         public int capacity(String route) {
             return engine.inFlightTasks()
                     .inspect(
                             route,
-                            queue -> queue.acceptsHandOvers() ? queue.capacityForHandOver() : Integer.MAX_VALUE,
+                            queue -> queue.acceptsHandOvers(true) ? queue.capacityForHandOver() : Integer.MAX_VALUE,
                             Integer.MAX_VALUE);
         }
 

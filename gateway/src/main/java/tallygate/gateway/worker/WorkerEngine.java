@@ -49,7 +49,14 @@ record WorkerEngine(
         var outcomeWriter = new OutcomeWriter(inFlightTasks, store, wakeUps, runtime, metrics);
         var badHandlerDetector = new BadHandlerDetector();
         var dispatcher = new TaskDispatcher(
-                inFlightTasks, outcomeWriter, launcher, badHandlerDetector, wakeUps.laneMonitor(), store::isUnwanted, runtime, metrics);
+                inFlightTasks,
+                outcomeWriter,
+                launcher,
+                badHandlerDetector,
+                wakeUps.laneMonitor(),
+                store::isUnwanted,
+                runtime,
+                metrics);
 
         var leaseAcquirer = new LeaseAcquirer(
                 store, config.owner(), config.lease(), inFlightTasks, dispatcher, outcomeWriter, runtime, metrics);

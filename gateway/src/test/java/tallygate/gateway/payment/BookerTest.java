@@ -8,7 +8,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
-import java.util.function.Predicate;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import tallygate.gateway.runtime.RuntimeContext;
@@ -131,7 +130,7 @@ class BookerTest {
 
     private final class CountingStore implements BookingStore {
         @Override
-        public Booked bookNew(List<PaymentTask> tasks, Predicate<TaskChange> lease, long owner, Duration duration) {
+        public Booked bookNew(List<PaymentTask> tasks, Reservation lease, long owner, Duration duration) {
             batches.add(tasks.size());
             return new Booked(
                     tasks.stream()

@@ -2,6 +2,7 @@ package tallygate.gateway.stepped;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -163,6 +164,89 @@ class RefusalFlowTest {
         }
 
         assertThat(accepted).hasSize(30).doesNotHaveDuplicates();
+    }
+
+    @Test
+    void anUnwantedTypeDelaysNothingIsRetriedHourlyAndSharesOneAlert() throws Exception {
+        shopRefuses(500, id -> id.startsWith("trial") || id.startsWith("paused"));
+        send(
+                "plugin",
+                event("trial_will_end", 1),
+                event("trial_will_end", 2),
+                event("trial_will_end", 3),
+                event("paused", 4));
+        send("plugin", event("updated", 5));
+        gateway.advance(Duration.ofMinutes(2));
+        assertThat(gateway.get("/api/v1/alerts").json().findValuesAsText("setting"))
+                .singleElement()
+                .asString()
+                .contains("trial_will_end", "paused");
+
+        gateway.receiver().hold();
+        gateway.stripe("plugin", event("trial_will_end", 6));
+        gateway.stripe("plugin", event("updated", 6));
+        gateway.runUntilIdle();
+        List<String> atOnce = List.copyOf(accepted);
+        gateway.receiver().release();
+        gateway.advance(Duration.ofMinutes(50));
+        assertThat(atOnce).contains("updated6");
+        assertThat(gateway.number("SELECT attempts FROM async_task WHERE event_id = 'trial_will_end6'"))
+                .isOne();
+
+        shopRefuses(500, _ -> false);
+        gateway.advance(Duration.ofMinutes(11));
+        assertThat(accepted).contains("trial_will_end6");
+        assertThat(discrepancies()).as("it was passed").containsExactly("out-of-order");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "\"subscription\":\"sub_1\"",
+                "\"metadata\":{\"order_id\":\"A\"},\"parent\":{\"subscription_details\":{\"subscription\":\"sub_1\"}}"
+            })
+    void lateInvoicesArriveAndAreFollowedByTheCancellationWithOneOpenReport(String subscription) throws Exception {
+        shopRefuses(400, _ -> false);
+        String invoice = """
+            {"id":"paid#","type":"invoice.paid","created":%d,"data":{"object":{"id":"in_#","amount_paid":900,"currency":"usd",%s}}}
+            """.formatted(gateway.now().getEpochSecond() - 600, subscription);
+        send("plugin", event("deleted", 1));
+        send("plugin", invoice.replace("#", "1"));
+        send("plugin", invoice.replace("#", "2"));
+        assertThat(accepted).containsExactly("deleted1", "paid1", "deleted1", "paid2", "deleted1");
+        assertThat(discrepancies()).containsExactly("out-of-order");
+
+        JsonNode report = gateway.get("/api/v1/discrepancies").json().at("/items/0");
+        gateway.post(
+                "/api/v1/discrepancies/" + report.path("id").asText() + "/resolve",
+                "{\"version\":" + report.path("version") + ",\"reason\":\"checked\"}");
+        send("plugin", invoice.replace("#", "3"));
+        assertThat(gateway.column("SELECT reference FROM discrepancy WHERE resolved_at IS NULL"))
+                .containsExactly("sub_1#2");
+    }
+
+    @Test
+    void twoNodesSendAPaymentsEventsOneAtATimeInOrderOfArrival() throws Exception {
+        gateway.addNode();
+        shopRefuses(400, _ -> false);
+        gateway.receiver().hold();
+        for (int step = 0; step < 3; step++) {
+            for (int order = 0; order < 4; order++) {
+                String event = gateway.payment("P" + order, 900).replace("evt_P" + order, order + "-" + step);
+                gateway.stripe(gateway.nodes().get((step + order) % 2), "plugin", event, SteppedGateway.SECRET);
+            }
+            gateway.pass(Duration.ofMillis(2));
+        }
+        gateway.runUntilIdle();
+        List<String> atOnce = List.copyOf(accepted);
+        gateway.receiver().release();
+        gateway.runUntilIdle();
+
+        assertThat(atOnce).containsExactlyInAnyOrder("0-0", "1-0", "2-0", "3-0");
+        assertThat(accepted).hasSize(12);
+        for (int order = 0; order < 4; order++) {
+            assertThat(accepted).containsSubsequence(order + "-0", order + "-1", order + "-2");
+        }
     }
 
     @Test

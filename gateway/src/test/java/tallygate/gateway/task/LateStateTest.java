@@ -40,6 +40,7 @@ class LateStateTest {
         invoice.paid 1 2, invoice.payment_succeeded 0 900               | in order
         invoice.paid 1 2, invoice.created 0 900                         | in order
         invoice.paid 1 2, invoice.payment_failed 0 900                  | invoice.paid reported
+        customer.subscription.trial_will_end 5 6, customer.subscription.created 0 900 | in order
         """)
     void repeatsOnlyAStateAndReportsWhatADirectShopMightNotHaveSeen(String history, String expected) {
         List<RelatedTask> tasks = new ArrayList<>();
@@ -54,7 +55,10 @@ class LateStateTest {
                     Direction.NOTHING,
                     false);
             // The ids run against the order of arrival, as they can with several writers.
-            tasks.add(new RelatedTask(new Arrival(Instant.ofEpochSecond(arrival), new TaskId(10_000_000 - arrival)), event, words[0].startsWith("invoice"),
+            tasks.add(new RelatedTask(
+                    new Arrival(Instant.ofEpochSecond(arrival), new TaskId(10_000_000 - arrival)),
+                    event,
+                    words[0].startsWith("invoice"),
                     true,
                     false));
         }

@@ -5,7 +5,6 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Predicate;
 import tallygate.gateway.payment.Booker;
 import tallygate.gateway.payment.BookingContext;
 import tallygate.gateway.payment.BookingHandOver;
@@ -34,7 +33,7 @@ record DiscardingLedger(TaskIds ids) implements BookingStore {
     }
 
     @Override
-    public Booked bookNew(List<PaymentTask> tasks, Predicate<TaskChange> lease, long owner, Duration duration) {
+    public Booked bookNew(List<PaymentTask> tasks, Reservation lease, long owner, Duration duration) {
         Map<String, List<PaymentTask>> payments = new LinkedHashMap<>();
         for (PaymentTask task : tasks) {
             payments.computeIfAbsent(task.fact().paymentKey(), _ -> new ArrayList<>())
@@ -45,7 +44,7 @@ record DiscardingLedger(TaskIds ids) implements BookingStore {
             for (TaskChange change : new BookingPlanner(Payment.EMPTY, own, BookingContext.NONE, ids::next)
                     .plan()
                     .changes()) {
-                if (change.action() == TaskChange.Action.DELIVER && lease.test(change)) {
+                if (change.action() == TaskChange.Action.DELIVER && lease.reserve(change, false)) {
                     handedOver.add(change);
                 }
             }

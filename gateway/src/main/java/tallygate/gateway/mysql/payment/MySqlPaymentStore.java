@@ -2,12 +2,13 @@ package tallygate.gateway.mysql.payment;
 
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.IntFunction;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
 import tallygate.callback.PaymentEvent;
 import tallygate.gateway.mysql.encryption.PayloadCipher;
@@ -16,6 +17,7 @@ import tallygate.gateway.mysql.jdbc.SqlErrorClassifier;
 import tallygate.gateway.mysql.jdbc.Transactor;
 import tallygate.gateway.mysql.operations.MySqlAdminStore;
 import tallygate.gateway.mysql.task.LaneIds;
+import tallygate.gateway.mysql.task.Relatives;
 import tallygate.gateway.payment.BookingContext;
 import tallygate.gateway.payment.LedgerState;
 import tallygate.gateway.payment.PaymentStore;
@@ -23,6 +25,7 @@ import tallygate.gateway.payment.PaymentTask;
 import tallygate.gateway.payment.TaskChange;
 import tallygate.gateway.task.EffectKeys;
 import tallygate.gateway.task.Lease;
+import tallygate.gateway.task.PaymentInfo;
 import tallygate.gateway.task.StoreException;
 import tallygate.gateway.task.TaskContent;
 import tallygate.gateway.task.TaskId;
@@ -69,7 +72,7 @@ public final class MySqlPaymentStore implements PaymentStore {
     }
 
     @Override
-    public Booked bookNew(List<PaymentTask> tasks, Predicate<TaskChange> lease, long owner, Duration duration) {
+    public Booked bookNew(List<PaymentTask> tasks, Reservation lease, long owner, Duration duration) {
         return transaction(session -> {
             LedgerState state = LedgerHistory.beginBooking(session);
             if (state == LedgerState.WAITING_FOR_OLDER_NODES) {
@@ -77,9 +80,11 @@ public final class MySqlPaymentStore implements PaymentStore {
             }
             var booking = new BookingTransaction(session, tools);
             List<TaskChange> changes = booking.plan(tasks, state != LedgerState.COMPLETE);
+            Set<TaskId> inOrder = inOrder(session, changes);
             Set<TaskId> leased = new HashSet<>();
             for (TaskChange change : changes) {
-                if (change.action() == TaskChange.Action.DELIVER && lease.test(change)) {
+                if (change.action() == TaskChange.Action.DELIVER
+                        && lease.reserve(change, inOrder.contains(change.task().id()))) {
                     leased.add(change.task().id());
                 }
             }
@@ -87,6 +92,25 @@ public final class MySqlPaymentStore implements PaymentStore {
             new HandComparison(session, tools, false).finish(booking);
             return new Booked(changes, booking.hasFollowUps());
         });
+    }
+
+    /** The rows do not show yet which tasks this booking adds to an order, so those orders are left to the claim. */
+    private static Set<TaskId> inOrder(JdbcSession session, List<TaskChange> changes) throws SQLException {
+        Set<String> growing = new HashSet<>();
+        for (TaskChange change : changes) {
+            if (!change.booking().order().equals(change.task().booking().order())) {
+                growing.add(change.booking().order());
+            }
+        }
+        Map<TaskId, PaymentInfo> candidates = new HashMap<>();
+        for (TaskChange change : changes) {
+            if (change.action() == TaskChange.Action.DELIVER
+                    && change.booking().info().forwardsOriginal()
+                    && !growing.contains(change.booking().order())) {
+                candidates.put(change.task().id(), change.booking().info());
+            }
+        }
+        return Relatives.inOrder(session, candidates);
     }
 
     @Override

@@ -26,7 +26,7 @@ import tallygate.gateway.task.TaskId;
  * day. Example: a shop fulfils on {@code checkout.session.completed}, and responds 400 to that payment's
  * {@code charge.succeeded}. If it has accepted nothing about the purchase, the money stays reported.
  */
-final class UnwantedEvents {
+public final class UnwantedEvents {
     /** A subscription's or an order's events belong to a payment if they are this close to it. */
     private static final Duration SAME_PURCHASE = Duration.ofHours(12);
 
@@ -58,11 +58,11 @@ final class UnwantedEvents {
     private final JdbcSession session;
     private final Map<Integer, List<String>> acceptedTypes = new HashMap<>();
 
-    UnwantedEvents(JdbcSession session) {
+    public UnwantedEvents(JdbcSession session) {
         this.session = session;
     }
 
-    Set<TaskId> among(Collection<TaskId> unfinished) throws SQLException {
+    public Set<TaskId> among(Collection<TaskId> unfinished) throws SQLException {
         Set<TaskId> unwanted = new HashSet<>();
         for (Refused event : Batches.list(
                 session,

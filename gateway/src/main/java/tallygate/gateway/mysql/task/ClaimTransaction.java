@@ -50,8 +50,9 @@ public final class ClaimTransaction {
     /** The queries force an index, so they fail outright if it was dropped. */
     private boolean isIndexMissing;
 
-    public ClaimTransaction(DedicatedConnection connection, LaneIds lanes, PayloadCipher cipher, KnownRefusals refusals) {
-this.refusals = refusals;
+    public ClaimTransaction(
+            DedicatedConnection connection, LaneIds lanes, PayloadCipher cipher, KnownRefusals refusals) {
+        this.refusals = refusals;
         this.cipher = cipher;
         this.connection = connection;
         this.lanes = lanes;

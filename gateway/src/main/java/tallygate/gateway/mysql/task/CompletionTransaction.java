@@ -178,7 +178,15 @@ public final class CompletionTransaction {
     }
 
     void wakeNext(String route, Set<String> bizIds) {
-        connection.autocommit("find waiting keys", session -> Batches.list(session, TaskOrderingSql.WAITING_KEYS, IdColumns.columns(bizIds), row -> row.text("biz_id"), route))
+        connection
+                .autocommit(
+                        "find waiting keys",
+                        session -> Batches.list(
+                                session,
+                                TaskOrderingSql.WAITING_KEYS,
+                                IdColumns.columns(bizIds),
+                                row -> row.text("biz_id"),
+                                route))
                 .forEach(bizId -> wakeNext(route, bizId));
     }
 

@@ -63,7 +63,7 @@ public final class MySqlTaskHealthStore implements TaskHealthStore {
     private final Map<String, RouteRefusals> refusals = new ConcurrentHashMap<>();
 
     public MySqlTaskHealthStore(Transactor transactor, KnownRefusals known) {
-this.known = known;
+        this.known = known;
         this.transactor = transactor;
     }
 

@@ -20,8 +20,12 @@ public final class MySqlWorkStore implements WorkStore {
     private final LateResultLease takeOver;
     private final KnownRefusals refusals;
 
-    public MySqlWorkStore(ClaimTransaction claims, CompletionTransaction completions, LateResultLease takeOver, KnownRefusals refusals) {
-this.refusals = refusals;
+    public MySqlWorkStore(
+            ClaimTransaction claims,
+            CompletionTransaction completions,
+            LateResultLease takeOver,
+            KnownRefusals refusals) {
+        this.refusals = refusals;
         this.claims = claims;
         this.completions = completions;
         this.takeOver = takeOver;

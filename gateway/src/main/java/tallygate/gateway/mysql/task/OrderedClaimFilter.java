@@ -75,8 +75,15 @@ final class OrderedClaimFilter {
     private void placeByKey(List<LeasedRows.Claimed> locked) throws SQLException {
         TaskStatus blocking = ordering.isFailureBlocking() ? TaskStatus.FAILED : TaskStatus.PROCESSING;
         Map<TaskId, Position> positions = new HashMap<>();
-        Row.Handler collect = row -> positions.put(row.taskId("id"), new Position(Duration.ofMillis(row.getLong("age_micros") / 1000), row.getBoolean("has_older")));
-        Batches.forEach(session, TaskOrderingSql.POSITION, locked.stream().map(OrderedClaimFilter::id).sorted().toList(), collect, blocking.code());
+        Row.Handler collect = row -> positions.put(
+                row.taskId("id"),
+                new Position(Duration.ofMillis(row.getLong("age_micros") / 1000), row.getBoolean("has_older")));
+        Batches.forEach(
+                session,
+                TaskOrderingSql.POSITION,
+                locked.stream().map(OrderedClaimFilter::id).sorted().toList(),
+                collect,
+                blocking.code());
         for (LeasedRows.Claimed row : locked) {
             Position position = positions.get(id(row));
             if (position == null) {
@@ -91,21 +98,34 @@ final class OrderedClaimFilter {
     }
 
     private void placeByPayment(List<LeasedRows.Claimed> locked) throws SQLException {
-        Relatives relatives = Relatives.ofCandidates(session,
-                locked.stream().collect(Collectors.toMap(OrderedClaimFilter::id, row -> row.task().payment())), ordering.isFailureBlocking());
+        Relatives relatives = Relatives.ofCandidates(
+                session,
+                locked.stream()
+                        .collect(Collectors.toMap(
+                                OrderedClaimFilter::id, row -> row.task().payment())),
+                ordering.isFailureBlocking());
         List<LeasedRows.Claimed> byArrival = new ArrayList<>(locked);
         byArrival.sort(Comparator.comparing(row -> relatives.candidate(id(row)).arrival()));
         for (LeasedRows.Claimed row : byArrival) {
             QueuedTask task = relatives.candidate(id(row));
-            List<QueuedTask> before = relatives.of(task).stream().filter(other -> blocks(other, task)).toList();
+            List<QueuedTask> before = relatives.of(task).stream()
+                    .filter(other -> blocks(other, task))
+                    .toList();
             boolean isInOrder = task.isPrompt()
-                    || (relatives.isNewest(task) && !isUnwanted(task)
-                            && !(StripeEvents.setsSubscription(task.type()) && !StripeEvents.subscriptionOf(task.type(), row.task().content()).isEmpty()));
-            place(isInOrder ? new LeasedRows.Claimed(row.task().inOrder(), row.due(), row.effectOf()) : row,
+                    || (relatives.isNewest(task)
+                            && !isUnwanted(task)
+                            && !(StripeEvents.setsSubscription(task.type())
+                                    && !StripeEvents.subscriptionOf(
+                                                    task.type(), row.task().content())
+                                            .isEmpty()));
+            place(
+                    isInOrder ? new LeasedRows.Claimed(row.task().inOrder(), row.due(), row.effectOf()) : row,
                     new Position(task.progress().age(), !before.isEmpty() && !passes(row, task, before)));
         }
         List<LeasedRows.Claimed> early = heads.stream()
-                .filter(row -> heads.stream().anyMatch(other -> takesBack(row.task(), other.task()) && !isUnwanted(relatives.candidate(id(other)))))
+                .filter(row -> heads.stream()
+                        .anyMatch(other ->
+                                takesBack(row.task(), other.task()) && !isUnwanted(relatives.candidate(id(other)))))
                 .toList();
         heads.removeAll(early);
         early.forEach(row -> behind.add(id(row)));
@@ -124,7 +144,9 @@ final class OrderedClaimFilter {
 
     /** Whether the tasks before this one are all refused, and {@link RefusalOrder} lets it pass them. */
     private boolean passes(LeasedRows.Claimed row, QueuedTask task, List<QueuedTask> before) throws SQLException {
-        if (!ordering.passesRefused() || before.stream().anyMatch(other -> !other.progress().isRefused() || isUnwanted(other) || isStarting(other))) {
+        if (!ordering.passesRefused()
+                || before.stream()
+                        .anyMatch(other -> !other.progress().isRefused() || isUnwanted(other) || isStarting(other))) {
             return false;
         }
         RefusalOrder.Decision decision = RefusedTasks.decide(session, row, task, before);

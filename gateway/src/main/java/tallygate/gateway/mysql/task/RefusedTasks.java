@@ -56,10 +56,15 @@ final class RefusedTasks {
     private RefusedTasks() {}
 
     /** @param before the refused tasks that block the candidate, oldest first */
-    static RefusalOrder.Decision decide(JdbcSession session, LeasedRows.Claimed candidate, QueuedTask task, List<QueuedTask> before)
+    static RefusalOrder.Decision decide(
+            JdbcSession session, LeasedRows.Claimed candidate, QueuedTask task, List<QueuedTask> before)
             throws SQLException {
         // An event that happened before a refused one may be what the shop waits for.
-        List<TaskId> earlier = before.reversed().stream().filter(other -> !other.happenedAfter(task)).limit(OLDER_MAX).map(QueuedTask::id).toList();
+        List<TaskId> earlier = before.reversed().stream()
+                .filter(other -> !other.happenedAfter(task))
+                .limit(OLDER_MAX)
+                .map(QueuedTask::id)
+                .toList();
         List<Refused> older = read(session, earlier);
         if (older.size() < earlier.size()) {
             return RefusalOrder.Decision.WAIT;
@@ -67,7 +72,10 @@ final class RefusedTasks {
         return RefusalOrder.decide(
                 candidate.task().createdAt(),
                 candidate.due(),
-                task.progress().isRefused() ? read(session, List.of(task.id())).stream().findFirst() : Optional.empty(), older,
+                task.progress().isRefused()
+                        ? read(session, List.of(task.id())).stream().findFirst()
+                        : Optional.empty(),
+                older,
                 candidate.task().createdAt().plus(candidate.task().age()));
     }
 

@@ -63,7 +63,12 @@ public final class RelatedTasks {
                 .first(row -> {
                     String source = row.text("source");
                     List<RelatedTask> related = new ArrayList<>(find(session, BY_OBJECT, subscription, source));
-                    related.addAll(of(session, source, row.text("biz_id"), row.text("provider_txn_id"), PaymentColumns.read(row)));
+                    related.addAll(of(
+                            session,
+                            source,
+                            row.text("biz_id"),
+                            row.text("provider_txn_id"),
+                            PaymentColumns.read(row)));
                     return LateState.of(read(row), wasDelayed, subscription, related);
                 })
                 .flatMap(late -> late);
@@ -87,7 +92,9 @@ public final class RelatedTasks {
                 ledger.announcement().direction(),
                 row.getBoolean("is_copy"));
         return new RelatedTask(
-                new Arrival(row.instant("created_at"), row.taskId("id")), event,row.getBoolean("has_amount"),
+                new Arrival(row.instant("created_at"), row.taskId("id")),
+                event,
+                row.getBoolean("has_amount"),
                 row.getBoolean("is_sent"),
                 row.getBoolean("is_refused"));
     }

@@ -23,6 +23,7 @@ import tallygate.gateway.mysql.jdbc.Row;
 import tallygate.gateway.task.Arrival;
 import tallygate.gateway.task.PaymentInfo;
 import tallygate.gateway.task.QueuedTask;
+import tallygate.gateway.task.StripeEvents;
 import tallygate.gateway.task.TaskId;
 import tallygate.gateway.task.TaskStatus;
 import tallygate.gateway.task.WaitReason;
@@ -41,7 +42,8 @@ public final class Relatives {
         """.formatted(LaneIds.BOOKING, TaskOrderingSql.IS_REFUSED);
 
     /** Reads at most two entries of each index, and no row. */
-    private static final String HAS_RELATIVE = String.join(" OR ",
+    private static final String HAS_RELATIVE = String.join(
+            " OR ",
             Index.ORDER.hasOther("biz_id"),
             Index.OBJECT.hasOther("provider_txn_id"),
             Index.OBJECT.hasOther("payment_ref"),
@@ -49,14 +51,20 @@ public final class Relatives {
             Index.PAYMENT.hasOther("payment_ref"));
 
     private static final String BY_ID = " FROM async_task o FORCE INDEX (PRIMARY) WHERE o.id IN ((…))";
-    private static final MultiRowSql ALL = MultiRowSql.of("SELECT " + COLUMNS + ", " + HAS_RELATIVE + " AS has_relative" + BY_ID, "?");
-    private static final MultiRowSql WITH_RELATIVE = MultiRowSql.of("SELECT " + COLUMNS + BY_ID + " AND (" + HAS_RELATIVE + ")", "?");
+    private static final MultiRowSql ALL =
+            MultiRowSql.of("SELECT " + COLUMNS + ", " + HAS_RELATIVE + " AS has_relative" + BY_ID, "?");
+    private static final MultiRowSql WITH_RELATIVE =
+            MultiRowSql.of("SELECT " + COLUMNS + BY_ID + " AND (" + HAS_RELATIVE + ")", "?");
 
-    private static final MultiRowSql BY_KEY = forEachIndex("FORCE INDEX (%1$s) WHERE o.%2$s IN ((…)) ORDER BY o.%2$s LIMIT ?");
+    private static final MultiRowSql BY_KEY =
+            forEachIndex("FORCE INDEX (%1$s) WHERE o.%2$s IN ((…)) ORDER BY o.%2$s LIMIT ?");
 
     /** The server reads whichever is shorter: the keys' history, or the list of all unfinished tasks. */
-    private static final MultiRowSql UNFINISHED =
-            forEachIndex("FORCE INDEX (%1$s, k_due) WHERE o.%2$s IN ((…)) AND o.status IN ({task.pending}, {task.processing}, ?)");
+    private static final MultiRowSql UNFINISHED = forEachIndex(
+            "FORCE INDEX (%1$s, k_due) WHERE o.%2$s IN ((…)) AND o.status IN ({task.pending}, {task.processing}, ?)");
+
+    /** A byte that UTF-8 never has. It ends every list, because for a list of one key MariaDB sorts that key's whole history. */
+    private static final String NO_KEY = Character.toString(0xFF);
 
     private static final int ROWS_MIN = 32;
     private static final int ROWS_PER_KEY = 4;
@@ -94,20 +102,38 @@ public final class Relatives {
     private Relatives() {}
 
     /** @param tasks those that are about to be leased, each with its payment's facts */
-    static Relatives ofCandidates(JdbcSession session, Map<TaskId, PaymentInfo> tasks, boolean isFailureBlocking) throws SQLException {
+    static Relatives ofCandidates(JdbcSession session, Map<TaskId, PaymentInfo> tasks, boolean isFailureBlocking)
+            throws SQLException {
         var relatives = new Relatives();
         Batches.forEach(session, ALL, tasks.keySet(), row -> {
             QueuedTask task = read(row);
             relatives.batch.put(task.id(), task);
             // Only two ids are indexed and decide the turn. A late state is looked for under all of them.
-            List<String> ids = task.isPrompt() ? List.of()
-                    : tasks.getOrDefault(task.id(), PaymentInfo.NONE).ids().stream().map(id -> text(IdColumns.column(id))).toList();
+            List<String> ids = task.isPrompt()
+                    ? List.of()
+                    : tasks.getOrDefault(task.id(), PaymentInfo.NONE).ids().stream()
+                            .map(id -> text(IdColumns.column(id)))
+                            .toList();
             if (row.getBoolean("has_relative") || !task.ids().containsAll(ids)) {
                 relatives.keys.put(task.id(), keysOf(task, ids));
             }
         });
         relatives.load(session, isFailureBlocking);
         return relatives;
+    }
+
+    /**
+     * Those of the new tasks that may be leased without a claim. Each is stored already, so on every node it blocks the
+     * later ones, before and after its lease is committed.
+     */
+    public static Set<TaskId> inOrder(JdbcSession session, Map<TaskId, PaymentInfo> tasks) throws SQLException {
+        Relatives relatives = ofCandidates(session, tasks, false);
+        return relatives.batch.values().stream()
+                .filter(task ->
+                        task.isPrompt() || (relatives.isNewest(task) && !StripeEvents.setsSubscription(task.type())))
+                .filter(task -> relatives.of(task).stream().noneMatch(other -> other.mayRunBefore(task)))
+                .map(QueuedTask::id)
+                .collect(Collectors.toSet());
     }
 
     /** The tasks whose turn may have come now that these attempts have ended. */
@@ -118,7 +144,9 @@ public final class Relatives {
         relatives.load(session, false);
         Set<TaskId> next = new TreeSet<>();
         for (QueuedTask task : tasks) {
-            List<QueuedTask> waiting = relatives.of(task).stream().filter(other -> other.awaitsTurn() && other.queuesWith(task)).toList();
+            List<QueuedTask> waiting = relatives.of(task).stream()
+                    .filter(other -> other.awaitsTurn() && other.queuesWith(task))
+                    .toList();
             List<QueuedTask> impassable = waiting.stream()
                     .filter(other -> !other.progress().isRefused() && !refusals.isUnwanted(other.route(), other.type()))
                     .toList();
@@ -178,7 +206,9 @@ public final class Relatives {
                 if (read.size() == limit) {
                     String last = Collections.max(read);
                     longKeys.add(new Key(index, last));
-                    part.stream().filter(key -> key.index() == index && key.value().compareTo(last) > 0).forEach(unread::add);
+                    part.stream()
+                            .filter(key -> key.index() == index && key.value().compareTo(last) > 0)
+                            .forEach(unread::add);
                 }
             }
             matches.stream().filter(match -> !longKeys.contains(match.key())).forEach(this::add);
@@ -196,7 +226,7 @@ public final class Relatives {
 
     /** Removes as many keys as fit in one statement. */
     private static List<Key> take(Set<Key> unread) {
-        List<Key> part = unread.stream().limit(MultiRowSql.MAX).toList();
+        List<Key> part = unread.stream().limit(MultiRowSql.MAX - 1).toList();
         part.forEach(unread::remove);
         return part;
     }
@@ -207,18 +237,21 @@ public final class Relatives {
 
     /** The length of the longest list of keys. */
     private static int width(List<Key> keys) {
-        return Stream.of(Index.values()).mapToInt(index -> values(keys, index).size()).max().orElseThrow();
+        return Stream.of(Index.values())
+                .mapToInt(index -> values(keys, index).size())
+                .max()
+                .orElseThrow();
     }
 
     /** @param last the parameter that follows each list of keys */
-    private static List<Match> query(JdbcSession session, MultiRowSql sql, List<Key> keys, int last) throws SQLException {
-        int size = MultiRowSql.roundUp(width(keys));
+    private static List<Match> query(JdbcSession session, MultiRowSql sql, List<Key> keys, int last)
+            throws SQLException {
+        int size = MultiRowSql.roundUp(width(keys) + 1);
         Params params = session.prepare(sql.exactly(size));
         for (Index index : Index.values()) {
             List<String> values = values(keys, index);
             for (int i = 0; i < size; i++) {
-                // An index without keys is asked for one that is not UTF-8.
-                String value = values.isEmpty() ? "ÿ" : values.get(Math.min(i, values.size() - 1));
+                String value = i < values.size() ? values.get(i) : NO_KEY;
                 params.add(value.getBytes(StandardCharsets.ISO_8859_1));
             }
             params.add(last);
@@ -231,9 +264,12 @@ public final class Relatives {
 
     /** @param condition a format that gets the index's name and its column */
     private static MultiRowSql forEachIndex(String condition) {
-        return MultiRowSql.of(Stream.of(Index.values())
-                .map(index -> "(SELECT '" + index + "' AS found_by, " + COLUMNS + " FROM async_task o " + condition.formatted(index.key, index.column) + ")")
-                .collect(Collectors.joining(" UNION ALL ")), "?");
+        return MultiRowSql.of(
+                Stream.of(Index.values())
+                        .map(index -> "(SELECT '" + index + "' AS found_by, " + COLUMNS + " FROM async_task o "
+                                + condition.formatted(index.key, index.column) + ")")
+                        .collect(Collectors.joining(" UNION ALL ")),
+                "?");
     }
 
     private static String text(byte[] column) {
@@ -245,7 +281,9 @@ public final class Relatives {
                 new Arrival(row.instant("created_at"), row.taskId("id")),
                 row.getString("route"),
                 text(row.bytes("biz_id")),
-                Stream.of(text(row.bytes("provider_txn_id")), text(row.bytes("payment_ref"))).filter(id -> !id.isEmpty()).toList(),
+                Stream.of(text(row.bytes("provider_txn_id")), text(row.bytes("payment_ref")))
+                        .filter(id -> !id.isEmpty())
+                        .toList(),
                 row.getString("biz_type"),
                 row.getString("event_type"),
                 row.optionalInstant("occurred_at"),

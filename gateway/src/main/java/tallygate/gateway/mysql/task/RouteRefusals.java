@@ -10,19 +10,23 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import tallygate.gateway.mysql.encryption.PaymentColumns;
 import tallygate.gateway.mysql.jdbc.Batches;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
 import tallygate.gateway.mysql.jdbc.MultiRowSql;
 import tallygate.gateway.mysql.jdbc.Row;
+import tallygate.gateway.mysql.reconcile.UnwantedEvents;
 import tallygate.gateway.task.EffectKeys;
 import tallygate.gateway.task.PaymentInfo;
 import tallygate.gateway.task.RefusedType;
+import tallygate.gateway.task.TaskId;
 
 /**
- * Finds the {@link RefusedType}s of one route. Their refusals are <em>expected</em> unless they concern money. No index has the event
- * type, so it reads bounded windows of the due index and remembers the result. Thread-safe.
+ * Finds the {@link RefusedType}s of one route. Their refusals are <em>expected</em> unless they concern money of
+ * which the receiver has accepted no other event. No index has the event type,
+ * so it reads bounded windows of the due index and remembers the result. Thread-safe.
  */
 final class RouteRefusals {
     /** The longer a survey is, the longer its result is used. */
@@ -82,7 +86,9 @@ final class RouteRefusals {
     /** @param isRefused its latest attempt was */
     private record Delivery(
             long id,
-            String type, String object, boolean isOriginal,
+            String type,
+            String object,
+            boolean isOriginal,
             Instant time,
             boolean isFailed,
             boolean isBlocked,
@@ -103,7 +109,7 @@ final class RouteRefusals {
     private Optional<Delivery> latestFailure = Optional.empty();
 
     RouteRefusals(LaneIds.Lane lane, KnownRefusals shared) {
-this.shared = shared;
+        this.shared = shared;
         this.lane = lane;
     }
 
@@ -124,7 +130,9 @@ this.shared = shared;
         }
         List<Delivery> unsettled = session.prepare(UNSETTLED, lane.number(), lane.number(), lane.number())
                 .list(RouteRefusals::read);
-        Map<String, List<Delivery>> byType = unsettled.stream().filter(task -> !task.type().isEmpty()).collect(Collectors.groupingBy(Delivery::type));
+        Map<String, List<Delivery>> byType = unsettled.stream()
+                .filter(task -> !task.type().isEmpty())
+                .collect(Collectors.groupingBy(Delivery::type));
         byType.values().removeIf(ofType -> refusalTimes(ofType).isEmpty());
         if (!accepted.containsAll(byType.keySet())) {
             accepted.addAll(session.prepare(ACCEPTED_TYPES, lane.number(), acceptedReadUntil)
@@ -145,10 +153,12 @@ this.shared = shared;
             forgetFailures();
         }
         hasBlocked = unsettled.stream().anyMatch(Delivery::isBlocked);
-        recentFailures = unsettled.stream()
-                .filter(task ->
-                        task.isFailed() && !isExpected(task) && task.time().isAfter(now.minus(RATIO_WINDOW)))
-                .count();
+        recentFailures = unexpected(
+                        new UnwantedEvents(session),
+                        unsettled.stream()
+                                .filter(task -> task.isFailed() && task.time().isAfter(now.minus(RATIO_WINDOW)))
+                                .toList())
+                .size();
         nextSurvey = now.plus(REST_PER_ROW.multipliedBy(unsettled.size()));
     }
 
@@ -166,7 +176,8 @@ this.shared = shared;
             Delivery any = ofType.getFirst();
             var type = new RefusedType(lane.route(), any.type(), ofType.stream().anyMatch(Delivery::movesMoney));
             Instant first = Collections.min(refusalTimes(ofType));
-            if (isKnown(any.type()) || isRefusedAfterSuccess(session, ofType, any.isOriginal() ? first.minus(OUTAGE_MARGIN) : first)) {
+            if (isKnown(any.type())
+                    || isRefusedAfterSuccess(session, ofType, any.isOriginal() ? first.minus(OUTAGE_MARGIN) : first)) {
                 proven.add(type);
             } else if (any.isOriginal()) {
                 likely.add(type);
@@ -182,8 +193,10 @@ this.shared = shared;
     private boolean isUnwanted(JdbcSession session, List<Delivery> ofType) throws SQLException {
         Optional<Instant> since = ofType.stream()
                 .filter(task -> task.isOriginal() && !task.refusals().isEmpty())
-                .collect(Collectors.groupingBy(task -> task.object().isEmpty() ? Long.toString(task.id()) : task.object()))
-                .values().stream()
+                .collect(Collectors.groupingBy(
+                        task -> task.object().isEmpty() ? Long.toString(task.id()) : task.object()))
+                .values()
+                .stream()
                 .map(ofObject -> Collections.min(refusalTimes(ofObject)))
                 .sorted()
                 .skip(UNWANTED_FROM_OBJECTS - 1)
@@ -191,8 +204,14 @@ this.shared = shared;
         return since.isPresent() && isRefusedAfterSuccess(session, ofType, since.get());
     }
 
-    private boolean isRefusedAfterSuccess(JdbcSession session, List<Delivery> ofType, Instant since) throws SQLException {
-        return session.prepare(SUCCESS_BETWEEN, lane.number(), since, Collections.max(refusalTimes(ofType)).minus(OUTAGE_MARGIN)).exists();
+    private boolean isRefusedAfterSuccess(JdbcSession session, List<Delivery> ofType, Instant since)
+            throws SQLException {
+        return session.prepare(
+                        SUCCESS_BETWEEN,
+                        lane.number(),
+                        since,
+                        Collections.max(refusalTimes(ofType)).minus(OUTAGE_MARGIN))
+                .exists();
     }
 
     private static List<Instant> refusalTimes(List<Delivery> tasks) {
@@ -219,11 +238,13 @@ this.shared = shared;
         }
         Instant now = now(session);
         List<Delivery> page = failedBefore(session, now, Long.MAX_VALUE);
-        while (!page.isEmpty() && page.stream().allMatch(this::isExpected)) {
+        var covered = new UnwantedEvents(session);
+        List<Delivery> failures = unexpected(covered, page);
+        while (!page.isEmpty() && failures.isEmpty()) {
             page = failedBefore(session, page.getLast().time(), page.getLast().id());
+            failures = unexpected(covered, page);
         }
-        latestFailure =
-                page.stream().filter(task -> !isExpected(task)).findFirst().or(() -> latestFailure);
+        latestFailure = failures.stream().findFirst().or(() -> latestFailure);
         failedReadUntil = now.minus(COMMIT_MARGIN);
         return latestFailure.map(Delivery::id);
     }
@@ -242,8 +263,17 @@ this.shared = shared;
         return types.stream().anyMatch(refused -> refused.type().equals(type));
     }
 
-    private boolean isExpected(Delivery task) {
-        return task.isRefused() && !task.movesMoney() && isKnown(task.type());
+    private List<Delivery> unexpected(UnwantedEvents events, List<Delivery> failed) throws SQLException {
+        Predicate<Delivery> isOfKnownType = task -> task.isRefused() && isKnown(task.type());
+        Set<TaskId> covered = events.among(failed.stream()
+                .filter(isOfKnownType)
+                .filter(task -> task.movesMoney() && task.isOriginal())
+                .map(task -> new TaskId(task.id()))
+                .toList());
+        return failed.stream()
+                .filter(task ->
+                        !isOfKnownType.test(task) || (task.movesMoney() && !covered.contains(new TaskId(task.id()))))
+                .toList();
     }
 
     private static Instant now(JdbcSession session) throws SQLException {
@@ -267,7 +297,9 @@ this.shared = shared;
         }
         return new Delivery(
                 row.getLong("id"),
-                row.getString("event_type"), row.text("provider_txn_id"), payment.forwardsOriginal(),
+                row.getString("event_type"),
+                row.text("provider_txn_id"),
+                payment.forwardsOriginal(),
                 row.instant("next_retry_time"),
                 row.getBoolean("is_failed"),
                 row.getBoolean("is_blocked"),

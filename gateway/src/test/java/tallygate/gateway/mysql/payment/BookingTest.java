@@ -109,7 +109,7 @@ class BookingTest {
                     .map(PaymentTask::of)
                     .toList();
             statements.set(0);
-            counted.bookNew(batch, _ -> false, 1, LEASE);
+            counted.bookNew(batch, (_, _) -> false, 1, LEASE);
             counts.add(statements.get());
         }
         assertThat(counts.subList(1, 3))
@@ -124,7 +124,7 @@ class BookingTest {
                 .map(PaymentTask::of)
                 .toList();
         statements.set(0);
-        counted.bookNew(late, _ -> false, 1, LEASE);
+        counted.bookNew(late, (_, _) -> false, 1, LEASE);
         assertThat(statements)
                 .as("one more discards the summaries of their hours")
                 .hasValue(8);

@@ -60,7 +60,9 @@ class NeverWorseSimulationTest {
         }
         long right = verdicts.stream().filter(Verdict::isRight).count();
         long rightDirectly = verdicts.stream().filter(Verdict::isRightDirectly).count();
-        long rightAndOutOfOrder = verdicts.stream().filter(order -> order.isRight() && order.isOutOfOrder()).count();
+        long rightAndOutOfOrder = verdicts.stream()
+                .filter(order -> order.isRight() && order.isOutOfOrder())
+                .count();
         log.warn(
                 "orders={} rightDirectly={} right={} wrongAndReported={} rightAndReported={} rightAndOutOfOrder={}",
                 verdicts.size(),
@@ -71,7 +73,8 @@ class NeverWorseSimulationTest {
                         .count(),
                 verdicts.stream()
                         .filter(order -> order.isRight() && order.isReported())
-                        .count(), rightAndOutOfOrder);
+                        .count(),
+                rightAndOutOfOrder);
         assertThat(verdicts.stream().flatMap(order -> order.faults().stream()).collect(Collectors.joining("\n")))
                 .isEmpty();
         // A gateway that reported orders instead of getting them right would have no faults. A replay of a few seeds is
@@ -81,7 +84,9 @@ class NeverWorseSimulationTest {
                     .as("the share of right orders")
                     .isGreaterThanOrEqualTo(RIGHT_SHARE - SAMPLING_MARGIN);
             assertThat(right).as("right orders, against a direct webhook").isGreaterThan(rightDirectly);
-assertThat((double) rightAndOutOfOrder / right).as("the share of right orders with an out-of-order report").isLessThanOrEqualTo(0.05);
+            assertThat((double) rightAndOutOfOrder / right)
+                    .as("the share of right orders with an out-of-order report")
+                    .isLessThanOrEqualTo(0.05);
         }
     }
 

@@ -222,7 +222,12 @@ final class SimulatedAccount {
 
     List<Verdict> verdicts() throws GeneralSecurityException, SQLException {
         List<String> open = gateway.column(
-                "SELECT CONCAT(kind, ' ', detail) FROM discrepancy WHERE resolved_at IS NULL AND source = '" + history.account() + "'");
-        return Verdict.of(history, play.shop, order -> open.stream().anyMatch(detail -> detail.contains(order)), order -> open.stream().anyMatch(detail -> detail.startsWith("out-of-order") && detail.contains(order)));
+                "SELECT CONCAT(kind, ' ', detail) FROM discrepancy WHERE resolved_at IS NULL AND source = '"
+                        + history.account() + "'");
+        return Verdict.of(
+                history,
+                play.shop,
+                order -> open.stream().anyMatch(detail -> detail.contains(order)),
+                order -> open.stream().anyMatch(detail -> detail.startsWith("out-of-order") && detail.contains(order)));
     }
 }

@@ -13,9 +13,11 @@ import tallygate.gateway.stepped.direct.ProviderHistory.Event;
  * @param isReported a discrepancy about the order is open
  * @param isOutOfOrder one of them is {@code out-of-order}
  */
-record Verdict(boolean isRightDirectly, boolean isRight, boolean isReported, boolean isOutOfOrder, List<String> faults) {
+record Verdict(
+        boolean isRightDirectly, boolean isRight, boolean isReported, boolean isOutOfOrder, List<String> faults) {
 
-    static List<Verdict> of(ProviderHistory history, ModelShop shop, Predicate<String> isReported, Predicate<String> isOutOfOrder)
+    static List<Verdict> of(
+            ProviderHistory history, ModelShop shop, Predicate<String> isReported, Predicate<String> isOutOfOrder)
             throws GeneralSecurityException {
         var ideal = new ModelShop(history.habits());
         history.events().forEach(ideal::tell);
@@ -40,11 +42,11 @@ record Verdict(boolean isRightDirectly, boolean isRight, boolean isReported, boo
                             + " report");
                 }
             }
-            if (isOutOfOrder.test(order)) System.out.println("OOO " + isRight(shop, ideal, order, history) + shop.accepted(order).stream().map(e -> e.step()+""+e.number()).toList());
             verdicts.add(new Verdict(
                     isRight(direct, ideal, order, history),
                     isRight(shop, ideal, order, history),
-                    isReported.test(order), isOutOfOrder.test(order),
+                    isReported.test(order),
+                    isOutOfOrder.test(order),
                     faults.stream()
                             .map(fault -> "seed %d, %s, order %s: %s. The shop (%s) accepted %s"
                                     .formatted(
