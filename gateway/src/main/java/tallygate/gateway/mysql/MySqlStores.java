@@ -62,6 +62,7 @@ import tallygate.gateway.mysql.reconcile.MySqlInquiryStore;
 import tallygate.gateway.mysql.reconcile.MySqlOrderStore;
 import tallygate.gateway.mysql.reconcile.MySqlReportStore;
 import tallygate.gateway.mysql.reconcile.MySqlStatementStore;
+import tallygate.gateway.mysql.reconcile.UnwantedEvents;
 import tallygate.gateway.mysql.saga.MySqlSagaAdminStore;
 import tallygate.gateway.mysql.saga.MySqlSagaDefinitionStore;
 import tallygate.gateway.mysql.saga.MySqlSagaMonitorStore;
@@ -329,7 +330,7 @@ public final class MySqlStores implements AutoCloseable {
     }
 
     public TaskHealthStore taskHealth() {
-        return new MySqlTaskHealthStore(pool, refusals);
+        return new MySqlTaskHealthStore(pool, refusals, UnwantedEvents::new);
     }
 
     public Function<LeasedTask, Optional<LateState>> lateStates() {

@@ -17,6 +17,7 @@ import tallygate.gateway.mysql.jdbc.IdColumns;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
 import tallygate.gateway.mysql.jdbc.MultiRowSql;
 import tallygate.gateway.mysql.payment.CustomerIndex;
+import tallygate.gateway.mysql.task.DispensableTasks;
 import tallygate.gateway.payment.Payment;
 import tallygate.gateway.task.PaymentInfo;
 import tallygate.gateway.task.TaskId;
@@ -26,7 +27,7 @@ import tallygate.gateway.task.TaskId;
  * day. Example: a shop fulfils on {@code checkout.session.completed}, and responds 400 to that payment's
  * {@code charge.succeeded}. If it has accepted nothing about the purchase, the money stays reported.
  */
-public final class UnwantedEvents {
+public final class UnwantedEvents implements DispensableTasks {
     /** A subscription's or an order's events belong to a payment if they are this close to it. */
     private static final Duration SAME_PURCHASE = Duration.ofHours(12);
 
@@ -62,6 +63,7 @@ public final class UnwantedEvents {
         this.session = session;
     }
 
+    @Override
     public Set<TaskId> among(Collection<TaskId> unfinished) throws SQLException {
         Set<TaskId> unwanted = new HashSet<>();
         for (Refused event : Batches.list(

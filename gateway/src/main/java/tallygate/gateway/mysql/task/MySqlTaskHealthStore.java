@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
 import tallygate.gateway.mysql.jdbc.IdColumns;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
 import tallygate.gateway.mysql.jdbc.Transactor;
@@ -60,9 +61,12 @@ public final class MySqlTaskHealthStore implements TaskHealthStore {
 
     private final Transactor transactor;
     private final KnownRefusals known;
+    private final Function<JdbcSession, DispensableTasks> dispensable;
     private final Map<String, RouteRefusals> refusals = new ConcurrentHashMap<>();
 
-    public MySqlTaskHealthStore(Transactor transactor, KnownRefusals known) {
+    public MySqlTaskHealthStore(
+            Transactor transactor, KnownRefusals known, Function<JdbcSession, DispensableTasks> dispensable) {
+        this.dispensable = dispensable;
         this.known = known;
         this.transactor = transactor;
     }
@@ -109,7 +113,7 @@ public final class MySqlTaskHealthStore implements TaskHealthStore {
     }
 
     private RouteRefusals refusals(JdbcSession session, LaneIds.Lane lane, boolean hasFailures) throws SQLException {
-        RouteRefusals route = refusals.computeIfAbsent(lane.route(), _ -> new RouteRefusals(lane, known));
+        RouteRefusals route = refusals.computeIfAbsent(lane.route(), _ -> new RouteRefusals(lane, known, dispensable));
         if (hasFailures || !route.types().isEmpty()) {
             route.survey(session);
         }

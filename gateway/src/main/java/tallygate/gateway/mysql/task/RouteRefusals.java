@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import tallygate.gateway.mysql.encryption.PaymentColumns;
@@ -17,7 +18,6 @@ import tallygate.gateway.mysql.jdbc.Batches;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
 import tallygate.gateway.mysql.jdbc.MultiRowSql;
 import tallygate.gateway.mysql.jdbc.Row;
-import tallygate.gateway.mysql.reconcile.UnwantedEvents;
 import tallygate.gateway.task.EffectKeys;
 import tallygate.gateway.task.PaymentInfo;
 import tallygate.gateway.task.RefusedType;
@@ -98,6 +98,7 @@ final class RouteRefusals {
 
     private final LaneIds.Lane lane;
     private final KnownRefusals shared;
+    private final Function<JdbcSession, DispensableTasks> dispensable;
     private final Set<String> unwanted = new HashSet<>();
     private final Set<String> accepted = new HashSet<>();
     private Instant acceptedReadUntil = Instant.EPOCH;
@@ -108,7 +109,8 @@ final class RouteRefusals {
     private Instant failedReadUntil = Instant.EPOCH;
     private Optional<Delivery> latestFailure = Optional.empty();
 
-    RouteRefusals(LaneIds.Lane lane, KnownRefusals shared) {
+    RouteRefusals(LaneIds.Lane lane, KnownRefusals shared, Function<JdbcSession, DispensableTasks> dispensable) {
+        this.dispensable = dispensable;
         this.shared = shared;
         this.lane = lane;
     }
@@ -154,7 +156,7 @@ final class RouteRefusals {
         }
         hasBlocked = unsettled.stream().anyMatch(Delivery::isBlocked);
         recentFailures = unexpected(
-                        new UnwantedEvents(session),
+                        dispensable.apply(session),
                         unsettled.stream()
                                 .filter(task -> task.isFailed() && task.time().isAfter(now.minus(RATIO_WINDOW)))
                                 .toList())
@@ -238,7 +240,7 @@ final class RouteRefusals {
         }
         Instant now = now(session);
         List<Delivery> page = failedBefore(session, now, Long.MAX_VALUE);
-        var covered = new UnwantedEvents(session);
+        var covered = dispensable.apply(session);
         List<Delivery> failures = unexpected(covered, page);
         while (!page.isEmpty() && failures.isEmpty()) {
             page = failedBefore(session, page.getLast().time(), page.getLast().id());
@@ -263,7 +265,7 @@ final class RouteRefusals {
         return types.stream().anyMatch(refused -> refused.type().equals(type));
     }
 
-    private List<Delivery> unexpected(UnwantedEvents events, List<Delivery> failed) throws SQLException {
+    private List<Delivery> unexpected(DispensableTasks events, List<Delivery> failed) throws SQLException {
         Predicate<Delivery> isOfKnownType = task -> task.isRefused() && isKnown(task.type());
         Set<TaskId> covered = events.among(failed.stream()
                 .filter(isOfKnownType)

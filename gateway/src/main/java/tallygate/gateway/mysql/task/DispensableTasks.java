@@ -1,0 +1,11 @@
+package tallygate.gateway.mysql.task;
+
+import java.sql.SQLException;
+import java.util.Collection;
+import java.util.Set;
+import tallygate.gateway.task.TaskId;
+
+/** Finds the refused deliveries that a shop can do without, so that alerts and reconciliation agree about them. */
+public interface DispensableTasks {
+    Set<TaskId> among(Collection<TaskId> unfinished) throws SQLException;
+}
