@@ -107,6 +107,7 @@ class IdleTest {
                 SELECT LEFT(REGEXP_REPLACE(argument, '\\\\s+', ' '), 90) AS text, COUNT(*) AS n FROM mysql.general_log
                  WHERE command_type IN ('Query', 'Execute') AND argument NOT LIKE 'SET timestamp%' AND thread_id IN
                        (SELECT id FROM information_schema.processlist WHERE db = DATABASE() AND id <> CONNECTION_ID())
+                   AND argument <> 'DO 0' /* KeepAlive follows real time, not the stepped clock */
                  GROUP BY text ORDER BY n DESC
                 """)) {
                 while (rows.next()) {

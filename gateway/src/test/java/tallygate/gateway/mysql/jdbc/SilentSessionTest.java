@@ -1,5 +1,6 @@
 package tallygate.gateway.mysql.jdbc;
 
+import java.lang.reflect.Proxy;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -75,6 +76,44 @@ class SilentSessionTest {
     }
 
     @Test
+    void pingsWithAStatementEvenAfterAThreadCouldNotStart() throws SQLException {
+        try (Connection connection = database.connect();
+                var session = new JdbcSession(connection)) {
+            connection.setNetworkTimeout(Runnable::run, 77_000);
+            var starts = new AtomicInteger();
+            new KeepAlive(connection, Duration.ofNanos(1), TIMEOUT, () -> false, round -> {
+                switch (starts.incrementAndGet()) {
+                    case 1 -> throw new OutOfMemoryError("unable to create native thread");
+                    case 2 -> Thread.ofPlatform().start(round);
+                    default -> {}
+                }
+            }).schedule();
+
+            await().until(() -> starts.get() == 3);
+            assertThat(session.prepare("SHOW SESSION STATUS LIKE 'Com_do'").list(row -> row.getLong("Value"))).doesNotContain(0L).hasSize(1);
+            assertThat(connection.getNetworkTimeout()).isEqualTo(77_000);
+        }
+    }
+
+    /** The driver keeps a connection open after such an error, and its owner would never hear of the rollback. */
+    @Test
+    void aPingThatIsToldOfARollbackClosesTheConnection() throws SQLException {
+        try (Connection real = database.connect()) {
+            var rolledBack = (Connection) Proxy.newProxyInstance(
+                    getClass().getClassLoader(), new Class<?>[] {Connection.class}, (_, method, arguments) -> {
+                        if (method.getName().equals("createStatement")) {
+                            throw new SQLException("Deadlock found", "40001", 1213);
+                        }
+                        return method.invoke(real, arguments);
+                    });
+
+            new KeepAlive(rolledBack, Duration.ofNanos(1), TIMEOUT, () -> false).schedule();
+
+            await().untilAsserted(() -> assertThat(real.isClosed()).isTrue());
+        }
+    }
+
+    @Test
     @Tag("ci")
     void aCutNetworkFreesLocksWithinAMinuteWhereverItStrikes() throws Exception {
         List<Cut> cuts = List.of(Cut.SILENT, Cut.MID_REQUEST, Cut.MID_RESULT);
@@ -135,7 +174,7 @@ class SilentSessionTest {
 
     private static long pings(Transactor connection) {
         return connection
-                .first("pings", row -> row.getLong("Value"), "SHOW SESSION STATUS LIKE 'Com_admin_commands'")
+                .first("pings", row -> row.getLong("Value"), "SHOW SESSION STATUS LIKE 'Com_do'")
                 .orElseThrow();
     }
 }
