@@ -46,10 +46,9 @@ final class GroupCommitter {
     private final PostCommitHandler postCommit;
     private final InDoubtInsertReleaser inDoubt;
     private final ArrayDeque<Batch> batches = new ArrayDeque<>();
+    private final FastestCommit fastestCommit = new FastestCommit();
     private int consecutiveUnknown;
 
-    /** In nanoseconds; negative before the first commit. Read by event loops. */
-    private volatile long fastestCommit = -1;
     /** When the first store call since the last success was sent; read by event loops. */
     private volatile long busySince = NOT_BUSY;
 
@@ -156,7 +155,7 @@ final class GroupCommitter {
 
     /** What the round trip and the disk sync alone take, in nanoseconds. */
     long fastestCommit() {
-        return fastestCommit;
+        return fastestCommit.nanos();
     }
 
     IntakeQueue queue() {
@@ -224,9 +223,7 @@ final class GroupCommitter {
         breaker.succeeded();
         bound.committed(committed.size());
         long took = nanos.getAsLong() - now;
-        if (fastestCommit < 0 || took < fastestCommit) {
-            fastestCommit = took;
-        }
+        fastestCommit.record(committed.size(), took);
         metrics.committed(committed, took);
         postCommit.committed(batch, committed, generation);
     }

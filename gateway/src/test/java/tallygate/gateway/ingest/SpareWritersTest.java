@@ -1,5 +1,6 @@
 package tallygate.gateway.ingest;
 
+import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
@@ -34,5 +35,20 @@ class SpareWritersTest {
         rig.work();
         assertThat(exchanges).allMatch(Exchange::isAcknowledged);
         assertThat(rig.rows()).hasSize(201);
+    }
+
+    @Test
+    void noticesADatabaseThatMovesAwayAndBack() {
+        var fastest = new FastestCommit();
+        fastest.record(1, 1);
+
+        IntStream.range(0, 2 * FastestCommit.WINDOW).forEach(_ -> fastest.record(200, 9));
+        assertThat(fastest.nanos()).as("large commits are slow anywhere").isOne();
+
+        IntStream.range(0, 2 * FastestCommit.WINDOW).forEach(i -> fastest.record(3, 4 + i % 5));
+        assertThat(fastest.nanos()).isEqualTo(4);
+
+        fastest.record(1, 1);
+        assertThat(fastest.nanos()).isOne();
     }
 }
