@@ -1,5 +1,6 @@
 package tallygate.blackbox;
 
+import java.security.cert.Certificate;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -103,6 +104,35 @@ class MutualTlsIT {
                     })
                     .isInstanceOf(IOException.class)
                     .isNotInstanceOf(SocketTimeoutException.class);
+        }
+    }
+
+    @Test
+    void servesARenewedCertificateWithoutAReload() throws Exception {
+        TestAuthority ours = TestAuthority.make(folder, "ours");
+        Optional<KeyManagerFactory> provider = Optional.of(ours.issue(PROVIDER));
+        BalancerTls mounted = BalancerTls.make(folder);
+        BalancerTls renewed = BalancerTls.make(Files.createDirectory(folder.resolve("renewed")));
+
+        try (RunningGateway gateway = gateway(mounted, ours.certificate()).awaitReady()) {
+            assertThat(gateway.reload(gateway.token()).body()).startsWith("reloaded\nno setting or secret has changed");
+            Certificate first = served(gateway, provider);
+
+            Files.move(renewed.certificate(), mounted.certificate(), StandardCopyOption.ATOMIC_MOVE);
+            await().atMost(Duration.ofMinutes(1)).until(() -> gateway.wholeLog().contains("certificate not renewed"));
+            assertThat(served(gateway, provider)).as("the key is still the old one").isEqualTo(first);
+
+            Files.move(renewed.key(), mounted.key(), StandardCopyOption.ATOMIC_MOVE);
+            await().atMost(Duration.ofMinutes(1)).pollInterval(Duration.ofSeconds(1)).until(() -> !served(gateway, provider).equals(first));
+            assertThat(status(gateway, "shop", provider)).isEqualTo(200);
+        }
+    }
+
+    private static Certificate served(RunningGateway gateway, Optional<KeyManagerFactory> identity) throws Exception {
+        try (SSLSocket socket = (SSLSocket) ProviderLoad.trustingEveryone(identity)
+                .getSocketFactory()
+                .createSocket(InetAddress.getLoopbackAddress(), gateway.callbacksPort())) {
+            return socket.getSession().getPeerCertificates()[0];
         }
     }
 

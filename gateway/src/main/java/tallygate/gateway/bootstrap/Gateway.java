@@ -1,5 +1,6 @@
 package tallygate.gateway.bootstrap;
 
+import tallygate.gateway.http.tls.TlsFilesException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -349,6 +350,15 @@ public final class Gateway {
                         changes.add("after a restart: routes." + route + ".handler.class: its jar has changed"));
         log.info("changes={} configuration reloaded", changes.size());
         return new Reload.Applied(changes);
+    }
+
+    /** Rereads the callback listener's TLS files, keeping the current certificate if they are invalid. */
+    public synchronized void reloadCertificate() {
+        try {
+            listener().reload(ListenerFactory.callbacks(currentConfig().server()));
+        } catch (TlsFilesException e) {
+            log.error("listener=callbacks certificate not renewed, the old one stays: {}", e.getMessage());
+        }
     }
 
     private void registerNewRoutes(GatewayConfig config) {

@@ -1,5 +1,8 @@
 package tallygate.gateway.cli.serve;
 
+import tallygate.gateway.bootstrap.CertificateRenewal;
+import tallygate.gateway.runtime.JobScheduler;
+import tallygate.config.ServerConfig;
 import static tallygate.gateway.cli.support.Terminal.message;
 
 import io.micrometer.core.instrument.FunctionCounter;
@@ -214,6 +217,7 @@ final class ServerRunner {
                 new Management(gateway::health, meters::scrape, reload, token), new CandidateKeys(origin.file()));
         var jobs = runtime.newScheduler();
         jobs.schedule("key-expiry", Duration.ofMinutes(1), admin::checkKeyExpiry);
+        scheduleCertificateRenewal(jobs, gateway, listener);
         try (traces;
                 WebServer management = listener.start(admin.dispatcher(token))) {
             SighupHandler.listen(() -> {
@@ -261,6 +265,16 @@ final class ServerRunner {
                 isStopRequested = stopRequested.await(2, TimeUnit.SECONDS);
             }
         }
+    }
+
+    private static void scheduleCertificateRenewal(JobScheduler jobs, Gateway gateway, ManagementListener listener) {
+        Supplier<ServerConfig> server = () -> gateway.configuration().config().server();
+        var callbacks = new CertificateRenewal(() -> server.get().callbacks().tls(), gateway::reloadCertificate);
+        var management = new CertificateRenewal(() -> server.get().management().tls(), listener::reloadCertificate);
+        jobs.schedule("tls-renewal", CertificateRenewal.INTERVAL, () -> {
+            callbacks.check();
+            management.check();
+        });
     }
 
     private static Management.Reload reload(Gateway gateway, ManagementListener listener, Origin origin) {
