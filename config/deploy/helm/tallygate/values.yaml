@@ -1,6 +1,7 @@
 # Other settings use the gateway's defaults: docs/en/configuration.md.
 
 image:
+  # Set this to the registry that you have pushed the image to; see README.md in the deploy folder.
   repository: tallygate
   # Default: the chart's appVersion. Prefer a digest: tag: "0.7.0@sha256:…"
   tag: ""
@@ -11,7 +12,7 @@ image:
 replicas: 2
 
 # Any key of the configuration file. It is merged over what the chart derives from the values below.
-# Refer to secrets as ${file:/run/secrets/tallygate/KEY}.
+# Refer to secrets as ${file:/run/secrets/tallygate/KEY}. Quote numeric ids: Helm rounds long numbers.
 config:
   endpoints: []
   routes: {}
@@ -99,3 +100,24 @@ tolerations: []
 # default: spread over zones and nodes
 topologySpreadConstraints: []
 podAnnotations: {}
+podLabels: {}
+# On every object, and on the pods.
+commonLabels: {}
+
+serviceAccount:
+  create: false
+  # Default: the name of the Deployment with create, otherwise the namespace's default account.
+  name: ""
+  annotations: {}
+  # The gateway never calls the Kubernetes API, but a sidecar may.
+  automountToken: false
+
+# Sidecars. Make a database proxy an init container with restartPolicy: Always, so that it outlives the gateway's drain.
+initContainers: []
+extraContainers: []
+
+# Each replaces its default as a whole. The pod's default: non-root user, group and fsGroup 10001, seccomp RuntimeDefault.
+# Where the cluster assigns the ids: { runAsNonRoot: true, seccompProfile: { type: RuntimeDefault } }
+podSecurityContext: {}
+# The gateway container's default: a read-only root, no capabilities, no privilege escalation.
+securityContext: {}

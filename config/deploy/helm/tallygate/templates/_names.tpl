@@ -7,11 +7,27 @@ app.kubernetes.io/name: tallygate
 app.kubernetes.io/instance: {{ .Release.Name }}
 {{- end }}
 
-{{- define "tallygate.labels" -}}
+{{- define "tallygate.ownLabels" -}}
 {{ include "tallygate.selector" . }}
 app.kubernetes.io/version: {{ .Chart.AppVersion | quote }}
 app.kubernetes.io/managed-by: {{ .Release.Service }}
 helm.sh/chart: {{ printf "%s-%s" .Chart.Name .Chart.Version }}
+{{- end }}
+
+{{- /* The chart's own labels win, because selectors depend on them. */ -}}
+{{- define "tallygate.labels" -}}
+{{- merge (include "tallygate.ownLabels" . | fromYaml) (.Values.commonLabels | default dict) | toYaml }}
+{{- end }}
+
+{{- define "tallygate.podLabels" -}}
+{{- merge (include "tallygate.selector" . | fromYaml) (.Values.podLabels | default dict) (.Values.commonLabels | default dict) | toYaml }}
+{{- end }}
+
+{{- /* Empty for the namespace's default account. */ -}}
+{{- define "tallygate.serviceAccount" -}}
+{{- with .Values.serviceAccount }}
+{{- if .name }}{{ .name }}{{ else if .create }}{{ include "tallygate.name" $ }}{{ end }}
+{{- end }}
 {{- end }}
 
 {{- /* The settings that follow from the chart's own values. */ -}}
@@ -35,15 +51,9 @@ data-dir: /data
 mode: production
 {{- end }}
 
-{{- /*
-The gateway's configuration file: "config" merged over those settings. Helm reads an unquoted on or off as a boolean, so the keys
-that take these words get them back.
-*/ -}}
+{{- /* The gateway's configuration file: "config" merged over those settings. */ -}}
 {{- define "tallygate.config" -}}
-{{- $yaml := mergeOverwrite (include "tallygate.baseConfig" . | fromYaml) (deepCopy .Values.config) | toYaml }}
-{{- $switch := "(?m)^([ -]*(?:fetch|proxy-protocol)): " }}
-{{- $yaml = regexReplaceAll (print $switch "true$") $yaml "${1}: \"on\"" }}
-{{- regexReplaceAll (print $switch "false$") $yaml "${1}: \"off\"" }}
+{{- mergeOverwrite (include "tallygate.baseConfig" . | fromYaml) (deepCopy .Values.config) | toYaml }}
 {{- end }}
 
 {{- /* A duration such as 90s or 2m, in seconds. */ -}}

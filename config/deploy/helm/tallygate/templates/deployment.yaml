@@ -16,7 +16,7 @@ spec:
     rollingUpdate: { maxSurge: 1, maxUnavailable: 0 }
   template:
     metadata:
-      labels: {{- include "tallygate.selector" . | nindent 8 }}
+      labels: {{- include "tallygate.podLabels" . | nindent 8 }}
       annotations:
         # a changed configuration replaces the pods one by one
         checksum/config: {{ include "tallygate.config" . | sha256sum }}
@@ -28,16 +28,24 @@ spec:
         - name: {{ . }}
         {{- end }}
       {{- end }}
-      automountServiceAccountToken: false
+      {{- with include "tallygate.serviceAccount" . }}
+      serviceAccountName: {{ quote . }}
+      {{- end }}
+      automountServiceAccountToken: {{ (.Values.serviceAccount).automountToken | default false }}
       enableServiceLinks: false
       securityContext:
+        {{- with .Values.podSecurityContext }}{{ toYaml . | nindent 8 }}{{ else }}
         runAsNonRoot: true
         runAsUser: 10001
         runAsGroup: 10001
         fsGroup: 10001
         seccompProfile: { type: RuntimeDefault }
+        {{- end }}
       # drain.delay + 2 x drain.wait + 20s. A killed pod loses nothing, but providers have to retry.
       terminationGracePeriodSeconds: {{ add (include "tallygate.seconds" $server.drain.delay) (mul 2 (include "tallygate.seconds" $server.drain.wait)) 20 }}
+      {{- with .Values.initContainers }}
+      initContainers: {{- toYaml . | nindent 8 }}
+      {{- end }}
       containers:
         - name: tallygate
           image: "{{ .Values.image.repository }}:{{ .Values.image.tag | default .Chart.AppVersion }}"
@@ -53,9 +61,11 @@ spec:
             - { name: callbacks, containerPort: {{ splitList ":" $server.callbacks.bind | last }} }
             - { name: management, containerPort: {{ splitList ":" $server.management.bind | last }} }
           securityContext:
+            {{- with .Values.securityContext }}{{ toYaml . | nindent 12 }}{{ else }}
             allowPrivilegeEscalation: false
             readOnlyRootFilesystem: true
             capabilities: { drop: [ALL] }
+            {{- end }}
           # Allows five minutes for startup.
           startupProbe:
             {{ include "tallygate.probe" (dict "path" "/livez" "management" $server.management) }}
@@ -82,6 +92,7 @@ spec:
             - { name: data, mountPath: /data }
             - { name: tmp, mountPath: /tmp }
             {{- with .Values.extraVolumeMounts }}{{ toYaml . | nindent 12 }}{{ end }}
+        {{- with .Values.extraContainers }}{{ toYaml . | nindent 8 }}{{ end }}
       volumes:
         - name: config
           configMap: { name: {{ include "tallygate.name" . }} }

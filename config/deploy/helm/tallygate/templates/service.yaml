@@ -20,9 +20,7 @@ apiVersion: v1
 kind: Service
 metadata:
   name: {{ include "tallygate.name" . }}-management
-  labels:
-    {{- include "tallygate.labels" . | nindent 4 }}
-    app.kubernetes.io/component: management
+  labels: {{- set (include "tallygate.labels" . | fromYaml) "app.kubernetes.io/component" "management" | toYaml | nindent 4 }}
 spec:
   type: ClusterIP
   # Logins work on any pod, but statement previews and import jobs stay on the pod that received the file.

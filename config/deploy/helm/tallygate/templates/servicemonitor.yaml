@@ -6,9 +6,7 @@ apiVersion: monitoring.coreos.com/v1
 kind: ServiceMonitor
 metadata:
   name: {{ include "tallygate.name" . }}
-  labels:
-    {{- include "tallygate.labels" . | nindent 4 }}
-    {{- with .Values.serviceMonitor.labels }}{{ toYaml . | nindent 4 }}{{ end }}
+  labels: {{- merge dict (.Values.serviceMonitor.labels | default dict) (include "tallygate.labels" . | fromYaml) | toYaml | nindent 4 }}
 spec:
   # TallygateDown selects job="tallygate".
   jobLabel: app.kubernetes.io/name

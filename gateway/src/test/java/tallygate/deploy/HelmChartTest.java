@@ -1,5 +1,6 @@
 package tallygate.deploy;
 
+import io.kubernetes.client.openapi.models.V1ServiceAccount;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -53,6 +54,14 @@ class HelmChartTest {
         nodeSelector: { disk: ssd }
         tolerations: [{ key: payments, operator: Exists }]
         podAnnotations: { a: b }
+        enabled: true
+        commonLabels: { team: pay, release: ours, app.kubernetes.io/component: payments }
+        podLabels: { mesh: "true", app.kubernetes.io/name: other }
+        serviceAccount: { create: true, annotations: { role: pay } }
+        initContainers: [{ name: sql-proxy, image: "proxy:1", restartPolicy: Always }]
+        extraContainers: [{ name: logs, image: "logs:1" }]
+        podSecurityContext: { runAsNonRoot: true }
+        securityContext: { runAsUser: 2000 }
         """;
 
     @TempDir
@@ -91,6 +100,7 @@ class HelmChartTest {
         switch (String.valueOf(object.get("kind"))) {
             case "Deployment" -> V1Deployment.fromJson(json);
             case "Service" -> V1Service.fromJson(json);
+            case "ServiceAccount" -> V1ServiceAccount.fromJson(json);
             case "ConfigMap" -> V1ConfigMap.fromJson(json);
             case "PodDisruptionBudget" -> V1PodDisruptionBudget.fromJson(json);
             case "HorizontalPodAutoscaler" -> V2HorizontalPodAutoscaler.fromJson(json);
@@ -150,6 +160,19 @@ class HelmChartTest {
         for (Map<String, Object> object : everything.values()) {
             judge(object);
         }
+    }
+
+    @Test
+    void takesACompanysAccountLabelsSidecarsAndSecurityContexts() {
+        JsonNode objects = new ObjectMapper().valueToTree(everything);
+        JsonNode pod = objects.required("Deployment/pay-tallygate").at("/spec/template");
+
+        assertThat(objects).allMatch(object -> object.at("/metadata/labels/team").asText().equals("pay"));
+        assertThat(pod.at("/metadata/labels").toString()).contains("team", "mesh").doesNotContain("other");
+        assertThat(everything).containsKey("ServiceAccount/" + pod.at("/spec/serviceAccountName").asText());
+        assertThat(pod.findValuesAsText("image")).containsExactly("proxy:1", "r/tallygate:1", "logs:1");
+        assertThat(pod.at("/spec/securityContext")).hasToString("{\"runAsNonRoot\":true}");
+        assertThat(pod.at("/spec/containers/0/securityContext")).hasToString("{\"runAsUser\":2000}");
     }
 
     @Test
@@ -254,6 +277,7 @@ class HelmChartTest {
             config:
               server:
                 callbacks: { proxy-protocol: off, limits: { idle-timeout: 620s } }
+                management: { approvals: off }
                 drain: { wait: 1m }
               database: { accept-findings: [innodb_doublewrite] }
               statements: { shop: { format: stripe, fetch: on, merchants: [1900000109] } }

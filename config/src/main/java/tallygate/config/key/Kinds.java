@@ -75,6 +75,13 @@ public final class Kinds {
         String list = String.join(", ", words);
         return TextKind.of(
                 text -> {
+                    // Tools that read YAML 1.1, such as Helm, turn an unquoted on or off into a boolean.
+                    if (text.equals("false") && words.contains("off")) {
+                        return "off";
+                    }
+                    if (text.equals("true") && words.contains("on")) {
+                        return "on";
+                    }
                     if (!words.contains(text)) {
                         throw new UnfitException(
                                 "is not known", Suggestion.nearest(text, words).orElse(""));
