@@ -14,10 +14,13 @@ jobs:
   full:
     uses: ./.github/workflows/full.yml
 
+  docker:
+    uses: ./.github/workflows/docker.yml
+
   publish:
-    needs: [test, full]
+    needs: [test, full, docker]
     runs-on: ubuntu-latest
-    timeout-minutes: 30
+    timeout-minutes: 45
     permissions:
       contents: write
     env:
@@ -33,9 +36,9 @@ jobs:
           mvn -B -ntp -Prelease -DskipTests package
           test -f "gateway/target/tallygate-$version.tar.gz" || { echo "The tag differs from the version in pom.xml."; exit 1; }
           awk -v heading="## $version" '/^## / { wanted = ($0 == heading); next } wanted' CHANGELOG.md > "$RUNNER_TEMP/notes.md"
-      - name: Build the image
+      - name: Build the image, and send a payment through it
         run: |
-          docker build --tag "tallygate:$VERSION" .
+          TALLYGATE_IMAGE="tallygate:$VERSION" bash .ci/docker
           docker save "tallygate:$VERSION" | gzip > "gateway/target/tallygate-$VERSION-image.tar.gz"
           (cd gateway/target && sha256sum tallygate-*.tar.gz > SHA256SUMS)
       - name: Publish the release

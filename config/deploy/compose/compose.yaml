@@ -1,14 +1,9 @@
 # Two gateways, MariaDB, HAProxy, Prometheus and Grafana on one machine, for evaluation and as a template.
 #
-#   1. mkdir -p secrets tls
-#      for s in db-root db-password stripe-secret grafana-admin; do openssl rand -hex 24 > secrets/$s; done
-#      printf 'whsec_%s' "$(openssl rand -base64 24)" > secrets/orders-secret
-#      put the provider's real secret into secrets/stripe-secret; put certificate and key in one file: tls/server.pem
-#   2. chmod 0444 secrets/* tls/server.pem   (the folder itself 0700: containers read them as other users)
-#   3. docker compose up -d --wait
-#   4. docker compose logs gateway-1 | grep -i password      the one-time password of the console
+#   sh setup.sh && docker compose up -d --wait
 #
-# Rolling update: docker compose up -d --no-deps --wait gateway-1, then the same for gateway-2.
+# The manual's page docs/en/docker.md continues with a first payment, edits and rolling updates.
+# Whatever can be reloaded is mounted as a folder: a mounted file keeps its old content when an editor replaces it.
 
 name: tallygate
 
@@ -19,7 +14,6 @@ x-logging: &logging
 
 x-gateway: &gateway
   image: ${TALLYGATE_IMAGE:-tallygate:0.7.0}
-  build: ../../..
   user: "10001:10001"
   read_only: true
   cap_drop: [ALL]
@@ -34,10 +28,20 @@ x-gateway: &gateway
   pids_limit: 4096
   ulimits:
     nofile: 65536
-  configs:
-    - source: tallygate
-      target: /etc/tallygate/tallygate.yaml
-  secrets: [db-password, stripe-secret, orders-secret]
+  # Readiness, so that --wait returns only when the node takes webhooks. In the last three seconds HAProxy notices it too.
+  healthcheck:
+    test:
+      - CMD
+      - bash
+      - -c
+      - >-
+        exec 3<>/dev/tcp/127.0.0.1/8081
+        && printf 'GET /readyz HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\n\r\n' >&3
+        && head -n 1 <&3 | grep ' 200 ' && sleep 3
+    interval: 5s
+    timeout: 10s
+    retries: 3
+    start_period: 5m
   tmpfs: ["/tmp:size=16m"]
   networks: [front, back, watch]
   depends_on:
@@ -48,14 +52,23 @@ services:
   gateway-1:
     <<: *gateway
     hostname: gateway-1
-    volumes: ["gateway-1:/data"]
+    build: ../../..
+    volumes:
+      - gateway-1:/data
+      - &config ./config:/etc/tallygate:ro
+      - &secrets { type: bind, source: ./secrets/gateway, target: /run/secrets, read_only: true, bind: { create_host_path: false } }
     # console and API, on this machine only
     ports: ["127.0.0.1:8081:8081"]
 
   gateway-2:
     <<: *gateway
     hostname: gateway-2
-    volumes: ["gateway-2:/data"]
+    # It runs the image that gateway-1 builds or pulls.
+    pull_policy: never
+    volumes:
+      - gateway-2:/data
+      - *config
+      - *secrets
 
   mariadb:
     image: mariadb:11.4
@@ -90,30 +103,33 @@ services:
     ports: ["443:8443"]
     environment:
       TALLYGATE_FIGURES: ":8404"
-    configs:
-      - source: haproxy
-        target: /usr/local/etc/haproxy/haproxy.cfg
-    secrets:
-      - source: tls
-        target: /etc/haproxy/tls/server.pem
+    volumes:
+      - ../haproxy:/usr/local/etc/haproxy:ro
+      - { type: bind, source: ./secrets/tls, target: /etc/haproxy/tls, read_only: true, bind: { create_host_path: false } }
     networks: [front, watch]
     depends_on: [gateway-1, gateway-2]
+
+  # Stands in for your service. It prints test events, and refuses live ones.
+  trial-receiver:
+    image: haproxy:3.0
+    restart: unless-stopped
+    logging: *logging
+    stop_signal: SIGTERM
+    configs:
+      - source: trial-receiver
+        target: /usr/local/etc/haproxy/haproxy.cfg
+    networks: [back]
 
   prometheus:
     image: prom/prometheus:v3.5.0
     restart: unless-stopped
     logging: *logging
-    configs:
-      - source: prometheus
-        target: /etc/prometheus/prometheus.yml
-      - source: alerts
-        target: /etc/prometheus/alerts.yaml
     # The image's default arguments, plus exemplar storage to link latencies to traces.
     command:
       - --config.file=/etc/prometheus/prometheus.yml
       - --storage.tsdb.path=/prometheus
       - --enable-feature=exemplar-storage
-    volumes: ["prometheus:/prometheus"]
+    volumes: ["../prometheus:/etc/prometheus:ro", "prometheus:/prometheus"]
     ports: ["127.0.0.1:9090:9090"]
     networks: [watch]
 
@@ -145,16 +161,10 @@ volumes:
   grafana: {}
 
 configs:
-  tallygate: { file: ./tallygate.yaml }
   mariadb: { file: ./mariadb.cnf }
-  haproxy: { file: ../haproxy/haproxy.cfg }
-  prometheus: { file: ../prometheus/prometheus.yml }
-  alerts: { file: ../prometheus/alerts.yaml }
+  trial-receiver: { file: ./trial-receiver.cfg }
 
 secrets:
   db-root: { file: ./secrets/db-root }
-  db-password: { file: ./secrets/db-password }
-  stripe-secret: { file: ./secrets/stripe-secret }
-  orders-secret: { file: ./secrets/orders-secret }
+  db-password: { file: ./secrets/gateway/db-password }
   grafana-admin: { file: ./secrets/grafana-admin }
-  tls: { file: ./tls/server.pem }

@@ -1,117 +1,115 @@
 package tallygate.blackbox;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
+import java.util.stream.Stream;
 import tallygate.deploy.Deployment;
-import tallygate.deploy.Dockerfile;
+import tallygate.deploy.Deployment.Said;
 
-/** The file tree that results from replaying the Dockerfile's steps on the packaged distribution. */
-final class Image {
-    private static final Path SCRIPT =
-            Path.of("src/test/resources/image-run.sh").toAbsolutePath();
+/**
+ * An image that Buildah has built on the stand-ins of {@code .ci/base-images}, and one container of it. Commands run in
+ * a chroot, as the image's user, without capabilities and with a read-only {@code /tmp}.
+ */
+final class Image implements AutoCloseable {
+    private static final Path IMAGES =
+            Path.of(System.getenv().getOrDefault("HOME", "/root"), ".cache/tallygate/images");
 
     private final Path folder;
-    private final Path root;
-    private final Dockerfile.Stage last;
+    private final String name = "test-" + UUID.randomUUID();
 
-    private Image(Path folder, Dockerfile.Stage last) throws IOException {
-        this.folder = folder;
-        this.root = Files.createDirectories(folder.resolve("root"));
-        this.last = last;
+    /** @param folder for the container's own files */
+    Image(Path folder) throws IOException {
+        assumeTrue(Files.isWritable(IMAGES.resolve("store")), "needs root, and the images of .ci/base-images");
+        this.folder = Files.createDirectories(folder.resolve(name));
+        Files.createDirectory(this.folder.resolve("tmp"));
+        // Buildah's default limits need a capability that a nested container lacks.
+        Files.writeString(
+                this.folder.resolve("containers.conf"),
+                "[containers]\ndefault_ulimits = [\"nofile=4096\", \"nproc=4096\"]\n");
     }
 
-    static Image build(Path folder) throws IOException {
-        Dockerfile file = Dockerfile.read(Files.readString(Path.of("target/tallygate/Dockerfile")));
-        assertThat(file.stages()).hasSize(2);
-        buildStage(folder, file.stages().getFirst().all("RUN"));
-        Image image = new Image(folder, file.stages().getLast());
-        image.lastStage();
-        return image;
+    Said tryBuild(Path context, String... options) {
+        List<String> command = buildah(
+                "build", "--layers", "--force-rm", "--pull-never", "--format=docker", "--tag=" + name,
+                "--build-arg=BUILD=localhost/base-build", "--build-arg=RUNTIME=localhost/base-runtime");
+        command.addAll(List.of(options));
+        command.add(context.toString());
+        return call(command);
     }
 
-    private static void buildStage(Path folder, List<String> steps) throws IOException {
-        sh(folder, "cp -r '" + Path.of("target/tallygate").toAbsolutePath() + "' src");
-        String path = "PATH=" + Path.of(System.getProperty("java.home"), "bin") + ":$PATH; ";
-        for (String step : steps) {
-            sh(folder.resolve("src"), path + step.replaceAll("/(jre|dist)\\b", folder + "$0"));
-        }
+    void build(Path context, String... options) {
+        output(tryBuild(context, options));
+        output(call(buildah("from", "--pull-never", "--name=" + name, name)));
     }
 
-    private void lastStage() throws IOException {
-        Path accounts = Files.createDirectories(root.resolve("etc"));
-        Files.writeString(accounts.resolve("passwd"), "root:x:0:0:root:/root:/bin/sh\n");
-        Files.writeString(accounts.resolve("group"), "root:x:0:\n");
-        for (Dockerfile.Instruction step : last.instructions()) {
-            switch (step.word()) {
-                case "RUN" -> must(run("build", Map.of(), List.of("/bin/sh", "-c", step.rest())), step.rest());
-                case "COPY" -> copy(step.rest());
-                case "FROM", "ENV", "USER", "VOLUME", "EXPOSE", "STOPSIGNAL", "HEALTHCHECK", "ENTRYPOINT", "CMD" -> {
-                    // Settings of the image, read where it is started.
-                }
-                default -> throw new AssertionError("a step that nobody carries out here: " + step);
-            }
-        }
+    String tag() {
+        return "localhost/" + name;
     }
 
-    private void copy(String rest) throws IOException {
-        String[] words = rest.split(" ");
-        assertThat(words).hasSize(3);
-        assertThat(words[0]).isEqualTo("--from=build");
-        Path to = root.resolve(words[2].substring(1));
-        Files.createDirectories(to.getParent());
-        sh(folder, "cp -a '" + folder.resolve(words[1].substring(1)) + "' '" + to + "'");
+    /** The image's user, entry point, health check and so on. */
+    JsonNode settings() throws IOException {
+        return new ObjectMapper()
+                .readTree(output(call(buildah("inspect", "--type=image", name))))
+                .at("/Docker/config");
     }
 
-    Path root() {
-        return root;
+    /** Like {@code docker exec … sh -c}. */
+    Said sh(String script, String... options) {
+        return call(inside(List.of("sh", "-ec", script), options));
     }
 
-    Dockerfile.Stage settings() {
-        return last;
+    /** The command line that starts the image as {@code docker run} does without arguments. */
+    List<String> defaultCommand(String... options) throws IOException {
+        JsonNode settings = settings();
+        return inside(
+                Stream.of("Entrypoint", "Cmd").flatMap(key -> settings.path(key).valueStream()).map(JsonNode::asText).toList(),
+                options);
     }
 
-    /** A command in the finished image. */
-    Deployment.Said inside(List<String> command) {
-        return run("run", last.environment(), command);
-    }
-
-    /** The image as it is started without arguments, with this configuration. */
-    Process start(String configuration, Path log) throws IOException {
-        Path place = Files.createDirectories(root.resolve("etc/tallygate"));
-        Files.writeString(place.resolve("tallygate.yaml"), configuration);
-        List<String> command = command("run");
-        command.addAll(last.last("ENTRYPOINT").exec());
-        command.addAll(last.last("CMD").exec());
-        ProcessBuilder builder =
-                new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(log.toFile());
-        builder.environment().clear();
-        builder.environment().put("PATH", "/usr/sbin:/usr/bin:/sbin:/bin");
-        builder.environment().putAll(last.environment());
-        return builder.start();
-    }
-
-    private List<String> command(String mode) {
-        return new ArrayList<>(List.of(
-                "unshare", "--mount", "--propagation", "private", "/bin/sh", SCRIPT.toString(), mode, root.toString()));
-    }
-
-    private Deployment.Said run(String mode, Map<String, String> environment, List<String> words) {
-        List<String> command = command(mode);
+    List<String> inside(List<String> words, String... options) {
+        List<String> command = buildah("run", "--cap-drop=ALL", "--volume=" + folder.resolve("tmp") + ":/tmp:ro");
+        command.addAll(List.of(options));
+        command.addAll(List.of(name, "--"));
         command.addAll(words);
-        return Deployment.run(folder, environment, command);
+        return command;
     }
 
-    private static void sh(Path directory, String script) {
-        must(Deployment.run(directory, Map.of(), List.of("/bin/sh", "-ec", script)), script);
+    Said call(List<String> command) {
+        return Deployment.run(folder, Map.of(), command);
     }
 
-    private static void must(Deployment.Said said, String what) {
-        assertThat(said.exit()).as("%s: %s", what, said.text()).isZero();
+    /** The output of a command that must succeed. */
+    static String output(Said said) {
+        assertThat(said.exit()).as(said.text()).isZero();
+        return said.text();
+    }
+
+    private List<String> buildah(String... arguments) {
+        List<String> command = new ArrayList<>(List.of(
+                "env", "BUILDAH_ISOLATION=chroot", "CONTAINERS_CONF=" + folder.resolve("containers.conf"), "buildah",
+                "--root=" + IMAGES.resolve("store"), "--runroot=" + IMAGES.resolve("run"), "--storage-driver=overlay"));
+        command.addAll(List.of(arguments));
+        return command;
+    }
+
+    /** Deletes the layers that builds have cached. */
+    void prune() {
+        call(buildah("rmi", "--prune"));
+    }
+
+    @Override
+    public void close() {
+        call(buildah("rm", name));
+        call(buildah("rmi", name));
     }
 }

@@ -1,5 +1,8 @@
 package tallygate.deploy;
 
+import tallygate.project.Repository;
+import java.util.stream.Stream;
+import java.util.regex.Pattern;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Files;
@@ -33,6 +36,7 @@ class ComposeFileTest {
             "networks",
             "pids_limit",
             "ports",
+"pull_policy",
             "read_only",
             "restart",
             "secrets",
@@ -73,7 +77,7 @@ class ComposeFileTest {
     @Test
     void definesTwoGatewaysAndTheirSupportingServices() {
         assertThat(services().keySet())
-                .containsExactlyInAnyOrder("gateway-1", "gateway-2", "mariadb", "haproxy", "prometheus", "grafana");
+                .containsExactlyInAnyOrder("gateway-1", "gateway-2", "mariadb", "haproxy", "trial-receiver", "prometheus", "grafana");
     }
 
     @Test
@@ -86,6 +90,9 @@ class ComposeFileTest {
             }
             assertThat(services().keySet()).as(name).containsAll(named(service, "depends_on"));
             for (Object volume : Deployment.list(service.getOrDefault("volumes", List.of()))) {
+                if (volume instanceof Map) {
+                    continue; // made by setup.sh; see ComposeTrialTest
+                }
                 String source = String.valueOf(volume).split(":")[0];
                 if (source.startsWith(".")) {
                     assertThat(Deployment.file("compose").resolve(source)).exists();
@@ -141,19 +148,29 @@ class ComposeFileTest {
 
     @Test
     void gatewayConfigurationIsValid() {
-        String inline = Deployment.text("compose/tallygate.yaml")
+        String inline = Deployment.text("compose/config/tallygate.yaml")
                 .replaceAll("\\$\\{file:[^}]+}", "whsec_MDEyMzQ1Njc4OWFiY2RlZg==");
         Loading loading = GatewayConfig.parse(inline, Path.of("/"), Map.of());
         assertThat(loading).as("%s", loading).isInstanceOf(Loading.Loaded.class);
         Loading.Loaded loaded = (Loading.Loaded) loading;
         // HAProxy sends the header to the port where it is expected, from the network that is trusted.
         assertThat(Deployment.text("haproxy/haproxy.cfg")).contains(" send-proxy-v2-ssl ");
-        assertThat(Deployment.text("compose/tallygate.yaml")).contains("proxy-protocol: required");
+        assertThat(Deployment.text("compose/config/tallygate.yaml")).contains("proxy-protocol: optional");
         Object subnet = Deployment.list(Deployment.at(top("networks"), "front", "ipam", "config"))
                 .getFirst();
-        assertThat(Deployment.text("compose/tallygate.yaml"))
+        assertThat(Deployment.text("compose/config/tallygate.yaml"))
                 .contains("trusted-proxies: [" + Deployment.at(subnet, "subnet") + "]");
         assertThat(loaded.config().endpoints()).hasSize(1);
+    }
+
+    @Test
+    void theImageAndTheArchiveHaveTheSameJavaModules() {
+        assertThat(modules("Dockerfile")).contains("java.se").isEqualTo(modules("gateway/pom.xml"));
+    }
+
+    private static List<String> modules(String file) {
+        return Pattern.compile("--add-modules=([a-z.,]+)").matcher(Repository.text(Path.of(file))).results()
+                .flatMap(found -> Stream.of(found.group(1).split(","))).toList();
     }
 
     @Test

@@ -12,6 +12,9 @@ import java.util.stream.Stream;
 
 /** The server executable that runs the embedded database: the bundled one if it is there and fits, otherwise one installed on this machine. */
 record ServerProgram(Kind kind, Path executable) {
+    private static final String NOT_IN_IMAGE = "This image has no database. Set database.url to a server, or build the"
+            + " image that has one: docker build --target demo -t tallygate-demo .";
+
     /** Where packages put the server without adding it to an ordinary user's PATH. */
     private static final List<String> USUAL_FOLDERS = List.of("/usr/sbin", "/usr/libexec", "/opt/homebrew/bin");
 
@@ -62,7 +65,7 @@ record ServerProgram(Kind kind, Path executable) {
                 .flatMap(executable -> identify(executable).stream())
                 .filter(program -> isNew || needsMySql == (program.kind == Kind.MYSQL))
                 .findFirst()
-                .orElseThrow(() -> new EmbeddedException("The bundled database " + bundled
+                .orElseThrow(() -> new EmbeddedException(Boolean.getBoolean("tallygate.image") ? NOT_IN_IMAGE : "The bundled database " + bundled
                         + ", and no " + name + "d is on the PATH. Set database.url to a server, or install one: "
                         + installCommand(os, name)));
     }

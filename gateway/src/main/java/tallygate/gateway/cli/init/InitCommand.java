@@ -1,5 +1,6 @@
 package tallygate.gateway.cli.init;
 
+import tallygate.gateway.cli.support.Distribution;
 import static tallygate.gateway.cli.init.StarterConfig.text;
 import static tallygate.gateway.cli.support.Terminal.message;
 
@@ -157,9 +158,13 @@ public final class InitCommand extends BaseCommand implements Callable<Integer> 
     }
 
     private Installation installation() {
+        // The image's configuration folder is usually mounted read-only, and shared by all nodes.
+        Path usualDataDir = Distribution.isImage() && file.startsWith("/etc/tallygate")
+                ? Path.of("/data")
+                : file.toAbsolutePath().resolveSibling("tallygate-data");
         return new Installation(
                 isProduction,
-                dataDir.map(Path::toAbsolutePath).orElse(file.toAbsolutePath().resolveSibling("tallygate-data")),
+                dataDir.map(Path::toAbsolutePath).orElse(usualDataDir),
                 alerts.map(kind -> kind.name().toLowerCase(Locale.ROOT)),
                 approvals.equals(Optional.of(Approvals.REQUIRED)));
     }
@@ -265,6 +270,9 @@ public final class InitCommand extends BaseCommand implements Callable<Integer> 
                     "init.production", script, StarterConfig.GRANT, file.resolveSibling(StarterConfig.PAYLOAD_KEY)));
         } else if (isNew && !isShadow) {
             out().println(message("init.database", script, StarterConfig.GRANT));
+        }
+        if (isNew && Distribution.isImage()) {
+            out().println(message("init.image"));
         }
         out().flush();
     }

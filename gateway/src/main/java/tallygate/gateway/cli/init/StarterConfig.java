@@ -1,5 +1,6 @@
 package tallygate.gateway.cli.init;
 
+import tallygate.gateway.cli.support.Distribution;
 import static tallygate.gateway.cli.support.Terminal.message;
 
 import java.io.IOException;
@@ -271,12 +272,14 @@ final class StarterConfig {
               username: tallygate
               password: ${file:secrets/database-password}
             """;
+        // A published port does not reach a container's loopback address.
+        String host = Distribution.isImage() ? "0.0.0.0" : "127.0.0.1";
         String channels = "channels: [{ name: on-call, kind: %s, url: \"${file:%s}\" }]"
                 .formatted(installation.alertKind().orElse("slack"), ALERT_URL);
         return """
             server:
-              callbacks: { %sbind: "127.0.0.1:8080" }  # %s
-              management: { bind: "127.0.0.1:8081", approvals: %s }  # %s
+              callbacks: { %sbind: "%s:8080" }  # %s
+              management: { bind: "%s:8081", approvals: %s }  # %s
             data-dir: %s
 
             %s
@@ -293,7 +296,9 @@ final class StarterConfig {
             %s\
             """.formatted(
                 isProduction ? "trusted-proxies: [127.0.0.1/32], " : "",
-                message("init.comment.bind"),
+                host,
+ message("init.comment.bind"),
+ host,
                 installation.requiresApprovals() ? "required" : "\"off\"",
                 text("init.comment.approvals"),
                 ConfigFiles.scalar(installation.dataDir()),

@@ -1,5 +1,6 @@
 package tallygate.gateway.cli.serve;
 
+import tallygate.gateway.cli.support.Distribution;
 import static tallygate.gateway.cli.support.Terminal.message;
 
 import java.io.PrintWriter;
@@ -64,7 +65,8 @@ final class Banner {
     /** Only the demo suggests a sample payment, because a real receiver would book it. */
     private void printNextStep(Path file, boolean isDemo) {
         out.println();
-        out.println(message(isDemo ? "serve.try-demo" : "serve.try"));
+        String tryDemo = Distribution.isImage() ? "serve.try-demo-image" : "serve.try-demo";
+        out.println(message(isDemo ? tryDemo : "serve.try"));
         out.println("  "
                 + (isDemo
                         ? Terminal.command(

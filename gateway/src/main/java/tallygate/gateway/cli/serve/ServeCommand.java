@@ -1,5 +1,8 @@
 package tallygate.gateway.cli.serve;
 
+import tallygate.gateway.cli.support.Exit;
+import java.nio.file.Files;
+import tallygate.gateway.cli.support.Distribution;
 import static tallygate.gateway.cli.support.Terminal.message;
 
 import java.nio.file.Path;
@@ -37,6 +40,9 @@ public final class ServeCommand extends BaseCommand implements Callable<Integer>
         }
         if (demo.isPresent()) {
             err().println(message("serve.demo-ignored"));
+        }
+        if (Distribution.isImage() && Files.notExists(config.get())) {
+            return fail(Exit.CONFIG, message("serve.image-unconfigured", config.get()));
         }
         return runner.run(config.get(), ConfigFiles.environment(config.get()));
     }

@@ -11,4 +11,9 @@ public final class Distribution {
     public static Optional<Path> home() {
         return Optional.ofNullable(System.getProperty("tallygate.home")).map(Path::of);
     }
+
+    /** Whether this process runs in the container image. */
+    public static boolean isImage() {
+        return Boolean.getBoolean("tallygate.image");
+    }
 }

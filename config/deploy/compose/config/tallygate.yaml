@@ -2,7 +2,7 @@
 server:
   callbacks:
     bind: 0.0.0.0:8080
-    proxy-protocol: required
+    proxy-protocol: optional                   # lets sign --send in; only trusted proxies may name a client
     trusted-proxies: [172.30.1.0/24]           # network front: HAProxy
   management: { bind: "0.0.0.0:8081" }         # reachable from the Compose networks; published on 127.0.0.1 only
 
@@ -23,6 +23,6 @@ routes:
   orders:
     handler:
       kind: http
-      url: http://orders.internal/payment-events
+      url: http://trial-receiver:9000/          # replace with your service
       timeout: 5s
       secret: ${file:/run/secrets/orders-secret}

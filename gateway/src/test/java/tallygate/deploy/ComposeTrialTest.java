@@ -1,0 +1,143 @@
+package tallygate.deploy;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.sun.net.httpserver.HttpServer;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import tallygate.project.InstalledPrograms;
+import tallygate.project.Repository;
+import tallygate.project.TestPorts;
+
+/** Runs the parts of the Compose trial that need no engine, on a copy of the deployment files. */
+@Tag("ci")
+class ComposeTrialTest {
+    private static final Path COMPOSE =
+            Path.of(System.getenv().getOrDefault("HOME", "/root"), ".cache/tallygate/compose/bin/docker-compose");
+    private static final Path HAPROXY = Path.of("/usr/sbin/haproxy");
+
+    private Path folder;
+
+    @BeforeEach
+    void copy(@TempDir Path root) throws IOException {
+        InstalledPrograms.assumeOpenSsl();
+        for (Path file : Repository.filesIn(Deployment.file("")).toList()) {
+            Path copy = root.resolve(Repository.root().relativize(file));
+            Files.createDirectories(copy.getParent());
+            Files.copy(file, copy);
+        }
+        folder = root.resolve("config/deploy/compose");
+    }
+
+    private Deployment.Said run(String... command) {
+        return Deployment.run(folder, Map.of(), List.of(command));
+    }
+
+    private String output(String... command) {
+        Deployment.Said said = run(command);
+        assertThat(said.exit()).as(said.text()).isZero();
+        return said.text();
+    }
+
+    private JsonNode project() throws IOException {
+        assumeTrue(Files.isExecutable(COMPOSE), "docker-compose is not installed");
+        return new ObjectMapper().readTree(output(COMPOSE.toString(), "config", "--format", "json"));
+    }
+
+    @Test
+    void composeAcceptsTheFileAndTheScriptMakesWhatItMounts() throws IOException {
+        output("sh", "setup.sh");
+        JsonNode project = project();
+
+        assertThat(project.findValuesAsText("file")).isNotEmpty().allSatisfy(file -> assertThat(Path.of(file)).isNotEmptyFile());
+        assertThat(project.findParents("source"))
+                .filteredOn(mount -> mount.path("type").asText().equals("bind"))
+                .isNotEmpty()
+                .allSatisfy(mount -> assertThat(Path.of(mount.path("source").asText())).isNotEmptyDirectory());
+        assertThat(project.path("services").findValues("build")).hasSize(1);
+        for (String reloadable : List.of("gateway-1", "gateway-2", "haproxy", "prometheus")) {
+            assertThat(project.path("services").required(reloadable).fieldNames()).toIterable()
+                    .as("%s must mount no single file", reloadable)
+                    .doesNotContain("configs", "secrets");
+        }
+        assertThat(Files.getPosixFilePermissions(folder.resolve("secrets"))).isEqualTo(PosixFilePermissions.fromString("rwx------"));
+    }
+
+    @Test
+    void theScriptKeepsWhatExistsAlsoWhereEarlierReleasesPutIt() throws IOException {
+        output("sh", "-ec", "mkdir secrets tls; echo old > secrets/db-password; echo real > tls/server.pem");
+        output("sh", "setup.sh");
+        String[] digests = {"sh", "-c", "find secrets -type f | sort | xargs cksum"};
+        String before = output(digests);
+
+        assertThat(output("sh", "setup.sh").lines()).allMatch(line -> line.startsWith("kept"));
+        assertThat(output(digests)).isEqualTo(before);
+        assertThat(folder.resolve("secrets/gateway/db-password")).hasContent("old");
+        assertThat(folder.resolve("secrets/db-password")).hasContent("old");
+        assertThat(folder.resolve("secrets/tls/server.pem")).hasContent("real");
+
+        Files.writeString(folder.resolve("tallygate.yaml"), "edited");
+        assertThat(run("sh", "setup.sh").text()).contains("Move your tallygate.yaml");
+    }
+
+    @Test
+    void theHealthCheckPassesOnlyWhenTheNodeIsReady() throws IOException {
+        int port = TestPorts.next();
+        String[] check = project().at("/services/gateway-2/healthcheck/test").valueStream().skip(1)
+                .map(word -> word.asText().replace("8081", Integer.toString(port)))
+                .toArray(String[]::new);
+        assertThat(run(check).exit()).isOne();
+
+        var status = new AtomicInteger(503);
+        HttpServer node = HttpServer.create(new InetSocketAddress("127.0.0.1", port), 0, "/readyz", exchange -> {
+            exchange.sendResponseHeaders(status.get(), -1);
+            exchange.close();
+        });
+        node.start();
+        try {
+            assertThat(run(check).exit()).isOne();
+            status.set(200);
+            assertThat(run(check).exit()).isZero();
+        } finally {
+            node.stop(0);
+        }
+    }
+
+    @Test
+    void theTrialReceiverAcceptsOnlyTestEvents() throws IOException {
+        assumeTrue(Files.isExecutable(HAPROXY), "haproxy is not installed");
+        String address = "127.0.0.1:" + TestPorts.next();
+        Path log = folder.resolve("receiver.log");
+        Process receiver = new ProcessBuilder("env", "TRIAL_BIND=" + address, HAPROXY.toString(), "-f", "trial-receiver.cfg")
+                .directory(folder.toFile())
+                .redirectErrorStream(true)
+                .redirectOutput(log.toFile())
+                .start();
+        try {
+            await().until(() -> post(address, "{'bizId':'A-1','test':true}").equals("200"));
+            assertThat(List.of("{'test':false}", "{}", "{'data':{'test':true}}", "{'data':{'test':true},'test':false}", "test=true", ""))
+                    .allSatisfy(body -> assertThat(post(address, body)).isEqualTo("503"));
+            assertThat(log).content().contains("status=200 order=A-1");
+        } finally {
+            receiver.destroyForcibly();
+        }
+    }
+
+    private String post(String address, String body) {
+        return run("curl", "-s", "--noproxy", "*", "-o", "/dev/null", "-w", "%{http_code}", "-d", body.replace('\'', '"'), address).text();
+    }
+}
