@@ -30,6 +30,8 @@ spec:
       {{- end }}
       {{- with include "tallygate.serviceAccount" . }}
       serviceAccountName: {{ quote . }}
+      # Kubernetes copies the name to this older field. Unless Helm owns it too, a rollback keeps a deleted account there.
+      serviceAccount: {{ quote . }}
       {{- end }}
       automountServiceAccountToken: {{ (.Values.serviceAccount).automountToken | default false }}
       enableServiceLinks: false

@@ -170,6 +170,7 @@ class HelmChartTest {
         assertThat(objects).allMatch(object -> object.at("/metadata/labels/team").asText().equals("pay"));
         assertThat(pod.at("/metadata/labels").toString()).contains("team", "mesh").doesNotContain("other");
         assertThat(everything).containsKey("ServiceAccount/" + pod.at("/spec/serviceAccountName").asText());
+        assertThat(pod.at("/spec/serviceAccount")).as("for a rollback").isEqualTo(pod.at("/spec/serviceAccountName"));
         assertThat(pod.findValuesAsText("image")).containsExactly("proxy:1", "r/tallygate:1", "logs:1");
         assertThat(pod.at("/spec/securityContext")).hasToString("{\"runAsNonRoot\":true}");
         assertThat(pod.at("/spec/containers/0/securityContext")).hasToString("{\"runAsUser\":2000}");
