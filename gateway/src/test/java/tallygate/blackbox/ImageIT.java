@@ -185,15 +185,22 @@ class ImageIT {
         }
     }
 
-    /** The demo gets a network of its own. 127.0.0.2 stands for a published port, which misses 127.0.0.1 too. */
     @Test
-    void aWindowsCheckoutBuildsTheDemoWhichDeliversAPayment() throws IOException {
+    void aWindowsCheckoutBuildsToo() throws IOException {
         Path checkout = folder.resolve("checkout");
         output(Deployment.run(Repository.root(), Map.of(), List.of("git", "-c", "core.autocrlf=true", "checkout-index", "--all", "--prefix=" + checkout + "/")));
 
+        try (var built = new Image(folder)) {
+            built.build(checkout, "--volume=" + System.getProperty("user.home") + "/.m2:/root/.m2");
+            assertThat(recordedClasses(built, "")).isPositive();
+        }
+    }
+
+    /** The demo gets a network of its own. 127.0.0.2 stands for a published port, which misses 127.0.0.1 too. */
+    @Test
+    void theDemoDeliversAPayment() throws IOException {
         try (var demo = new Image(folder)) {
-            demo.build(checkout, "--target=demo", "--volume=" + System.getProperty("user.home") + "/.m2:/root/.m2");
-            assertThat(recordedClasses(demo, "")).isPositive();
+            demo.build(ARCHIVE, "--target=demo");
             List<String> isolated = List.of("unshare", "--net", "sh", "-c", "ip link set lo up && exec \"$@\"", "sh");
             try (var container = Container.start(concat(isolated, demo.defaultCommand()))) {
                 container.awaitOutput("one-time password");

@@ -1,5 +1,6 @@
 package tallygate.deploy;
 
+import java.net.InetAddress;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
@@ -103,7 +104,7 @@ class ComposeTrialTest {
         assertThat(run(check).exit()).isOne();
 
         var status = new AtomicInteger(503);
-        HttpServer node = HttpServer.create(new InetSocketAddress("127.0.0.1", port), 0, "/readyz", exchange -> {
+        HttpServer node = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), port), 0, "/readyz", exchange -> {
             exchange.sendResponseHeaders(status.get(), -1);
             exchange.close();
         });
