@@ -40,8 +40,14 @@ final class Image implements AutoCloseable {
 
     Said tryBuild(Path context, String... options) {
         List<String> command = buildah(
-                "build", "--layers", "--force-rm", "--pull-never", "--format=docker", "--tag=" + name,
-                "--build-arg=BUILD=localhost/base-build", "--build-arg=RUNTIME=localhost/base-runtime");
+                "build",
+                "--layers",
+                "--force-rm",
+                "--pull-never",
+                "--format=docker",
+                "--tag=" + name,
+                "--build-arg=BUILD=localhost/base-build",
+                "--build-arg=RUNTIME=localhost/base-runtime");
         command.addAll(List.of(options));
         command.add(context.toString());
         return call(command);
@@ -72,7 +78,10 @@ final class Image implements AutoCloseable {
     List<String> defaultCommand(String... options) throws IOException {
         JsonNode settings = settings();
         return inside(
-                Stream.of("Entrypoint", "Cmd").flatMap(key -> settings.path(key).valueStream()).map(JsonNode::asText).toList(),
+                Stream.of("Entrypoint", "Cmd")
+                        .flatMap(key -> settings.path(key).valueStream())
+                        .map(JsonNode::asText)
+                        .toList(),
                 options);
     }
 
@@ -96,8 +105,13 @@ final class Image implements AutoCloseable {
 
     private List<String> buildah(String... arguments) {
         List<String> command = new ArrayList<>(List.of(
-                "env", "BUILDAH_ISOLATION=chroot", "CONTAINERS_CONF=" + folder.resolve("containers.conf"), "buildah",
-                "--root=" + IMAGES.resolve("store"), "--runroot=" + IMAGES.resolve("run"), "--storage-driver=overlay"));
+                "env",
+                "BUILDAH_ISOLATION=chroot",
+                "CONTAINERS_CONF=" + folder.resolve("containers.conf"),
+                "buildah",
+                "--root=" + IMAGES.resolve("store"),
+                "--runroot=" + IMAGES.resolve("run"),
+                "--storage-driver=overlay"));
         command.addAll(List.of(arguments));
         return command;
     }

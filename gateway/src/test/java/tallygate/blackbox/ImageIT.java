@@ -53,7 +53,8 @@ class ImageIT {
 
     @Test
     void itHoldsWhatServesAndNothingElse() throws IOException {
-        assertThat(output(image.sh("ls /opt/java/openjdk/bin /opt/tallygate/bin /opt/tallygate/lib /usr/sbin")).lines())
+        assertThat(output(image.sh("ls /opt/java/openjdk/bin /opt/tallygate/bin /opt/tallygate/lib /usr/sbin"))
+                        .lines())
                 .contains("java", "tallygate")
                 .doesNotContain("javac", "embedded", "loadtest", "mariadbd");
         assertThat(image.settings().path("User").asText()).isEqualTo("10001:10001");
@@ -92,7 +93,9 @@ class ImageIT {
 
         assertThat(bare.exit()).isEqualTo(78);
         assertThat(bare.text()).contains("--target demo", "/etc/tallygate", "init --provider");
-        assertThat(image.sh("tallygate serve --demo").text()).contains("--target demo").doesNotContain("sudo");
+        assertThat(image.sh("tallygate serve --demo").text())
+                .contains("--target demo")
+                .doesNotContain("sudo");
     }
 
     @Test
@@ -131,9 +134,15 @@ class ImageIT {
                     .containsPattern("Uid:\\s10001\\s10001\\s10001\\s10001")
                     .containsPattern("CapEff:\\s0000000000000000")
                     .containsPattern("CapPrm:\\s0000000000000000");
-            List<String> health = image.settings().at("/Healthcheck/Test").valueStream().skip(1).map(JsonNode::asText).toList();
+            List<String> health = image.settings()
+                    .at("/Healthcheck/Test")
+                    .valueStream()
+                    .skip(1)
+                    .map(JsonNode::asText)
+                    .toList();
             output(image.sh(String.join(" ", health) + " --url http://" + management, options));
-            assertThat(output(image.sh("tallygate sign --endpoint stripe --send", options))).contains("200");
+            assertThat(output(image.sh("tallygate sign --endpoint stripe --send", options)))
+                    .contains("200");
             assertThat(output(image.sh("tallygate reload", options))).contains("no setting or secret has changed");
             output(image.call(List.of("sed", "-i", "s/remind: 4h/remind: 5h/", file.toString())));
             assertThat(output(image.sh("tallygate reload", options))).contains("4h -> 5h");
@@ -154,11 +163,16 @@ class ImageIT {
     @Test
     void twoLinesAddAHandlerThatUsesAllOfJavaSe() throws IOException {
         Path context = Files.createDirectories(folder.resolve("handler"));
-        Files.writeString(context.resolve("Dockerfile"), Manual.block("docker.md", "dockerfile", "FROM").replaceFirst("FROM .*", "FROM " + image.tag()));
-        output(Deployment.run(context, Map.of("JDK", System.getProperty("java.home"), "ARCHIVE", ARCHIVE.toString()), List.of("sh", "-ec", """
-            "$JDK/bin/javac" -proc:none -cp "$ARCHIVE/lib/*:$ARCHIVE/lib/receiver/*" -d classes "$ARCHIVE"/example-handler/src/main/java/com/example/*.java
-            "$JDK/bin/jar" cf payments.jar -C classes .
-            """)));
+        Files.writeString(
+                context.resolve("Dockerfile"),
+                Manual.block("docker.md", "dockerfile", "FROM").replaceFirst("FROM .*", "FROM " + image.tag()));
+        output(Deployment.run(
+                context,
+                Map.of("JDK", System.getProperty("java.home"), "ARCHIVE", ARCHIVE.toString()),
+                List.of("sh", "-ec", """
+                    "$JDK/bin/javac" -proc:none -cp "$ARCHIVE/lib/*:$ARCHIVE/lib/receiver/*" -d classes "$ARCHIVE"/example-handler/src/main/java/com/example/*.java
+                    "$JDK/bin/jar" cf payments.jar -C classes .
+                    """)));
         String config = volume("handler-config", "/etc/tallygate");
         output(image.sh("tallygate init --provider stripe --handler com.example.PaidOrders", config));
         assertThat(image.sh("tallygate check-config", config).exit()).isEqualTo(78);
@@ -166,7 +180,8 @@ class ImageIT {
         try (var extended = new Image(folder)) {
             extended.build(context);
             output(extended.sh("tallygate check-config", config));
-            assertThat(output(extended.sh("$JAVA_HOME/bin/java --list-modules"))).contains("java.se@", "java.desktop@");
+            assertThat(output(extended.sh("$JAVA_HOME/bin/java --list-modules")))
+                    .contains("java.se@", "java.desktop@");
             assertThat(recordedClasses(extended, "")).isPositive();
         }
     }
@@ -188,7 +203,10 @@ class ImageIT {
     @Test
     void aWindowsCheckoutBuildsToo() throws IOException {
         Path checkout = folder.resolve("checkout");
-        output(Deployment.run(Repository.root(), Map.of(), List.of("git", "-c", "core.autocrlf=true", "checkout-index", "--all", "--prefix=" + checkout + "/")));
+        output(Deployment.run(
+                Repository.root(),
+                Map.of(),
+                List.of("git", "-c", "core.autocrlf=true", "checkout-index", "--all", "--prefix=" + checkout + "/")));
 
         try (var built = new Image(folder)) {
             built.build(checkout, "--volume=" + System.getProperty("user.home") + "/.m2:/root/.m2");
@@ -204,10 +222,16 @@ class ImageIT {
             List<String> isolated = List.of("unshare", "--net", "sh", "-c", "ip link set lo up && exec \"$@\"", "sh");
             try (var container = Container.start(concat(isolated, demo.defaultCommand()))) {
                 container.awaitOutput("one-time password");
-                assertThat(container.log()).content().contains("http://127.0.0.1:8081", "docker exec").doesNotContain("history is incomplete");
-                List<String> beside = List.of("nsenter", "--net", "--target=" + container.process().pid());
-                output(demo.call(concat(beside, List.of("curl", "-fsS", "--noproxy", "*", "http://127.0.0.2:8081/login"))));
-                String sign = "tallygate sign --endpoint demo-stripe --order A-IMAGE --send http://127.0.0.2:8080/callbacks/demo-stripe";
+                assertThat(container.log())
+                        .content()
+                        .contains("http://127.0.0.1:8081", "docker exec")
+                        .doesNotContain("history is incomplete");
+                List<String> beside = List.of(
+                        "nsenter", "--net", "--target=" + container.process().pid());
+                output(demo.call(
+                        concat(beside, List.of("curl", "-fsS", "--noproxy", "*", "http://127.0.0.2:8081/login"))));
+                String sign = "tallygate sign --endpoint demo-stripe --order A-IMAGE --send"
+                        + " http://127.0.0.2:8080/callbacks/demo-stripe";
                 output(demo.call(concat(beside, demo.inside(List.of("sh", "-c", sign)))));
                 container.awaitOutput("A-IMAGE");
             }
@@ -220,22 +244,32 @@ class ImageIT {
 
     /** Creates a folder that the image's user owns, and returns the option that mounts it. */
     private static String volume(String name, String target) throws IOException {
-        return "--volume=" + Files.setAttribute(Files.createDirectory(folder.resolve(name)), "unix:uid", 10001) + ":" + target;
+        return "--volume=" + Files.setAttribute(Files.createDirectory(folder.resolve(name)), "unix:uid", 10001) + ":"
+                + target;
     }
 
     private record Container(Process process, Path log) implements AutoCloseable {
         static Container start(List<String> command) throws IOException {
             Path log = Files.createTempFile(folder, "container", ".log");
-            return new Container(new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(log.toFile()).start(), log);
+            return new Container(
+                    new ProcessBuilder(command)
+                            .redirectErrorStream(true)
+                            .redirectOutput(log.toFile())
+                            .start(),
+                    log);
         }
 
         void awaitOutput(String text) {
-            await().atMost(READY_MAX).until(() -> !process.isAlive() || Files.readString(log).contains(text));
+            await().atMost(READY_MAX)
+                    .until(() -> !process.isAlive() || Files.readString(log).contains(text));
             assertThat(log).content().contains(text);
         }
 
         ProcessHandle java() {
-            return process.descendants().filter(child -> child.info().command().orElse("").endsWith("/java")).findFirst().orElseThrow();
+            return process.descendants()
+                    .filter(child -> child.info().command().orElse("").endsWith("/java"))
+                    .findFirst()
+                    .orElseThrow();
         }
 
         @Override

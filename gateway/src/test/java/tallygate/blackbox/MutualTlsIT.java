@@ -1,6 +1,5 @@
 package tallygate.blackbox;
 
-import java.security.cert.Certificate;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -15,6 +14,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.security.cert.Certificate;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
@@ -120,10 +120,14 @@ class MutualTlsIT {
 
             Files.move(renewed.certificate(), mounted.certificate(), StandardCopyOption.ATOMIC_MOVE);
             await().atMost(Duration.ofMinutes(1)).until(() -> gateway.wholeLog().contains("certificate not renewed"));
-            assertThat(served(gateway, provider)).as("the key is still the old one").isEqualTo(first);
+            assertThat(served(gateway, provider))
+                    .as("the key is still the old one")
+                    .isEqualTo(first);
 
             Files.move(renewed.key(), mounted.key(), StandardCopyOption.ATOMIC_MOVE);
-            await().atMost(Duration.ofMinutes(1)).pollInterval(Duration.ofSeconds(1)).until(() -> !served(gateway, provider).equals(first));
+            await().atMost(Duration.ofMinutes(1))
+                    .pollInterval(Duration.ofSeconds(1))
+                    .until(() -> !served(gateway, provider).equals(first));
             assertThat(status(gateway, "shop", provider)).isEqualTo(200);
         }
     }

@@ -1,8 +1,5 @@
 package tallygate.deploy;
 
-import tallygate.project.Repository;
-import java.util.stream.Stream;
-import java.util.regex.Pattern;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Files;
@@ -11,9 +8,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import tallygate.config.GatewayConfig;
 import tallygate.config.Loading;
+import tallygate.project.Repository;
 
 /** Checks the Compose file's references and hardening, without a container engine. */
 class ComposeFileTest {
@@ -36,7 +36,7 @@ class ComposeFileTest {
             "networks",
             "pids_limit",
             "ports",
-"pull_policy",
+            "pull_policy",
             "read_only",
             "restart",
             "secrets",
@@ -77,7 +77,8 @@ class ComposeFileTest {
     @Test
     void definesTwoGatewaysAndTheirSupportingServices() {
         assertThat(services().keySet())
-                .containsExactlyInAnyOrder("gateway-1", "gateway-2", "mariadb", "haproxy", "trial-receiver", "prometheus", "grafana");
+                .containsExactlyInAnyOrder(
+                        "gateway-1", "gateway-2", "mariadb", "haproxy", "trial-receiver", "prometheus", "grafana");
     }
 
     @Test
@@ -169,8 +170,11 @@ class ComposeFileTest {
     }
 
     private static List<String> modules(String file) {
-        return Pattern.compile("--add-modules=([a-z.,]+)").matcher(Repository.text(Path.of(file))).results()
-                .flatMap(found -> Stream.of(found.group(1).split(","))).toList();
+        return Pattern.compile("--add-modules=([a-z.,]+)")
+                .matcher(Repository.text(Path.of(file)))
+                .results()
+                .flatMap(found -> Stream.of(found.group(1).split(",")))
+                .toList();
     }
 
     @Test

@@ -1,6 +1,5 @@
 package tallygate.deploy;
 
-import java.net.InetAddress;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
@@ -9,6 +8,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -64,18 +64,23 @@ class ComposeTrialTest {
         output("sh", "setup.sh");
         JsonNode project = project();
 
-        assertThat(project.findValuesAsText("file")).isNotEmpty().allSatisfy(file -> assertThat(Path.of(file)).isNotEmptyFile());
+        assertThat(project.findValuesAsText("file"))
+                .isNotEmpty()
+                .allSatisfy(file -> assertThat(Path.of(file)).isNotEmptyFile());
         assertThat(project.findParents("source"))
                 .filteredOn(mount -> mount.path("type").asText().equals("bind"))
                 .isNotEmpty()
-                .allSatisfy(mount -> assertThat(Path.of(mount.path("source").asText())).isNotEmptyDirectory());
+                .allSatisfy(mount ->
+                        assertThat(Path.of(mount.path("source").asText())).isNotEmptyDirectory());
         assertThat(project.path("services").findValues("build")).hasSize(1);
         for (String reloadable : List.of("gateway-1", "gateway-2", "haproxy", "prometheus")) {
-            assertThat(project.path("services").required(reloadable).fieldNames()).toIterable()
+            assertThat(project.path("services").required(reloadable).fieldNames())
+                    .toIterable()
                     .as("%s must mount no single file", reloadable)
                     .doesNotContain("configs", "secrets");
         }
-        assertThat(Files.getPosixFilePermissions(folder.resolve("secrets"))).isEqualTo(PosixFilePermissions.fromString("rwx------"));
+        assertThat(Files.getPosixFilePermissions(folder.resolve("secrets")))
+                .isEqualTo(PosixFilePermissions.fromString("rwx------"));
     }
 
     @Test
@@ -98,16 +103,20 @@ class ComposeTrialTest {
     @Test
     void theHealthCheckPassesOnlyWhenTheNodeIsReady() throws IOException {
         int port = TestPorts.next();
-        String[] check = project().at("/services/gateway-2/healthcheck/test").valueStream().skip(1)
+        String[] check = project()
+                .at("/services/gateway-2/healthcheck/test")
+                .valueStream()
+                .skip(1)
                 .map(word -> word.asText().replace("8081", Integer.toString(port)))
                 .toArray(String[]::new);
         assertThat(run(check).exit()).isOne();
 
         var status = new AtomicInteger(503);
-        HttpServer node = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), port), 0, "/readyz", exchange -> {
-            exchange.sendResponseHeaders(status.get(), -1);
-            exchange.close();
-        });
+        HttpServer node = HttpServer.create(
+                new InetSocketAddress(InetAddress.getLoopbackAddress(), port), 0, "/readyz", exchange -> {
+                    exchange.sendResponseHeaders(status.get(), -1);
+                    exchange.close();
+                });
         node.start();
         try {
             assertThat(run(check).exit()).isOne();
@@ -123,14 +132,21 @@ class ComposeTrialTest {
         assumeTrue(Files.isExecutable(HAPROXY), "haproxy is not installed");
         String address = "127.0.0.1:" + TestPorts.next();
         Path log = folder.resolve("receiver.log");
-        Process receiver = new ProcessBuilder("env", "TRIAL_BIND=" + address, HAPROXY.toString(), "-f", "trial-receiver.cfg")
+        Process receiver = new ProcessBuilder(
+                        "env", "TRIAL_BIND=" + address, HAPROXY.toString(), "-f", "trial-receiver.cfg")
                 .directory(folder.toFile())
                 .redirectErrorStream(true)
                 .redirectOutput(log.toFile())
                 .start();
         try {
             await().until(() -> post(address, "{'bizId':'A-1','test':true}").equals("200"));
-            assertThat(List.of("{'test':false}", "{}", "{'data':{'test':true}}", "{'data':{'test':true},'test':false}", "test=true", ""))
+            assertThat(List.of(
+                            "{'test':false}",
+                            "{}",
+                            "{'data':{'test':true}}",
+                            "{'data':{'test':true},'test':false}",
+                            "test=true",
+                            ""))
                     .allSatisfy(body -> assertThat(post(address, body)).isEqualTo("503"));
             assertThat(log).content().contains("status=200 order=A-1");
         } finally {
@@ -139,6 +155,18 @@ class ComposeTrialTest {
     }
 
     private String post(String address, String body) {
-        return run("curl", "-s", "--noproxy", "*", "-o", "/dev/null", "-w", "%{http_code}", "-d", body.replace('\'', '"'), address).text();
+        return run(
+                        "curl",
+                        "-s",
+                        "--noproxy",
+                        "*",
+                        "-o",
+                        "/dev/null",
+                        "-w",
+                        "%{http_code}",
+                        "-d",
+                        body.replace('\'', '"'),
+                        address)
+                .text();
     }
 }

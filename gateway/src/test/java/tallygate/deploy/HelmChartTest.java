@@ -1,6 +1,5 @@
 package tallygate.deploy;
 
-import io.kubernetes.client.openapi.models.V1ServiceAccount;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -14,6 +13,7 @@ import io.kubernetes.client.openapi.models.V1Ingress;
 import io.kubernetes.client.openapi.models.V1NetworkPolicy;
 import io.kubernetes.client.openapi.models.V1PodDisruptionBudget;
 import io.kubernetes.client.openapi.models.V1Service;
+import io.kubernetes.client.openapi.models.V1ServiceAccount;
 import io.kubernetes.client.openapi.models.V2HorizontalPodAutoscaler;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -167,9 +167,14 @@ class HelmChartTest {
         JsonNode objects = new ObjectMapper().valueToTree(everything);
         JsonNode pod = objects.required("Deployment/pay-tallygate").at("/spec/template");
 
-        assertThat(objects).allMatch(object -> object.at("/metadata/labels/team").asText().equals("pay"));
-        assertThat(pod.at("/metadata/labels").toString()).contains("team", "mesh").doesNotContain("other");
-        assertThat(everything).containsKey("ServiceAccount/" + pod.at("/spec/serviceAccountName").asText());
+        assertThat(objects)
+                .allMatch(object -> object.at("/metadata/labels/team").asText().equals("pay"));
+        assertThat(pod.at("/metadata/labels").toString())
+                .contains("team", "mesh")
+                .doesNotContain("other");
+        assertThat(everything)
+                .containsKey(
+                        "ServiceAccount/" + pod.at("/spec/serviceAccountName").asText());
         assertThat(pod.at("/spec/serviceAccount")).as("for a rollback").isEqualTo(pod.at("/spec/serviceAccountName"));
         assertThat(pod.findValuesAsText("image")).containsExactly("proxy:1", "r/tallygate:1", "logs:1");
         assertThat(pod.at("/spec/securityContext")).hasToString("{\"runAsNonRoot\":true}");

@@ -14,7 +14,8 @@ import tallygate.signature.RawRequest;
  * management token. Clients that accept OpenMetrics get it, because only that format has exemplars. May block.
  */
 public final class Management {
-    private static final String UNCHANGED = "no setting or secret has changed; certificates and provider definitions were read again";
+    private static final String UNCHANGED =
+            "no setting or secret has changed; certificates and provider definitions were read again";
 
     /** The classic Prometheus text format, which is the default. */
     private static final String TEXT_METRICS = "text/plain; version=0.0.4; charset=utf-8";
@@ -77,7 +78,11 @@ public final class Management {
             return problem(401, "needs Authorization: Bearer with the token in DATA-DIR/management-token");
         }
         return switch (reload.get()) {
-            case Reload.Applied applied -> text(200, "text/plain; charset=utf-8", lines("reloaded", applied.changes().isEmpty() ? List.of(UNCHANGED) : applied.changes()));
+            case Reload.Applied applied ->
+                text(
+                        200,
+                        "text/plain; charset=utf-8",
+                        lines("reloaded", applied.changes().isEmpty() ? List.of(UNCHANGED) : applied.changes()));
             case Reload.Kept kept ->
                 problem(422, lines("nothing changed, the running configuration stays:", kept.problems()));
         };

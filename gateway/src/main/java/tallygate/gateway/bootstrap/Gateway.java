@@ -1,6 +1,5 @@
 package tallygate.gateway.bootstrap;
 
-import tallygate.gateway.http.tls.TlsFilesException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -49,6 +48,7 @@ import tallygate.gateway.bootstrap.jobs.ActivityWatch;
 import tallygate.gateway.bootstrap.jobs.BookingJobs;
 import tallygate.gateway.bootstrap.jobs.MaintenanceJobs;
 import tallygate.gateway.http.HttpListener;
+import tallygate.gateway.http.tls.TlsFilesException;
 import tallygate.gateway.ingest.CallbackIntake;
 import tallygate.gateway.ingest.keys.KeyExpiryMonitor;
 import tallygate.gateway.ingest.keys.KeyService;

@@ -65,9 +65,13 @@ record ServerProgram(Kind kind, Path executable) {
                 .flatMap(executable -> identify(executable).stream())
                 .filter(program -> isNew || needsMySql == (program.kind == Kind.MYSQL))
                 .findFirst()
-                .orElseThrow(() -> new EmbeddedException(Boolean.getBoolean("tallygate.image") ? NOT_IN_IMAGE : "The bundled database " + bundled
-                        + ", and no " + name + "d is on the PATH. Set database.url to a server, or install one: "
-                        + installCommand(os, name)));
+                .orElseThrow(() -> new EmbeddedException(
+                        Boolean.getBoolean("tallygate.image")
+                                ? NOT_IN_IMAGE
+                                : "The bundled database " + bundled
+                                        + ", and no " + name
+                                        + "d is on the PATH. Set database.url to a server, or install one: "
+                                        + installCommand(os, name)));
     }
 
     private static boolean holdsMySqlData(Path data) {

@@ -1,6 +1,5 @@
 package tallygate.gateway.cli.init;
 
-import tallygate.gateway.cli.support.Distribution;
 import static tallygate.gateway.cli.init.StarterConfig.text;
 import static tallygate.gateway.cli.support.Terminal.message;
 
@@ -35,6 +34,7 @@ import tallygate.gateway.bootstrap.factory.ProviderLoader;
 import tallygate.gateway.cli.support.ApiAccess;
 import tallygate.gateway.cli.support.BaseCommand;
 import tallygate.gateway.cli.support.ConfigFiles;
+import tallygate.gateway.cli.support.Distribution;
 import tallygate.gateway.cli.support.Exit;
 import tallygate.gateway.cli.support.Terminal;
 

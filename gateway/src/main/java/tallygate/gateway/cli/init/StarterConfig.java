@@ -1,6 +1,5 @@
 package tallygate.gateway.cli.init;
 
-import tallygate.gateway.cli.support.Distribution;
 import static tallygate.gateway.cli.support.Terminal.message;
 
 import java.io.IOException;
@@ -22,6 +21,7 @@ import tallygate.config.StatementConfig;
 import tallygate.config.source.Problem;
 import tallygate.config.text.Messages;
 import tallygate.gateway.cli.support.ConfigFiles;
+import tallygate.gateway.cli.support.Distribution;
 import tallygate.gateway.cli.support.Secrets;
 import tallygate.gateway.cli.support.Terminal;
 import tallygate.gateway.task.EventSelector;
@@ -297,8 +297,8 @@ final class StarterConfig {
             """.formatted(
                 isProduction ? "trusted-proxies: [127.0.0.1/32], " : "",
                 host,
- message("init.comment.bind"),
- host,
+                message("init.comment.bind"),
+                host,
                 installation.requiresApprovals() ? "required" : "\"off\"",
                 text("init.comment.approvals"),
                 ConfigFiles.scalar(installation.dataDir()),

@@ -1,6 +1,5 @@
 package tallygate.gateway.cli.serve;
 
-import tallygate.gateway.cli.support.Distribution;
 import static tallygate.gateway.cli.support.Terminal.message;
 
 import java.io.PrintWriter;
@@ -10,6 +9,7 @@ import tallygate.config.EndpointConfig;
 import tallygate.config.GatewayConfig;
 import tallygate.config.GatewayLocation;
 import tallygate.config.value.BindAddress;
+import tallygate.gateway.cli.support.Distribution;
 import tallygate.gateway.cli.support.Terminal;
 
 /** What {@code serve} prints once it is ready: the addresses, the first password and, for the demo, one command to try. */

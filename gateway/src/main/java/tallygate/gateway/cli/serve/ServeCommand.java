@@ -1,10 +1,8 @@
 package tallygate.gateway.cli.serve;
 
-import tallygate.gateway.cli.support.Exit;
-import java.nio.file.Files;
-import tallygate.gateway.cli.support.Distribution;
 import static tallygate.gateway.cli.support.Terminal.message;
 
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -12,6 +10,8 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import tallygate.gateway.cli.support.BaseCommand;
 import tallygate.gateway.cli.support.ConfigFiles;
+import tallygate.gateway.cli.support.Distribution;
+import tallygate.gateway.cli.support.Exit;
 
 /** Runs the gateway until it is told to stop. */
 @Command(name = "serve", mixinStandardHelpOptions = true)

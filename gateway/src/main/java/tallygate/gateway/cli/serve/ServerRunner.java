@@ -1,8 +1,5 @@
 package tallygate.gateway.cli.serve;
 
-import tallygate.gateway.bootstrap.CertificateRenewal;
-import tallygate.gateway.runtime.JobScheduler;
-import tallygate.config.ServerConfig;
 import static tallygate.gateway.cli.support.Terminal.message;
 
 import io.micrometer.core.instrument.FunctionCounter;
@@ -34,12 +31,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import tallygate.config.GatewayConfig;
 import tallygate.config.Loading;
+import tallygate.config.ServerConfig;
 import tallygate.config.TracingConfig;
 import tallygate.config.source.Problem;
 import tallygate.config.value.Secret;
 import tallygate.gateway.admin.Management;
 import tallygate.gateway.admin.web.WebServer;
 import tallygate.gateway.bootstrap.AdminModule;
+import tallygate.gateway.bootstrap.CertificateRenewal;
 import tallygate.gateway.bootstrap.Gateway;
 import tallygate.gateway.bootstrap.ManagementListener;
 import tallygate.gateway.bootstrap.factory.ClientOptionsLoader;
@@ -62,6 +61,7 @@ import tallygate.gateway.embedded.EmbeddedException;
 import tallygate.gateway.mysql.MySqlStores;
 import tallygate.gateway.node.ProcessInfo;
 import tallygate.gateway.runtime.DroppingAsyncAppender;
+import tallygate.gateway.runtime.JobScheduler;
 import tallygate.gateway.runtime.RuntimeContext;
 import tallygate.gateway.task.StoreException;
 import tallygate.gateway.trace.Exemplars;

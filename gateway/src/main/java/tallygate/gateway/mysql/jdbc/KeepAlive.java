@@ -1,15 +1,15 @@
 package tallygate.gateway.mysql.jdbc;
 
-import java.util.concurrent.locks.Lock;
-import java.sql.Statement;
 import com.mysql.cj.jdbc.JdbcConnection;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.sql.Statement;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.Lock;
 import java.util.function.BooleanSupplier;
 
 /**
@@ -38,7 +38,12 @@ final class KeepAlive {
         this(connection, interval, socketTimeout, wasUsed, THREADS);
     }
 
-    KeepAlive(Connection connection, Duration interval, Duration socketTimeout, BooleanSupplier wasUsed, Executor threads) {
+    KeepAlive(
+            Connection connection,
+            Duration interval,
+            Duration socketTimeout,
+            BooleanSupplier wasUsed,
+            Executor threads) {
         this.connection = connection;
         this.threads = threads;
         this.afterInterval = CompletableFuture.delayedExecutor(interval.toNanos(), TimeUnit.NANOSECONDS, this::start);

@@ -1,10 +1,10 @@
 package tallygate.gateway.mysql.jdbc;
 
-import java.lang.reflect.Proxy;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import java.lang.reflect.Proxy;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -82,15 +82,18 @@ class SilentSessionTest {
             connection.setNetworkTimeout(Runnable::run, 77_000);
             var starts = new AtomicInteger();
             new KeepAlive(connection, Duration.ofNanos(1), TIMEOUT, () -> false, round -> {
-                switch (starts.incrementAndGet()) {
-                    case 1 -> throw new OutOfMemoryError("unable to create native thread");
-                    case 2 -> Thread.ofPlatform().start(round);
-                    default -> {}
-                }
-            }).schedule();
+                        switch (starts.incrementAndGet()) {
+                            case 1 -> throw new OutOfMemoryError("unable to create native thread");
+                            case 2 -> Thread.ofPlatform().start(round);
+                            default -> {}
+                        }
+                    })
+                    .schedule();
 
             await().until(() -> starts.get() == 3);
-            assertThat(session.prepare("SHOW SESSION STATUS LIKE 'Com_do'").list(row -> row.getLong("Value"))).doesNotContain(0L).hasSize(1);
+            assertThat(session.prepare("SHOW SESSION STATUS LIKE 'Com_do'").list(row -> row.getLong("Value")))
+                    .doesNotContain(0L)
+                    .hasSize(1);
             assertThat(connection.getNetworkTimeout()).isEqualTo(77_000);
         }
     }
