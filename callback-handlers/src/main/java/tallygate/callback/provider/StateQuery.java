@@ -12,7 +12,10 @@ public interface StateQuery {
     /** Queries the provider without changing anything there. */
     Found ask(Subject subject, QueryTools tools) throws InterruptedException;
 
-    /** Non-final event types without an effect. The payment is queried if no further callback arrives. */
+    /**
+     * Non-final event types without an effect. The payment is queried if no further callback arrives. That applies to
+     * the type of a refund too, so the response must then list the payment's refunds.
+     */
     default Set<String> openTypes() {
         return Set.of();
     }

@@ -87,6 +87,11 @@ public record EventRouting(
         return selecting(EventSelector.NONE, route -> routes.contains(route.route()));
     }
 
+    /** The same routing, but routes with {@code format: original} select nothing. */
+    public EventRouting withoutOriginals() {
+        return selecting(EventSelector.NONE, Subscription::originalFormat);
+    }
+
     /** The same routing, but a route that lists event types selects everything. */
     public EventRouting withAnyType() {
         return selecting(EventSelector.ALL, route -> route.events().hasTypePatterns());

@@ -13,6 +13,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import tallygate.gateway.stepped.StubReceiver.Reply;
 
 /** The gateway confirms unsigned webhooks with the provider's API, which is simulated on a local port. */
@@ -99,6 +101,61 @@ class ConfirmationFlowTest {
 
         assertThat(delivered()).containsExactly("tr_one:paid", "re_one:refunded", "re_two:refunded");
         assertThat(gateway.receiver().orders("/events")).isEqualTo(Map.of("order-tr_one", 100L));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"processing,refunded,600", "queued,refunded,600", "processing,failed,1000", "pending,canceled,1000"})
+    void followsUpAMollieRefundThatEndsWithoutAWebhook(String open, String end, long net) throws Exception {
+        String payment = payment("tr_one", "paid", refund("re_one", "4.00"));
+        knows("/v2/payments/tr_one", payment.replace("refunded", open));
+        mollieNotice("tr_one");
+        gateway.advance(Duration.ofMinutes(10));
+        assertThat(gateway.receiver().orders("/events")).isEqualTo(Map.of("order-tr_one", 1000L));
+
+        knows("/v2/payments/tr_one", payment.replace("refunded", end));
+        gateway.advance(Duration.ofHours(2));
+        assertThat(gateway.receiver().orders("/events")).isEqualTo(Map.of("order-tr_one", net));
+        assertThat(gateway.column("SELECT answer FROM provider_question")).containsExactly("refund-ended");
+
+        mollieNotice("tr_one");
+        assertThat(gateway.receiver().orders("/events")).isEqualTo(Map.of("order-tr_one", net));
+        assertThat(gateway.column("SELECT detail FROM discrepancy")).isEmpty();
+    }
+
+    @Test
+    void aFollowedRefundIsBookedButAPluginGetsOnlyWebhooks() throws Exception {
+        gateway.reload("""
+            endpoints: [{ name: mollie, provider: mollie-legacy, api-key: live_key, api-url: RECEIVER, route: orders }]
+            routes: { orders: { handler: { kind: http, url: "RECEIVER/events", format: original } } }
+            """);
+        String payment = payment("tr_one", "paid", refund("re_one", "4.00"));
+        knows("/v2/payments/tr_one", payment.replace("refunded", "processing"));
+        mollieNotice("tr_one");
+        knows("/v2/payments/tr_one", payment);
+        gateway.advance(Duration.ofHours(2));
+        assertThat(gateway.number("SELECT SUM(delta_minor) FROM ledger_entry")).isEqualTo(600);
+        assertThat(gateway.receiver().requests("/events")).hasSize(1);
+
+        mollieNotice("tr_one");
+        assertThat(gateway.receiver().requests("/events")).hasSize(2);
+        assertThat(gateway.column("SELECT detail FROM discrepancy")).isEmpty();
+    }
+
+    @Test
+    void followsUpATossCancellation() {
+        String payment = """
+            {"paymentKey":"pay_3","orderId":"A-1","status":"DONE","totalAmount":5000,"approvedAt":"%1$s",
+             "cancels":[{"transactionKey":"c1","cancelAmount":2000,"cancelStatus":"IN_PROGRESS","canceledAt":"%1$s"}]}
+            """.formatted(gateway.now());
+        knows("/v1/payments/pay_3", payment);
+        String notice = "{\"eventType\":\"PAYMENT_STATUS_CHANGED\",\"data\":" + payment + "}";
+        gateway.webhook("/callbacks/toss", JSON, notice.getBytes(StandardCharsets.UTF_8));
+        gateway.advance(Duration.ofMinutes(1));
+
+        knows("/v1/payments/pay_3", payment.replace("IN_PROGRESS", "DONE"));
+        gateway.advance(Duration.ofMinutes(10));
+
+        assertThat(gateway.receiver().orders("/events")).isEqualTo(Map.of("A-1", 3000L));
     }
 
     /** The forger's hint ends, counted, and the id stays free for the payment that gets it later. */

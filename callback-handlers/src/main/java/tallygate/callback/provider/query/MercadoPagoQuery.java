@@ -54,7 +54,8 @@ final class MercadoPagoQuery implements StateQuery {
 
     @Override
     public Set<String> openTypes() {
-        return Set.of("payment.pending", "payment.in_process", "payment.authorized");
+        return Set.of(
+                "payment.pending", "payment.in_process", "payment.authorized", "refund.pending", "refund.in_process");
     }
 
     @Override

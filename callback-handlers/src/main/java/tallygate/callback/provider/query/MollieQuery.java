@@ -52,7 +52,13 @@ final class MollieQuery implements StateQuery {
 
     @Override
     public Set<String> openTypes() {
-        return Set.of("payment.open", "payment.pending", "payment.authorized");
+        return Set.of(
+                "payment.open",
+                "payment.pending",
+                "payment.authorized",
+                "refund.queued",
+                "refund.pending",
+                "refund.processing");
     }
 
     @Override

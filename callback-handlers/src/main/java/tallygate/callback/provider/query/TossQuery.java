@@ -51,7 +51,7 @@ final class TossQuery implements StateQuery {
 
     @Override
     public Set<String> openTypes() {
-        return Set.of("payment.READY", "payment.IN_PROGRESS", "payment.WAITING_FOR_DEPOSIT");
+        return Set.of("payment.READY", "payment.IN_PROGRESS", "payment.WAITING_FOR_DEPOSIT", "cancel.IN_PROGRESS");
     }
 
     @Override

@@ -8,6 +8,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import tallygate.gateway.mysql.encryption.PayloadCipher;
+import tallygate.gateway.mysql.encryption.PaymentColumns;
 import tallygate.gateway.mysql.jdbc.Batches;
 import tallygate.gateway.mysql.jdbc.Codes;
 import tallygate.gateway.mysql.jdbc.IdColumns;
@@ -105,7 +106,8 @@ public final class MySqlInquiryStore implements InquiryStore {
 
     private static final MultiRowSql CANDIDATES = MultiRowSql.of("""
         SELECT id, source, endpoint, event_type, biz_type, biz_id, provider_txn_id, amount_minor, currency,
-               wait_reason = {wait.held} AND status = {task.pending} AS is_held, overlong, event_id
+               wait_reason = {wait.held} AND status = {task.pending} AS is_held, overlong, event_id,
+                   payment_flags, payment_facts
           FROM async_task
          WHERE id > ? AND id <= ? AND effect_of IS NULL AND endpoint <> '' AND LOCATE('@', source) = 0
            AND (wait_reason = {wait.held} AND status = {task.pending} OR effect_key IS NULL AND event_type IN ((…)))
@@ -225,6 +227,7 @@ public final class MySqlInquiryStore implements InquiryStore {
                 row.getString("biz_type"),
                 LongIds.text(row, "biz_id"),
                 LongIds.text(row, "provider_txn_id"),
+                PaymentColumns.read(row).paymentId(),
                 row.optionalLong("amount_minor"),
                 row.getString("currency"),
                 row.getBoolean("is_held"));

@@ -68,6 +68,12 @@ public record Inquiry(
         return isBooked && isRefund() && events.stream().noneMatch(this::isAbout);
     }
 
+    /** The id of the unfinished refund, if this inquiry follows one up by querying its payment. */
+    Optional<String> followedRefund() {
+        return Optional.of(reference.substring(reference.indexOf(':') + 1))
+                .filter(id -> reason == Reason.UNFINISHED && isRefund() && !id.equals(transaction));
+    }
+
     boolean isAbout(PaymentEvent event) {
         return event.effect().filter(effect -> effect.key().equals(reference)).isPresent();
     }

@@ -102,6 +102,8 @@ public final class InquiryProcessor {
         Found found =
                 query.get().ask(StateQuery.Subject.of(inquiry.transaction(), inquiry.order()), providerClients.tools());
         switch (found) {
+            case Found.Known known
+            when inquiry.followedRefund().isPresent() -> followRefund(leased, known.events(), query.get());
             case Found.Known(Standing standing, List<PaymentEvent> events) ->
                 handleStatus(leased, standing, events, history);
             case Found.NoSuch(String detail) -> retryLater(leased, "no-such", detail);
@@ -111,6 +113,22 @@ public final class InquiryProcessor {
             }
             case Found.Failed(String why, boolean _, Optional<Duration> notBefore) ->
                 retryLater(leased, "no-answer", why, notBefore.orElse(Duration.ZERO));
+        }
+    }
+
+    private void followRefund(Leased leased, List<PaymentEvent> events, StateQuery query) {
+        String id = leased.inquiry().followedRefund().orElseThrow();
+        Optional<PaymentEvent> refund = events.stream()
+                .filter(event -> event.providerTxnId().equals(id))
+                .findFirst();
+        if (refund.isEmpty()) {
+            // A cancelled refund may be deleted, but a list may also lag behind.
+            retryLater(leased, "no-such", "the payment does not list the refund");
+        } else if (query.openTypes().contains(refund.get().eventType())) {
+            retryLater(leased, code(Standing.IN_PROGRESS), "the refund is not final yet");
+        } else {
+            new QueriedEventRecovery(stores, recovery, providerClients).recoverRefund(leased.inquiry(), refund.get());
+            answered(leased, "refund-ended", "the refund is " + refund.get().status());
         }
     }
 

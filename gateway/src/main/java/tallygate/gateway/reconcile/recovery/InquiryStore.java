@@ -42,6 +42,7 @@ public interface InquiryStore {
             String bizType,
             String bizId,
             String transaction,
+            String paymentId,
             OptionalLong amountMinor,
             String currency,
             boolean isHeld) {}

@@ -11,6 +11,7 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import tallygate.gateway.reconcile.LocalPayment;
+import tallygate.gateway.task.OpeningFacts;
 
 /**
  * Opens an inquiry for each payment that is held or whose last callback was not final. Tasks are scanned only after
@@ -69,6 +70,11 @@ final class PendingPaymentScanner {
                 reports.accept(candidate);
                 continue;
             }
+            // The shop itself has dealt with a refund from before the opening.
+            if (isOpenRefund(candidate)
+                    && (candidate.paymentId().isEmpty() || OpeningFacts.isOpeningFact(candidate.eventId()))) {
+                continue;
+            }
             boolean isQueryable = providerClients
                     .state(candidate.endpoint())
                     .filter(query -> candidate.isHeld() || query.openTypes().contains(candidate.eventType()))
@@ -78,6 +84,10 @@ final class PendingPaymentScanner {
                 stores.inquiries().open(inquiry(candidate), Duration.ZERO, delays.until());
             }
         }
+    }
+
+    private static boolean isOpenRefund(InquiryStore.Candidate candidate) {
+        return !candidate.isHeld() && candidate.bizType().equals("refund");
     }
 
     /** The effects that would conclude a pending payment or refund; none if it has no transaction id. */
@@ -98,7 +108,7 @@ final class PendingPaymentScanner {
                 candidate.isHeld() ? Inquiry.Reason.HELD : Inquiry.Reason.UNFINISHED,
                 effects.isEmpty() ? "task:" + candidate.id() : effects.getFirst(),
                 candidate.endpoint(),
-                candidate.transaction(),
+                isOpenRefund(candidate) ? candidate.paymentId() : candidate.transaction(),
                 candidate.bizId(),
                 candidate.isHeld() ? candidate.amountMinor() : OptionalLong.empty(),
                 candidate.isHeld() ? candidate.currency() : "",

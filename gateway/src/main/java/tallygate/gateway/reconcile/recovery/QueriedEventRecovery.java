@@ -31,7 +31,10 @@ final class QueriedEventRecovery {
 
     /** Returns how many of the events were new. */
     int recover(Inquiry inquiry, List<PaymentEvent> events) {
-        Optional<Account.Target> target = providerClients.target(inquiry.endpoint());
+        return recover(inquiry, events, providerClients.target(inquiry.endpoint()));
+    }
+
+    private int recover(Inquiry inquiry, List<PaymentEvent> events, Optional<Account.Target> target) {
         Map<String, LocalPayment> booked = stores.tasks()
                 .byEffects(
                         inquiry.source(),
@@ -60,6 +63,19 @@ final class QueriedEventRecovery {
             }
         }
         return fresh;
+    }
+
+    /** Books the end of a refund. The provider may send no webhook for it, so a plugin has missed nothing. */
+    void recoverRefund(Inquiry inquiry, PaymentEvent refund) {
+        if (refund.effect().isPresent() || refund.facts().announcement().isOfMoney()) {
+            recover(
+                    inquiry,
+                    List.of(refund),
+                    providerClients
+                            .target(inquiry.endpoint())
+                            .map(to -> new Account.Target(
+                                    to.endpoint(), to.provider(), to.routing().withoutOriginals())));
+        }
     }
 
     /** The movement that the inquiry is about was announced, by a notification or a statement. */
