@@ -119,6 +119,11 @@ public interface BoundProvider {
         return Optional.empty();
     }
 
+    /** See {@link StateQuery#fetchesFullEvent}. False without API credentials. */
+    default boolean fetchesFullEvent(PaymentEvent signed) {
+        return false;
+    }
+
     /** Lists the provider's events; empty if unsupported or without API credentials. */
     default Optional<EventList> eventList() {
         return Optional.empty();

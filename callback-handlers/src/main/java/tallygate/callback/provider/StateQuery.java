@@ -127,6 +127,14 @@ public interface StateQuery {
         return false;
     }
 
+    /**
+     * Whether this signed event is a thin one, whose full form is fetched and stored beside it. Given it as the claimed
+     * event, {@link #ask} returns at most one event, whose content is for {@link BoundProvider#readProven}.
+     */
+    default boolean fetchesFullEvent(PaymentEvent signed) {
+        return false;
+    }
+
     /** Reads a notification that the provider sends unsigned although it signs its others. The query must confirm it. */
     default Optional<PaymentEvent> unsignedClaim(RawRequest request) {
         return Optional.empty();

@@ -8,6 +8,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import tallygate.callback.provider.ProviderDefinition;
 import tallygate.callback.provider.catalog.Providers;
+import tallygate.callback.provider.query.ApiQueries;
 import tallygate.config.Backoff;
 import tallygate.config.EndpointConfig;
 import tallygate.config.value.Jitter;
@@ -77,6 +78,11 @@ final class ConfirmationModule {
                 .map(EndpointConfig::provider)
                 .filter(provider -> providers.named(provider).stream().anyMatch(ProviderDefinition::hasHints))
                 .forEach(provider -> names.add(UnsignedNotifications.route(provider)));
+        endpoints.stream()
+                .filter(endpoint -> ApiQueries.fetchesFullEvents(
+                        endpoint.provider(),
+                        key -> endpoint.credentials().value(key).isPresent()))
+                .forEach(endpoint -> names.add(UnsignedNotifications.route(endpoint.provider())));
         return names;
     }
 }

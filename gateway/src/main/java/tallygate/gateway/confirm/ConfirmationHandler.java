@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import tallygate.callback.Answer;
 import tallygate.callback.Delivery;
 import tallygate.callback.Outcome;
 import tallygate.callback.PaymentEvent;
@@ -25,13 +26,15 @@ import tallygate.gateway.provider.ProviderClient;
 import tallygate.gateway.provider.ProviderClient.Reply;
 import tallygate.gateway.task.AccountOpenings;
 import tallygate.gateway.task.OpeningFacts;
+import tallygate.gateway.task.ThinEvents;
 import tallygate.signature.RawRequest;
 
 /**
  * Confirms an unsigned notification by querying the provider and storing the returned events. The task succeeds when
  * they are committed or the provider reports no such object; anything else is retried.
  *
- * <p>An inquiry also covers all notifications for the same id that arrived before it was sent.
+ * <p>An inquiry also covers all notifications for the same id that arrived before it was sent. The inquiry of a thin
+ * event fetches its full form instead; see {@link ThinEvents}.
  */
 public final class ConfirmationHandler implements Handler {
 
@@ -75,6 +78,14 @@ public final class ConfirmationHandler implements Handler {
         if (endpoint.isEmpty()) {
             return new Outcome.Misconfigured("endpoint " + delivery.endpoint() + " is not configured any more");
         }
+        if (isOfThinEvent(delivery)) {
+            // It was verified on arrival, perhaps with a secret that has been replaced since.
+            List<PaymentEvent> thin = endpoint.get().bound().readProven(delivery.request());
+            return confirm(
+                    delivery,
+                    endpoint.get(),
+                    new Judgement.NeedsConfirmation(delivery.eventId(), thin, Answer.empty(200)));
+        }
         // Skip the timestamp check, since nothing in the request is trusted anyway.
         return switch (endpoint.get().bound().judge(delivery.request(), Optional.empty())) {
             case Judgement.NeedsConfirmation hint -> confirm(delivery, endpoint.get(), hint);
@@ -87,6 +98,10 @@ public final class ConfirmationHandler implements Handler {
                                 + refused.reason().code());
             case Judgement.Handshake _ -> fail(endpoint.get(), Result.NOT_ASKABLE, "a handshake needs no confirmation");
         };
+    }
+
+    private static boolean isOfThinEvent(Delivery delivery) {
+        return delivery.eventType().equals(ThinEvents.INQUIRY_TYPE);
     }
 
     private Outcome confirm(Delivery delivery, Endpoint endpoint, Judgement.NeedsConfirmation hint)
@@ -132,6 +147,11 @@ public final class ConfirmationHandler implements Handler {
     private Outcome toOutcome(Found found, Delivery delivery, Endpoint endpoint, Judgement.NeedsConfirmation hint)
             throws InterruptedException {
         return switch (found) {
+            case Found.Known(var _, var events)
+            when isOfThinEvent(delivery) ->
+                events.isEmpty()
+                        ? storeEvents(delivery, endpoint, events)
+                        : storeFetched(delivery, endpoint, events.getFirst().content());
             case Found.Known(var _, var events) -> {
                 Instant opening = openings.openedAt(endpoint.account(), endpoint.routing());
                 Predicate<PaymentEvent> isNotified = NotifiedEvents.of(hint.claimed(), delivery.receivedAt(), events);
@@ -150,6 +170,20 @@ public final class ConfirmationHandler implements Handler {
                 yield new Outcome.Retry(why, notBefore);
             }
         };
+    }
+
+    /** A shop behind {@code format: original} has had the thin event, and gets nothing that the provider did not send. */
+    private Outcome storeFetched(Delivery delivery, Endpoint endpoint, byte[] body) throws InterruptedException {
+        RawRequest request = ThinEvents.request(endpoint.name(), body);
+        List<PaymentEvent> events = endpoint.bound().readProven(request).stream()
+                .map(ThinEvents::asFetched)
+                .toList();
+        return events.isEmpty()
+                ? fail(endpoint, Result.NOT_ASKABLE, "the fetched event cannot be read")
+                : storeEvents(
+                        delivery.withRequest(request),
+                        endpoint.withRouting(endpoint.routing().withoutOriginals()),
+                        events);
     }
 
     private Outcome storeEvents(Delivery delivery, Endpoint endpoint, List<PaymentEvent> events)

@@ -6,13 +6,16 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
+import tallygate.callback.Announcement;
 import tallygate.callback.PaymentEvent;
 import tallygate.callback.provider.read.BusinessDigest;
+import tallygate.callback.provider.read.EventDraft;
 import tallygate.gateway.ingest.endpoint.Endpoint;
 import tallygate.gateway.privacy.CvvRedactor;
 import tallygate.gateway.task.EventRouting;
 import tallygate.gateway.task.HoldRules;
 import tallygate.gateway.task.PaymentInfo.Flag;
+import tallygate.gateway.task.ThinEvents;
 import tallygate.signature.RawRequest;
 
 /**
@@ -50,6 +53,11 @@ record TaskFactory(Endpoint endpoint, Instant at, Duration memory, String hold) 
             PaymentEvent event = sharesContent && !rows.isEmpty()
                     ? received.withContent(rows.getFirst().event().content())
                     : CvvRedactor.redacted(received, request);
+            if (event.hold().isEmpty() && endpoint.bound().fetchesFullEvent(event)) {
+                additional.add(PendingEvent.Row.inquiry(endpoint, inquiry(event), request));
+                // The inquiry now answers for the money: it is retried, and reported if it fails.
+                event = event.withFacts(event.facts().withAnnouncement(Announcement.NOTHING));
+            }
             int bytes = request.body().length / (sharesRequest ? count : 1)
                     + event.content().length / (sharesContent ? count : 1);
             for (EventRouting.Routed routed : endpoint.routing().route(endpoint.account(), event, origin)) {
@@ -59,6 +67,15 @@ record TaskFactory(Endpoint endpoint, Instant at, Duration memory, String hold) 
         }
         rows.addAll(additional);
         return rows;
+    }
+
+    /** Redeliveries of a thin event share one inquiry. */
+    private static PaymentEvent inquiry(PaymentEvent thin) {
+        return new EventDraft(UnsignedNotifications.PREFIX + thin.eventId())
+                .type(ThinEvents.INQUIRY_TYPE)
+                .bizType("hint")
+                .movesNoMoneyIf(true)
+                .build(thin.content());
     }
 
     /** The same for every redelivery of a batch, whatever its signature or send time. */

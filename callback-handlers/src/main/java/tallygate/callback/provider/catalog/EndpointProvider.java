@@ -219,6 +219,11 @@ final class EndpointProvider implements BoundProvider {
     }
 
     @Override
+    public boolean fetchesFullEvent(PaymentEvent signed) {
+        return queries.state().isPresent() && queries.state().get().fetchesFullEvent(signed);
+    }
+
+    @Override
     public Optional<EventList> eventList() {
         return queries.events();
     }

@@ -2,6 +2,7 @@ package tallygate.callback.provider.query;
 
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import tallygate.callback.provider.CredentialKey;
@@ -53,6 +54,11 @@ public final class ApiQueries {
         Queries queries = definition.binder().bind(keys);
         problems.addAll(keys.problems());
         return queries;
+    }
+
+    /** Whether an endpoint with these settings fetches the full form of thin events. */
+    public static boolean fetchesFullEvents(String provider, Predicate<String> hasSetting) {
+        return provider.equals(StripeQuery.DEFINITION.provider()) && hasSetting.test("api-key");
     }
 
     /** Whether some notifications of this signing provider are completed or confirmed by a query before they are delivered. */

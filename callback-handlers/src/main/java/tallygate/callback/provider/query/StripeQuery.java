@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import tallygate.callback.EffectKind;
 import tallygate.callback.PaymentEvent;
 import tallygate.callback.provider.EventList;
@@ -64,6 +65,7 @@ final class StripeQuery implements StateQuery, EventList {
             StripeQuery::bind);
 
     private final Api api;
+    private final StripeThinEvents thinEvents;
     private final Set<String> assumedTypes;
     private final Set<String> eventTypes;
 
@@ -71,8 +73,9 @@ final class StripeQuery implements StateQuery, EventList {
      * @param assumedTypes the setting {@code event-types}, which limits the list too
      * @param eventTypes the types that are listed; a trailing {@code *} matches any ending
      */
-    StripeQuery(Api api, Set<String> assumedTypes, Set<String> eventTypes) {
+    StripeQuery(Api api, StripeThinEvents thinEvents, Set<String> assumedTypes, Set<String> eventTypes) {
         this.api = api;
+        this.thinEvents = thinEvents;
         this.assumedTypes = assumedTypes;
         this.eventTypes = eventTypes;
     }
@@ -83,7 +86,8 @@ final class StripeQuery implements StateQuery, EventList {
             return Queries.NONE;
         }
         Set<String> types = new TreeSet<>(keys.credentials().texts(EVENT_TYPES));
-        var query = new StripeQuery(api, types, types.isEmpty() ? Set.of("*") : types);
+        var thinEvents = new StripeThinEvents(api, keys.text("api-key").contains("_live_"));
+        var query = new StripeQuery(api, thinEvents, types, types.isEmpty() ? Set.of("*") : types);
         return Queries.of(query, query)
                 .with(new StripeReports(api, keys.credentials().texts("order-field")));
     }
@@ -100,22 +104,28 @@ final class StripeQuery implements StateQuery, EventList {
 
     @Override
     public EventList ofTypes(Set<String> types) {
-        return assumedTypes.isEmpty() ? new StripeQuery(api, assumedTypes, new TreeSet<>(types)) : this;
+        return assumedTypes.isEmpty() ? new StripeQuery(api, thinEvents, assumedTypes, new TreeSet<>(types)) : this;
     }
 
     /** An account has at most 16 webhooks, so one page holds them all. */
     @Override
     public Webhooks webhooks(QueryTools tools) throws InterruptedException {
-        return ApiResult.queryWebhooks(
+        Webhooks found = ApiResult.queryWebhooks(
                 api.get("/v1/webhook_endpoints?limit=" + PAGE),
                 tools,
                 list -> ApiJson.list(list, "data").stream()
-                        .map(webhook -> new Webhooks.Webhook(
-                                webhook.scalarAt("/url"),
-                                webhook.scalarAt("/status").equals("enabled"),
-                                ApiJson.texts(webhook.member("enabled_events"), ""),
-                                webhook.scalarAt("/api_version")))
+                        .map(StripeThinEvents::webhook)
                         .toList());
+        return found instanceof Webhooks.Listed(var webhooks)
+                ? new Webhooks.Listed(Stream.concat(webhooks.stream(), thinEvents.destinations(tools).stream())
+                        .distinct()
+                        .toList())
+                : found;
+    }
+
+    @Override
+    public boolean fetchesFullEvent(PaymentEvent signed) {
+        return thinEvents.canFetch(signed);
     }
 
     @Override
@@ -131,6 +141,9 @@ final class StripeQuery implements StateQuery, EventList {
 
     @Override
     public Found ask(Subject subject, QueryTools tools) throws InterruptedException {
+        if (!subject.claimed().isEmpty()) {
+            return thinEvents.fetch(subject.claimed().getFirst(), tools);
+        }
         String id = subject.transactionId();
         if (id.startsWith("re_") || id.startsWith("pyr_")) {
             return ApiResult.queryState(api.get("/v1/refunds/" + Api.encoded(id)), tools, StripeQuery::refund);

@@ -158,8 +158,9 @@ events:
     - { when: { "event:type": charge.dispute.funds_reinstated }, money: in }
     # An invoice that is paid from credit or outside Stripe names no payment, or a cancelled one.
     - { when: { "event:type": [invoice_payment.paid, invoice.paid, invoice.payment_succeeded], "event:payment": "*", "json:/data/object/amount_paid": "!0", "json:/data/object/paid_out_of_band": "!true" }, money: in, reference: "text:*" }
-    - { when: { "event:type": "v1.billing.*" }, money: nothing }
-    - { when: { "event:type": "v1.*" }, money: thin }
+    - { when: { "event:type": [v1.payment_intent.succeeded, v1.charge.succeeded, v1.charge.captured, v1.checkout.session.completed, v1.checkout.session.async_payment_succeeded, v1.invoice.paid, v1.invoice.payment_succeeded, v1.invoice_payment.paid] }, money: thin }
+    - { when: { "event:type": [v1.charge.refunded, v1.charge.refund.updated, v1.refund.created, v1.refund.updated, v1.refund.succeeded, v1.refund.failed, v1.charge.dispute.created, v1.charge.dispute.closed, "v1.charge.dispute.funds_*"] }, money: thin }
+    - { when: { "event:type": "v1.*" }, money: nothing }
     - { when: { "event:type": ["refund.*", "charge.refund.*"], "event:status": canceled }, money: nothing }
   restates:
     # A card refund is sent again days later, with the bank's reference.
@@ -217,19 +218,20 @@ page:
   subscribe: "payment_intent.succeeded, charge.succeeded, charge.captured, checkout.session.completed, checkout.session.async_payment_succeeded, refund.created, refund.updated, refund.failed, charge.refund.updated, charge.dispute.funds_withdrawn, charge.dispute.funds_reinstated, invoice.paid, invoice_payment.paid"
   other-types: "payout.*, transfer.*"
   types: complete
-  booking-en: "Refunds are booked from refund events and disputes from `charge.dispute.funds_*`. If `charge.refunded` or another dispute event arrives without them, it is reported. A card reversal of exactly the uncaptured amount, made within a minute of the capture, counts as the release of the authorisation and moves nothing. Multiple captures are booked together when the PaymentIntent succeeds. A renewal is a payment of its own, and takes the order of its subscription's Checkout unless it names one. If Tallygate 0.6.0 or later has not had that Checkout, put `order_id` in the subscription's metadata. Use snapshot events: thin events have no amount, and are reported together in one discrepancy.\n\nOf a partly won dispute, only the part that came back is booked; if your balance is in another currency, it is reported instead. A bank transfer that is returned from a customer's cash balance is not a refund. With Connect, the gateway queries only the platform's own account, so it cannot recover the direct charges of connected accounts."
-  booking-zh: "退款按 refund 事件入账，争议按 `charge.dispute.funds_*` 入账；若只收到 `charge.refunded` 或其他争议事件，会产生差异记录。请款后一分钟内、金额恰为未请款部分的卡撤销（reversal）视为释放授权，不计金额。多次请款在 PaymentIntent 成功时一并入账。每次续费都是一笔独立的支付；自身不带订单号时，沿用该订阅的 Checkout 的订单号。如果该 Checkout 未经 Tallygate 0.6.0 或更高版本接收，请把 `order_id` 写入订阅的 metadata。请使用快照事件：精简事件不含金额，会合并报告为一条差异。\n\n部分胜诉的争议只按退回的部分入账；余额币种不同时改为报告差异。从客户现金余额退回的银行转账不算退款。使用 Connect 时，网关只查询平台自己的账户，无法补回关联账户的直接收款（direct charge）。"
+  booking-en: "Refunds are booked from refund events and disputes from `charge.dispute.funds_*`. If `charge.refunded` or another dispute event arrives without them, it is reported. A card reversal of exactly the uncaptured amount, made within a minute of the capture, counts as the release of the authorisation and moves nothing. Multiple captures are booked together when the PaymentIntent succeeds. A renewal is a payment of its own, and takes the order of its subscription's Checkout unless it names one. If Tallygate 0.6.0 or later has not had that Checkout, put `order_id` in the subscription's metadata.\n\nSnapshot events are booked as they arrive. Thin events (the same types, with `v1.` in front) need `api-key`: Tallygate fetches the full event, up to ten per second on each node, and delivers it under its usual type after the thin one. A route with `format: original` gets only what Stripe sent. Both kinds together are booked once; list both destinations' signing secrets. Without a key, thin events whose money stays unbooked are reported in one discrepancy.\n\nOf a partly won dispute, only the part that came back is booked; if your balance is in another currency, it is reported instead. A bank transfer that is returned from a customer's cash balance is not a refund. With Connect, a thin event is fetched from the account in its `context`. Other queries cover only the platform's own account, so the gateway cannot recover the direct charges of connected accounts."
+  booking-zh: "退款按 refund 事件入账，争议按 `charge.dispute.funds_*` 入账；若只收到 `charge.refunded` 或其他争议事件，会产生差异记录。请款后一分钟内、金额恰为未请款部分的卡撤销（reversal）视为释放授权，不计金额。多次请款在 PaymentIntent 成功时一并入账。每次续费都是一笔独立的支付；自身不带订单号时，沿用该订阅的 Checkout 的订单号。如果该 Checkout 未经 Tallygate 0.6.0 或更高版本接收，请把 `order_id` 写入订阅的 metadata。\n\n快照事件到达即入账。精简事件（类型相同，前面加 `v1.`）需要 `api-key`：Tallygate 获取完整事件（每个节点每秒最多十条），并在精简事件之后以通常的类型投递。`format: original` 的路由只会收到 Stripe 发出的内容。两种事件同时到达只入账一次，请配置两个目的地的签名密钥。没有 API 密钥时，资金未入账的精简事件会合并报告为一条差异。\n\n部分胜诉的争议只按退回的部分入账；余额币种不同时改为报告差异。从客户现金余额退回的银行转账不算退款。使用 Connect 时，精简事件从其 `context` 指明的账户获取；除此之外，网关只查询平台自己的账户，无法补回关联账户的直接收款（direct charge）。"
   key-api-key-zh: "受限密钥（rk_…），需能读取 Events、Webhook Endpoints、PaymentIntents、Charges、Refunds、Checkout Sessions 和 Invoices；自动下载账单还需报表的写权限"
   key-secrets-zh: "端点的签名密钥（whsec_…，整段文本），见 Developers › Webhooks › 该端点"
   retries-for: 3d
-  dashboard-en: Developers › Webhooks › Add endpoint; choose the events, then reveal the signing secret of that endpoint.
-  dashboard-zh: 在 Developers › Webhooks 中添加端点并选择事件，然后查看该端点的签名密钥。
+  dashboard-en: Developers › Webhooks › Add endpoint; choose snapshot events (thin events need api-key), then reveal the signing secret of that endpoint.
+  dashboard-zh: 在 Developers › Webhooks 中添加端点并选择快照事件（精简事件需要 api-key），然后查看该端点的签名密钥。
   retries-en: live mode up to 3 days at increasing intervals, test mode three times in a few hours; events can arrive out of order
   retries-zh: 生产模式最长 3 天，间隔逐渐增大；测试模式几小时内三次；不保证顺序
   proven-en: tested against stripe-java, in both directions
   proven-zh: 与 stripe-java 双向验证
 sources:
   - "signature, tolerance, schemes: stripe/stripe-node src/Webhooks.ts; com.stripe:stripe-java"
+  - "thin events: docs.stripe.com/webhooks/thin-event-idempotency; stripe/stripe-node src/stripe.core.ts"
   - "amounts: docs.stripe.com/currencies"
   - "retries: docs.stripe.com/webhooks (delivery behaviours)"
   - "customer: com.stripe:stripe-java Charge, PaymentIntent, Invoice; hookdeck/webhook-samples stripe"

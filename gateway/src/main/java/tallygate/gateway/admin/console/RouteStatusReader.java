@@ -51,7 +51,7 @@ public final class RouteStatusReader {
         return all(store.counts());
     }
 
-    /** Configured routes first, then those known only from other nodes or earlier configurations. The internal one shows only while it has tasks. */
+    /** Configured routes first, then those known only from other nodes or earlier configurations. An internal one shows only while it has tasks. */
     List<LaneView> all(TaskCounts counts) {
         LaneView.Snapshot snapshot = new LaneView.Snapshot(counts, lanes.lanes(), nodes.nodes(), failures());
         List<ConfigSummary.RouteFact> configured = config.get().routes();
@@ -59,7 +59,7 @@ public final class RouteStatusReader {
                 .map(LaneStore.LaneRow::route)
                 .filter(route ->
                         configured.stream().noneMatch(known -> known.name().equals(route)))
-                .filter(route -> !route.equals(UnsignedNotifications.ROUTE)
+                .filter(route -> !route.startsWith(UnsignedNotifications.ROUTE)
                         || counts.counts().stream()
                                 .anyMatch(count -> count.route().equals(route) && count.rows() > 0))
                 .map(route -> new ConfigSummary.RouteFact(route, "", "", 0));

@@ -51,6 +51,11 @@ public record Endpoint(
         }
     }
 
+    public Endpoint withRouting(EventRouting other) {
+        return new Endpoint(
+                name, account, provider, other, bound, methods, aliases, allowed, bodyBytesMax, clientNames);
+    }
+
     /** The name of the main route. */
     public String route() {
         return routing.main().route();

@@ -11,6 +11,7 @@ import tallygate.gateway.task.NewTask;
 import tallygate.gateway.task.PaymentInfo;
 import tallygate.gateway.task.TaskId;
 import tallygate.gateway.task.TaskStatus;
+import tallygate.gateway.task.ThinEvents;
 import tallygate.gateway.task.WaitReason;
 
 /**
@@ -92,8 +93,11 @@ record StoredRow(
                 .orElseGet(() -> new Insertion.Earlier(id));
     }
 
-    /** A row without a digest was inserted by a shop: there is nothing to compare. */
+    /** A row without a digest was inserted by a shop: there is nothing to compare. Nor is there for a fetched event. */
     boolean hasContentOf(NewTask task) {
-        return digest.length == 0 || Arrays.equals(digest, task.event().digest());
+        return digest.length == 0
+                || ThinEvents.isOfFetchedEvent(digest)
+                || ThinEvents.isOfFetchedEvent(task.event().digest())
+                || Arrays.equals(digest, task.event().digest());
     }
 }

@@ -2,6 +2,7 @@ package tallygate.gateway.mysql.payment;
 
 import java.nio.charset.StandardCharsets;
 import java.sql.SQLException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -50,12 +51,29 @@ public final class MySqlGapReports implements GapReports {
     private static final String BY_KEY = REPORTS + "WHERE source = ? AND reference = ? AND kind = ?";
     private static final String LOCK = REPORTS + "WHERE id = ? FOR UPDATE";
 
+    /**
+     * The gap is a thin event's, and the account has the full event too: {@code charge.succeeded} for
+     * {@code v1.charge.succeeded}. For a success, any event that has booked the object will do.
+     */
+    private static final String HAS_FULL_EVENT = """
+        g.exact_cause <=> 'THIN_EVENT' AND EXISTS (
+            SELECT 1 FROM async_task t STRAIGHT_JOIN async_task f FORCE INDEX (k_txn) ON f.provider_txn_id = t.provider_txn_id
+             WHERE t.id = g.task_id AND t.provider_txn_id <> '' AND f.source = g.account
+               AND (t.event_type = CONCAT('v1.', f.event_type) OR t.event_type LIKE '%.succeeded' AND f.effect_key IS NOT NULL))
+        """;
+
+    private static final String DELETE_IF_EXPLAINED =
+            "DELETE g FROM ledger_gap g WHERE g.account = ? AND g.event_id = ? AND " + HAS_FULL_EVENT;
+
+    private static final String DELETE_EXPLAINED =
+            "DELETE g FROM ledger_gap g WHERE g.discrepancy_id = ? AND " + HAS_FULL_EVENT;
+
     /** The event that they name has no gap any more. */
     private static final String OUTDATED = REPORTS + """
         WHERE status IN ({discrepancy.open}, {discrepancy.in_work}) AND kind = ? AND statement = ?
-          AND NOT EXISTS (SELECT 1 FROM ledger_gap g WHERE g.task_id = d.task_id AND g.discrepancy_id = d.id)
-        LIMIT ?
-        """;
+          AND NOT EXISTS (SELECT 1 FROM ledger_gap g WHERE g.task_id = d.task_id AND g.discrepancy_id = d.id AND NOT (%s))
+            LIMIT ?
+        """.formatted(HAS_FULL_EVENT);
 
     private record Reported(
             long id, String account, String reference, boolean isOfGaps, boolean isResolved, String resolution) {
@@ -127,7 +145,21 @@ public final class MySqlGapReports implements GapReports {
         return due.size() == BATCH;
     }
 
-    private boolean report(JdbcSession session, List<OpenGap> gaps) throws SQLException {
+    private boolean report(JdbcSession session, List<OpenGap> due) throws SQLException {
+        List<OpenGap> gaps = new ArrayList<>();
+        for (OpenGap gap : due) {
+            if (gap.cause() != Gap.Cause.THIN_EVENT
+                    || session.update(
+                                    DELETE_IF_EXPLAINED,
+                                    gap.account().getBytes(StandardCharsets.UTF_8),
+                                    gap.eventId().getBytes(StandardCharsets.UTF_8))
+                            == 0) {
+                gaps.add(gap);
+            }
+        }
+        if (gaps.isEmpty()) {
+            return false;
+        }
         OptionalLong discrepancy = isHarmless(session, gaps.getLast())
                 ? OptionalLong.empty()
                 : OptionalLong.of(open(session, gaps.getLast()));
@@ -187,6 +219,7 @@ public final class MySqlGapReports implements GapReports {
         if (report.isResolved() || !report.isOfGaps()) {
             return false;
         }
+        session.update(DELETE_EXPLAINED, id);
         Optional<OpenGap> latest = session.prepare(LATEST, id).first(MySqlGapReports::gap);
         if (latest.isPresent()) {
             discrepancies.opener().open(session, LedgerFindings.of(latest.get(), report.reference()));
