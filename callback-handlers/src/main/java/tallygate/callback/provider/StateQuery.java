@@ -61,8 +61,8 @@ public interface StateQuery {
     }
 
     /**
-     * Looks up the objects that may name a payment's order, for a refund or dispute of a payment that was never stored. By
-     * default this queries the payment.
+     * Looks up the objects that may name a payment's order, if no stored event does. By default this
+     * queries the payment.
      */
     default Found queryOrderReferences(String paymentId, QueryTools tools) throws InterruptedException {
         return ask(Subject.of(paymentId, ""), tools);

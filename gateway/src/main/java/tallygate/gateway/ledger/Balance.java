@@ -41,14 +41,14 @@ public record Balance(List<Position> positions, Map<String, String> orders, List
             return ofPeriod(all, List.of());
         }
         List<Fact> admitted = admitted(all);
-        List<Fact> inherited =
-                Subscriptions.inheritedClaims(admitted.stream().sorted(BY_TIME).toList());
+        List<Fact> starts = Subscriptions.starts(admitted);
         List<Position> positions = new ArrayList<>();
         Map<String, String> orders = new HashMap<>();
         List<Conflict> conflicts = new ArrayList<>();
         Set<Fact> counting = new HashSet<>(admitted);
         for (List<Fact> period : periods) {
-            Balance own = ofPeriod(period.stream().filter(counting::contains).toList(), inherited);
+            List<Fact> facts = period.stream().filter(counting::contains).toList();
+            Balance own = ofPeriod(facts, Subscriptions.claimsFor(facts, periods, starts));
             positions.addAll(own.positions);
             orders.putAll(own.orders);
             conflicts.addAll(own.conflicts);

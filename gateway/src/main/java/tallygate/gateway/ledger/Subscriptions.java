@@ -1,17 +1,33 @@
 package tallygate.gateway.ledger;
 
+import java.time.Instant;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import tallygate.callback.Announcement;
 import tallygate.callback.PaymentFacts;
 
 /** The periods of a subscription share a record, so that they can take the order it began with. Otherwise each is a payment of its own. */
 public final class Subscriptions {
+    /** The rank of a subscription's order in one of its periods. */
+    public static final int INHERITED_RANK = PaymentFacts.PROVISIONAL_RANK - 1;
+
+    private static final Comparator<Fact> BY_TIME =
+            Comparator.comparing(Fact::time).thenComparing(Fact::eventId);
+
     private Subscriptions() {}
+
+    /** Those of a payment's ids that name its subscription. */
+    public static List<String> idsAmong(List<String> ids) {
+        return ids.stream()
+                .filter(id -> id.startsWith(PaymentFacts.SUBSCRIPTION))
+                .toList();
+    }
 
     /** The groups of facts that more than a subscription connects. There is one group if they name none. */
     public static List<List<Fact>> periods(List<Fact> facts) {
@@ -47,6 +63,89 @@ public final class Subscriptions {
         return parent.equals(key) ? key : root(parents, parent);
     }
 
+    /**
+     * The operator's assignments that later periods take over, by the id of the event that collects such a period's
+     * money. Example: in May, the payment of March is assigned to order B. June then gets B unless it names an order.
+     * April gets B only if its entry has no order yet.
+     */
+    public static Map<String, Fact> carriedAssignments(List<Fact> facts, List<Entry> entries) {
+        if (!anyNames(facts) || facts.stream().noneMatch(Subscriptions::isAssignment)) {
+            return Map.of();
+        }
+        Set<EffectKey> settled = entries.stream()
+                .filter(entry -> !entry.order().isEmpty())
+                .map(Entry::effect)
+                .collect(Collectors.toSet());
+        List<List<Fact>> periods = periods(facts);
+        Map<String, Fact> carried = new HashMap<>();
+        for (List<Fact> period : periods) {
+            if (!namesOrder(period)
+                    && period.stream()
+                            .flatMap(fact -> fact.report().stream())
+                            .noneMatch(report -> settled.contains(report.effect()))) {
+                assignmentBefore(period, periods)
+                        .ifPresent(assignment -> period.stream()
+                                .filter(fact ->
+                                        fact.collects() && fact.admission().state() == Fact.Admission.State.ADMITTED)
+                                .forEach(fact -> carried.put(fact.eventId(), assignment)));
+            }
+        }
+        return Map.copyOf(carried);
+    }
+
+    private static Optional<Fact> assignmentBefore(List<Fact> period, List<List<Fact>> periods) {
+        Instant start = start(period);
+        return periods.stream()
+                .filter(other -> !start(other).isAfter(start))
+                .flatMap(List::stream)
+                .filter(Subscriptions::isAssignment)
+                .max(BY_TIME);
+    }
+
+    private static Instant start(List<Fact> period) {
+        return period.stream().map(Fact::time).min(Comparator.naturalOrder()).orElse(Instant.MIN);
+    }
+
+    private static boolean isAssignment(Fact fact) {
+        return fact.reference().tier() == OrderReference.Tier.OPERATOR;
+    }
+
+    private static boolean namesOrder(List<Fact> period) {
+        return period.stream().anyMatch(fact -> !fact.reference().order().isEmpty() && !isLookedUp(fact));
+    }
+
+    /** Whether the provider's API has supplied the event with the order that its subscription began with. */
+    private static boolean isLookedUp(Fact fact) {
+        return fact.report().isPresent() && fact.reference().rank() >= INHERITED_RANK && isStart(fact);
+    }
+
+    /**
+     * The claims that one period inherits. An order that was looked up comes late, so it must not move a period that
+     * has any order, even a refund's. A period without money, such as a failed renewal, follows an assignment at once.
+     *
+     * @param starts see {@link #starts}
+     */
+    static List<Fact> claimsFor(List<Fact> period, List<List<Fact>> periods, List<Fact> starts) {
+        if (namesOrder(period)) {
+            return inheritedClaims(
+                    starts.stream().filter(fact -> !isLookedUp(fact)).toList());
+        }
+        Optional<Fact> assignment =
+                period.stream().allMatch(fact -> fact.report().isEmpty())
+                        ? assignmentBefore(period, periods)
+                        : Optional.empty();
+        return assignment.map(List::of).orElseGet(() -> inheritedClaims(starts));
+    }
+
+    /** The facts that name the start of a subscription, sorted by time. */
+    static List<Fact> starts(List<Fact> facts) {
+        return facts.stream().filter(Subscriptions::isStart).sorted(BY_TIME).toList();
+    }
+
+    private static boolean isStart(Fact fact) {
+        return fact.ids().stream().anyMatch(id -> id.startsWith(PaymentFacts.SUBSCRIPTION_START));
+    }
+
     /** The claims of the events that began the subscription, ranked after every reference of a period's own payment. */
     static List<Fact> inheritedClaims(List<Fact> facts) {
         return facts.stream()
@@ -58,9 +157,7 @@ public final class Subscriptions {
                                 List.of(id),
                                 Optional.empty(),
                                 new OrderReference(
-                                        fact.reference().order(),
-                                        OrderReference.Tier.PAYMENT,
-                                        PaymentFacts.PROVISIONAL_RANK - 1),
+                                        fact.reference().order(), OrderReference.Tier.PAYMENT, INHERITED_RANK),
                                 fact.time(),
                                 fact.mode(),
                                 fact.source(),

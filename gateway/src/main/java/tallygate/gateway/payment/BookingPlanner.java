@@ -2,6 +2,7 @@ package tallygate.gateway.payment;
 
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -23,11 +24,13 @@ import tallygate.gateway.ledger.GapRules;
 import tallygate.gateway.ledger.Position;
 import tallygate.gateway.ledger.Report;
 import tallygate.gateway.ledger.Report.Basis;
+import tallygate.gateway.ledger.Subscriptions;
 import tallygate.gateway.payment.Payment.Carrier;
 import tallygate.gateway.payment.Payment.Member;
 import tallygate.gateway.payment.PaymentTask.Trigger;
 import tallygate.gateway.payment.TaskChange.Action;
 import tallygate.gateway.task.EffectKeys;
+import tallygate.gateway.task.PaymentInfo;
 import tallygate.gateway.task.TaskId;
 
 /** Books tasks into one payment, without I/O: updates its facts, enters the balance and plans each route's deliveries. */
@@ -44,6 +47,7 @@ public final class BookingPlanner {
     private final Map<TaskId, Member> members = new LinkedHashMap<>();
     private final Map<String, Map<EffectKey, Carrier>> carriers = new LinkedHashMap<>();
     private final Set<TaskId> newTasks = new HashSet<>();
+    private final Map<TaskId, PaymentInfo> carriedAssignments = new HashMap<>();
     private final Balance balance;
     private final List<Entry> entries;
     private final Map<EffectKey, Entry> standing;
@@ -84,11 +88,33 @@ public final class BookingPlanner {
         List<Entry> uncorrected =
                 correctsHistory() ? EntryRules.enter(balanceWithoutCaptures(), answered.entries()) : answered.entries();
         facts.correct(this.tasks);
+        carryAssignments();
         this.balance = Balance.of(facts.all());
         this.entries = EntryRules.enter(balance, withoutEndedAdjustments(uncorrected));
         this.standing = EntryRules.standing(entries);
         this.gapsBefore = GapRules.of(before.facts(), balanceBefore);
         this.gaps = GapRules.of(facts.all(), balance);
+    }
+
+    /**
+     * Records an assignment on a subscription's later periods as if the operator had made it there too. They then keep
+     * their order when the earlier period is assigned again, and in a rebuild.
+     */
+    private void carryAssignments() {
+        Map<String, Fact> carried = Subscriptions.carriedAssignments(facts.all(), before.entries());
+        for (PaymentTask task : tasks) {
+            Fact assignment = carried.get(task.event().id());
+            if (assignment != null
+                    && !task.info().isFromEarlierVersion()
+                    && !task.info().isFollowUp()) {
+                PaymentInfo info = task.info()
+                        .withAssignment(
+                                assignment.reference().order(),
+                                assignment.time().toEpochMilli());
+                carriedAssignments.put(task.id(), info);
+                facts.assign(task.with(info));
+            }
+        }
     }
 
     /** An adjustment's entry ends with it, even if another event takes over its key in the same booking. */
@@ -263,7 +289,11 @@ public final class BookingPlanner {
         List<TaskDraft> drafts = new ArrayList<>();
         for (PaymentTask task : tasks) {
             if (task.scope().equals(latest.scope())) {
-                drafts.add(new TaskDraft(task, facts.find(task.event().id()).orElse(task.fact()), past(task)));
+                drafts.add(new TaskDraft(
+                        task,
+                        carriedAssignments.getOrDefault(task.id(), task.info()),
+                        facts.find(task.event().id()).orElse(task.fact()),
+                        past(task)));
             }
         }
         PaymentTask last = drafts.isEmpty() ? tasks.getLast() : drafts.getLast().task;

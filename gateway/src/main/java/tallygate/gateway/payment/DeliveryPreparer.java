@@ -61,7 +61,9 @@ public final class DeliveryPreparer {
     public static boolean isComplete(LeasedTask task, boolean originalFormat) {
         return !lacksRequest(task)
                 && task.payment().ledger().sourceTask().isEmpty()
-                && (originalFormat ? task.payment().batchId().isEmpty() : !needsAmount(task) && !needsOrder(task));
+                && (originalFormat
+                        ? task.payment().batchId().isEmpty()
+                        : !needsAmount(task) && !needsOrder(task) && !isRepeatedWithoutOrder(task));
     }
 
     /** A reversal takes its amount from its target, so there is nothing to ask. */
@@ -74,12 +76,28 @@ public final class DeliveryPreparer {
 
     /** A refund or dispute of a payment that is older than the gateway has no stored event to take the order from. */
     private static boolean needsOrder(LeasedTask task) {
+        return lacksOrder(task)
+                && EffectKeys.kind(task.effectKey())
+                        .filter(kind -> kind.sign() < 0 || kind.isReversal())
+                        .isPresent();
+    }
+
+    private static boolean lacksOrder(LeasedTask task) {
         return task.bizId().isEmpty()
                 && !task.payment().paymentId().isEmpty()
                 && !task.payment().isSibling()
-                && !task.payment().isFollowUp()
-                && EffectKeys.kind(task.effectKey())
-                        .filter(kind -> kind.sign() < 0 || kind.isReversal())
+                && !task.payment().isFollowUp();
+    }
+
+    private static boolean isRepeatedWithoutOrder(LeasedTask task) {
+        return task.lease().epoch() > 1 && lacksOrder(task) && EffectKeys.collects(task.effectKey());
+    }
+
+    /** Some receivers need no order, so that of a payment is looked up only after status 425 or its equivalent. */
+    private boolean isOrderRequested(LeasedTask task) {
+        return isRepeatedWithoutOrder(task)
+                && tasks.find(task.lease().id())
+                        .filter(row -> row.lastError().contains("too early"))
                         .isPresent();
     }
 
@@ -88,6 +106,11 @@ public final class DeliveryPreparer {
             Prepared prepared = originalFormat ? oncePerRequest(task) : withAmount(task);
             if (!originalFormat && prepared instanceof Prepared.Ready(LeasedTask priced) && needsOrder(priced)) {
                 prepared = withOrder(priced);
+            } else if (!originalFormat
+                    && prepared instanceof Prepared.Ready(LeasedTask priced)
+                    && isOrderRequested(priced)) {
+                // If the query fails, the receiver asks again.
+                prepared = bookOrder(priced, amounts.queryRequestedOrder(priced));
             }
             return prepared instanceof Prepared.Ready(LeasedTask ready)
                     ? withSharedRequest(withSourcePayload(ready), originalFormat)
@@ -132,6 +155,10 @@ public final class DeliveryPreparer {
             }
             log.warn("task={} account={} {}", task.lease().id(), task.source(), reason);
         }
+        return bookOrder(task, lookup);
+    }
+
+    private Prepared bookOrder(LeasedTask task, ProviderAmounts.Lookup lookup) {
         if (lookup.event().isEmpty()) {
             return new Prepared.Ready(task);
         }

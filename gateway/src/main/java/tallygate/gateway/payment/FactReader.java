@@ -14,6 +14,7 @@ import tallygate.gateway.ledger.OrderReference;
 import tallygate.gateway.ledger.OrderReference.Tier;
 import tallygate.gateway.ledger.Report;
 import tallygate.gateway.ledger.Report.Basis;
+import tallygate.gateway.ledger.Subscriptions;
 import tallygate.gateway.task.EffectKeys;
 import tallygate.gateway.task.EventRouting;
 import tallygate.gateway.task.OpeningFacts;
@@ -74,7 +75,11 @@ final class FactReader {
             return distinct(Stream.of(
                     effect.filter(EffectKey::collects).map(EffectKey::reference).orElse(""), event.transactionId()));
         }
-        return current.map(read -> distinct(Stream.concat(Stream.of(read.facts().paymentId()), info.ids().stream())))
+        return current.map(read -> distinct(Stream.of(
+                                List.of(read.facts().paymentId()),
+                                info.ids(),
+                                Subscriptions.idsAmong(read.facts().references()))
+                        .flatMap(List::stream)))
                 .orElse(info.ids());
     }
 

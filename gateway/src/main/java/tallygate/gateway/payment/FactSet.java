@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import tallygate.callback.Announcement;
 import tallygate.callback.EffectKind;
 import tallygate.callback.PaymentFacts;
@@ -20,6 +21,7 @@ import tallygate.gateway.ledger.Fact.Admission;
 import tallygate.gateway.ledger.Fact.Admission.State;
 import tallygate.gateway.ledger.OrderReference;
 import tallygate.gateway.ledger.Report;
+import tallygate.gateway.ledger.Subscriptions;
 import tallygate.gateway.task.PaymentInfo;
 import tallygate.gateway.task.TaskStatus;
 
@@ -99,7 +101,7 @@ final class FactSet {
     void correct(List<PaymentTask> tasks) {
         Set<String> restored = new HashSet<>();
         for (PaymentTask task : tasks) {
-            assignment(task).ifPresent(this::put);
+            assign(task);
             handOrder(task).ifPresent(claim -> facts.putIfAbsent(claim.eventId(), claim));
             if (task.info().isRestored()) {
                 // An adjustment can restore the movement that it reports.
@@ -209,6 +211,10 @@ final class FactSet {
         }
     }
 
+    void assign(PaymentTask task) {
+        assignment(task).ifPresent(this::put);
+    }
+
     private static Optional<Fact> assignment(PaymentTask task) {
         PaymentInfo.Ledger ledger = task.info().ledger();
         if (ledger.assignedOrder().isEmpty()) {
@@ -271,7 +277,11 @@ final class FactSet {
         return new Fact(
                 known.eventId(),
                 known.account(),
-                queried.ids(),
+                Stream.concat(
+                                queried.ids().stream(),
+                                Subscriptions.idsAmong(task.fact().ids()).stream())
+                        .distinct()
+                        .toList(),
                 queried.report().map(supplied -> supplied.withEffect(report.effect())),
                 task.booking().order().isEmpty() ? task.fact().reference() : known.reference(),
                 known.time(),

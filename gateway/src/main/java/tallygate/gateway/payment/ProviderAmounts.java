@@ -1,6 +1,9 @@
 package tallygate.gateway.payment;
 
+import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -11,6 +14,7 @@ import tallygate.callback.PaymentFacts;
 import tallygate.callback.provider.BoundProvider;
 import tallygate.callback.provider.StateQuery;
 import tallygate.callback.provider.read.EventDraft;
+import tallygate.gateway.ledger.Subscriptions;
 import tallygate.gateway.provider.ProviderClient;
 import tallygate.gateway.provider.ProviderClient.Reply;
 import tallygate.gateway.task.EffectKeys;
@@ -29,8 +33,14 @@ public final class ProviderAmounts {
         static final Lookup NOTHING = new Lookup(Optional.empty(), Optional.empty(), Duration.ZERO);
     }
 
+    private static final Duration ORDER_QUERY_INTERVAL = Duration.ofHours(1);
+
     private final Function<String, Optional<BoundProvider>> providers;
     private final ProviderClient client;
+
+    /** When the provider last knew no order for a payment, by endpoint and payment id. */
+    private final Cache<List<String>, Instant> withoutOrder =
+            Caffeine.newBuilder().executor(Runnable::run).maximumSize(10_000).build();
 
     /** @param providers by endpoint name */
     public ProviderAmounts(Function<String, Optional<BoundProvider>> providers, ProviderClient client) {
@@ -54,7 +64,7 @@ public final class ProviderAmounts {
         return lookup(task, tools -> query.get().ask(subject, tools), events -> match(task, transactionId, events));
     }
 
-    /** Finds the order of the task's payment. The resulting event names nothing else. */
+    /** Finds the order of the task's payment. The resulting event names nothing else but its subscription. */
     Lookup queryOrder(LeasedTask task) throws InterruptedException {
         Optional<StateQuery> query = providers.apply(task.endpoint()).flatMap(BoundProvider::stateQuery);
         if (query.isEmpty()) {
@@ -64,6 +74,22 @@ public final class ProviderAmounts {
                 task,
                 tools -> query.get().queryOrderReferences(task.payment().paymentId(), tools),
                 ProviderAmounts::bestOrder);
+    }
+
+    /** The same for a receiver that asks for the order at every attempt, which must not use up the API's quota. */
+    Lookup queryRequestedOrder(LeasedTask task) throws InterruptedException {
+        List<String> payment = List.of(task.endpoint(), task.payment().paymentId());
+        Instant now = client.tools().clock().instant();
+        Instant asked = withoutOrder.getIfPresent(payment);
+        if (providers.apply(task.endpoint()).flatMap(BoundProvider::stateQuery).isEmpty()
+                || (asked != null && now.isBefore(asked.plus(ORDER_QUERY_INTERVAL)))) {
+            return Lookup.NOTHING;
+        }
+        Lookup lookup = queryOrder(task);
+        if (lookup.event().isEmpty() && lookup.failure().isEmpty()) {
+            withoutOrder.put(payment, now);
+        }
+        return lookup;
     }
 
     private Lookup lookup(
@@ -89,10 +115,18 @@ public final class ProviderAmounts {
                 .filter(event -> !event.bizId().isEmpty() && !event.facts().inheritsOrder())
                 .min(Comparator.comparing((PaymentEvent event) ->
                                 List.of("refund", "dispute").contains(event.bizType()))
-                        .thenComparingInt(event -> event.facts().orderRank()))
-                .map(event -> new EventDraft(event.eventId())
-                        .order(event.bizId(), event.facts().orderRank())
-                        .build(new byte[0]));
+                        .thenComparingInt(ProviderAmounts::rank))
+                .map(event -> {
+                    EventDraft draft = new EventDraft(event.eventId()).order(event.bizId(), rank(event));
+                    Subscriptions.idsAmong(event.facts().references()).forEach(draft::reference);
+                    return draft.build(new byte[0]);
+                });
+    }
+
+    private static int rank(PaymentEvent event) {
+        return Subscriptions.idsAmong(event.facts().references()).isEmpty()
+                ? event.facts().orderRank()
+                : Subscriptions.INHERITED_RANK;
     }
 
     private static Optional<PaymentEvent> match(LeasedTask task, String transactionId, List<PaymentEvent> events) {

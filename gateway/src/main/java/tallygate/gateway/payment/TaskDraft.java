@@ -43,7 +43,7 @@ final class TaskDraft {
     private Optional<TaskId> carrier;
     private PaymentInfo info;
 
-    TaskDraft(PaymentTask task, Fact fact, Past past) {
+    TaskDraft(PaymentTask task, PaymentInfo info, Fact fact, Past past) {
         this.task = task;
         this.fact = fact;
         this.past = past;
@@ -53,7 +53,7 @@ final class TaskDraft {
         this.currency = task.booking().currency();
         this.effectKey = task.booking().effectKey();
         this.carrier = task.booking().carrier();
-        this.info = task.info();
+        this.info = info;
         this.isUndecided = (info.awaitsBooking() && !task.isRejected())
                 || task.progress().trigger() == Trigger.BOOKING_LANE
                 || (past == Past.UNBOOKED && !info.isFromEarlierVersion() && wasResolved());

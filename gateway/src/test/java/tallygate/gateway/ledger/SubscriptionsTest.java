@@ -17,6 +17,33 @@ class SubscriptionsTest {
             notice("invoice").ids("in_2", "2", "subscription:s").build();
 
     @Test
+    void anOrderThatWasLookedUpMovesNoPeriodThatHasOne() {
+        Fact paid = effect("paid:3", 500)
+                .ids("3", "subscription:s", "subscription:start:s")
+                .build();
+        var lookedUp = new Fact(
+                paid.eventId(),
+                paid.account(),
+                paid.ids(),
+                paid.report(),
+                new OrderReference("A", OrderReference.Tier.PAYMENT, Subscriptions.INHERITED_RANK),
+                paid.time(),
+                paid.mode(),
+                paid.source(),
+                paid.admission(),
+                paid.announcement());
+        List<Fact> facts = List.of(
+                effect("paid:1", 500).ids("1", "subscription:s").build(),
+                effect("refunded:r", 100).ids("1").order("B").build(),
+                effect("paid:2", 500).ids("2", "subscription:s").build(),
+                lookedUp);
+
+        assertThat(Balance.of(facts).counted())
+                .extracting(position -> position.effect() + " " + position.order())
+                .containsExactlyInAnyOrder("paid:1 B", "refunded:r B", "paid:2 A", "paid:3 A");
+    }
+
+    @Test
     void onlyASubscriptionSplitsARecord() {
         Fact second = effect("paid:2", 500).ids("2").build();
 

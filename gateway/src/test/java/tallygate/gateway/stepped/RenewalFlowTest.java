@@ -14,14 +14,18 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tallygate.gateway.audit.Actor;
 import tallygate.gateway.operations.OperatorAction;
+import tallygate.gateway.stepped.StubReceiver.Reply;
 import tallygate.gateway.task.TaskId;
 
 /** A Stripe subscription whose order only its Checkout names. */
 @Tag("mysql")
 @Tag("slow")
 class RenewalFlowTest {
+    private static final String SESSION = "/v1/checkout/sessions?subscription=sub_old";
+
     private SteppedGateway gateway;
     private int events;
+    private String subscription = "sub_1";
 
     @BeforeEach
     void start(@TempDir Path folder) throws Exception {
@@ -56,8 +60,8 @@ class RenewalFlowTest {
     private void invoice(int period) throws Exception {
         send(
                 "invoice.paid",
-                "'id':'in_%1$d','payment_intent':'pi_%1$d','subscription':'sub_1','status':'paid','amount_paid':500"
-                        .formatted(period));
+                "'id':'in_%1$d','payment_intent':'pi_%1$d','subscription':'%2$s','status':'paid','amount_paid':500"
+                        .formatted(period, subscription));
     }
 
     private void pay(int period, String order) throws Exception {
@@ -115,6 +119,122 @@ class RenewalFlowTest {
         assertThat(listed("?q=cus_1")).containsExactly("A-1", "C-3", "A-1");
         assertThat(listed("?q=cus_1&limit=1")).hasSize(1);
         assertThat(listed("?q=ch_2")).containsExactly("C-3");
+    }
+
+    private void assign(int period, String order) throws Exception {
+        var task = new TaskId(gateway.number(
+                "SELECT MIN(id) FROM async_task WHERE source = 'shop' AND provider_txn_id = 'pi_" + period + "'"));
+        gateway.stores()
+                .approvals(false)
+                .request(new OperatorAction.AssignOrder(task, order), new Actor("operator", "cli"), "another plan");
+        gateway.advance(Duration.ofMinutes(1));
+    }
+
+    private void knows(String path, String json) {
+        gateway.receiver().respond(path, _ -> Reply.json(json.replace('\'', '"')));
+    }
+
+    private void requireOrders() {
+        gateway.receiver()
+                .respond(
+                        "/orders",
+                        call -> Reply.of(
+                                call.json().has("effect")
+                                                && call.json()
+                                                        .path("bizId")
+                                                        .asText()
+                                                        .isEmpty()
+                                        ? 425
+                                        : 204));
+    }
+
+    /** Continues with a subscription whose Checkout only the API has. */
+    private void olderSubscription(String checkoutOrder, String invoiceOrder) throws Exception {
+        subscription = "sub_old";
+        knows("/v1/", "{'data':[]}");
+        knows("/v1/payment_intents/", "{'id':'pi_2'}");
+        knows(
+                "/v1/invoice_payments",
+                "{'data':[{'invoice':{'parent':{'subscription_details':{'subscription':'sub_old','metadata':{'order_id':'%s'}}}}}]}"
+                        .formatted(invoiceOrder));
+        knows(
+                SESSION,
+                "{'data':[{'id':'cs_0','subscription':'sub_old','metadata':{'order_id':'%s'}}]}"
+                        .formatted(checkoutOrder));
+        gateway.reload("""
+            endpoints: [{ name: shop, provider: stripe, secrets: [SECRET], route: orders, api-key: rk_live_1, api-url: RECEIVER }]
+            routes: { orders: { handler: { kind: http, url: "RECEIVER/orders" } } }
+            """);
+    }
+
+    @Test
+    void anOlderSubscriptionIsLookedUpOnceWhenTheReceiverAsks() throws Exception {
+        olderSubscription("O-1", "");
+        pay(2, "");
+        assertThat(gateway.receiver().requests(SESSION)).isEmpty();
+
+        requireOrders();
+        pay(3, "");
+        gateway.restart();
+        pay(4, "");
+
+        assertThat(gateway.receiver().orders("/orders")).isEqualTo(Map.of("A-1", 500L, "O-1", 1500L));
+        assertThat(gateway.receiver().requests(SESSION)).hasSize(1);
+    }
+
+    @Test
+    void theOrderOfAnInvoiceOutranksThatOfTheCheckout() throws Exception {
+        olderSubscription("O-1", "I-1");
+        requireOrders();
+        pay(2, "");
+
+        assertThat(gateway.receiver().orders("/orders")).isEqualTo(Map.of("A-1", 500L, "I-1", 500L));
+    }
+
+    @Test
+    void oneAssignmentServesASubscriptionThatHasNoOrderAnywhere() throws Exception {
+        olderSubscription("", "");
+        requireOrders();
+        pay(2, "");
+        gateway.advance(Duration.ofMinutes(20));
+        assertThat(gateway.receiver().requests(SESSION)).hasSize(1);
+
+        pay(3, "");
+        assign(2, "O-1");
+        pay(4, "");
+
+        assertThat(gateway.receiver().orders("/orders")).isEqualTo(Map.of("A-1", 500L, "O-1", 1500L));
+    }
+
+    @Test
+    void anAssignmentCarriesOverButMovesNoOtherPeriod() throws Exception {
+        pay(2, "");
+        assign(1, "C-3");
+        pay(3, "");
+        pay(4, "B-2");
+        assign(1, "D-4");
+        pay(5, "");
+        send("invoice.payment_failed", "'id':'in_6','subscription':'sub_1'");
+        send("customer.subscription.deleted", "'id':'sub_1'");
+        gateway.advance(Duration.ofMinutes(1));
+
+        assertThat(gateway.receiver().orders("/orders"))
+                .isEqualTo(Map.of("A-1", 500L, "B-2", 500L, "C-3", 500L, "D-4", 1000L));
+        assertThat(gateway.column(
+                        "SELECT biz_id FROM async_task WHERE source = 'shop' AND provider_txn_id IN ('in_6', 'sub_1')"))
+                .containsExactly("D-4", "D-4");
+        // A rebuild reads the assignment from the task.
+        var third = new TaskId(
+                gateway.number("SELECT id FROM async_task WHERE source = 'shop' AND provider_txn_id = 'pi_3'"));
+        assertThat(gateway.stores()
+                        .admin()
+                        .find(third)
+                        .orElseThrow()
+                        .payment()
+                        .ledger()
+                        .assignedOrder())
+                .isEqualTo("C-3");
+        assertThat(gateway.column("SELECT detail FROM discrepancy")).isEmpty();
     }
 
     private List<String> listed(String query) {

@@ -3,7 +3,9 @@ package tallygate.callback.provider.query;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -13,6 +15,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import tallygate.callback.EffectKind;
 import tallygate.callback.PaymentEvent;
+import tallygate.callback.PaymentFacts;
 import tallygate.callback.provider.EventList;
 import tallygate.callback.provider.QueryTools;
 import tallygate.callback.provider.StateQuery;
@@ -20,6 +23,7 @@ import tallygate.callback.provider.Webhooks;
 import tallygate.callback.provider.read.AmountUnit;
 import tallygate.callback.provider.read.Amounts;
 import tallygate.callback.provider.read.EventDraft;
+import tallygate.callback.provider.read.JsonReader;
 import tallygate.callback.provider.read.JsonValue;
 import tallygate.callback.provider.read.JsonWriter;
 import tallygate.callback.provider.read.UnreadableException;
@@ -168,17 +172,40 @@ final class StripeQuery implements StateQuery, EventList {
                         "/v1/invoice_payments?payment%5Btype%5D=payment_intent&payment%5Bpayment_intent%5D=" + id
                                 + "&expand%5B%5D=data.invoice")
                 : List.of("/v1/charges/" + id);
+        Deque<String> open = new ArrayDeque<>(resources);
         List<PaymentEvent> events = new ArrayList<>();
-        for (String resource : resources) {
+        while (!open.isEmpty()) {
+            String resource = open.remove();
             Found found = ApiResult.queryState(api.get(resource), tools, StripeQuery::orderReferences);
             if (found instanceof Found.Known known) {
                 events.addAll(known.events());
+                // The Session of a subscription names no PaymentIntent.
+                known.events().stream()
+                        .map(StripeQuery::subscriptionOfInvoice)
+                        .filter(subscription -> !subscription.isEmpty() && resources.contains(resource))
+                        .findFirst()
+                        .ifPresent(subscription ->
+                                open.add("/v1/checkout/sessions?subscription=" + Api.encoded(subscription)));
             } else if (events.isEmpty() || (found instanceof Found.Failed failed && !failed.isOurs())) {
                 // A restricted key may lack access to sessions and invoices, which is no reason to drop the rest.
                 return found;
             }
         }
         return new Found.Known(Standing.PAID, events);
+    }
+
+    private static String subscriptionOfInvoice(PaymentEvent invoicePayment) {
+        return JsonReader.readOrNothing(new String(invoicePayment.content(), StandardCharsets.UTF_8))
+                .firstScalar("/invoice/parent/subscription_details/subscription", "/invoice/subscription");
+    }
+
+    private static EventDraft orderReference(JsonValue object) {
+        EventDraft draft = draft(object, "order-reference");
+        String subscription = object.scalarAt("/subscription");
+        return subscription.isEmpty()
+                ? draft
+                : draft.reference(PaymentFacts.SUBSCRIPTION + subscription)
+                        .reference(PaymentFacts.SUBSCRIPTION_START + subscription);
     }
 
     private static Found orderReferences(ApiResult.Response response) throws UnreadableException {
@@ -192,7 +219,7 @@ final class StripeQuery implements StateQuery, EventList {
         return new Found.Known(
                 Standing.PAID,
                 objects.stream()
-                        .map(object -> draft(object, "order-reference")
+                        .map(object -> orderReference(object)
                                 .build(JsonWriter.write(object).getBytes(StandardCharsets.UTF_8)))
                         .toList());
     }

@@ -216,6 +216,15 @@ public final class MySqlInquiryStore implements InquiryStore {
         return Batches.list(session, CANDIDATES, all, MySqlInquiryStore::candidate, from, to);
     }
 
+    private static String paymentId(Row row) throws SQLException {
+        try {
+            return PaymentColumns.read(row).paymentId();
+        } catch (IllegalArgumentException _) {
+            // A damaged row must not stop the scan.
+            return "";
+        }
+    }
+
     private static Candidate candidate(Row row) throws SQLException {
 
         return new Candidate(
@@ -227,7 +236,7 @@ public final class MySqlInquiryStore implements InquiryStore {
                 row.getString("biz_type"),
                 LongIds.text(row, "biz_id"),
                 LongIds.text(row, "provider_txn_id"),
-                PaymentColumns.read(row).paymentId(),
+                paymentId(row),
                 row.optionalLong("amount_minor"),
                 row.getString("currency"),
                 row.getBoolean("is_held"));
