@@ -48,12 +48,7 @@ public final class AdjustmentPlanner {
      * @param acceptsTest whether a test payment will do, if the order has no live one
      */
     public String solePayment(String order, boolean acceptsTest) {
-        List<Entry> all = near.stream()
-                .flatMap(payment -> EntryRules.standing(payment.entries()).values().stream())
-                .filter(entry -> entry.amount().minor() != 0
-                        && entry.effect().collects()
-                        && entry.order().equals(order))
-                .toList();
+        List<Entry> all = collected(order);
         boolean isTest = acceptsTest && all.stream().allMatch(Entry::isTest);
         List<String> paid = all.stream()
                 .filter(entry -> entry.isTest() == isTest)
@@ -61,6 +56,21 @@ public final class AdjustmentPlanner {
                 .distinct()
                 .toList();
         return paid.size() == 1 ? paid.getFirst() : "";
+    }
+
+    private List<Entry> collected(String order) {
+        return near.stream()
+                .flatMap(payment -> EntryRules.standing(payment.entries()).values().stream())
+                .filter(entry -> entry.amount().minor() != 0
+                        && entry.effect().collects()
+                        && entry.order().equals(order))
+                .toList();
+    }
+
+    /** Whether the order has been paid, and only in test mode. */
+    public boolean isTestOrder(String order) {
+        List<Entry> all = collected(order);
+        return !all.isEmpty() && all.stream().allMatch(Entry::isTest);
     }
 
     /** An adjustment is a test only as part of a test payment. */

@@ -32,7 +32,24 @@ public record LocalPayment(
         TaskStatus status,
         boolean isVoided,
         boolean staysVoided,
-        Optional<Instant> occurredAt) {
+        Optional<Instant> occurredAt,
+        Evidence evidence) {
+
+    /** What the amount and the order rest on. */
+    public enum Evidence {
+        /** The provider has reported this movement. */
+        EVENT,
+        /** The amount is the increase of the provider's running total, so it may include earlier movements. */
+        RUNNING_TOTAL,
+        /** Only an operator has entered it, and may have mistyped the order. */
+        ADJUSTMENT,
+        /** An adjustment whose payment an operator has assigned to its order. */
+        ASSIGNED_ADJUSTMENT;
+
+        public boolean isAdjustment() {
+            return this == ADJUSTMENT || this == ASSIGNED_ADJUSTMENT;
+        }
+    }
 
     /** @param id the newest task of its payment */
     public static LocalPayment voided(TaskId id, String effect, boolean staysVoided) {
@@ -47,7 +64,8 @@ public record LocalPayment(
                 TaskStatus.COMPENSATED,
                 true,
                 staysVoided,
-                Optional.empty());
+                Optional.empty(),
+                Evidence.EVENT);
     }
 
     /** Whether the effect is a payment or a capture. */
@@ -65,18 +83,28 @@ public record LocalPayment(
     }
 
     public LocalPayment asFinished() {
+        return with(amountMinor, TaskStatus.COMPENSATED);
+    }
+
+    /** The part of this booking that one of several statement rows lists. */
+    public LocalPayment part(long minor) {
+        return with(OptionalLong.of(minor), status);
+    }
+
+    private LocalPayment with(OptionalLong otherAmount, TaskStatus otherStatus) {
         return new LocalPayment(
                 id,
                 endpoint,
                 bizId,
                 effect,
                 transaction,
-                amountMinor,
+                otherAmount,
                 currency,
-                TaskStatus.COMPENSATED,
+                otherStatus,
                 isVoided,
                 staysVoided,
-                occurredAt);
+                occurredAt,
+                evidence);
     }
 
     /** Whether it moved money. */

@@ -28,7 +28,12 @@ public sealed interface MatchResult {
     /** The row and a finished task agree. */
     record Matched(TaskId task) implements OfTask {}
 
-    record CallbackMissing() implements MatchResult {}
+    /** @param onceBooked what is wrong with the payment's order, such as that it was paid already */
+    record CallbackMissing(Optional<MatchResult> onceBooked) implements MatchResult {
+        public CallbackMissing() {
+            this(Optional.empty());
+        }
+    }
 
     record Recovered(TaskId task) implements OfTask {}
 
@@ -40,8 +45,19 @@ public sealed interface MatchResult {
     /** The provider booked less than its callback said. */
     record AmountShort(TaskId task, long localMinor) implements OfTask {}
 
-    /** The provider booked more than its callback said. */
-    record AmountOver(TaskId task, long localMinor) implements OfTask {}
+    /**
+     * The provider booked more than its callback said, or more than the order's total.
+     *
+     * @param orderPaidMinor the sum of the order's payments, if {@code localMinor} is that total
+     */
+    record AmountOver(TaskId task, long localMinor, OptionalLong orderPaidMinor) implements OfTask {
+        public AmountOver(TaskId task, long localMinor) {
+            this(task, localMinor, OptionalLong.empty());
+        }
+    }
+
+    /** An adjustment has the row's reference and amount, but is on another order. */
+    record OrderConflict(TaskId task, String bookedOrder, String listedOrder) implements OfTask {}
 
     /** The currency differs, or the amount differs by a power of ten, which suggests a configuration error. */
     record CurrencyOrUnit(TaskId task, OptionalLong localMinor, String localCurrency) implements OfTask {}
@@ -160,6 +176,7 @@ public sealed interface MatchResult {
             case TaskOpen _ -> "task-open";
             case AmountShort _ -> "amount-short";
             case AmountOver _ -> "amount-over";
+            case OrderConflict _ -> "order-conflict";
             case CurrencyOrUnit _ -> "currency-or-unit";
             case PaidTwice _ -> "paid-twice";
             case PaidElsewhere _ -> "paid-elsewhere";
@@ -210,6 +227,7 @@ public sealed interface MatchResult {
             case TaskFailed _,
                     AmountShort _,
                     AmountOver _,
+                    OrderConflict _,
                     CurrencyOrUnit _,
                     PaidTwice _,
                     PaidElsewhere _,

@@ -102,7 +102,15 @@ class CorrectionFlowTest {
             """.formatted(gateway.now().getEpochSecond()));
         gateway.advance(Duration.ofSeconds(4));
 
-        assertThat(adjustRefund("A", "7.00")).doesNotContain("live money");
+        if (!isTest) {
+            var refused = gateway.command(
+                    "ledger adjust --endpoint shop --kind refunded --currency EUR --order A --amount 7 --reason lost"
+                            .split(" "));
+            assertThat(refused.exit()).isNotZero();
+            assertThat(refused.err()).contains("only test payments", "--payment");
+        }
+        assertThat(adjustRefund("A", isTest ? "7.00" : "7.00 --payment pi_live"))
+                .doesNotContain("live money");
 
         assertThat(gateway.number("SELECT SUM(delta_minor) FROM ledger_entry WHERE is_test"))
                 .isEqualTo(isTest ? 4300 : 5000);

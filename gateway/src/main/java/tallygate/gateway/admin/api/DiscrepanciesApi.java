@@ -71,7 +71,8 @@ public final class DiscrepanciesApi {
             Instant seenAt,
             Optional<String> day,
             String delivery,
-            Optional<String> sagaId) {
+            Optional<String> sagaId,
+            Optional<String> taskId) {
         public static DiscrepancyView of(DiscrepancyRow row, Language language) {
             return new DiscrepancyView(
                     Long.toString(row.id()),
@@ -93,7 +94,11 @@ public final class DiscrepanciesApi {
                     row.seenAt(),
                     row.finding().day().map(LocalDate::toString),
                     row.finding().delivery().name().toLowerCase(Locale.ROOT),
-                    sagaOf(row).map(SagaId::value));
+                    sagaOf(row).map(SagaId::value),
+                    row.finding().task().stream()
+                            .filter(task -> task > 0)
+                            .mapToObj(Long::toString)
+                            .findFirst());
         }
     }
 

@@ -19,8 +19,11 @@ import tallygate.gateway.admin.api.TaskView;
 import tallygate.gateway.admin.web.LocalUrls;
 import tallygate.gateway.cli.support.AdminApiMixin;
 import tallygate.gateway.cli.support.AdminApiMixin.ApiCall;
+import tallygate.gateway.cli.support.ApiAccess;
 import tallygate.gateway.cli.support.Table;
+import tallygate.gateway.cli.support.Terminal;
 import tallygate.gateway.ledger.Money;
+import tallygate.gateway.privacy.DisplayText;
 
 /** Lists deliveries and changes their status through the management API. */
 @Command(name = "deliveries", mixinStandardHelpOptions = true)
@@ -138,16 +141,43 @@ public final class DeliveriesCommand {
             @Mixin AdminApiMixin gateway,
             @Mixin ReasonOption why,
             @Parameters(paramLabel = "DELIVERY", arity = "1..*", descriptionKey = "TASK") List<String> given) {
+        List<String> answered = new ArrayList<>();
         ApiCall release = api -> {
             List<String> ids = new ArrayList<>();
             for (String each : given) {
                 ids.add(DeliveryLookup.ONLY_DELIVERY.id(gateway, api, each));
             }
+            answered.addAll(questions(api, ids));
             return ids.size() == 1
                     ? api.post("/api/v1/tasks/" + ids.getFirst() + "/release", Map.of("reason", why.reason))
                     : api.post("/api/v1/tasks/release", Map.of("tasks", ids, "reason", why.reason));
         };
-        return gateway.run(release, given.size() == 1 ? task -> changed(gateway, task) : DeliveriesCommand::released);
+        return gateway.run(release, response -> {
+            if (!AdminApiMixin.approvalNote(response).isEmpty()) {
+                return given.size() == 1 ? changed(gateway, response) : released(response);
+            }
+            // The last error still says why the delivery was held.
+            String result = given.size() == 1
+                    ? changed(gateway, response.<ObjectNode>deepCopy().put("lastError", ""))
+                    : released(response);
+            return gateway.isCalledAs("tasks") ? result : result + String.join("", answered);
+        });
+    }
+
+    /** One line for each open question about a hand booking that releasing these deliveries answers. */
+    private static List<String> questions(ApiAccess api, List<String> ids) throws ApiAccess.Unreachable {
+        return api.get("/api/v1/discrepancies?kind=booked-by-hand&status=open&status=in_work&limit=200&lang="
+                        + Terminal.language().locale().getLanguage())
+                .body()
+                .path("items")
+                .valueStream()
+                .filter(question -> ids.contains(question.path("taskId").asText()))
+                .map(question -> "\n"
+                        + DisplayText.text(message(
+                                "tasks.answered",
+                                question.path("id").asText(),
+                                question.path("detail").asText())))
+                .toList();
     }
 
     private static String released(JsonNode response) {

@@ -121,6 +121,13 @@ final class AdjustHandler extends ActionHandler<Adjust> {
         String payment = asTyped.effect().collects() || !typed.paymentId().isEmpty()
                 ? typed.paymentId()
                 : planner.solePayment(typed.order(), endpoint.isTest());
+        // A live payment whose webhook is lost may have used the order's number again, so the operator has to say.
+        Optional<String> unclearMode =
+                typed.paymentId().isEmpty() && planner.isTestOrder(typed.order()) && !planner.isTestPayment(payment)
+                        ? Optional.of(
+                                "order " + typed.order() + " has only test payments, and this would be live money;"
+                                        + " name the test or live payment with --payment (paymentId)")
+                        : Optional.empty();
         Function<Optional<EffectKey>, Plan> restoring = restored -> {
             var completed = new Adjust(
                     typed.endpoint(),
@@ -141,7 +148,7 @@ final class AdjustHandler extends ActionHandler<Adjust> {
                     routed,
                     booking,
                     planner.adjust(booking, unbooked, earlier),
-                    planner.obstacle(booking, restored.isPresent(), earlier),
+                    planner.obstacle(booking, restored.isPresent(), earlier).or(() -> unclearMode),
                     endpoint.isTest() && !planner.isTestPayment(payment));
         };
         Plan plain = restoring.apply(Optional.empty());

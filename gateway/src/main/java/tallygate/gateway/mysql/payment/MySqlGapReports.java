@@ -41,9 +41,16 @@ public final class MySqlGapReports implements GapReports {
             "SELECT account, event_id, COALESCE(exact_cause, cause) AS cause, endpoint, event_type, task_id, biz_id,"
                     + " amount_minor, currency FROM ledger_gap ";
 
-    private static final String DUE = GAPS
-            + "WHERE discrepancy_id = 0 AND created_at <= UTC_TIMESTAMP(3) - INTERVAL ? SECOND ORDER BY created_at"
-            + " LIMIT ?";
+    /** While a question about a hand booking is open, the event that books the order's announced money may be waiting. */
+    private static final String DUE = GAPS + """
+        WHERE discrepancy_id = 0 AND created_at <= UTC_TIMESTAMP(3) - INTERVAL ? SECOND
+          AND NOT (COALESCE(exact_cause, cause) IN ('MONEY_IN', 'MONEY_OUT') AND biz_id <> '' AND EXISTS (
+                SELECT 1 FROM discrepancy d
+                 WHERE d.biz_id = ledger_gap.biz_id AND d.source = ledger_gap.account AND d.kind = 'booked-by-hand'
+                   AND d.status IN ({discrepancy.open}, {discrepancy.in_work})))
+        ORDER BY created_at LIMIT ?
+        """;
+
     private static final String LATEST = GAPS + "WHERE discrepancy_id = ? ORDER BY created_at DESC LIMIT 1";
 
     private static final String REPORTS =

@@ -75,6 +75,7 @@ final class BookedTasks {
                 TaskStatus.of(row.getInt("status")),
                 false,
                 false,
-                Optional.empty());
+                Optional.empty(),
+                LocalPayment.Evidence.EVENT);
     }
 }

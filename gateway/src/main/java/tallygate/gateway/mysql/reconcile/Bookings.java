@@ -23,6 +23,7 @@ import tallygate.gateway.ledger.Entry;
 import tallygate.gateway.ledger.EntryRules;
 import tallygate.gateway.ledger.Fact;
 import tallygate.gateway.ledger.Money;
+import tallygate.gateway.ledger.OrderReference;
 import tallygate.gateway.ledger.Report;
 import tallygate.gateway.mysql.jdbc.Batches;
 import tallygate.gateway.mysql.jdbc.IdColumns;
@@ -247,9 +248,12 @@ final class Bookings {
             if (!isVoided(payment, effect)) {
                 return withoutEntry(payment, effect, carriers);
             }
+            // The void of an adjustment that the provider never confirmed says nothing of the provider's movement.
             boolean staysVoided = payment.facts().stream()
                     .filter(fact -> fact.admission().coversMovement())
-                    .anyMatch(fact -> reports(payment, effect).anyMatch(fact::isSameMovement));
+                    .anyMatch(fact -> reports(payment, effect)
+                            .anyMatch(other ->
+                                    (!fact.isAdjustment() || !other.isAdjustment()) && fact.isSameMovement(other)));
             return Optional.of(Booking.voided(lastTask(payment), effect, staysVoided));
         }
         // A capture that repeats its payment is entered with 0. A statement row for it lists that payment.
@@ -281,10 +285,27 @@ final class Bookings {
                 carrier.map(LocalPayment::status).orElse(TaskStatus.SUCCESS),
                 false,
                 false,
-                Optional.of(entry.time()));
+                Optional.of(entry.time()),
+                evidence(payment, entry));
         boolean isWithheld =
                 payment.taskOf(entry).filter(withheldFromPlugin::contains).isPresent();
         return Optional.of(new Booking(local, Optional.of(entry), !isWithheld && isIgnored(payment, entry.effect())));
+    }
+
+    private static LocalPayment.Evidence evidence(Payment payment, Entry entry) {
+        List<Fact> admitted = reports(payment, entry.effect())
+                .filter(fact -> fact.admission().state() == Fact.Admission.State.ADMITTED)
+                .toList();
+        if (!admitted.isEmpty() && admitted.stream().allMatch(Fact::isAdjustment)) {
+            boolean isAssigned = payment.facts().stream()
+                    .map(Fact::reference)
+                    .anyMatch(claim -> claim.tier() == OrderReference.Tier.OPERATOR
+                            && claim.order().equals(entry.order()));
+            return isAssigned ? LocalPayment.Evidence.ASSIGNED_ADJUSTMENT : LocalPayment.Evidence.ADJUSTMENT;
+        }
+        return admitted.stream().anyMatch(fact -> fact.report().orElseThrow().basis() == Report.Basis.RUNNING_TOTAL)
+                ? LocalPayment.Evidence.RUNNING_TOTAL
+                : LocalPayment.Evidence.EVENT;
     }
 
     /** An effect that is held, or whose amount is not known yet, stands by the task of its first event. */
@@ -306,7 +327,8 @@ final class Bookings {
                 task.status(),
                 false,
                 false,
-                Optional.empty());
+                Optional.empty(),
+                LocalPayment.Evidence.EVENT);
         boolean isIgnored = payment.members().stream()
                 .filter(member -> member.task().equals(task.id()))
                 .anyMatch(member -> member.scope().equals(Payment.IGNORED));

@@ -31,7 +31,8 @@ final class CertificateSql {
 
     /**
      * What is booked and delivered for a file's rows. A booking counts only for its first row of the day, and for the first row
-     * with the same ids on any day. A row without a booked amount counts with its own.
+     * with the same ids on any day. A row without a booked amount counts with its own. Refunds with different ids
+     * share a booking only as parts of a running total, and each counts with its part.
      */
     static final String LISTED_SUMS = """
         SELECT r.kind, COALESCE(r.booked_currency, r.currency) AS in_currency, SUM(COALESCE(r.booked_minor, r.gross_minor)) AS sum_minor
@@ -39,6 +40,7 @@ final class CertificateSql {
           LEFT JOIN statement_row e FORCE INDEX (k_task)
             ON e.task_id = r.task_id AND e.kind = r.kind AND (e.file_id, e.line) < (r.file_id, r.line)
            AND (e.bill_day = r.bill_day OR e.txn = r.txn AND e.movement = r.movement)
+           AND NOT (r.kind = {row.refund} AND e.txn <> r.txn AND e.refund_no <> r.refund_no)
          WHERE r.file_id = ? AND r.line > ? AND r.line <= ? AND r.task_id IS NOT NULL AND e.file_id IS NULL
            AND r.kind IN ({row.pay}, {row.refund}, {row.refund_reversed}, {row.chargeback}, {row.chargeback_reversed})
          GROUP BY r.kind, in_currency

@@ -27,6 +27,7 @@ import tallygate.gateway.reconcile.statement.Amounts;
 import tallygate.gateway.reconcile.statement.Period;
 import tallygate.gateway.reconcile.statement.RefundState;
 import tallygate.gateway.reconcile.statement.RowKind;
+import tallygate.gateway.reconcile.statement.StatementFormat;
 import tallygate.gateway.reconcile.statement.StatementRow;
 
 /**
@@ -226,8 +227,10 @@ final class FundLines {
         }
         boolean isOfLastDay = account.dayOf(pair.time).equals(period.last());
         boolean hasFeeAccount = !paysFees || sums.containsKey(Settled.FundLine.FEE_ACCOUNT);
+        // Only Alipay gives a returned fee a row of its own.
+        boolean needsFeeRow = pair.key.kind() == RowKind.PAY || account.format() instanceof StatementFormat.Alipay;
         // On earlier days, the next balance shows that no fee row is missing.
-        if (pair.lacksOnlyFee() && (hasFeeAccount || !isOfLastDay || pair.key.kind() == RowKind.REFUND)) {
+        if (pair.lacksOnlyFee() && (hasFeeAccount || !isOfLastDay || !needsFeeRow)) {
             return Settled.FundLine.FEE_ACCOUNT;
         }
         boolean mayFollow = pair.isPending || (isOfLastDay && bills.isJustBeforeMidnight(pair.time));

@@ -2,13 +2,17 @@ package tallygate.gateway.reconcile.run;
 
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiPredicate;
+import java.util.stream.Collectors;
 import tallygate.callback.EffectKind;
+import tallygate.gateway.discrepancy.DiscrepancyKind;
 import tallygate.gateway.reconcile.Account;
 import tallygate.gateway.reconcile.Category;
 import tallygate.gateway.reconcile.LocalPayment;
@@ -50,7 +54,16 @@ final class BatchMatcher {
         }
     }
 
+    /** What a refund's row can show when it is compared with its own entry alone. */
+    private static final List<DiscrepancyKind> REFUND_DIFFERENCES = List.of(
+            DiscrepancyKind.REFUND_UNKNOWN,
+            DiscrepancyKind.REFUND_WITHOUT_PAYMENT,
+            DiscrepancyKind.AMOUNT_OVER,
+            DiscrepancyKind.AMOUNT_SHORT,
+            DiscrepancyKind.CURRENCY_OR_UNIT);
+
     private final StatementStore store;
+    private final BiPredicate<String, String> isAccepted;
     private final Account account;
     private final List<StoredStatementRow> read;
     private final Map<String, LocalPayment> byEffect;
@@ -58,8 +71,19 @@ final class BatchMatcher {
     private final Map<String, ShopOrder> reported;
     private final Map<String, OrderStore.Elsewhere> elsewhere;
 
-    /** Loads only what no row's result changes, so it may run while earlier batches are being matched. */
-    BatchMatcher(StatementStore store, OrderStore shop, Account account, List<StoredStatementRow> read) {
+    /**
+     * Loads only what no row's result changes, so it may run while earlier batches are being matched.
+     *
+     * @param isAccepted whether a user has accepted the discrepancy with this kind and reference
+     */
+    BatchMatcher(
+            StatementStore store,
+            OrderStore shop,
+            Account account,
+            List<StoredStatementRow> read,
+            BiPredicate<String, String> isAccepted,
+            Instant openedAt) {
+        this.isAccepted = isAccepted;
         this.store = store;
         this.account = account;
         this.read = read;
@@ -72,15 +96,45 @@ final class BatchMatcher {
             orders.add(ids.order());
         }
         orders.remove("");
-        byEffect = new HashMap<>(store.byEffects(account.source(), effects));
+        byEffect = bookings(effects);
         List<String> formerNames = account.formerNames();
-        formerNames.forEach(former -> store.byEffects(former, effects).forEach(byEffect::putIfAbsent));
         voided = new HashMap<>(byEffect);
         voided.values().removeIf(local -> !local.isVoided());
         byEffect.values().removeIf(LocalPayment::isVoided);
         elsewhere = new HashMap<>(shop.elsewhere(account.source(), orders));
         elsewhere.values().removeIf(payment -> formerNames.contains(payment.source()));
         reported = shop.find(account, orders);
+        divideTotals(openedAt);
+    }
+
+    private Map<String, LocalPayment> bookings(Collection<String> effects) {
+        Map<String, LocalPayment> found = new HashMap<>(store.byEffects(account.source(), effects));
+        account.formerNames().forEach(former -> store.byEffects(former, effects).forEach(found::putIfAbsent));
+        return found;
+    }
+
+    /** Rows that are accepted or older than the opening get no part, because the shop may have booked them itself. */
+    private void divideTotals(Instant openedAt) {
+        Set<String> payments = read.stream()
+                .map(StoredStatementRow::row)
+                .filter(row -> RefundTotals.isUnexplained(row, byEffect))
+                .map(row -> row.ids().original())
+                .collect(Collectors.toSet());
+        if (payments.isEmpty()) {
+            return;
+        }
+        List<StatementRow> refunds = store.rowsNaming(account.source(), payments).stream()
+                .map(StoredStatementRow::row)
+                .filter(row -> row.kind() == RowKind.REFUND && !row.occurredAt().isBefore(openedAt))
+                .filter(row -> REFUND_DIFFERENCES.stream()
+                        .noneMatch(kind -> isAccepted.test(kind.code(), Findings.reference(row))))
+                .toList();
+        Map<String, LocalPayment> booked = bookings(
+                refunds.stream().flatMap(row -> row.ids().effects().stream()).toList());
+        refunds.stream()
+                .collect(Collectors.groupingBy(row -> row.ids().original()))
+                .values()
+                .forEach(rows -> byEffect.putAll(RefundTotals.parts(rows, booked)));
     }
 
     List<StoredStatementRow> rows() {
@@ -97,7 +151,16 @@ final class BatchMatcher {
         for (int i = 0; i < batch.size(); i++) {
             StoredStatementRow stored = batch.get(i);
             PaymentLinks.Link link = links.link(stored, related.get(i));
-            var known = new RowMatcher.Context(byEffect, voided, byOrder, related.get(i), reported, elsewhere, link);
+            String reference = Findings.reference(stored.row());
+            var known = new RowMatcher.Context(
+                    byEffect,
+                    voided,
+                    byOrder,
+                    related.get(i),
+                    reported,
+                    elsewhere,
+                    link,
+                    found -> isAccepted.test(found.code(), reference));
             stored = stored.with(asBooked(stored.row(), known));
             // Batches always settle days later, so their rows are never late.
             Instant from = account.settlesInBatches()

@@ -64,7 +64,9 @@ final class DiscrepancyTracker {
                                         finding.day(),
                                         finding.bizId(),
                                         finding.statement().startsWith(Findings.OF_STATEMENT)
-                                                && isOfRow(finding.kind()),
+                                                && (isOfRow(finding.kind())
+                                                        || finding.kind()
+                                                                .equals(DiscrepancyKind.ORDER_CONFLICT.code())),
                                         finding.delivery() == DiscrepancyFinding.Delivery.APPROVED)));
     }
 
@@ -75,6 +77,11 @@ final class DiscrepancyTracker {
     /** Whether a run opens this kind, and may therefore resolve it. */
     private static boolean isOfRow(String kind) {
         return DiscrepancyKind.of(kind).filter(DiscrepancyKind::isOfRow).isPresent();
+    }
+
+    /** Booking opens {@code order-conflict} too, and a run resolves only its own. */
+    private boolean isOfRow(String kind, String reference) {
+        return isOfRow(kind) || Objects.requireNonNull(of(reference).get(kind)).isOfRow();
     }
 
     boolean isDeliveryApproved(StatementRow row) {
@@ -88,7 +95,9 @@ final class DiscrepancyTracker {
                         row.ids().effects().stream().skip(1))
                 .forEach(reference -> settle(
                         reference,
-                        kind -> !kind.equals(now.code()) && isOfRow(kind) && !seen.contains(kind + " " + reference),
+                        kind -> !kind.equals(now.code())
+                                && isOfRow(kind, reference)
+                                && !seen.contains(kind + " " + reference),
                         now.code(),
                         day));
     }

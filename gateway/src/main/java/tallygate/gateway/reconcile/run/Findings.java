@@ -1,14 +1,17 @@
 package tallygate.gateway.reconcile.run;
 
 import java.time.LocalDate;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import tallygate.gateway.discrepancy.DiscrepancyFinding;
 import tallygate.gateway.discrepancy.DiscrepancyKind;
 import tallygate.gateway.discrepancy.Sentence;
+import tallygate.gateway.ledger.EffectKey;
 import tallygate.gateway.reconcile.LocalPayment;
 import tallygate.gateway.reconcile.MatchResult;
 import tallygate.gateway.reconcile.OrderStore;
@@ -61,7 +64,10 @@ final class Findings {
             default -> OptionalLong.empty();
         };
         Sentence sentence = about(row.ids().order(), row.ids().transaction(), describe(row, known, result));
-        Sentence whole = why.map(sentence::then).orElse(sentence);
+        Sentence whole = Stream.of(
+                        why, equalAdjustment(row, known).filter(_ -> isDeliverable), laterTotal(row, known, result))
+                .flatMap(Optional::stream)
+                .reduce(sentence, Sentence::then);
         return new DiscrepancyFinding(
                 result.code(),
                 source,
@@ -78,6 +84,35 @@ final class Findings {
                 isDeliverable ? DiscrepancyFinding.Delivery.AVAILABLE : DiscrepancyFinding.Delivery.UNAVAILABLE);
     }
 
+    /** An adjustment without the provider's reference cannot match its row. */
+    private static Optional<Sentence> equalAdjustment(StatementRow row, RowMatcher.Context known) {
+        return bookingsNear(row, known)
+                .filter(local -> local.evidence().isAdjustment() && local.hasAmountOf(row))
+                .findFirst()
+                .map(local -> Sentence.of("finding.equal-adjustment", local.id().toString()));
+    }
+
+    /** {@link RefundTotals} needs the row of the later refund too. */
+    private static Optional<Sentence> laterTotal(StatementRow row, RowMatcher.Context known, MatchResult result) {
+        boolean isUnbooked = result instanceof MatchResult.RefundUnknown || result instanceof MatchResult.AmountOver;
+        return Stream.concat(RowMatcher.task(row, known).stream(), bookingsNear(row, known))
+                .filter(local -> isUnbooked
+                        && row.kind() == RowKind.REFUND
+                        && local.evidence() == LocalPayment.Evidence.RUNNING_TOTAL)
+                .filter(local -> local.amountMinor().orElse(0) == 0
+                        || local.occurredAt().filter(row.occurredAt()::isBefore).isPresent())
+                .findFirst()
+                .map(_ -> Sentence.of("finding.later-total"));
+    }
+
+    /** Those of the row's kind on its payment or order. */
+    private static Stream<LocalPayment> bookingsNear(StatementRow row, RowMatcher.Context known) {
+        return Stream.concat(
+                        known.link().paymentTasks().stream(),
+                        known.byOrder().getOrDefault(row.ids().order(), List.of()).stream())
+                .filter(local -> PaymentLinks.fits(row.kind(), local));
+    }
+
     private static Sentence about(String order, String transaction, Sentence finding) {
         return order.isEmpty()
                 ? Sentence.of("finding.of-transaction", transaction, finding)
@@ -90,13 +125,38 @@ final class Findings {
         String theirs = Amounts.text(row.grossMinor(), currency);
         return switch (result) {
             case MatchResult.AmountShort(var _, long ours) -> Sentence.of(key, theirs, Amounts.text(ours, currency));
-            case MatchResult.AmountOver(var _, long ours) -> Sentence.of(key, theirs, Amounts.text(ours, currency));
+            case MatchResult.AmountOver(var _, long ours, var paid) ->
+                paid.isPresent()
+                        ? Sentence.of(
+                                "finding.order-overpaid",
+                                Amounts.text(paid.getAsLong(), currency),
+                                Amounts.text(ours, currency))
+                        : Sentence.of(key, theirs, Amounts.text(ours, currency));
             case MatchResult.CurrencyOrUnit(var _, var ours, var ourCurrency) ->
                 Sentence.of(key, theirs, Amounts.text(ours.orElse(0), ourCurrency));
             case MatchResult.PaidAfterClose _
             when !hasClosingTime(row, known) -> withRefunds(Sentence.of("finding.order-closed", theirs), row, known);
             case MatchResult.PaidAfterClose _, MatchResult.OrderFailed _, MatchResult.EffectMissing _ ->
                 withRefunds(Sentence.of(key, theirs), row, known);
+            case MatchResult.CallbackMissing(var problem)
+            when problem.isPresent() ->
+                Sentence.of(key, theirs)
+                        .then(Sentence.of(
+                                "finding.book-first",
+                                MatchResult.label(problem.get().code())));
+            case MatchResult.OrderConflict(var task, var booked, var listed) ->
+                Sentence.of(
+                        row.kind() == RowKind.PAY ? "finding.payment-on-other-order" : key,
+                        theirs,
+                        task.toString(),
+                        booked,
+                        listed);
+            case MatchResult.RefundFailed _
+            when row.kind() == RowKind.REFUND_REVERSED ->
+                Sentence.of(
+                        "finding.refund-returned",
+                        theirs,
+                        EffectKey.parse(reference(row)).reference());
             case MatchResult.PaidTwice(var first) -> Sentence.of(key, theirs, first);
             case MatchResult.PaidElsewhere(var _, var account, var transaction) ->
                 Sentence.of(key, theirs, account, transaction);

@@ -2,6 +2,7 @@ package tallygate.gateway.reconcile.run;
 
 import java.time.Instant;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import tallygate.gateway.discrepancy.DiscrepancyKind;
 import tallygate.gateway.reconcile.MatchResult;
@@ -116,8 +117,9 @@ final class OrderMatcher {
                     order.state() == ShopOrder.State.OPEN || due.get().until().isPresent();
             return local.filter(_ -> awaitsRest).map(_ -> new MatchResult.SplitIncomplete(local, wanted, paid));
         }
-        return local.map(task ->
-                paid < wanted ? new MatchResult.AmountShort(task, wanted) : new MatchResult.AmountOver(task, wanted));
+        return local.map(task -> paid < wanted
+                ? new MatchResult.AmountShort(task, wanted)
+                : new MatchResult.AmountOver(task, wanted, OptionalLong.of(paid)));
     }
 
     /** Whether the order still accepts further payments. */

@@ -21,6 +21,7 @@ import java.util.stream.Gatherers;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tallygate.callback.EffectKind;
+import tallygate.gateway.discrepancy.DiscrepancyKind;
 import tallygate.gateway.discrepancy.Sentence;
 import tallygate.gateway.ledger.EffectKey;
 import tallygate.gateway.reconcile.Account;
@@ -52,6 +53,11 @@ final class ReconciliationRun {
 
     /** The stored result of a row without a callback, until recovery has been tried. */
     private static final String UNDECIDED = "";
+
+    /** The results that a file of another day can explain. An unknown refund may be part of a later running total. */
+    private static final Set<String> REMATCHED = Stream.concat(
+                    OrderMatcher.RESULTS.stream(), Stream.of(DiscrepancyKind.REFUND_UNKNOWN.code()))
+            .collect(Collectors.toUnmodifiableSet());
 
     private final Reconciliation.Stores stores;
     private final StatementStore store;
@@ -120,7 +126,7 @@ final class ReconciliationRun {
     private SortedSet<LocalDate> reportDifferences() throws InterruptedException {
         fullyRead.forEach(tracker::settleVanished);
         SortedSet<LocalDate> days = pool.removeCorrected();
-        tracker.ordersWith(OrderMatcher.RESULTS)
+        tracker.ordersWith(REMATCHED)
                 .gather(Gatherers.windowFixed(CHUNK))
                 .forEach(orders -> days.addAll(rematchOrders(orders)));
         for (LocalDate day : period.days()) {
@@ -150,13 +156,14 @@ final class ReconciliationRun {
     /** A refund, a newer order list or the removal of one can explain a payment of another day. Returns the changed days. */
     private List<LocalDate> rematchOrders(List<String> orders) {
         Stream<StoredStatementRow> disagreeing = store.rowsNaming(source, orders).stream()
-                .filter(row -> !period.contains(row.day()) && OrderMatcher.RESULTS.contains(row.result()));
+                .filter(row -> !period.contains(row.day()) && REMATCHED.contains(row.result()));
         List<RowResult> results = new ArrayList<>();
         for (BatchMatcher.Match found : load(disagreeing).match(now)) {
             BatchMatcher.Match match = found.withOpening(openedAt);
             // A partial refund leaves the result as it is, but changes what its discrepancy says.
             if (!match.result().code().equals(match.stored().result())
-                    || OrderMatcher.refundedMinor(match.row(), match.known()) > 0) {
+                    || (OrderMatcher.RESULTS.contains(match.result().code())
+                            && OrderMatcher.refundedMinor(match.row(), match.known()) > 0)) {
                 results.add(conclude(match, new RowRecovery.Outcome(match.result(), Optional.empty())));
             }
         }
@@ -219,7 +226,7 @@ final class ReconciliationRun {
     }
 
     private BatchMatcher load(Stream<StoredStatementRow> rows) {
-        return new BatchMatcher(store, stores.orders(), account, rows.toList());
+        return new BatchMatcher(store, stores.orders(), account, rows.toList(), tracker::isAccepted, openedAt);
     }
 
     /** An unfinished import may still lack the row that reverses a payment, so its rows are left alone. */

@@ -40,6 +40,12 @@ final class RecoveryPolicy {
         if (known.voided(row).isPresent()) {
             return refusal("voided");
         }
+        // A delivery could reopen an order that the shop has closed, or that another provider's payment has settled.
+        if (result instanceof MatchResult.CallbackMissing(var problem)
+                && problem.isPresent()
+                && !(problem.get() instanceof MatchResult.PaidTwice)) {
+            return refusal("order");
+        }
         if (row.kind() == RowKind.PAY
                 && row.ids().order().isEmpty()
                 && !account.rules().orderPrefix().isEmpty()) {

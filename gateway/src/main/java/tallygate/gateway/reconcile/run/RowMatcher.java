@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import tallygate.callback.EffectKind;
 import tallygate.gateway.discrepancy.Sentence;
@@ -36,6 +37,7 @@ final class RowMatcher {
      * @param voided the effects that the ledger has taken back, in the same way
      * @param orders the states reported by the shop
      * @param elsewhere payments through other accounts, by order number
+     * @param isAccepted whether a user has accepted this result for the row
      */
     record Context(
             Map<String, LocalPayment> byEffect,
@@ -44,7 +46,8 @@ final class RowMatcher {
             RelatedMovements related,
             Map<String, ShopOrder> orders,
             Map<String, OrderStore.Elsewhere> elsewhere,
-            PaymentLinks.Link link) {
+            PaymentLinks.Link link,
+            Predicate<MatchResult> isAccepted) {
 
         Optional<LocalPayment> voided(StatementRow row) {
             return row.ids().firstIn(voided);
@@ -102,18 +105,22 @@ final class RowMatcher {
             return new MatchResult.Reversed();
         }
         Optional<MatchResult> twice = OrderMatcher.duplicatePayment(row, known);
-        if (twice.isPresent()) {
-            return twice.get();
+        Optional<MatchResult> orderProblem =
+                twice.or(() -> OrderMatcher.checkOrder(row, known, local.map(LocalPayment::id), now));
+        if (local.isEmpty()) {
+            // An order's problem is mostly solved by a refund, which the receiver would book without its payment. So
+            // the payment is reported first, unless a user has accepted the problem and may have booked it by hand.
+            return isOwnOrder(row)
+                    ? orderProblem.filter(known.isAccepted()).orElse(new MatchResult.CallbackMissing(orderProblem))
+                    : twice.orElseGet(MatchResult.Foreign::new);
         }
-        Optional<MatchResult> orderProblem = OrderMatcher.checkOrder(row, known, local.map(LocalPayment::id), now);
-        if (local.isPresent()) {
-            MatchResult compared = captured(row, known, local.get());
-            return compared instanceof MatchResult.Matched(TaskId task)
-                    ? orderProblem.orElseGet(
-                            () -> missingAfterPayment(row, known).orElseGet(() -> matched(row, known, task)))
-                    : compared;
+        MatchResult compared = captured(row, known, local.get());
+        if (compared instanceof MatchResult.OrderConflict) {
+            return orderProblem.filter(known.isAccepted()).orElse(compared);
         }
-        return isOwnOrder(row) ? orderProblem.orElseGet(MatchResult.CallbackMissing::new) : new MatchResult.Foreign();
+        return compared instanceof MatchResult.Matched(TaskId task)
+                ? orderProblem.or(() -> missingAfterPayment(row, known)).orElseGet(() -> matched(row, known, task))
+                : twice.orElse(compared);
     }
 
     /** A payment's row may state what was refunded and charged back since. */
@@ -131,7 +138,7 @@ final class RowMatcher {
         RelatedMovements.Parts parts = known.related().parts();
         boolean isPart = local.effect().startsWith("authorised:") && parts.capturedMinor() > row.grossMinor();
         long statementMinor = isPart ? parts.capturedMinor() : row.grossMinor() - parts.notCapturedMinor();
-        MatchResult compared = compare(row, local, statementMinor);
+        MatchResult compared = compare(row, known, local, statementMinor);
         return compared instanceof MatchResult.AmountShort
                         && local.effect().startsWith("authorised:")
                         && OrderMatcher.acceptsMorePayments(row, known, now)
@@ -257,10 +264,10 @@ final class RowMatcher {
     }
 
     private static Optional<MatchResult> compared(StatementRow row, Context known) {
-        return task(row, known).map(local -> compare(row, local, row.grossMinor()));
+        return task(row, known).map(local -> compare(row, known, local, row.grossMinor()));
     }
 
-    private static MatchResult compare(StatementRow row, LocalPayment local, long statementMinor) {
+    private static MatchResult compare(StatementRow row, Context known, LocalPayment local, long statementMinor) {
         if (local.amountMinor().isEmpty() || local.currency().isEmpty()) {
             return state(local);
         }
@@ -274,7 +281,25 @@ final class RowMatcher {
         if (statementMinor > minor) {
             return new MatchResult.AmountOver(local.id(), minor);
         }
-        return state(local);
+        return orderConflict(row, known, local).orElseGet(() -> state(local));
+    }
+
+    /**
+     * An adjustment must be on the order that its row names, or on that of the row's payment. These two differ if the
+     * payment was assigned, or if the endpoint's {@code order-field} is not the statement's order number.
+     */
+    private static Optional<MatchResult> orderConflict(StatementRow row, Context known, LocalPayment local) {
+        if (!local.evidence().isAdjustment() || local.bizId().equals(row.ids().order())) {
+            return Optional.empty();
+        }
+        boolean isAssigned = local.evidence() == LocalPayment.Evidence.ASSIGNED_ADJUSTMENT;
+        String listed = original(row, known)
+                .filter(payment -> row.kind() != RowKind.PAY && !payment.bizId().isEmpty())
+                .map(LocalPayment::bizId)
+                .orElse(isAssigned ? local.bizId() : row.ids().order());
+        return listed.isEmpty() || listed.equals(local.bizId())
+                ? Optional.empty()
+                : Optional.of(new MatchResult.OrderConflict(local.id(), local.bizId(), listed));
     }
 
     private static MatchResult state(LocalPayment local) {

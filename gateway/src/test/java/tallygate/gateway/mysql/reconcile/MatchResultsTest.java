@@ -87,6 +87,11 @@ class MatchResultsTest extends ReconcileRig {
     void reportsPaymentOfAFailedOrderWithoutCallback() throws Exception {
         shopSays(ShopOrder.State.FAILED, "");
         onePaid();
+        run(DAY, Account.RecoveryMode.STATEMENT);
+        assertThat(discrepancies()).as("it is not delivered unasked").containsExactly("callback-missing paid:420001");
+
+        task("paid:420001", "PG-1", 8_800, 2, "2026-05-02 01:12:44");
+        run(DAY, Account.RecoveryMode.NEVER);
         assertThat(discrepancies()).containsExactly("order-failed paid:420001");
     }
 

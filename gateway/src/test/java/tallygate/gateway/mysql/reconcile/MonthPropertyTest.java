@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.math.BigDecimal;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -18,8 +19,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import tallygate.callback.PaymentFacts;
 import tallygate.gateway.audit.Actor;
+import tallygate.gateway.ledger.Fact;
 import tallygate.gateway.ledger.Money;
 import tallygate.gateway.mysql.reconcile.SeededMonth.Merchant;
 import tallygate.gateway.mysql.reconcile.SeededMonth.Trade;
@@ -49,6 +52,8 @@ class MonthPropertyTest extends ReconcileRig {
 
     private enum Fault {
         WEBHOOK,
+        SECOND_PAYMENTS_WEBHOOK,
+        ADJUSTED_ORDER,
         TRADE_ROW,
         TRADE_AMOUNT,
         TRADE_DAY,
@@ -102,6 +107,15 @@ class MonthPropertyTest extends ReconcileRig {
 
                 if (agrees(report)) {
                     assertThat(fault).as(which).isEqualTo(Fault.WEBHOOK);
+                }
+                if (fault == Fault.ADJUSTED_ORDER || fault == Fault.SECOND_PAYMENTS_WEBHOOK) {
+                    assertThat(discrepancies())
+                            .as(which)
+                            .singleElement()
+                            .asString()
+                            .startsWith(fault == Fault.ADJUSTED_ORDER ? "order-conflict" : "paid-twice");
+                }
+                if (agrees(report) || fault == Fault.SECOND_PAYMENTS_WEBHOOK) {
                     assertThat(rig().number("SELECT SUM(delta_minor) FROM ledger_entry WHERE NOT is_test"))
                             .as(which)
                             .isEqualTo(booked);
@@ -127,6 +141,60 @@ class MonthPropertyTest extends ReconcileRig {
                 .as("only the last sale, not the refunded order, waits for its fund rows")
                 .filteredOn(order -> !order.isEmpty())
                 .containsExactly(month.trades.get(month.trades.size() - 4).order());
+    }
+
+    @Test
+    void aFundBillThatLacksItsLastRowAReturnedFeeDoesNotAgree() throws Exception {
+        var month = new SeededMonth(Merchant.ALIPAY, new SplittableRandom(6), 0, 2);
+        assertThat(agrees(play(month))).isTrue();
+        assertThat(month.funds.removeLast().type()).isEqualTo("退费");
+
+        assertThat(agrees(play(month))).isFalse();
+    }
+
+    /** @param arrivals which of three refunds are notified, in that order */
+    @ParameterizedTest
+    @ValueSource(strings = {"213", "321", "23", "3", "2"})
+    void refundsAgreeAsFarAsARunningTotalIncludesThem(String arrivals) throws Exception {
+        SeededMonth month = withTotals(arrivals);
+
+        PeriodReport report = play(month);
+
+        assertThat(discrepancies()).isEmpty();
+        assertThat(agrees(report)).as("%s", report.days()).isTrue();
+        assertThat(rig().number("SELECT SUM(delta_minor) FROM ledger_entry WHERE kind = 'refunded'"))
+                .as("a refund after the last total is recovered")
+                .isEqualTo(-900);
+        assertThat(lines(report)).isEqualTo(month.lines);
+        assertEveryRowIsShown(month, report, arrivals);
+    }
+
+    @Test
+    void theStatementOfARunningTotalExplainsTheRefundsOfEarlierDays() throws Exception {
+        SeededMonth month = withTotals("3");
+        Trade last = month.trades.removeLast();
+        month.funds.clear();
+        play(month);
+        assertThat(discrepancies()).hasSize(2).allMatch(one -> one.startsWith("refund-unknown"));
+
+        month.trades.add(last);
+        upload(month, month.tradeFile());
+        reconciliation().run(account(month), DAYS.last(), false);
+
+        assertThat(discrepancies()).isEmpty();
+    }
+
+    private static SeededMonth withTotals(String arrivals) {
+        var month = new SeededMonth(Merchant.ALIPAY, new SplittableRandom(Long.parseLong(arrivals)), 0, 2);
+        List<Trade> refunds = month.webhooks.stream()
+                .filter(trade -> trade.refund() > 0)
+                .sorted(Comparator.comparing(Trade::time))
+                .toList();
+        month.webhooks.removeAll(refunds);
+        arrivals.chars()
+                .map(digit -> digit - '1')
+                .forEach(earlier -> month.totals.add(refunds.get(earlier).plus(-300L * earlier)));
+        return month;
     }
 
     @Test
@@ -213,6 +281,18 @@ class MonthPropertyTest extends ReconcileRig {
         SeededMonth.Fund fund = month.funds.get(index);
         switch (fault) {
             case WEBHOOK -> month.webhooks.remove(trade);
+            case SECOND_PAYMENTS_WEBHOOK -> {
+                Trade second = month.webhooks.stream()
+                        .filter(sale -> sale.refund() == 0)
+                        .toList()
+                        .getLast();
+                month.webhooks.remove(second);
+                month.trades.set(
+                        month.trades.indexOf(second),
+                        second.on(month.webhooks.getFirst().order()));
+            }
+            case ADJUSTED_ORDER ->
+                month.adjustments.add(month.webhooks.remove(1).on("PG-typo"));
             case TRADE_ROW -> month.trades.remove(trade);
             case TRADE_AMOUNT -> month.trades.set(month.trades.indexOf(trade), trade.plus(7));
             case TRADE_DAY ->
@@ -302,6 +382,10 @@ class MonthPropertyTest extends ReconcileRig {
                 new Trade(900, 0, "PG-3", SeededMonth.OPENED.plusMinutes(5), 5_000, 0, false),
                 PaymentFacts.Mode.TEST);
         month.webhooks.forEach(trade -> send(month, trade, PaymentFacts.Mode.UNKNOWN));
+        month.totals.forEach(
+                trade -> send(month, trade, PaymentFacts.Mode.UNKNOWN, "evt_", PaymentFacts.Basis.RUNNING_TOTAL));
+        month.adjustments.forEach(trade -> send(
+                month, trade, PaymentFacts.Mode.UNKNOWN, Fact.ADJUSTMENT_PREFIX, PaymentFacts.Basis.CAPTURED_FUNDS));
         if (!month.trades.isEmpty()) {
             upload(month, month.tradeFile());
         }
@@ -312,17 +396,22 @@ class MonthPropertyTest extends ReconcileRig {
     }
 
     private void send(SeededMonth month, Trade trade, PaymentFacts.Mode mode) {
+        send(month, trade, mode, "evt_", PaymentFacts.Basis.INCREMENT);
+    }
+
+    private void send(SeededMonth month, Trade trade, PaymentFacts.Mode mode, String prefix, PaymentFacts.Basis basis) {
         String id = month.id(trade);
         book(
                 webhooks.orElseThrow(),
-                "evt_" + id,
+                prefix + id,
                 trade.refund() == 0 ? "paid" : "refunded",
                 id,
                 trade.payment(),
                 trade.order(),
                 new Money(Math.abs(trade.minor()), "CNY"),
                 trade.time().toInstant(month.zone()),
-                mode);
+                mode,
+                basis);
     }
 
     private StatementImport.Imported upload(SeededMonth month, String text) throws Exception {

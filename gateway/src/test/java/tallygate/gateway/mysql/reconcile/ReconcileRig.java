@@ -252,7 +252,8 @@ abstract class ReconcileRig {
                 order,
                 new Money(minor, "EUR"),
                 Instant.parse(time),
-                PaymentFacts.Mode.UNKNOWN);
+                PaymentFacts.Mode.UNKNOWN,
+                PaymentFacts.Basis.INCREMENT);
     }
 
     void book(
@@ -264,7 +265,8 @@ abstract class ReconcileRig {
             String order,
             Money amount,
             Instant time,
-            PaymentFacts.Mode mode) {
+            PaymentFacts.Mode mode,
+            PaymentFacts.Basis basis) {
         byte[] content = "{}".getBytes(StandardCharsets.UTF_8);
         var reported = new PaymentEvent(
                 event,
@@ -285,7 +287,7 @@ abstract class ReconcileRig {
                         "pi_" + payment,
                         List.of("ch_" + payment),
                         false,
-                        PaymentFacts.Basis.INCREMENT,
+                        basis,
                         "",
                         0,
                         mode,

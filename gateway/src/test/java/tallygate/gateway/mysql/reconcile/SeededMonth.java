@@ -42,6 +42,10 @@ final class SeededMonth {
     /** @param refund its number within the payment; 0 for the sale */
     record Trade(
             int payment, int refund, String order, LocalDateTime time, long minor, long fee, boolean isOfSubMerchant) {
+        Trade on(String otherOrder) {
+            return new Trade(payment, refund, otherOrder, time, minor, fee, isOfSubMerchant);
+        }
+
         Trade plus(long more) {
             return new Trade(payment, refund, order, time, minor + more, fee, isOfSubMerchant);
         }
@@ -56,6 +60,13 @@ final class SeededMonth {
     final Merchant merchant;
     final List<Trade> trades = new ArrayList<>();
     final List<Trade> webhooks = new ArrayList<>();
+
+    /** Refunds whose webhooks state the payment's running total. */
+    final List<Trade> totals = new ArrayList<>();
+
+    /** What an operator enters with the provider's reference. */
+    final List<Trade> adjustments = new ArrayList<>();
+
     final List<Fund> funds = new ArrayList<>();
 
     /** What the month's page must show. */

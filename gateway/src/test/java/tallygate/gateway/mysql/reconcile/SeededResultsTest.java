@@ -25,6 +25,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import tallygate.gateway.ledger.Fact;
 import tallygate.gateway.mysql.jdbc.Params;
 import tallygate.gateway.reconcile.Account;
 import tallygate.gateway.reconcile.AgreedFee;
@@ -79,11 +80,13 @@ class SeededResultsTest extends ReconcileRig {
     @Test
     void everyRowHasItsRecordedResult() throws Exception {
         IntStream.range(0, 420).forEach(number -> new Sale(number).generate());
+        Collections.shuffle(rows, random);
+        new Sale(420).payTwiceAndElsewhere();
+        new Sale(421).enterOnAnotherOrder();
         rig().execute("INSERT INTO async_task (id, source, biz_id, event_id, provider_txn_id, amount_minor,"
                 + " currency, occurred_at, effect_key, status, payment_ref, endpoint, provider, route,"
                 + " biz_type, payload) VALUES "
                 + String.join(",", tasks));
-        Collections.shuffle(rows, random);
         store(DAY, 1, rows.subList(0, 400));
         store(DAY, 2, rows.subList(380, 560));
         store(DAYS.last(), 3, rows.subList(550, rows.size()));
@@ -176,6 +179,20 @@ class SeededResultsTest extends ReconcileRig {
                                     Optional.empty(),
                                     Optional.of(new ShopOrder.Due(minor * oneOf(1, 1, 2), "EUR", Optional.empty()))));
             }
+        }
+
+        void payTwiceAndElsewhere() {
+            task("own", "paid", "other_" + number, minor, "EUR", TaskStatus.SUCCESS);
+            for (String id : List.of(payment, payment + "b")) {
+                task("shop", "paid", id, minor, "EUR", TaskStatus.SUCCESS);
+                list(RowKind.PAY, RowIds.of(id, "", order, "paid:" + id), minor, "");
+            }
+        }
+
+        void enterOnAnotherOrder() {
+            task("shop", "paid", payment, minor, "EUR", TaskStatus.SUCCESS);
+            tasks.add(tasks.removeLast().replace("'e-", "'" + Fact.ADJUSTMENT_PREFIX));
+            list(RowKind.PAY, RowIds.of(payment, "", order + "0", "paid:" + payment), minor, "");
         }
 
         private void refund() {

@@ -150,7 +150,8 @@ class InquirySimulationTest {
                                                 row.status(),
                                                 false,
                                                 false,
-                                                Optional.empty())));
+                                                Optional.empty(),
+                                                LocalPayment.Evidence.EVENT)));
                         return found;
                     });
         }

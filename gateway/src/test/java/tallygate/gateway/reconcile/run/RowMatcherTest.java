@@ -66,7 +66,8 @@ class RowMatcherTest {
                 status,
                 false,
                 false,
-                Optional.empty());
+                Optional.empty(),
+                LocalPayment.Evidence.EVENT);
     }
 
     private static RowMatcher.Context known(RelatedMovements related, LocalPayment... tasks) {
@@ -80,7 +81,8 @@ class RowMatcherTest {
                 related,
                 Map.of(),
                 Map.of(),
-                new PaymentLinks.Link(Optional.empty(), List.of()));
+                new PaymentLinks.Link(Optional.empty(), List.of()),
+                _ -> false);
     }
 
     private static RelatedMovements related(String first, long paid, long refunded) {
@@ -146,6 +148,8 @@ class RowMatcherTest {
         StatementRow second = row(RowKind.PAY, new RowIds("T2", "", "PG-1", "", List.of("paid:T2")), 100);
 
         assertThat(judge.match(second, known(related("T1", -1, 0), local("paid:T1", 100, "CNY", TaskStatus.SUCCESS))))
+                .isEqualTo(new MatchResult.CallbackMissing(Optional.of(new MatchResult.PaidTwice("T1"))));
+        assertThat(judge.match(second, known(related("T1", -1, 0), local("paid:T2", 100, "CNY", TaskStatus.SUCCESS))))
                 .isEqualTo(new MatchResult.PaidTwice("T1"));
         assertThat(judge.match(
                         paid(100), known(related("T1", -1, 0), local("paid:T1", 100, "CNY", TaskStatus.SUCCESS))))
