@@ -52,7 +52,11 @@ public final class UnwantedEvents implements DispensableTasks {
 
     private record Refused(TaskId id, int lane, byte[] source, byte[] order, String type, PaymentInfo info) {
         boolean concernsMoney() {
-            return !info.ledger().effect().isEmpty() || info.announcesMoney();
+            return !info.ledger().effect().isEmpty()
+                    || info.announcesMoney()
+                    || info.isFollowUp()
+                    || !info.isTracked()
+                    || info.has(PaymentInfo.Flag.DISPUTE);
         }
     }
 
