@@ -1,6 +1,6 @@
 <?php
 // Takes deliveries from RabbitMQ with php-amqplib. You supply $channel, $db and apply_once, which books the event under its
-// idempotency key, commits and returns the result.
+// idempotency key in applied_effect, commits and returns the result.
 use PhpAmqpLib\Message\AMQPMessage;
 
 $channel->basic_qos(0, 8, false);

@@ -1,6 +1,7 @@
 <?php
 // Takes deliveries from Redis with phpredis. You supply $redis, $db and apply_once, which books the event under its
-// idempotency key, commits and returns the result. The retry delays total 310 s: keep that below the route's result-within.
+// idempotency key in applied_effect, commits and returns the result.
+// The retry delays total 310 s: keep that below the route's result-within.
 while (true) {
     $popped = $redis->brPop(['coupons'], 5);
     if (!$popped) { $redis->lPush('coupons:results', json_encode(['heartbeat' => gethostname()])); continue; }
