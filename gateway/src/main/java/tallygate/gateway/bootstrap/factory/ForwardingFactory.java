@@ -46,17 +46,12 @@ public final class ForwardingFactory {
                     if (!settings.sendsOriginal() || !(settings.handler() instanceof HttpHandlerConfig http)) {
                         return route;
                     }
-                    // Statuses that the route names itself are taken at their word.
-                    boolean acceptsAny2xx =
-                            IntStream.range(200, 300).allMatch(http.success().status()::contains)
-                                    && http.alreadyDone().isEmpty();
-                    Handler sender = acceptsAny2xx
+                    Handler sender = acceptsAny2xx(http)
                             ? new RefusalWatch(
                                     route.handler(),
                                     name -> endpoints.apply(name).map(Endpoint::bound),
                                     runtime.clock(),
-                                    // A route that accepts even error pages has always accepted any 204.
-                                    http.success().htmlPage() == SuccessConfig.HtmlPage.RETRY)
+                                    doubts204(http))
                             : route.handler();
                     var handler = new ForwardingHandler(
                             sender,
@@ -69,6 +64,20 @@ public final class ForwardingFactory {
                             new LateStateHandler(handler, stores.lateStates(), stores.admin(), stores.discrepancies()));
                 })
                 .toList();
+    }
+
+    /** Statuses that the route names itself are taken at their word. */
+    private static boolean acceptsAny2xx(HttpHandlerConfig http) {
+        return IntStream.range(200, 300).allMatch(http.success().status()::contains)
+                && http.alreadyDone().isEmpty();
+    }
+
+    /**
+     * Whether the route retries a 204 to a Stripe event if a wrong signature gets it too. A route that accepts even error
+     * pages accepts any 204.
+     */
+    public static boolean doubts204(HttpHandlerConfig http) {
+        return acceptsAny2xx(http) && http.success().htmlPage() == SuccessConfig.HtmlPage.RETRY;
     }
 
     /** @throws IllegalArgumentException if the key cannot be read */

@@ -22,7 +22,9 @@ final class PluginCheck {
 
     private PluginCheck() {}
 
-    static ReceiverFinding run(HttpConfig route, HandlerTools tools, BoundProvider provider, HarmlessWebhook webhook)
+    /** @param doubts204 the route finds out by itself that the shop refuses with 204 */
+    static ReceiverFinding run(
+            HttpConfig route, HandlerTools tools, BoundProvider provider, HarmlessWebhook webhook, boolean doubts204)
             throws InterruptedException {
         TrialDelivery forged = send(route, tools, provider, webhook.forged());
         if (forged.status() == 0) {
@@ -46,7 +48,7 @@ final class PluginCheck {
         if (signed.isEmpty()) {
             return unproven(forged.isDone() ? "plugin.unsigned-accepted" : "plugin.unsigned-refused", shown(forged));
         }
-        return compare(genuine, forged, route.format().success());
+        return compare(genuine, forged, route.format().success(), doubts204);
     }
 
     private static TrialDelivery send(HttpConfig route, HandlerTools tools, BoundProvider provider, Delivery webhook)
@@ -55,8 +57,9 @@ final class PluginCheck {
     }
 
     private static ReceiverFinding compare(
-            TrialDelivery genuine, TrialDelivery forged, HttpConfig.SuccessWhen success) {
-        if (genuine.isDone() && !forged.isDone()) {
+            TrialDelivery genuine, TrialDelivery forged, HttpConfig.SuccessWhen success, boolean doubts204) {
+        boolean isRefusalRetried = !forged.isDone() || (doubts204 && forged.status() == 204 && genuine.status() != 204);
+        if (genuine.isDone() && isRefusalRetried) {
             return passed("plugin.proven", shown(genuine), shown(forged));
         }
         boolean differInStatus = genuine.status() != forged.status();

@@ -21,6 +21,7 @@ import tallygate.config.SuccessConfig;
 import tallygate.config.text.Language;
 import tallygate.gateway.bootstrap.factory.ClientOptionsLoader;
 import tallygate.gateway.bootstrap.factory.EndpointBindings;
+import tallygate.gateway.bootstrap.factory.ForwardingFactory;
 import tallygate.gateway.bootstrap.factory.HandlerFactory;
 import tallygate.gateway.cli.check.Checkpoint.BilingualText;
 import tallygate.gateway.worker.HarmlessWebhook;
@@ -95,7 +96,9 @@ final class ReceiverChecks {
                                     endpoint.provider(),
                                     provider.get(),
                                     route.name(),
-                                    tools.clock().instant()));
+                                    tools.clock().instant()),
+                            endpoint.provider().equals("stripe")
+                                    && ForwardingFactory.doubts204((HttpHandlerConfig) route.handler()));
             findings.add(finding.about(
                     route.name().equals(endpoint.name()) ? route.name() : endpoint.name() + " → " + route.name()));
         }

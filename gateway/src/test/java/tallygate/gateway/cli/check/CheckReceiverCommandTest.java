@@ -123,6 +123,8 @@ class CheckReceiverCommandTest {
     @CsvSource(delimiter = '|', textBlock = """
         200    | 400      | 2xx | [passed]
         200    | 204      | 200 | [passed]
+        200    | 204      | 2xx, html-page: retry | [passed]
+        204    | 204      | 2xx, html-page: retry | [not proven]
         200    | 204      | 2xx | Set success-when: { status: 200 }
         204    | 400      | 200 | Set success-when: { status: 204 }
         200 ok | 200 fail | 2xx | Set success-when: { body: "ok" }
