@@ -362,6 +362,8 @@ sagas:                                         # docs/en/sagas.md
           input: ["goods=/payload/goods", "quantity=/payload/quantity"]
           output: ["frozen=/frozen"]
         - { name: coupon, participant: coupon, action: redeem, compensation: restore }
+        # In a saga that the API starts, this step waits for the order's payment:
+        # - { name: pay, await-payment: { within: 35m, amount: /payload/amountMinor, currency: /payload/currency } }
         - name: payment
           participant: payment
           action: /charge

@@ -74,6 +74,7 @@ class ExampleFileTest {
                 .replace("    bind: 0.0.0.0:8080", "    bind: 0.0.0.0:8080\n    " + tls)
                 .replace("    bind: 127.0.0.1:8081", "    bind: 127.0.0.1:8081\n    " + tls)
                 .replace("  # points:", "  points: { handler: { kind: local, class: shop.Points, database: {} } }")
+                .replace("# - { name: pay,", "- { name: pay,")
                 .concat("\ntracing: { endpoint: \"http://collector:4318/v1/traces\" }\n");
         var problems = new Problems();
         Node node = new Placeholders(folder, environment(), problems)
