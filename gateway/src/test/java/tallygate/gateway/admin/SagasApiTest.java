@@ -56,6 +56,8 @@ class SagasApiTest {
                 .contains("Run again");
         String next = ApiTest.json(rig.api("POST", rerun, reason)).path("saga").asText();
         assertThat(AdminRig.body(rig.get("/api/v1/sagas/" + next))).contains("o-3", "\"created\"");
-        assertThat(rig.api("POST", rerun, reason).status()).isEqualTo(409);
+        var repeated = rig.api("POST", rerun, reason);
+        assertThat(repeated.status()).isEqualTo(409);
+        assertThat(AdminRig.body(repeated)).contains("already been run again, as " + next);
     }
 }

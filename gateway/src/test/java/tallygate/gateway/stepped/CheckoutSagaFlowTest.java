@@ -177,7 +177,8 @@ class CheckoutSagaFlowTest {
                         "paid-but-undone euros 5000 EUR");
         assertThat(gateway.column("SELECT detail FROM discrepancy WHERE biz_id = 'little'")
                         .getFirst())
-                .contains("Order little holds USD 49.99", "at step pay: USD 49.99 of USD 50.00 was paid within 30m");
+                .contains(
+                        "Order little now holds USD 49.99", "at step pay: USD 49.99 of USD 50.00 was paid within 30m");
         gateway.advance(Duration.ofMinutes(8));
         assertThat(alerts()).doesNotContain("discrepancies-open");
         gateway.advance(Duration.ofMinutes(4));

@@ -230,6 +230,11 @@ public final class SagasApi {
     private AdminResponse rerun(AdminRequest call) {
         SagaId id = saga(call);
         SagaAdminStore.ActionResult result = sagaAdmin.rerun(id, call.actor(), reason(call));
+        if (result != SagaAdminStore.ActionResult.MADE
+                && sagaAdmin.find(id.rerun()).isPresent()) {
+            throw ProblemException.conflict(
+                    "error.saga-rerun-exists", id.value(), id.rerun().value());
+        }
         return result == SagaAdminStore.ActionResult.MADE
                 ? AdminResponse.ok(new Answer(id.rerun().value(), "started"))
                 : toResponse(id.value(), result);

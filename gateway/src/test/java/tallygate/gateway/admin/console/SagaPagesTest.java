@@ -167,7 +167,7 @@ class SagaPagesTest {
                 .contains(
                         "paid · net USD 50.00 · saga rolled-back",
                         "(fulfil): compensated · step ship failed",
-                        "(paid-but-undone): Order undone holds USD 50.00");
+                        "(paid-but-undone): Order undone now holds USD 50.00");
 
         // What an earlier version leaves behind.
         gateway.execute("DELETE FROM saga_undone");
