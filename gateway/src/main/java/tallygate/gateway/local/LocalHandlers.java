@@ -101,7 +101,7 @@ public final class LocalHandlers {
 
     private void watch() throws InterruptedException {
         Map<String, List<String>> stuck = new HashMap<>();
-        for (LocalHandler handler : handlers) {
+        for (LocalHandler handler : List.copyOf(handlers)) {
             handler.abandonOverdue()
                     .forEach(place -> stuck.computeIfAbsent(handler.route(), _ -> new ArrayList<>())
                             .add(place));

@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 import tallygate.callback.handler.HandlerTools;
@@ -22,9 +23,7 @@ class WorkRouteFactoryTest {
         Loading loading = GatewayConfig.parse(yaml, Path.of("/"), Map.of());
         var config = ((Loading.Loaded) loading).config();
         var tools = new HandlerTools(InstantSource.system(), System::nanoTime, new Random(1));
-        return WorkRouteFactory.of(config.routes(), tools, _ -> {
-                    throw new IllegalStateException("no saga is configured");
-                })
+        return WorkRouteFactory.of(config.routes(), tools, _ -> Optional.empty())
                 .getFirst();
     }
 
