@@ -28,6 +28,9 @@ public final class RefusalOrder {
     /** An outage can end between two attempts, so while nothing succeeds, an event seldom tries to pass. */
     private static final Duration OUTAGE_INTERVAL = Duration.ofMinutes(1);
 
+    /** How long after its own refusal an event's retry may wait for the scheduled retries of older events. */
+    private static final Duration SHARED_RETRY_WITHIN = Duration.ofSeconds(150);
+
     /**
      * A pending task whose latest attempt was refused.
      *
@@ -81,12 +84,26 @@ public final class RefusalOrder {
                 return Decision.WAIT;
             }
         }
+        if (own.filter(task -> followsScheduledRetries(task, inDoubt, now)).isPresent()) {
+            return Decision.WAIT;
+        }
         return new Decision(
                 false,
                 inDoubt.stream()
                         .filter(task -> !task.isRequested())
                         .map(Refused::task)
                         .toList());
+    }
+
+    /**
+     * Whether a retry can wait for the older events' own retries, which wake it. If each of five refused events had
+     * all older ones attempted first, one round of retries would take fifteen requests instead of five.
+     */
+    private static boolean followsScheduledRetries(Refused task, List<Refused> older, Instant now) {
+        Instant limit = task.at().plus(SHARED_RETRY_WITHIN);
+        return !task.isRequested()
+                && now.isBefore(limit)
+                && older.stream().allMatch(other -> other.due().isBefore(limit));
     }
 
     private static boolean isBriefError(Refused task, Instant now) {

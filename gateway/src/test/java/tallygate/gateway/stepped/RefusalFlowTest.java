@@ -167,6 +167,29 @@ class RefusalFlowTest {
     }
 
     @Test
+    void theRetriesOfRefusedEventsDoNotMultiplyEachOther() throws Exception {
+        shopRefuses(400, id -> !id.startsWith("updated"));
+        for (String type : List.of("created", "trial_will_end", "paused", "resumed", "deleted")) {
+            gateway.stripe("plugin", event(type, 1));
+            gateway.pass(Duration.ofMillis(2));
+        }
+        gateway.runUntilIdle();
+        gateway.pass(Duration.ofMillis(100));
+        gateway.stripe("plugin", event("updated", 2));
+        for (int step = 0; step < 160; step++) {
+            gateway.advance(Duration.ofMillis(250));
+        }
+        assertThat(gateway.number("SELECT MAX(attempts) FROM async_task"))
+                .as("four by the schedule, and one before the later events may pass")
+                .isBetween(4L, 5L);
+
+        shopRefuses(400, _ -> false);
+        gateway.advance(Duration.ofSeconds(90));
+        assertThat(accepted)
+                .containsExactly("updated2", "created1", "trial_will_end1", "paused1", "resumed1", "deleted1");
+    }
+
+    @Test
     void anUnwantedTypeDelaysNothingIsRetriedHourlyAndSharesOneAlert() throws Exception {
         shopRefuses(500, id -> id.startsWith("trial") || id.startsWith("paused"));
         send(
