@@ -132,7 +132,7 @@ routes:                                        # all examples
       queries-max: 10
       when-missing: reopen                     # or discrepancy
     retry:                                     # docs/en/retry-policies.md
-      schedule: [1s, 4s, 16s, 64s, 5m, 30m, 2h]
+      schedule: [1s, 4s, 16s, 64s, 5m, 30m, 2h]  # or four-days, which init writes
       jitter: 20%
       retry-after-max: 1h
       on-unknown:                              # default: as above

@@ -20,7 +20,7 @@ final class BackoffReader {
 
     /** The key for sections that have no default schedule. */
     static final Key<List<Duration>> SCHEDULE =
-            Key.optional("backoff-reader.schedule", Kinds.list(DELAY_KIND, 0, Backoff.RETRIES_BOUND));
+            Key.optional("backoff-reader.schedule", new ScheduleKind(Kinds.list(DELAY_KIND, 0, Backoff.RETRIES_BOUND)));
 
     private static final Key<Duration> FIXED_DELAY = Key.of("backoff-reader.delay", DELAY_KIND);
 

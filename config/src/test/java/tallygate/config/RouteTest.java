@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -94,7 +95,8 @@ class RouteTest {
         String delay = "a duration from 10ms to 30d, as 250ms, 5s, 5m, 2h or 7d";
         return rows(
                 retry("schedule: 5s"),
-                "routes.r.retry.schedule (line 1): is not a list; allowed: a list of 0 to 100 entries, each " + delay,
+                "routes.r.retry.schedule (line 1): is not a list or a known name; allowed: four-days, or a list of 0"
+                        + " to 100 entries, each " + delay,
                 retry("schedule: [1s, 2]"),
                 "routes.r.retry.schedule[1] (line 1): \"2\" has no unit; allowed: " + delay + "; did you mean 2s?",
                 retry("schedule: [60d]"),
@@ -244,6 +246,21 @@ class RouteTest {
         assertThat(route.bizTypes().get("sms").early().deadline()).isEqualTo(Duration.ofMinutes(1));
         assertThat(route.bizTypes().get("refund").early()).isEqualTo(route.early());
         assertThat(route.retry().deadline()).isEmpty();
+    }
+
+    @Test
+    void theNamedScheduleEqualsItsList() {
+        String list = "1s, 4s, 16s, " + "1m, ".repeat(15) + "5m, ".repeat(9) + "30m, 2h, 4h, 8h" + ", 12h".repeat(7);
+        String yaml = "routes: { r: { " + LOG + "retry: { schedule: %s, on-unknown: { schedule: %s } } } }";
+        Loading.Loaded written = Yaml.loaded(yaml.formatted("[" + list + "]", "[" + list + "]"));
+
+        assertThat(Yaml.lines(Yaml.loaded(yaml.formatted("four-days", "four-days"))))
+                .isEqualTo(Yaml.lines(written));
+        for (String value : List.of("four-days", list)) {
+            Loading.Loaded overridden = Yaml.loaded(
+                    yaml.formatted("[1s]", "four-days"), Map.of("TALLYGATE__ROUTES__R__RETRY__SCHEDULE", value));
+            assertThat(overridden.config().routes()).isEqualTo(written.config().routes());
+        }
     }
 
     @Test

@@ -36,13 +36,6 @@ final class StarterConfig {
     static final String GRANT =
             "GRANT SELECT, INSERT, UPDATE, DELETE, CREATE, ALTER, DROP, CREATE VIEW ON tallygate.* TO 'tallygate'@'%';";
 
-    /**
-     * A quiet receiver has no other traffic that would reveal its recovery, so the first quarter of an hour is tried every minute. The
-     * whole takes about 100 hours, so that a receiver that breaks on Friday evening can be repaired on Monday.
-     */
-    private static final String RETRY_SCHEDULE =
-            "[1s, 4s, 16s, " + "1m, ".repeat(15) + "5m, ".repeat(9) + "30m, 2h, 4h, 8h" + ", 12h".repeat(7) + "]";
-
     /** The existing configuration cannot take the new sections. */
     static final class MergeException extends IOException {
         private static final long serialVersionUID = 1L;
@@ -152,13 +145,12 @@ final class StarterConfig {
         routes.append("""
               %s:
                 # %s
-                retry: { schedule: %s }
+                retry: { schedule: four-days }
                 handler:
                   kind: local
                   class: %s
                   database: %s
-            """.formatted(
-                        name, text("init.comment.retry"), RETRY_SCHEDULE, ConfigFiles.scalar(className), database));
+            """.formatted(name, text("init.comment.retry"), ConfigFiles.scalar(className), database));
     }
 
     void addEnvelopeRoute(String name, URI receiver) {
@@ -187,7 +179,7 @@ final class StarterConfig {
     private static String delivery(URI receiver, boolean excludes204) {
         return """
                 # %s
-                retry: { schedule: %s }
+                retry: { schedule: four-days }
                 handler:
                   kind: http
                   url: %s
@@ -196,7 +188,6 @@ final class StarterConfig {
             %s\
             """.formatted(
                         text("init.comment.retry"),
-                        RETRY_SCHEDULE,
                         ConfigFiles.scalar(receiver),
                         text("init.comment.html-page"),
                         excludes204 ? "        status: [200, 201, 202]  # " + text("init.comment.success") + "\n" : "");
