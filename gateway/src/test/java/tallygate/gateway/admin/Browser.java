@@ -28,8 +28,8 @@ public final class Browser {
         return send("POST", "/login", form(Map.of("name", name, "password", password)), List.of());
     }
 
-    public HttpReply get(String target) {
-        return send("GET", target, "", List.of());
+    public HttpReply get(String target, Header... headers) {
+        return send("GET", target, "", List.of(headers));
     }
 
     /** With the form's token. */

@@ -14,6 +14,7 @@ import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import tallygate.gateway.discrepancy.Sentence;
+import tallygate.gateway.http.codec.HttpReply;
 import tallygate.gateway.identity.Caller;
 import tallygate.gateway.identity.IdempotencyStore;
 import tallygate.gateway.identity.Permission;
@@ -76,7 +77,9 @@ public final class AdminDispatcher implements WebServer.Handler {
                 case AdminRouter.Match.Found found -> {
                     if (found.route().access().equals(AdminRoute.Access.OPEN) && skipsAuthentication(found.route())) {
                         var call = new AdminRequest(request, authentication.caller(), found.path(), "", Upload.NONE);
-                        yield refusalsAsProblems(() -> found.route().action().handle(call));
+                        yield withRefusedInput(
+                                call,
+                                refusalsAsProblems(() -> found.route().action().handle(call)));
                     }
                     authentication = authenticator.authenticate(request);
                     try (Upload upload = found.route().isUpload() ? upload(request, body) : Upload.NONE) {
@@ -118,16 +121,37 @@ public final class AdminDispatcher implements WebServer.Handler {
                 || route.pattern().equals("/api/v1/reload");
     }
 
-    /** A console form that is refused returns to its page, which says why. */
+    /** A console form that is refused returns to its page, which says why and has the input again. */
     private AdminResponse respond(AdminRequest call, AdminRoute route) {
         try {
-            return refusalsAsProblems(() -> invoke(call, route));
+            return withRefusedInput(call, refusalsAsProblems(() -> invoke(call, route)));
         } catch (ProblemException e) {
             if (route.isApi() || call.cookie().isEmpty() || call.isCrossSite()) {
                 throw e;
             }
-            return new Notice(false, e.detail()).showOn(call, call.formPage().orElseThrow(() -> e));
+            String page = call.formPage()
+                    .or(() -> call.filterPage().filter(_ -> e.problem().status() == 400))
+                    .orElseThrow(() -> e);
+            var notice = new Notice(false, e.detail());
+            // Another site must not fill in a form. A page of our own may merely have an outdated token.
+            if (!route.isWrite()
+                    || passesCsrfCheck(call)
+                    || call.header("Sec-Fetch-Site").isPresent()) {
+                pendingForms.saveRefused(call, notice);
+            }
+            return notice.redirectTo(page, call.cookie());
         }
+    }
+
+    /** The sign-in forms are refused in place; all others on the page that they return to. */
+    private AdminResponse withRefusedInput(AdminRequest call, AdminResponse response) {
+        if (!(response instanceof AdminResponse.Whole(HttpReply page))
+                || !page.contentType().startsWith("text/html")) {
+            return response;
+        }
+        Optional<RefusedForm> refused =
+                page.status() >= 400 ? Optional.of(RefusedForm.of(call)) : pendingForms.takeRefused(call);
+        return refused.map(form -> form.refill(page)).orElse(response);
     }
 
     private static AdminResponse refusalsAsProblems(Supplier<AdminResponse> action) {

@@ -82,6 +82,20 @@ public record AdminRequest(RawRequest request, Caller caller, Map<String, String
                 .map(LocalUrls::path);
     }
 
+    /**
+     * The page whose filter was submitted. A filter has no {@code back} field, which would stay in the address. Empty
+     * after a refusal's redirect, so that an invalid page does not redirect to itself.
+     */
+    Optional<String> filterPage() {
+        if (!request.method().equals("GET")
+                || Notice.parameterOf(request.target()).isPresent()) {
+            return Optional.empty();
+        }
+        return header("Referer")
+                .map(url -> Notice.removeFrom(url.replaceFirst("^https?://[^/]*", "")))
+                .filter(page -> page.equals(request.path()) || page.startsWith(request.path() + "?"));
+    }
+
     public String formReason() {
         return OperatorAction.checkedReason(requiredField("reason"));
     }

@@ -38,10 +38,21 @@ public record Notice(boolean isDone, Sentence text) {
         if (call.formPage().isEmpty() || call.cookie().isEmpty()) {
             return AdminResponse.seeOther(page);
         }
+        return redirectTo(page, call.cookie());
+    }
+
+    AdminResponse redirectTo(String page, String cookie) {
+        return AdminResponse.seeOther(page + (page.contains("?") ? "&" : "?") + "notice=" + parameter(cookie));
+    }
+
+    String parameter(String cookie) {
         String content = (isDone ? "1" : "0")
                 + Base64.getUrlEncoder().withoutPadding().encodeToString(json().getBytes(StandardCharsets.UTF_8));
-        return AdminResponse.seeOther(page + (page.contains("?") ? "&" : "?") + "notice=" + content + "."
-                + signature(call.cookie(), content));
+        return content + "." + signature(cookie, content);
+    }
+
+    static Optional<String> parameterOf(String target) {
+        return PARAMETER.matcher(target).results().findFirst().map(found -> found.group(1) + "." + found.group(4));
     }
 
     private String json() {

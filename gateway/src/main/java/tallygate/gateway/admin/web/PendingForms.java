@@ -9,17 +9,29 @@ import java.util.Map;
 import java.util.Optional;
 import tallygate.gateway.identity.Caller;
 
-/** Holds each user's last form while they confirm their password. Forms stay in this node's memory, for ten minutes. */
+/**
+ * Holds a user's form while they confirm their password, or from its refusal until the page that shows it again. Forms
+ * stay in this node's memory, for ten minutes.
+ */
 public final class PendingForms {
     /** @param fields without the CSRF token, which changes when the password is confirmed */
     public record Form(String action, Map<String, List<String>> fields) {}
 
     private record Key(String user, String page) {}
 
-    private final Cache<Key, Form> forms = Caffeine.newBuilder()
-            .maximumSize(100)
-            .expireAfterWrite(Duration.ofMinutes(10))
-            .build();
+    private record Refusal(String session, String notice) {}
+
+    private final Cache<Key, Form> forms = cache();
+
+    /** By session and notice, so that only the page that follows the refusal gets the input. */
+    private final Cache<Refusal, RefusedForm> refused = cache();
+
+    private static <K, V> Cache<K, V> cache() {
+        return Caffeine.newBuilder()
+                .maximumSize(100)
+                .expireAfterWrite(Duration.ofMinutes(10))
+                .build();
+    }
 
     /** @param page the page that the form is on */
     void save(AdminRequest call, String page) {
@@ -33,5 +45,19 @@ public final class PendingForms {
 
     public Optional<Form> take(Caller caller, String page) {
         return Optional.ofNullable(forms.asMap().remove(new Key(caller.name(), page)));
+    }
+
+    void saveRefused(AdminRequest call, Notice notice) {
+        if (call.caller() instanceof Caller.SessionUser user) {
+            refused.put(new Refusal(user.session().key(), notice.parameter(call.cookie())), RefusedForm.of(call));
+        }
+    }
+
+    Optional<RefusedForm> takeRefused(AdminRequest call) {
+        return call.caller() instanceof Caller.SessionUser user
+                ? Notice.parameterOf(call.request().target())
+                        .map(notice -> refused.asMap()
+                                .remove(new Refusal(user.session().key(), notice)))
+                : Optional.empty();
     }
 }

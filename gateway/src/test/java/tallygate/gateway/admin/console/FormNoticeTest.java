@@ -12,8 +12,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import tallygate.gateway.admin.AdminRig;
 import tallygate.gateway.admin.Browser;
+import tallygate.gateway.http.codec.HttpReply;
 import tallygate.gateway.identity.Role;
 import tallygate.project.Repository;
+import tallygate.signature.Header;
 
 /** A button returns to a page that says what happened, also when its own page was out of date. */
 @Tag("slow")
@@ -87,5 +89,65 @@ class FormNoticeTest {
 
         assertThat(AdminRig.body(admin.get(page))).contains("Saved.");
         assertThat(AdminRig.body(rig.signIn("lin", Role.ADMIN).get(page))).doesNotContain("Saved.");
+    }
+
+    @Test
+    void aRefusedFormKeepsItsInputOnceAndOnlyInItsSession() {
+        String page = Browser.location(admin.post(
+                "/tokens", Map.of("back", "/tokens", "name", "\"><b>对账", "days", "soon", "permission", "read")));
+
+        assertThat(AdminRig.body(rig.signIn("lin", Role.ADMIN).get(page))).doesNotContain("对账");
+        assertThat(AdminRig.body(admin.get(page)))
+                .contains("value=\"&#34;>&lt;b>对账\"", "value=\"soon\"", "value=\"read\" checked")
+                .containsOnlyOnce(" checked");
+        assertThat(AdminRig.body(admin.get(page))).doesNotContain("value=\"soon\"");
+    }
+
+    @Test
+    void anOutdatedFormKeepsItsReasonAndGetsTheCurrentVersion() {
+        rig.failed("failed", "HTTP 400");
+        Browser.Form form = admin.form("/order?orderId=order-failed", "Mark as resolved");
+        String version = form.fields().put("version", "outdated");
+
+        assertThat(after(admin.postWithoutToken(form.action(), form.fields())))
+                .containsOnlyOnce("value=\"checked\"")
+                .containsOnlyOnce("<details class=\"pop\" open>")
+                .contains("name=\"version\" value=\"" + version + "\"")
+                .doesNotContain("outdated");
+    }
+
+    @Test
+    void withoutItsTokenOnlyAFormFromTheConsoleKeepsItsInput() {
+        Map<String, String> fields = Map.of("back", "/tokens", "name", "nightly");
+
+        assertThat(after(admin.postWithoutToken("/tokens", fields))).doesNotContain("nightly");
+        assertThat(after(admin.postWithoutToken("/tokens", fields, new Header("Sec-Fetch-Site", "same-origin"))))
+                .contains("value=\"nightly\"");
+    }
+
+    @Test
+    void aRefusedSignInKeepsTheNameButNotThePassword() {
+        HttpReply page = new Browser(rig).post("/login", Map.of("to", "/", "name", "boss", "password", "mistyped"));
+
+        assertThat(page.status()).isEqualTo(401);
+        assertThat(AdminRig.body(page)).contains("value=\"boss\"").doesNotContain("mistyped");
+    }
+
+    @Test
+    void aRefusedFilterReturnsToItsPage() {
+        String backwards = "/payments/totals?zone=UTC&from=2026-05-09&through=2026-05-01";
+        var fromValidPage = new Header("Referer", "http://localhost/payments/totals");
+        var fromItself = new Header("Referer", "http://localhost" + backwards);
+
+        assertThat(after(admin.get(backwards, fromValidPage)))
+                .contains("id=\"notice\"", "value=\"2026-05-09\"", "value=\"2026-05-01\"");
+        assertThat(admin.get(backwards).status()).isEqualTo(400);
+        assertThat(admin.get(Browser.location(admin.get(backwards, fromItself)), fromItself)
+                        .status())
+                .isEqualTo(400);
+    }
+
+    private String after(HttpReply redirect) {
+        return AdminRig.body(admin.get(Browser.location(redirect)));
     }
 }
