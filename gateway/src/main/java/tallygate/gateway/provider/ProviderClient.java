@@ -3,12 +3,11 @@ package tallygate.gateway.provider;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import tallygate.callback.provider.ForwardingStateQuery;
 import tallygate.callback.provider.QueryTools;
 import tallygate.callback.provider.StateQuery;
 import tallygate.callback.provider.StateQuery.Found;
-import tallygate.callback.provider.StateQuery.Subject;
 import tallygate.gateway.alert.Alert;
 import tallygate.gateway.alert.AlertKind;
 import tallygate.gateway.alert.Alerts;
@@ -74,26 +73,10 @@ public final class ProviderClient {
 
     /** The query for a background job, which waits for the rate limit and has its own schedule for unknown ids. */
     public StateQuery forJob(String endpoint, StateQuery query) {
-        return new StateQuery() {
+        return new ForwardingStateQuery(query) {
             @Override
-            public Found ask(Subject subject, QueryTools unused) throws InterruptedException {
-                return paced(endpoint, own -> query.ask(subject, own));
-            }
-
-            @Override
-            public Found queryRefund(Subject subject, String refundNumber, QueryTools unused)
-                    throws InterruptedException {
-                return paced(endpoint, own -> query.queryRefund(subject, refundNumber, own));
-            }
-
-            @Override
-            public boolean reportsFailure(String eventType, byte[] content) {
-                return query.reportsFailure(eventType, content);
-            }
-
-            @Override
-            public Set<String> openTypes() {
-                return query.openTypes();
+            protected Found around(Lookup lookup, QueryTools unused) throws InterruptedException {
+                return paced(endpoint, lookup::run);
             }
         };
     }

@@ -1,10 +1,10 @@
 package tallygate.callback.provider.catalog;
 
 import java.util.List;
-import java.util.Set;
 import tallygate.callback.PaymentEvent;
 import tallygate.callback.PaymentFacts;
 import tallygate.callback.provider.EndpointOptions;
+import tallygate.callback.provider.ForwardingStateQuery;
 import tallygate.callback.provider.Judgement;
 import tallygate.callback.provider.QueryTools;
 import tallygate.callback.provider.StateQuery;
@@ -27,37 +27,13 @@ record EventSettings(List<OrderField> orderFields, EndpointOptions.Environment e
     }
 
     StateQuery apply(StateQuery query) {
-        return new StateQuery() {
+        return new ForwardingStateQuery(query) {
             @Override
-            public Found ask(Subject subject, QueryTools tools) throws InterruptedException {
-                return withSettings(query.ask(subject, tools));
-            }
-
-            @Override
-            public Found queryRefund(Subject subject, String refundNumber, QueryTools tools)
-                    throws InterruptedException {
-                return withSettings(query.queryRefund(subject, refundNumber, tools));
-            }
-
-            @Override
-            public Found queryOrderReferences(String paymentId, QueryTools tools) throws InterruptedException {
-                return withSettings(query.queryOrderReferences(paymentId, tools));
-            }
-
-            private Found withSettings(Found found) {
+            protected Found around(Lookup lookup, QueryTools tools) throws InterruptedException {
+                Found found = lookup.run(tools);
                 return found instanceof Found.Known known
                         ? new Found.Known(known.standing(), apply(known.events()))
                         : found;
-            }
-
-            @Override
-            public boolean reportsFailure(String eventType, byte[] content) {
-                return query.reportsFailure(eventType, content);
-            }
-
-            @Override
-            public Set<String> openTypes() {
-                return query.openTypes();
             }
         };
     }

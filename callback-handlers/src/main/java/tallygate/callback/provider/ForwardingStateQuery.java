@@ -1,0 +1,63 @@
+package tallygate.callback.provider;
+
+import java.util.Optional;
+import java.util.Set;
+import tallygate.callback.PaymentEvent;
+import tallygate.signature.RawRequest;
+
+/** The base of a wrapper. It forwards every method, and passes those that call the provider through {@link #around}. */
+public abstract class ForwardingStateQuery implements StateQuery {
+    /** One call of the wrapped query. */
+    @FunctionalInterface
+    protected interface Lookup {
+        Found run(QueryTools tools) throws InterruptedException;
+    }
+
+    private final StateQuery query;
+
+    protected ForwardingStateQuery(StateQuery query) {
+        this.query = query;
+    }
+
+    protected abstract Found around(Lookup lookup, QueryTools tools) throws InterruptedException;
+
+    @Override
+    public final Found ask(Subject subject, QueryTools tools) throws InterruptedException {
+        return around(given -> query.ask(subject, given), tools);
+    }
+
+    @Override
+    public final Found queryRefund(Subject subject, String refundNumber, QueryTools tools) throws InterruptedException {
+        return around(given -> query.queryRefund(subject, refundNumber, given), tools);
+    }
+
+    @Override
+    public final Found queryOrderReferences(String paymentId, QueryTools tools) throws InterruptedException {
+        return around(given -> query.queryOrderReferences(paymentId, given), tools);
+    }
+
+    @Override
+    public final Set<String> openTypes() {
+        return query.openTypes();
+    }
+
+    @Override
+    public final boolean reportsFailure(String eventType, byte[] content) {
+        return query.reportsFailure(eventType, content);
+    }
+
+    @Override
+    public final boolean completes(PaymentEvent signed) {
+        return query.completes(signed);
+    }
+
+    @Override
+    public final boolean fetchesFullEvent(PaymentEvent signed) {
+        return query.fetchesFullEvent(signed);
+    }
+
+    @Override
+    public final Optional<PaymentEvent> unsignedClaim(RawRequest request) {
+        return query.unsignedClaim(request);
+    }
+}
