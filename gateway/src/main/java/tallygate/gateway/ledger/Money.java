@@ -61,6 +61,13 @@ public record Money(long minor, String currency) {
                 .orElse("0");
     }
 
+    /** Whether there are parts, all in this currency, and they add up to this amount. */
+    public boolean isSumOf(List<Money> parts) {
+        return !parts.isEmpty()
+                && parts.stream().allMatch(part -> part.currency.equals(currency))
+                && parts.stream().mapToLong(Money::minor).sum() == minor;
+    }
+
     public Money absolute() {
         return withMinor(Math.abs(minor));
     }

@@ -12,8 +12,22 @@ import tallygate.gateway.task.TaskId;
 import tallygate.gateway.task.TaskStatus;
 
 /**
- * Decides what one route hears of reversed entries. A reversal meets one of four ends: it waits for a running attempt, it
- * cancels out with an entry that the receiver never applied, it is delivered, or it is left to an operator.
+ * Decides what one route is sent when the ledger corrects an entry. The ledger never edits an amount: it adds a
+ * reversal, which cancels the entry, and then the replacement if there is one. An entry's carrier is the task that
+ * delivers it to this route.
+ *
+ * <p>Example: an operator moves a payment of 50.00 from order A to order B. The ledger then has +50.00 on A, the
+ * reversal of -50.00 on A, and +50.00 on B. What the route gets depends on the carrier of the first entry:
+ *
+ * <ul>
+ *   <li>It is running. Nothing is decided until that attempt has ended.
+ *   <li>The receiver has certainly not applied it. Both entries on A are dropped, and the route gets only +50.00 on B.
+ *   <li>The receiver has applied it, or may have, as after a timeout. The route gets all three entries.
+ *   <li>Likewise, but the route cannot take corrections, for example under {@code format: original}. Nothing more is
+ *       sent, and a {@code correction-undelivered} discrepancy asks an operator to correct the receiver.
+ * </ul>
+ *
+ * <p>This class plans the reversal. {@link RoutePlanner} plans the replacement, and asks here whether it may be sent.
  */
 final class CorrectionPlanner {
     private final BookingPlanner payment;
@@ -28,6 +42,7 @@ final class CorrectionPlanner {
         this.route = route;
     }
 
+    /** Plans a reversal that is new to the route. If the route never got the reversed entry, nothing is needed. */
     void reverse(Entry reversal) {
         EffectKey reversed = EffectKey.parse(reversal.reverses());
         if (!route.reachesReceiver(reversed)) {
@@ -40,7 +55,7 @@ final class CorrectionPlanner {
         } else if (carrier != null && (!carrier.mayBeApplied() || carrier.wasSentWithoutEffect())) {
             withdraw(carrier, payment.entry(reversed));
             route.setCarrier(reversal.key(), Optional.empty());
-        } else if (reversal.amount().minor() == 0 || isObvious(reversal)) {
+        } else if (reversal.amount().minor() == 0 || needsNoReversal(reversal)) {
             route.setCarrier(reversal.key(), Optional.empty());
         } else if (route.isLeftToOperator(reversed)
                 || isOrderInDoubt(carrier, reversal)
@@ -48,13 +63,16 @@ final class CorrectionPlanner {
             leaveToOperator(reversal);
         } else {
             if (carrier != null) {
-                completeDelivery(carrier, payment.entry(reversed));
+                ensureDelivered(carrier, payment.entry(reversed));
             }
             payment.deliver(Purpose.DELIVER, reversal, route, null);
         }
     }
 
-    /** A person booked the movement on an order that the provider has not confirmed, so the receiver may have it on another. */
+    /**
+     * Whether a person booked the movement in the receiver on another order than the reversal's, or on one that the
+     * provider has not confirmed. The reversal could then take the money from the wrong order.
+     */
     private static boolean isOrderInDoubt(@Nullable TaskDraft carrier, Entry reversal) {
         return carrier != null
                 && (carrier.info().ledger().byHand().isOrderInDoubt()
@@ -74,8 +92,11 @@ final class CorrectionPlanner {
         }
     }
 
-    /** The receiver may or may not have stored the entry's key, so it must get the entry as well as its reversal. */
-    private void completeDelivery(TaskDraft carrier, Entry entry) {
+    /**
+     * Sends the reversed entry again if its carrier has failed or was cancelled. Otherwise a receiver that never
+     * applied +50.00 would get only -50.00. One that did apply it recognises the idempotency key.
+     */
+    private void ensureDelivered(TaskDraft carrier, Entry entry) {
         if (carrier.isCancelled() && !carrier.wasResolved()) {
             payment.deliver(Purpose.REPEAT, entry, route, carrier);
             carrier.releaseKey();
@@ -84,8 +105,11 @@ final class CorrectionPlanner {
         }
     }
 
-    /** A hold can end the carrier of an entry whose reversal is under way already. */
-    void keepReversalValid(Entry reversal) {
+    /**
+     * For a reversal that was planned earlier: if the reversed entry's carrier has since been cancelled with an unknown
+     * outcome, as a held task of a voided event is, the entry is sent again.
+     */
+    void repeatCancelledEntry(Entry reversal) {
         EffectKey reversed = EffectKey.parse(reversal.reverses());
         TaskDraft carrier = route.carrier(reversed);
         if (carrier != null
@@ -93,12 +117,15 @@ final class CorrectionPlanner {
                 && carrier.isCancelled()
                 && carrier.task.progress().isUncertain()
                 && route.carrierId(reversal.key()).isPresent()) {
-            completeDelivery(carrier, payment.entry(reversed));
+            ensureDelivered(carrier, payment.entry(reversed));
         }
     }
 
-    /** A script that gets the provider's own requests draws its own conclusions from them, but cannot know of an operator's. */
-    private boolean isObvious(Entry reversal) {
+    /**
+     * Ignored events have no receiver. Under {@code format: original}, the receiver gets the provider's own events and
+     * corrects itself from them; only a correction by an operator is unknown to it.
+     */
+    private boolean needsNoReversal(Entry reversal) {
         return route.isPassive
                 && (route.scope.equals(Payment.IGNORED) || !payment.isCorrectedByOperator(reversal.effect()));
     }
@@ -109,11 +136,14 @@ final class CorrectionPlanner {
                 && payment.standingEntry(reversal.effect()).map(this::takes).orElse(true);
     }
 
-    /** Whether the route accepts the entry in a task of the ledger's own. A saga would do its work once more. */
+    /**
+     * Whether the entry can be sent as a {@link FollowUp}, a task that the ledger creates. A route that starts sagas
+     * takes only one entry per effect, since another would run the saga again.
+     */
     boolean takes(Entry entry) {
         return !route.isRemoved
                 && !route.isPassive
-                && !(route.settings.isSaga() && hasHad(entry.effect()))
+                && !(route.settings.isSaga() && hasReceived(entry.effect()))
                 && route.settings.selectsCorrection(entry);
     }
 
@@ -122,17 +152,27 @@ final class CorrectionPlanner {
     }
 
     /** Whether the route has had an entry of the effect, or is getting one. */
-    boolean hasHad(EffectKey effect) {
+    boolean hasReceived(EffectKey effect) {
         return payment.entriesOf(effect).stream().anyMatch(entry -> route.reachesReceiver(entry.key()));
     }
 
-    /** Whether no further entry of the effect may be sent, not even with an event of the provider. */
-    boolean isClosed(EffectKey effect) {
-        return (route.settings.isSaga() && hasHad(effect))
+    /**
+     * Whether no further entry of the effect may be sent, not even with an event of the provider: it has started its
+     * saga, or an operator was asked to correct it in the receiver and a delivery could count it twice.
+     */
+    boolean refusesFurtherEntries(EffectKey effect) {
+        return (route.settings.isSaga() && hasReceived(effect))
                 || withoutReplacedAdjustments(effect).stream().anyMatch(entry -> route.isLeftToOperator(entry.key()));
     }
 
-    /** Such an adjustment only had the effect's key. Its corrections have its time, and end when an event carries the effect. */
+    /**
+     * The effect's entries, without those of an adjustment with the same key that a provider's event has replaced.
+     * Example: an operator books a refund under the reference {@code re_1}, and later confirms that an event is the
+     * same money. What was left to an operator about the adjustment must not block the provider's own {@code re_1}.
+     *
+     * <p>The adjustment's entries are the one that its task carries and the following ones with the same time, up to
+     * the next entry that an event carries.
+     */
     private List<Entry> withoutReplacedAdjustments(EffectKey effect) {
         List<Entry> own = new ArrayList<>();
         Entry adjusted = null;

@@ -64,12 +64,8 @@ final class HandSettlement {
     }
 
     private static boolean isWhole(List<HandPair> pairs, Movement movement) {
-        return movement.amount()
-                .filter(amount -> Money.sums(pairs.stream()
-                                .map(pair -> pair.booking().amount())
-                                .toList())
-                        .equals(amount.text()))
-                .isPresent();
+        List<Money> booked = pairs.stream().map(pair -> pair.booking().amount()).toList();
+        return movement.amount().filter(amount -> amount.isSumOf(booked)).isPresent();
     }
 
     private List<HandPair> sameAs(Movement movement) {

@@ -34,7 +34,7 @@ final class RoutePlanner {
             if (entry.isReversal() && !route.isDecided(entry.key())) {
                 corrections.reverse(entry);
             } else if (entry.isReversal() && !route.isRemoved) {
-                corrections.keepReversalValid(entry);
+                corrections.repeatCancelledEntry(entry);
             }
         }
         for (Entry entry : payment.entries()) {
@@ -87,13 +87,13 @@ final class RoutePlanner {
         EffectKey effect = entry.effect();
         TaskDraft free = freeTask(effect);
         boolean isBookedByHand = free != null && !free.handOrder().isEmpty();
-        if (entry.isCorrection() && corrections.isClosed(effect) && !isBookedByHand) {
+        if (entry.isCorrection() && corrections.refusesFurtherEntries(effect) && !isBookedByHand) {
             corrections.leaveToOperator(entry);
         } else if (free != null) {
             takeKey(free, entry.account(), entry.key());
             book(free, entry);
         } else if (!route.isPassive && wants(effect)) {
-            boolean bringsEvent = !corrections.hasHad(effect) && (!entry.isCorrection() || hasEventTask(effect));
+            boolean bringsEvent = !corrections.hasReceived(effect) && (!entry.isCorrection() || hasEventTask(effect));
             if (bringsEvent ? route.isRemoved : !corrections.takes(entry)) {
                 corrections.leaveToOperator(entry);
             } else {

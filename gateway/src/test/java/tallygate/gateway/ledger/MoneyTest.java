@@ -15,4 +15,17 @@ class MoneyTest {
                 .isEqualTo(Money.sums(amounts))
                 .isEqualTo("EUR -1,025.00, JPY 5,000");
     }
+
+    @Test
+    void aSumNeedsPartsInItsOwnCurrency() {
+        var whole = new Money(1200, "EUR");
+
+        assertThat(whole.isSumOf(List.of(new Money(700, "EUR"), new Money(500, "EUR"))))
+                .isTrue();
+        assertThat(whole.isSumOf(List.of(new Money(700, "EUR"), new Money(499, "EUR"))))
+                .isFalse();
+        assertThat(whole.isSumOf(List.of(new Money(700, "EUR"), new Money(500, "USD"))))
+                .isFalse();
+        assertThat(new Money(0, "EUR").isSumOf(List.of())).isFalse();
+    }
 }

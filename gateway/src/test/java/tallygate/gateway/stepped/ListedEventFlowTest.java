@@ -12,6 +12,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -296,6 +297,28 @@ class ListedEventFlowTest {
         gateway.advance(NEXT_CHECK);
         assertThat(gateway.receiver().orders("/books")).isEqualTo(Map.of("B", 5000L, "C", 5000L));
         assertThat(skipped()).isEmpty();
+    }
+
+    @Test
+    void anAcceptedReportWithoutItsArgumentsReopensOnlyForMoreMovements() throws Exception {
+        webhookLeadsTo("other.example", "null");
+        paid("A");
+        Instant time = gateway.now();
+        gateway.advance(NEXT_CHECK);
+        webhookLeadsTo("pay.example", "null");
+        String[] longOrders = Stream.of("A", "B", "C", "D", "E")
+                .map(id -> id.equals("A") ? id : id.repeat(150))
+                .toArray(String[]::new);
+        reconcile(time, longOrders);
+        assertThat(gateway.column(
+                        "SELECT statement FROM discrepancy WHERE kind = 'before-switch' AND sentence IS NULL"))
+                .containsExactly("5 in the event list and statements");
+
+        accept();
+        reconcile(time, longOrders);
+        assertThat(skipped()).isEmpty();
+        reconcile(time, Stream.concat(Stream.of(longOrders), Stream.of("F")).toArray(String[]::new));
+        assertThat(skipped()).containsExactly("30000");
     }
 
     @Test

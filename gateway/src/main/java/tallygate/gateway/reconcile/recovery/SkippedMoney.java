@@ -12,6 +12,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import tallygate.gateway.discrepancy.DiscrepancyFinding;
 import tallygate.gateway.discrepancy.DiscrepancyKind;
 import tallygate.gateway.discrepancy.DiscrepancyMove;
@@ -24,12 +25,15 @@ import tallygate.gateway.reconcile.recovery.SkippedStore.Interval;
 import tallygate.gateway.reconcile.recovery.SkippedStore.Movement;
 
 /**
- * An account's one discrepancy about the money that its moving opening has passed. Either the shop had those webhooks itself or they
- * were lost, and only an operator can tell.
+ * Reports the movements of {@link SkippedStore} as one {@code before-switch} discrepancy per account. Either the shop
+ * got those webhooks directly or they were lost, and only an operator can tell. If the operator resolves it at three
+ * movements and a statement later shows a fourth, it reopens.
  */
 public final class SkippedMoney {
     private static final String KIND = DiscrepancyKind.BEFORE_SWITCH.code();
     private static final String REFERENCE = "opening";
+    private static final String MESSAGE = "opening.skipped";
+    private static final int COUNT_ARGUMENT = 2;
     private static final int NAMED_MAX = 5;
 
     private final SkippedStore store;
@@ -70,10 +74,9 @@ public final class SkippedMoney {
         }
         Optional<DiscrepancyRow> accepted = find().filter(DiscrepancyRow::isAccepted);
         if (accepted.isPresent()) {
-            // Until the switch there is more with every sale, so an operator who has answered is asked again only after
-            // it.
+            // Every sale adds a movement until the webhook URL is switched, so the operator is asked again only then.
             if (interval.orElseThrow().awaitsSwitch()
-                    || movements.size() <= count(accepted.get().finding())) {
+                    || !reportedFewerThan(movements.size(), accepted.get().finding())) {
                 return;
             }
             discrepancies.move(
@@ -105,10 +108,18 @@ public final class SkippedMoney {
         return all;
     }
 
-    /** The number of movements, with which {@link #finding} starts the origin. */
-    private static int count(DiscrepancyFinding finding) {
-        return Integer.parseInt(
-                finding.statement().substring(0, finding.statement().indexOf(' ')));
+    private static boolean reportedFewerThan(int count, DiscrepancyFinding finding) {
+        Sentence sentence = finding.sentence();
+        if (sentence.key().equals(MESSAGE)) {
+            return Integer.parseInt(sentence.arguments().get(COUNT_ARGUMENT).text()) < count;
+        }
+        // A detail of over 1,000 characters, or in another version's wording, is read without its arguments.
+        return IntStream.range(1, count).mapToObj(SkippedMoney::foundIn).anyMatch(finding.statement()::equals);
+    }
+
+    /** Compared with stored rows, so the wording must stay. */
+    private static String foundIn(int count) {
+        return count + " in the event list and statements";
     }
 
     private DiscrepancyFinding finding(Interval interval, List<Movement> movements) {
@@ -124,7 +135,7 @@ public final class SkippedMoney {
                 .limit(NAMED_MAX)
                 .collect(Collectors.joining(", "));
         Sentence sentence = Sentence.of(
-                "opening.skipped",
+                MESSAGE,
                 interval.since(),
                 interval.until().truncatedTo(ChronoUnit.SECONDS),
                 movements.size(),
@@ -136,7 +147,7 @@ public final class SkippedMoney {
                 KIND,
                 source,
                 REFERENCE,
-                movements.size() + " in the event list and statements",
+                foundIn(movements.size()),
                 OptionalLong.empty(),
                 "",
                 OptionalLong.empty(),

@@ -8,14 +8,28 @@ import java.util.Optional;
 import tallygate.gateway.ledger.Money;
 import tallygate.gateway.task.EventRouting;
 
-/** What lies between an account's first start and an opening that has moved. */
+/**
+ * Payments and refunds made after the gateway first started, but before the account's opening (the time from which the
+ * gateway is responsible). The opening moves forward for as long as the provider still sends its webhooks elsewhere,
+ * and so skips them.
+ *
+ * <p>Example: the gateway starts on 1 May, and the shop switches its webhook URL on 4 May. The shop probably got a
+ * payment of 2 May directly, so {@link SkippedMoney} reports that payment and nothing delivers it. If the shop lacks
+ * it, the operator sets the endpoint's {@code opened} to 2 May, and {@link SkippedEventCheck} recovers it.
+ *
+ * <p>Such movements are found in two places: the provider's event list, and imported statements.
+ */
 public interface SkippedStore {
     /**
-     * The time that the opening has passed.
+     * The skipped time: 1 to 4 May in the example.
      *
-     * @param isStartKept false if {@code since} is only the earliest possible start, because an earlier version moved the opening
-     * @param listedUntil how far it was compared with the event list
-     * @param recoveredFrom from where a stated opening has had it recovered
+     * @param since the first start, or the endpoint's {@code opened} if that is later
+     * @param until the time to which the opening has moved; exclusive
+     * @param isStartKept false if the first start is an estimate, because version 0.5.0 overwrote it; movements are
+     *     then reported but never recovered
+     * @param awaitsSwitch whether the webhook URL has yet to be switched, so that {@code until} still moves
+     * @param listedUntil the time up to which the event list was read; the epoch if it never was
+     * @param recoveredFrom events from this time on have been recovered; equal to {@code until} if none were
      */
     record Interval(
             Instant since,
@@ -30,27 +44,29 @@ public interface SkippedStore {
     }
 
     /**
-     * A movement that only the provider has.
+     * A payment, refund or chargeback that the provider has and the ledger lacks.
      *
-     * @param amount with its sign; empty if unknown
-     * @param day that of its statement, or else in UTC
+     * @param effect its effect key, such as {@code paid:pi_1}
+     * @param amount negative if money leaves the merchant; empty if unknown
+     * @param day the day of the statement that lists it; for an event, its day in UTC
      */
     record Movement(String effect, String order, Optional<Money> amount, Instant time, LocalDate day) {}
 
-    /** Empty if the opening has not moved. A stated opening cuts off what is older. */
+    /** Empty if no time was skipped: the opening has not moved, or {@code opened} is not before it. */
     Optional<Interval> interval(String source, EventRouting routing);
 
-    /** Stores the first start of an account that lacks it. */
+    /** Records the account's first start, which moving the opening would otherwise overwrite. */
     void keepStart(String source);
 
-    /** Adds what the event list has up to this time. An effect is stored once. */
+    /** Stores movements from the event list, each effect once, and sets {@link Interval#listedUntil}. */
     void addListed(String source, Collection<Movement> movements, Instant until);
 
+    /** Sets {@link Interval#recoveredFrom}, so that the same time is not recovered again. */
     void markRecovered(String source, Instant from);
 
-    /** The interval's movements from the event list that the ledger lacks. */
+    /** The interval's movements from {@link #addListed} that the ledger still lacks. */
     List<Movement> listed(String source, Interval interval);
 
-    /** The interval's statement rows that were set aside and that the ledger lacks. */
+    /** The interval's statement rows that were set aside as {@code before-opening} and that the ledger still lacks. */
     List<Movement> rows(String source, Interval interval);
 }
