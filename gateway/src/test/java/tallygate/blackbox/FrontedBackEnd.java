@@ -18,7 +18,7 @@ import tallygate.config.ProxyProtocol;
 import tallygate.config.value.Cidr;
 import tallygate.gateway.http.HttpListener;
 import tallygate.gateway.http.ListenerConfig;
-import tallygate.gateway.http.codec.HttpReply;
+import tallygate.gateway.http.codec.TestReplies;
 import tallygate.gateway.http.proxy.Proxies;
 import tallygate.signature.RawRequest;
 
@@ -62,7 +62,7 @@ interface FrontedBackEnd extends AutoCloseable {
                     config,
                     (request, reply) -> {
                         taken.add(of(request));
-                        reply.send(HttpReply.text(200, request.target()));
+                        reply.send(TestReplies.text(200, request.target()));
                     },
                     new SimpleMeterRegistry(),
                     Clock.systemUTC(),

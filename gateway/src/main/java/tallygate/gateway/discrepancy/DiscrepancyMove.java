@@ -9,9 +9,6 @@ public sealed interface DiscrepancyMove {
         }
     }
 
-    /** Unassigns it. */
-    record PutBack(String note) implements DiscrepancyMove {}
-
     /**
      * Resolves it, with a note of what was done.
      *
@@ -59,16 +56,15 @@ public sealed interface DiscrepancyMove {
     default DiscrepancyStatus target() {
         return switch (this) {
             case Assign _ -> DiscrepancyStatus.IN_WORK;
-            case PutBack _, Reopen _ -> DiscrepancyStatus.OPEN;
+            case Reopen _ -> DiscrepancyStatus.OPEN;
             case Resolve _ -> DiscrepancyStatus.RESOLVED;
         };
     }
 
-    /** The audit action code. */
+    /** The audit action code. The console also keeps a label for the released {@code discrepancy-put-back}. */
     default String action() {
         return switch (this) {
             case Assign _ -> "discrepancy-assign";
-            case PutBack _ -> "discrepancy-put-back";
             case Resolve _ -> "discrepancy-resolve";
             case Reopen _ -> "discrepancy-reopen";
         };

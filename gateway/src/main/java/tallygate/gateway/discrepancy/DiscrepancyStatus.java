@@ -35,7 +35,7 @@ public enum DiscrepancyStatus {
     public Set<DiscrepancyStatus> next() {
         return switch (this) {
             case OPEN -> Set.of(IN_WORK, RESOLVED);
-            case IN_WORK -> Set.of(IN_WORK, OPEN, RESOLVED);
+            case IN_WORK -> Set.of(IN_WORK, RESOLVED);
             case RESOLVED -> Set.of(OPEN);
         };
     }

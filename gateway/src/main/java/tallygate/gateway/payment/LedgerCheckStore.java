@@ -1,9 +1,7 @@
 package tallygate.gateway.payment;
 
 import java.time.Duration;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import tallygate.gateway.discrepancy.Sentence;
 
@@ -67,17 +65,4 @@ public interface LedgerCheckStore {
 
     /** How long the longest-waiting event has been due for booking; zero if none is. */
     Duration bookingDelay();
-
-    /** Checks every payment, row and task, for as long as that takes. */
-    default List<Difference> checkAll() {
-        Map<String, Difference> found = new LinkedHashMap<>();
-        for (Scan scan : Scan.COMPLETE) {
-            Page page = new Page(List.of(), "", false);
-            while (!page.isLast()) {
-                page = check(scan, page.cursor(), Period.ALWAYS);
-                page.differences().forEach(difference -> found.putIfAbsent(difference.payment(), difference));
-            }
-        }
-        return List.copyOf(found.values());
-    }
 }

@@ -24,6 +24,7 @@ import tallygate.gateway.bootstrap.AdminModule;
 import tallygate.gateway.bootstrap.RefusingEndpoint;
 import tallygate.gateway.bootstrap.factory.RigEndpoints;
 import tallygate.gateway.http.codec.HttpReply;
+import tallygate.gateway.http.codec.TestReplies;
 import tallygate.gateway.identity.IdentityStore;
 import tallygate.gateway.identity.Passwords;
 import tallygate.gateway.identity.Permission;
@@ -189,7 +190,7 @@ public final class AdminRig implements AutoCloseable {
                         all.toString().getBytes(StandardCharsets.UTF_8));
             }
             case AdminResponse.EventStream live ->
-                HttpReply.text(200, live.next().get().orElse(""));
+                TestReplies.text(200, live.next().get().orElse(""));
         };
     }
 

@@ -11,6 +11,7 @@ import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import tallygate.gateway.http.codec.HttpReply;
+import tallygate.gateway.http.codec.TestReplies;
 
 /** Senders that leave before their answer, on every transport this machine has. */
 @ExtendWith(NoBufferLeaks.class)
@@ -48,8 +49,8 @@ class ClientGoneTest {
         try (TestListener fixture = holding(transport);
                 RawClient client = fixture.connect()) {
             client.send(POST + POST).endOutput();
-            fixture.waitFor(0).send(HttpReply.text(200, "one"));
-            fixture.waitFor(1).send(HttpReply.text(200, "two"));
+            fixture.waitFor(0).send(TestReplies.text(200, "one"));
+            fixture.waitFor(1).send(TestReplies.text(200, "two"));
             assertThat(client.response().body()).isEqualTo("one");
             assertThat(client.response().body()).isEqualTo("two");
             assertThat(client.isClosedByListener()).isTrue();

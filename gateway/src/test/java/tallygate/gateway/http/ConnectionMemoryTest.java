@@ -34,7 +34,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import tallygate.config.ClientAuth;
-import tallygate.gateway.http.codec.HttpReply;
+import tallygate.gateway.http.codec.TestReplies;
 import tallygate.gateway.http.tls.TlsContexts;
 import tallygate.gateway.http.tls.TlsFiles;
 
@@ -263,7 +263,7 @@ class ConnectionMemoryTest {
                     new ListenerState.Settings(new Settings().config(), tls, Optional.empty()),
                     (request, reply) -> {
                         String echo = echo(request.target(), new String(request.body(), ISO_8859_1));
-                        unanswered.add(() -> reply.send(HttpReply.text(200, echo)));
+                        unanswered.add(() -> reply.send(TestReplies.text(200, echo)));
                         if (answersAtOnce) {
                             answer();
                         }

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.parallel.Execution;
-import tallygate.gateway.http.codec.HttpReply;
+import tallygate.gateway.http.codec.TestReplies;
 
 /** Slow and silent senders, with a clock ticked by hand. */
 @ExtendWith(NoBufferLeaks.class)
@@ -151,11 +151,11 @@ class DeadlinesTest {
             assertThat(answer.header("Retry-After")).isNotEmpty();
             assertThat(answer.header("Connection")).isEmpty();
 
-            reply.send(HttpReply.text(200, "too late"));
+            reply.send(TestReplies.text(200, "too late"));
             await().until(() -> fixture.count("answers.late") == 1);
             assertThat(fixture.listener.requestsInFlight()).isZero();
             client.send("GET /next HTTP/1.1\r\nHost: a\r\n\r\n");
-            fixture.waitFor(1).send(HttpReply.text(200, "next"));
+            fixture.waitFor(1).send(TestReplies.text(200, "next"));
             assertThat(client.response().body()).isEqualTo("next");
         }
     }
@@ -166,7 +166,7 @@ class DeadlinesTest {
     void closesClientThatDoesNotRead() {
         String large = "x".repeat(1_000_000);
         try (TestListener fixture =
-                        TestListener.with(s -> s.deadlines = LIMITS, (_, r) -> r.send(HttpReply.text(200, large)));
+                        TestListener.with(s -> s.deadlines = LIMITS, (_, r) -> r.send(TestReplies.text(200, large)));
                 RawClient client = fixture.connect()) {
             client.send((POST + "\r\n").repeat(60));
             await().until(() -> fixture.requests.size() > 1);

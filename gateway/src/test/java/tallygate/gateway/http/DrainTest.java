@@ -14,6 +14,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.parallel.Execution;
 import tallygate.config.DrainConfig;
 import tallygate.gateway.http.codec.HttpReply;
+import tallygate.gateway.http.codec.TestReplies;
 
 /** How a listener ends while a load balancer still sends to it. */
 @ExtendWith(NoBufferLeaks.class)
@@ -85,7 +86,7 @@ class DrainTest {
                     .isInstanceOf(UncheckedIOException.class);
             assertThat(drained).isNotDone();
 
-            reply.send(HttpReply.text(200, "in time"));
+            reply.send(TestReplies.text(200, "in time"));
             RawResponse answer = busy.response();
             assertThat(answer.body()).isEqualTo("in time");
             assertThat(answer.header("Connection")).isEqualTo("close");

@@ -10,8 +10,8 @@ import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
-import tallygate.gateway.http.codec.HttpReply;
 import tallygate.gateway.http.codec.RequestLimits;
+import tallygate.gateway.http.codec.TestReplies;
 
 /** Many hostile or merely many senders at once: memory stays in its bounds and honest ones are served. */
 @ExtendWith(NoBufferLeaks.class)
@@ -79,7 +79,7 @@ class FloodTest {
             List<RawClient> clients = open(fixture, 64);
             clients.forEach(client -> client.send(GET));
             fixture.waitFor(63);
-            fixture.waiting.forEach(reply -> reply.send(HttpReply.text(200, "committed")));
+            fixture.waiting.forEach(reply -> reply.send(TestReplies.text(200, "committed")));
             clients.forEach(client -> assertThat(client.response().body()).isEqualTo("committed"));
             assertThat(fixture.listener.requestsInFlight()).isZero();
             clients.forEach(RawClient::close);

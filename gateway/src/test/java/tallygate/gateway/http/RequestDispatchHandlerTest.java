@@ -12,6 +12,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import tallygate.config.ConnectionLimits;
 import tallygate.gateway.http.codec.HttpReply;
+import tallygate.gateway.http.codec.TestReplies;
 import tallygate.signature.Header;
 
 @ExtendWith(NoBufferLeaks.class)
@@ -138,7 +139,7 @@ class RequestDispatchHandlerTest {
     void rejectsSecondResponse() {
         try (TestListener fixture = TestListener.with(_ -> {}, (request, reply) -> {
                     reply.send(TestListener.echo(request));
-                    reply.send(HttpReply.text(200, "twice"));
+                    reply.send(TestReplies.text(200, "twice"));
                 });
                 RawClient client = fixture.connect()) {
             client.send(GET + GET);
@@ -150,7 +151,7 @@ class RequestDispatchHandlerTest {
     @Test
     void writesLargeResponse() {
         String large = "x".repeat(3_000_000);
-        try (TestListener fixture = TestListener.with(_ -> {}, (_, reply) -> reply.send(HttpReply.text(200, large)));
+        try (TestListener fixture = TestListener.with(_ -> {}, (_, reply) -> reply.send(TestReplies.text(200, large)));
                 RawClient client = fixture.connect()) {
             client.send(GET + GET);
             assertThat(client.response().body()).isEqualTo(large);

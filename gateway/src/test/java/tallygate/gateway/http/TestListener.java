@@ -21,6 +21,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import tallygate.gateway.http.codec.HttpReply;
+import tallygate.gateway.http.codec.TestReplies;
 import tallygate.signature.RawRequest;
 
 /**
@@ -77,7 +78,7 @@ public final class TestListener implements AutoCloseable {
     }
 
     static HttpReply echo(RawRequest request) {
-        return HttpReply.text(200, request.target() + " " + request.body().length);
+        return TestReplies.text(200, request.target() + " " + request.body().length);
     }
 
     private RequestHandler recording(RequestHandler handler) {

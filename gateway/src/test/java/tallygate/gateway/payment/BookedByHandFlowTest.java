@@ -50,7 +50,7 @@ class BookedByHandFlowTest {
     @AfterEach
     void stop() throws SQLException {
         try (SteppedGateway running = gateway) {
-            assertThat(running.stores().ledgerCheck().checkAll()).isEmpty();
+            assertThat(LedgerDifferences.in(running.stores().ledgerCheck())).isEmpty();
             assertThat(running.stores().auditChain().unexplained(10)).isEmpty();
         }
     }

@@ -42,7 +42,7 @@ class CorrectionFlowTest {
     @AfterEach
     void stop() throws SQLException {
         try (SteppedGateway running = gateway) {
-            assertThat(running.stores().ledgerCheck().checkAll()).isEmpty();
+            assertThat(LedgerDifferences.in(running.stores().ledgerCheck())).isEmpty();
         }
     }
 

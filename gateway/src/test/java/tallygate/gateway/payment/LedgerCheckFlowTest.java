@@ -189,7 +189,7 @@ class LedgerCheckFlowTest {
     void findsACarrierThatIsMarkedDoneWithoutASuccess(String columns) throws Exception {
         gateway.receiver().respond("/orders", 400);
         shop.refund("B", "re_2", 34);
-        assertThat(gateway.stores().ledgerCheck().checkAll()).isEmpty();
+        assertThat(LedgerDifferences.in(gateway.stores().ledgerCheck())).isEmpty();
         gateway.execute("UPDATE async_task SET status = 2, " + columns + " WHERE id = " + shop.task("refund_re_2"));
 
         assertFound("shop:pi_B", "without a successful attempt");
@@ -203,7 +203,7 @@ class LedgerCheckFlowTest {
         retention.step(RetentionStore.Pass.ROWS, Duration.ZERO, 100, Duration.ZERO);
         retention.step(RetentionStore.Pass.ROWS, Duration.ofDays(400), 100, Duration.ZERO);
         assertThat(gateway.number("SELECT COUNT(*) FROM async_task")).isZero();
-        assertThat(gateway.stores().ledgerCheck().checkAll()).isEmpty();
+        assertThat(LedgerDifferences.in(gateway.stores().ledgerCheck())).isEmpty();
 
         shop.refund("B", "re_2", 34);
         gateway.execute("DELETE FROM async_task WHERE id = " + shop.task("refund_re_2"));
@@ -217,14 +217,14 @@ class LedgerCheckFlowTest {
         retention.step(RetentionStore.Pass.ROWS, Duration.ofDays(400), 100, Duration.ZERO);
         gateway.execute("DELETE FROM async_task");
         gateway.pass(Duration.ofDays(3));
-        assertThat(gateway.stores().ledgerCheck().checkAll()).hasSize(2);
+        assertThat(LedgerDifferences.in(gateway.stores().ledgerCheck())).hasSize(2);
 
         // All that an earlier version records of a step.
         gateway.execute("UPDATE retention_mark SET last_id = 0, next_step_time = UTC_TIMESTAMP(3) WHERE name = 'rows'");
-        assertThat(gateway.stores().ledgerCheck().checkAll()).isEmpty();
+        assertThat(LedgerDifferences.in(gateway.stores().ledgerCheck())).isEmpty();
         assertThat(retention.step(RetentionStore.Pass.ROWS, Duration.ofDays(400), 100, Duration.ZERO))
                 .isInstanceOf(RetentionStore.Step.PassEnded.class);
-        assertThat(gateway.stores().ledgerCheck().checkAll()).isEmpty();
+        assertThat(LedgerDifferences.in(gateway.stores().ledgerCheck())).isEmpty();
     }
 
     @Test

@@ -20,6 +20,7 @@ import tallygate.gateway.admin.AdminRig;
 import tallygate.gateway.admin.Browser;
 import tallygate.gateway.discrepancy.DiscrepancyFinding;
 import tallygate.gateway.identity.Role;
+import tallygate.gateway.mysql.payment.LedgerDifferences;
 import tallygate.gateway.stepped.SteppedGateway;
 import tallygate.gateway.stepped.StubReceiver;
 
@@ -51,7 +52,7 @@ class OrderConsoleFlowTest {
     void stop() throws SQLException {
         try (AdminRig _ = console;
                 SteppedGateway running = gateway) {
-            assertThat(running.stores().ledgerCheck().checkAll()).isEmpty();
+            assertThat(LedgerDifferences.in(running.stores().ledgerCheck())).isEmpty();
         }
     }
 

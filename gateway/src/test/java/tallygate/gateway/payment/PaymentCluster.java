@@ -19,6 +19,7 @@ import tallygate.gateway.ingest.CallbackIntake;
 import tallygate.gateway.ingest.ConfirmedEventWriter;
 import tallygate.gateway.ingest.endpoint.Endpoint;
 import tallygate.gateway.mysql.MySqlStores;
+import tallygate.gateway.mysql.payment.LedgerDifferences;
 import tallygate.gateway.stepped.SteppedGateway;
 import tallygate.gateway.stepped.StubReceiver.Reply;
 import tallygate.gateway.stepped.StubReceiver.Request;
@@ -163,7 +164,7 @@ final class PaymentCluster implements AutoCloseable {
     public void close() throws SQLException {
         try (gateway) {
             gateway.runUntilIdle();
-            assertThat(stores().ledgerCheck().checkAll()).isEmpty();
+            assertThat(LedgerDifferences.in(stores().ledgerCheck())).isEmpty();
         }
     }
 }

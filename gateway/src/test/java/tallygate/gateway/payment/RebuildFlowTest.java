@@ -64,7 +64,7 @@ class RebuildFlowTest {
     private void assertBooks(long net) throws SQLException {
         assertThat(shop.net("A")).isEqualTo(net);
         assertThat(gateway.receiver().orders("/orders")).isEqualTo(Map.of("A", net));
-        assertThat(gateway.stores().ledgerCheck().checkAll()).isEmpty();
+        assertThat(LedgerDifferences.in(gateway.stores().ledgerCheck())).isEmpty();
     }
 
     private void assertRefused(String cause) throws Exception {

@@ -1,6 +1,5 @@
 package tallygate.gateway.http.codec;
 
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
@@ -37,11 +36,6 @@ public record HttpReply(int status, List<Header> headers, String contentType, by
 
     public static HttpReply empty(int status) {
         return new HttpReply(status, List.of(), "", NOTHING);
-    }
-
-    /** A response with a UTF-8 text body. */
-    public static HttpReply text(int status, String text) {
-        return new HttpReply(status, List.of(), "text/plain; charset=utf-8", text.getBytes(StandardCharsets.UTF_8));
     }
 
     private static void check(Header header) {

@@ -46,12 +46,6 @@ final class DiscrepancySql {
          WHERE id = ? AND version = ? AND status IN ({discrepancy.open}, {discrepancy.in_work})
         """;
 
-    static final String PUT_BACK = """
-        UPDATE discrepancy
-           SET status = {discrepancy.open}, owner = '', note = ?, version = version + 1, updated_at = UTC_TIMESTAMP(3)
-         WHERE id = ? AND version = ? AND status = {discrepancy.in_work}
-        """;
-
     static final String RESOLVE = """
         UPDATE discrepancy
            SET status = {discrepancy.resolved}, delivery = LEAST(delivery, {delivery.available}), resolution = ?, resolved_by = ?, resolved_at = UTC_TIMESTAMP(3), version = version + 1,

@@ -143,8 +143,6 @@ public final class MySqlDiscrepancyStore implements DiscrepancyStore {
         Params params = switch (move) {
             case DiscrepancyMove.Assign(var owner, var note) ->
                 session.prepare(DiscrepancySql.ASSIGN, owner, TextColumns.truncate(note, 1000));
-            case DiscrepancyMove.PutBack(var note) ->
-                session.prepare(DiscrepancySql.PUT_BACK, TextColumns.truncate(note, 1000));
             case DiscrepancyMove.Resolve resolve ->
                 session.prepare(DiscrepancySql.RESOLVE, TextColumns.truncate(resolve.stored(), 1000), actor.name());
             case DiscrepancyMove.Reopen(var note) -> session.prepare(DiscrepancySql.REOPEN, note);

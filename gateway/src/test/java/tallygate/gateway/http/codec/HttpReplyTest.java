@@ -41,6 +41,6 @@ class HttpReplyTest {
     @ValueSource(ints = {204, 304})
     void rejectsBodyInNoContentResponse(int status) {
         assertThat(HttpReply.empty(status).body()).isEmpty();
-        assertThatThrownBy(() -> HttpReply.text(status, "x")).hasMessageContaining("has no body");
+        assertThatThrownBy(() -> TestReplies.text(status, "x")).hasMessageContaining("has no body");
     }
 }

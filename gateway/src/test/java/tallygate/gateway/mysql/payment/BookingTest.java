@@ -89,7 +89,7 @@ class BookingTest {
 
     @AfterEach
     void theLedgerAddsUp() {
-        assertThat(rig.stores().ledgerCheck().checkAll()).isEmpty();
+        assertThat(LedgerDifferences.in(rig.stores().ledgerCheck())).isEmpty();
     }
 
     @AfterAll

@@ -53,7 +53,7 @@ class EarlierHandBookingsTest {
     @AfterEach
     void theLedgerAddsUp() {
         try (rig) {
-            assertThat(rig.stores().ledgerCheck().checkAll()).isEmpty();
+            assertThat(LedgerDifferences.in(rig.stores().ledgerCheck())).isEmpty();
         }
     }
 

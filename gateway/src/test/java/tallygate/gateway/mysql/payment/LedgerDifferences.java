@@ -2,13 +2,20 @@ package tallygate.gateway.mysql.payment;
 
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import tallygate.callback.PaymentFacts.Mode;
 import tallygate.gateway.discrepancy.Sentence;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
 import tallygate.gateway.mysql.jdbc.Transactor;
+import tallygate.gateway.payment.LedgerCheckStore;
+import tallygate.gateway.payment.LedgerCheckStore.Difference;
+import tallygate.gateway.payment.LedgerCheckStore.Page;
+import tallygate.gateway.payment.Period;
+import tallygate.gateway.payment.LedgerCheckStore.Scan;
 
-/** Runs the ledger check on a test's own connection, so that it works without a gateway too. */
+/** Runs the whole ledger check, on a gateway's store or on a test's own connection. */
 public final class LedgerDifferences {
     /** For a test that deletes tasks in place of retention: run it first, and the check takes them as expired. */
     public static final String ALLOW_EXPIRY = """
@@ -30,11 +37,23 @@ public final class LedgerDifferences {
                     }
                 }
             };
-            return new MySqlLedgerCheckStore(database)
-                    .checkAll().stream()
-                            .map(found -> found.payment() + ": "
-                                    + Sentence.clauses(found.details()).english())
-                            .toList();
+            return in(new MySqlLedgerCheckStore(database)).stream()
+                    .map(found -> found.payment() + ": "
+                            + Sentence.clauses(found.details()).english())
+                    .toList();
         }
+    }
+
+    /** Checks every payment, row and task, for as long as that takes. */
+    public static List<Difference> in(LedgerCheckStore store) {
+        Map<String, Difference> found = new LinkedHashMap<>();
+        for (Scan scan : Scan.COMPLETE) {
+            Page page = new Page(List.of(), "", false);
+            while (!page.isLast()) {
+                page = store.check(scan, page.cursor(), Period.ALWAYS);
+                page.differences().forEach(difference -> found.putIfAbsent(difference.payment(), difference));
+            }
+        }
+        return List.copyOf(found.values());
     }
 }

@@ -673,7 +673,7 @@ final class MoneyWorld {
     }
 
     private void judge() {
-        assertThat(check.checkAll()).isEmpty();
+        assertThat(LedgerDifferences.in(check)).isEmpty();
         assertThat(tasks(task -> isOpen(task) && !task.bizId().isEmpty()))
                 .as("unfinished tasks")
                 .isEmpty();

@@ -159,11 +159,14 @@ class DiscrepancyStoreTest {
     void rejectsAnIllegalTransition() {
         DiscrepancyRow row = openOne();
 
-        assertThat(store().move(row.id(), row.version(), new DiscrepancyMove.PutBack(""), ANNE))
-                .isInstanceOf(Moved.Stale.class);
         assertThat(store().move(row.id(), row.version(), new DiscrepancyMove.Reopen("why"), ANNE))
                 .isInstanceOf(Moved.Stale.class);
-        assertThat(store().move(4711, 0, new DiscrepancyMove.PutBack(""), ANNE)).isEqualTo(new Moved.Missing());
+        assertThat(store().move(row.id(), row.version(), new DiscrepancyMove.Assign("anne", ""), ANNE))
+                .isInstanceOf(Moved.Made.class);
+        assertThat(store().move(row.id(), row.version() + 1, new DiscrepancyMove.Reopen("why"), ANNE))
+                .isInstanceOf(Moved.Stale.class);
+        assertThat(store().move(4711, 0, new DiscrepancyMove.Reopen("why"), ANNE))
+                .isEqualTo(new Moved.Missing());
     }
 
     @Test
