@@ -6,6 +6,7 @@ import tallygate.config.key.Group;
 import tallygate.config.key.Key;
 import tallygate.config.key.Kinds;
 import tallygate.config.key.Section;
+import tallygate.config.value.DurationText;
 
 /**
  * The schedule of status queries for payments with an unknown outcome.
@@ -28,8 +29,9 @@ public record AskingConfig(List<Duration> first, Duration then, Duration until) 
     public AskingConfig {
         first = List.copyOf(first);
         if (first.isEmpty() || !then.isPositive() || !until.isPositive()) {
-            throw new IllegalArgumentException(
-                    "invalid query schedule: first " + first + ", then " + then + " until " + until);
+            throw new IllegalArgumentException("invalid query schedule: first "
+                    + first.stream().map(DurationText::format).toList() + ", then " + DurationText.format(then)
+                    + " until " + DurationText.format(until));
         }
     }
 

@@ -86,8 +86,8 @@ public sealed interface Backoff {
 
     private static void requireDelay(Duration delay) {
         if (!delay.isPositive() || delay.compareTo(DELAY_BOUND) > 0) {
-            throw new IllegalArgumentException(
-                    "a delay must be positive and at most " + DELAY_BOUND + ", got " + delay);
+            throw new IllegalArgumentException("a delay must be positive and at most "
+                    + DurationText.format(DELAY_BOUND) + ", got " + DurationText.format(delay));
         }
     }
 }

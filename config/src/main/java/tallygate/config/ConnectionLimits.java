@@ -5,6 +5,7 @@ import java.util.List;
 import tallygate.config.key.Key;
 import tallygate.config.key.Kinds;
 import tallygate.config.key.Section;
+import tallygate.config.value.DurationText;
 
 /**
  * Limits on the number and lifetime of connections.
@@ -42,7 +43,8 @@ public record ConnectionLimits(
             throw new IllegalArgumentException("connection limits must be positive");
         }
         if (!connectionAgeMax.isPositive()) {
-            throw new IllegalArgumentException("connection-age-max must be positive, got " + connectionAgeMax);
+            throw new IllegalArgumentException(
+                    "connection-age-max must be positive, got " + DurationText.format(connectionAgeMax));
         }
     }
 

@@ -5,6 +5,7 @@ import tallygate.config.key.Group;
 import tallygate.config.key.Key;
 import tallygate.config.key.Kinds;
 import tallygate.config.key.Section;
+import tallygate.config.value.DurationText;
 import tallygate.config.value.Size;
 
 /**
@@ -23,7 +24,7 @@ public record DedupConfig(Size cacheBytes, Duration memory) {
 
     public DedupConfig {
         if (!memory.isPositive()) {
-            throw new IllegalArgumentException("dedup.memory must be positive, got " + memory);
+            throw new IllegalArgumentException("dedup.memory must be positive, got " + DurationText.format(memory));
         }
     }
 

@@ -5,6 +5,7 @@ import tallygate.config.key.Group;
 import tallygate.config.key.Key;
 import tallygate.config.key.Kinds;
 import tallygate.config.key.Section;
+import tallygate.config.value.DurationText;
 
 /**
  * Graceful shutdown settings.
@@ -22,8 +23,8 @@ public record DrainConfig(Duration delay, Duration shutdownWait) {
 
     public DrainConfig {
         if (delay.isNegative() || !shutdownWait.isPositive()) {
-            throw new IllegalArgumentException(
-                    "drain delay " + delay + " or wait " + shutdownWait + " is out of range");
+            throw new IllegalArgumentException("drain delay " + DurationText.format(delay) + " or wait "
+                    + DurationText.format(shutdownWait) + " is out of range");
         }
     }
 

@@ -5,6 +5,7 @@ import tallygate.config.key.Group;
 import tallygate.config.key.Key;
 import tallygate.config.key.Kinds;
 import tallygate.config.key.Section;
+import tallygate.config.value.DurationText;
 
 /**
  * Retention periods. Task rows themselves stay for {@code dedup.memory}.
@@ -30,8 +31,9 @@ public record RetentionConfig(Duration payloads, Duration statements, int chunkR
 
     public RetentionConfig {
         if (!payloads.isPositive() || !statements.isPositive() || chunkRows < 1) {
-            throw new IllegalArgumentException("retention values must be positive: payloads for " + payloads
-                    + ", statements for " + statements + ", " + chunkRows + " rows per batch");
+            throw new IllegalArgumentException("retention values must be positive: payloads for "
+                    + DurationText.format(payloads) + ", statements for " + DurationText.format(statements) + ", "
+                    + chunkRows + " rows per batch");
         }
     }
 

@@ -3,6 +3,7 @@ package tallygate.callback.handler;
 import java.net.URI;
 import java.time.Duration;
 import java.util.Optional;
+import tallygate.callback.outbound.TimeoutText;
 
 /**
  * Settings of handler kind {@code amqp}, which publishes tasks to RabbitMQ.
@@ -46,8 +47,8 @@ public record AmqpConfig(URI server, Optional<URI> management, Queues queues, Do
                 throw new IllegalArgumentException("an exchange and a queue need names");
             }
             if (retryDelay.toMillis() < 1 || retryDelay.compareTo(RETRY_DELAY_MAX) > 0) {
-                throw new IllegalArgumentException("the retry delay must be 1 ms to " + RETRY_DELAY_MAX + ", was "
-                        + retryDelay + "; use the route's retry policy for longer delays");
+                throw new IllegalArgumentException("the retry delay must be 1 ms to " + TimeoutText.of(RETRY_DELAY_MAX)
+                        + ", was " + TimeoutText.of(retryDelay) + "; use the route's retry policy for longer delays");
             }
         }
 

@@ -7,6 +7,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
+import tallygate.callback.outbound.TimeoutText;
 
 /** Publishes to a RabbitMQ work queue with publisher confirms, and consumes its result queue. */
 public final class AmqpQueue implements AutoCloseable {
@@ -62,7 +63,7 @@ public final class AmqpQueue implements AutoCloseable {
             }
             return sent;
         } catch (TimeoutException _) {
-            return new Sent.Lost("timed out after " + config.confirmWait());
+            return new Sent.Lost("timed out after " + TimeoutText.of(config.confirmWait()));
         } catch (ExecutionException e) {
             throw new IllegalStateException("a publish must not complete exceptionally", e);
         }

@@ -1,6 +1,7 @@
 package tallygate.callback.handler;
 
 import java.time.Duration;
+import tallygate.callback.outbound.TimeoutText;
 
 /** The completion policy of a task that is published to a broker. */
 public sealed interface DoneWhen {
@@ -13,8 +14,8 @@ public sealed interface DoneWhen {
     record Result(Duration longest, Duration within) implements DoneWhen {
         public Result {
             if (longest.isNegative() || within.compareTo(longest) < 0) {
-                throw new IllegalArgumentException(
-                        "the result wait must be between 0 and " + within + ", was " + longest);
+                throw new IllegalArgumentException("the result wait must be between 0 and " + TimeoutText.of(within)
+                        + ", was " + TimeoutText.of(longest));
             }
         }
     }

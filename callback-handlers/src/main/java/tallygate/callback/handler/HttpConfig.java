@@ -9,6 +9,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import tallygate.callback.outbound.ClientOptions;
 import tallygate.callback.outbound.HttpTarget;
+import tallygate.callback.outbound.TimeoutText;
 
 /**
  * Settings of handler kind {@code http}, which posts tasks to a receiver.
@@ -111,7 +112,8 @@ public record HttpConfig(
 
         private static void requireInBounds(String name, Duration timeout) {
             if (timeout.toMillis() < 1 || timeout.compareTo(TIMEOUT_MAX) > 0) {
-                throw new IllegalArgumentException(name + " must be 1 ms to " + TIMEOUT_MAX + ", was " + timeout);
+                throw new IllegalArgumentException(
+                        name + " must be 1 ms to " + TimeoutText.of(TIMEOUT_MAX) + ", was " + TimeoutText.of(timeout));
             }
         }
     }

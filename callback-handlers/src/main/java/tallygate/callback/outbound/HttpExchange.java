@@ -108,7 +108,7 @@ final class HttpExchange {
     }
 
     String timeoutMessage() {
-        return "no complete answer within " + deadline.total();
+        return "no complete answer within " + TimeoutText.of(deadline.total());
     }
 
     void complete(Called outcome) {

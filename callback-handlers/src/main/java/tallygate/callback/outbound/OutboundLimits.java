@@ -18,8 +18,8 @@ public record OutboundLimits(Duration connect, Duration total, int bodyBytesMax)
 
     public OutboundLimits {
         if (connect.toMillis() < 1 || total.toMillis() < 1 || total.compareTo(TOTAL_MAX) > 0 || bodyBytesMax < 0) {
-            throw new IllegalArgumentException("outbound limits out of bounds: connect " + connect + ", total " + total
-                    + ", body " + bodyBytesMax + " bytes");
+            throw new IllegalArgumentException("outbound limits out of bounds: connect " + TimeoutText.of(connect)
+                    + ", total " + TimeoutText.of(total) + ", body " + bodyBytesMax + " bytes");
         }
     }
 

@@ -50,7 +50,7 @@ public record EndpointOptions(
 
     private static void checkTolerance(Duration tolerance) {
         if (tolerance.compareTo(TOLERANCE_MIN) < 0 || tolerance.compareTo(TOLERANCE_MAX) > 0) {
-            throw new IllegalArgumentException("tolerance must be 1s..7d, was " + tolerance);
+            throw new IllegalArgumentException("tolerance must be 1s..7d, was " + tolerance.toSeconds() + "s");
         }
     }
 

@@ -13,6 +13,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import tallygate.callback.outbound.TimeoutText;
 
 /** Runs steps in the gateway's process. They are loaded from the class path with {@link ServiceLoader}. */
 public final class LocalParticipant implements Participant {
@@ -103,7 +104,7 @@ public final class LocalParticipant implements Participant {
         try {
             return task.get(call.timeout().toNanos(), TimeUnit.NANOSECONDS);
         } catch (TimeoutException _) {
-            return new Reply.Unknown("the local step did not finish within " + call.timeout());
+            return new Reply.Unknown("the local step did not finish within " + TimeoutText.of(call.timeout()));
         } catch (ExecutionException e) {
             throw e.getCause() instanceof RuntimeException thrown
                     ? thrown

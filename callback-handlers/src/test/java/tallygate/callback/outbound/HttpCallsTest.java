@@ -208,7 +208,7 @@ class HttpCallsTest {
             }
         };
         long began = System.nanoTime();
-        assertThat(post()).isEqualTo(new Called.NoAnswer("no complete answer within PT2S"));
+        assertThat(post()).isEqualTo(new Called.NoAnswer("no complete answer within 2s"));
         assertThat(Duration.ofNanos(System.nanoTime() - began)).isBetween(TOTAL.minusMillis(100), TOTAL.plusSeconds(5));
     }
 
@@ -219,7 +219,7 @@ class HttpCallsTest {
         behaviour = (_, _) -> end.await();
         HttpTarget target = HttpTarget.of(URI.create("http://127.0.0.1:" + server.getLocalPort() + "/x"));
         assertThat(calls.call(new HttpCall("POST", target, List.of(), new byte[64 * 1024 * 1024])))
-                .isEqualTo(new Called.NoAnswer("no complete answer within PT2S"));
+                .isEqualTo(new Called.NoAnswer("no complete answer within 2s"));
     }
 
     @Test

@@ -25,8 +25,8 @@ public sealed interface Jitter {
     record Extra(Duration least, Duration most) implements Jitter {
         public Extra {
             if (least.isNegative() || most.compareTo(least) < 0) {
-                throw new IllegalArgumentException(
-                        "a range must be non-negative and ascending, got " + least + ".." + most);
+                throw new IllegalArgumentException("a range must be non-negative and ascending, got "
+                        + DurationText.format(least) + ".." + DurationText.format(most));
             }
         }
 

@@ -1,10 +1,14 @@
 package tallygate.gateway.alert;
 
+import java.time.Duration;
+import java.time.format.DateTimeParseException;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import tallygate.config.text.Language;
 import tallygate.config.text.Messages;
+import tallygate.config.value.DurationText;
 import tallygate.gateway.ledger.Money;
 
 /** Words an alert for people, the same way for channels and the console. The log and the API keep its English summary. */
@@ -22,6 +26,9 @@ public record AlertWording(Language language) {
 
     /** The fact that is present if the event type moves money. */
     public static final String MOVES_MONEY = "moves_money";
+
+    /** Facts that programs get as ISO 8601 durations. */
+    private static final Set<String> DURATIONS = Set.of("due_for", "p99", "ceiling");
 
     private Messages messages() {
         return Messages.of("alerts", language);
@@ -59,8 +66,16 @@ public record AlertWording(Language language) {
                                     .get(
                                             "fact",
                                             messages().has(key) ? messages().get(key) : fact.getKey(),
-                                            fact.getValue());
+                                            readable(fact.getKey(), fact.getValue()));
                         })
                         .toList();
+    }
+
+    private static String readable(String name, String value) {
+        try {
+            return DURATIONS.contains(name) ? DurationText.format(Duration.parse(value)) : value;
+        } catch (DateTimeParseException _) {
+            return value;
+        }
     }
 }

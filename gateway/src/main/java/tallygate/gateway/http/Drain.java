@@ -7,6 +7,7 @@ import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import tallygate.config.DrainConfig;
+import tallygate.config.value.DurationText;
 
 /**
  * Shuts a listener down in three steps: keep accepting, without keep-alive, until load balancers notice; stop accepting
@@ -78,7 +79,7 @@ final class Drain {
                         "listener={} stage=draining connections={} accepting for another {} with keep-alive disabled",
                         listener.name(),
                         listener.counts().open().used(),
-                        times.delay());
+                        DurationText.format(times.delay()));
                 checkProgress();
             }
             case DRAINING -> stopAccepting(now, times);
@@ -98,7 +99,7 @@ final class Drain {
                 listener.name(),
                 listener.inFlight().used(),
                 listener.counts().open().used(),
-                times.shutdownWait());
+                DurationText.format(times.shutdownWait()));
     }
 
     private void checkProgress() {

@@ -17,6 +17,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import tallygate.config.value.DurationText;
 
 /**
  * State shared by the connections of one event loop. Confined to that loop, except for {@link #lag}.
@@ -116,7 +117,7 @@ final class LoopState {
         try {
             tick();
         } catch (RuntimeException e) {
-            log.error("loop={} deadline check failed; retrying in {}", loop, TICK, e);
+            log.error("loop={} deadline check failed; retrying in {}", loop, DurationText.format(TICK), e);
         }
     }
 

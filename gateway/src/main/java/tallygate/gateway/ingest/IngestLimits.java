@@ -1,6 +1,7 @@
 package tallygate.gateway.ingest;
 
 import java.time.Duration;
+import tallygate.config.value.DurationText;
 
 /**
  * Limits of the ingest path. Every queue is bounded; beyond a limit the sender gets a retry response.
@@ -37,10 +38,14 @@ public record IngestLimits(
         require(batchBytes >= 1, "batchBytes must be positive, was " + batchBytes);
         require(queueRows >= batchRows, "queueRows must be at least batchRows, was " + queueRows);
         require(queueBytes >= batchBytes, "queueBytes must be at least batchBytes, was " + queueBytes);
-        require(responseTimeout.isPositive(), "responseTimeout must be positive, was " + responseTimeout);
-        require(lease.isPositive(), "lease must be positive, was " + lease);
+        require(
+                responseTimeout.isPositive(),
+                "responseTimeout must be positive, was " + DurationText.format(responseTimeout));
+        require(lease.isPositive(), "lease must be positive, was " + DurationText.format(lease));
         require(cacheBytes >= 0, "cacheBytes must not be negative, was " + cacheBytes);
-        require(dedupMemory.toDays() >= 2, "dedupMemory must be at least two days, was " + dedupMemory);
+        require(
+                dedupMemory.toDays() >= 2,
+                "dedupMemory must be at least two days, was " + DurationText.format(dedupMemory));
         require(verifyThreads >= 1, "verifyThreads must be positive, was " + verifyThreads);
         require(verifyQueue >= 1, "verifyQueue must be positive, was " + verifyQueue);
     }

@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import tallygate.config.value.DurationText;
 import tallygate.gateway.alert.Alert;
 import tallygate.gateway.alert.AlertKind;
 import tallygate.gateway.alert.Alerts;
@@ -144,9 +145,9 @@ public final class MeasuredTimeouts implements StepTimeouts {
                 series.saga(),
                 series.step(),
                 series.direction(),
-                p99,
-                before,
-                after);
+                DurationText.format(p99),
+                DurationText.format(before),
+                DurationText.format(after));
     }
 
     /** Alerts when a step is so slow that the ceiling may cut off valid responses. */

@@ -1,6 +1,7 @@
 package tallygate.gateway.saga;
 
 import java.time.Duration;
+import tallygate.config.value.DurationText;
 
 /**
  * How a step's timeout follows its measured latency: factor × P99 between floor and ceiling.
@@ -14,12 +15,12 @@ public record TimeoutRule(Duration initial, Duration floor, Duration ceiling, do
 
     public TimeoutRule {
         if (floor.toMillis() < 1 || floor.compareTo(ceiling) > 0) {
-            throw new IllegalArgumentException(
-                    "a timeout's floor is 1 ms up to its ceiling, got " + floor + ".." + ceiling);
+            throw new IllegalArgumentException("a timeout's floor is 1 ms up to its ceiling, got "
+                    + DurationText.format(floor) + ".." + DurationText.format(ceiling));
         }
         if (initial.compareTo(floor) < 0 || initial.compareTo(ceiling) > 0) {
-            throw new IllegalArgumentException(
-                    "the first timeout (" + initial + ") must lie between " + floor + " and " + ceiling);
+            throw new IllegalArgumentException("the first timeout (" + DurationText.format(initial)
+                    + ") must lie between " + DurationText.format(floor) + " and " + DurationText.format(ceiling));
         }
         if (!(factor >= 1 && factor <= 20)) {
             throw new IllegalArgumentException("a timeout's factor is 1..20, got " + factor);

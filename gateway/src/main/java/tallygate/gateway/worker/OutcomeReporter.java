@@ -3,6 +3,7 @@ package tallygate.gateway.worker;
 import java.time.Duration;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import tallygate.config.value.DurationText;
 import tallygate.gateway.runtime.RuntimeContext;
 import tallygate.gateway.task.LastOutcome;
 import tallygate.gateway.task.LeasedTask;
@@ -78,14 +79,14 @@ final class OutcomeReporter {
                         task.attempts(),
                         retry.outcome(),
                         retry.error(),
-                        retry.delay());
+                        DurationText.format(retry.delay()));
             case TaskTransition.Park park ->
                 log.debug(
                         "task={} route={} reason=\"{}\"; parked for {}",
                         task.lease().id(),
                         task.route(),
                         park.error(),
-                        park.delay());
+                        DurationText.format(park.delay()));
             case TaskTransition.Release _ ->
                 log.debug("task={} route={} released unstarted", task.lease().id(), task.route());
         }

@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.random.RandomGenerator;
 import tallygate.callback.Outcome;
+import tallygate.config.value.DurationText;
 import tallygate.config.value.Jitter;
 import tallygate.gateway.task.LastOutcome;
 import tallygate.gateway.task.LeasedTask;
@@ -106,7 +107,8 @@ public final class TransitionPolicy {
         Duration deadline =
                 route.rules().breaker().orElse(RouteRules.DEFAULT_BREAKER).deadline();
         if (task.age().compareTo(deadline) > 0) {
-            String error = "receiver unavailable and task older than " + deadline + ", so this counts as an attempt";
+            String error = "receiver unavailable and task older than " + DurationText.format(deadline)
+                    + ", so this counts as an attempt";
             return retryOrFail(
                     LastOutcome.REFUSED,
                     error,
@@ -144,7 +146,8 @@ public final class TransitionPolicy {
             return new TaskTransition.Fail(
                     task.lease(),
                     known,
-                    ErrorText.of("retry deadline of " + rules.deadline().get() + " exceeded: " + error));
+                    ErrorText.of("retry deadline of "
+                            + DurationText.format(rules.deadline().get()) + " exceeded: " + error));
         }
         return next.<TaskTransition>map(
                         delay -> new TaskTransition.Retry(task.lease(), delay, known, ErrorText.of(error)))
@@ -161,7 +164,8 @@ public final class TransitionPolicy {
         WaitPolicy waits = rules.waits();
         Duration left = waits.deadline().minus(task.age());
         if (!left.isPositive()) {
-            String error = "has waited longer than " + waits.deadline() + ", so this counts as an attempt: " + reason;
+            String error = "has waited longer than " + DurationText.format(waits.deadline())
+                    + ", so this counts as an attempt: " + reason;
             return retryOrFail(LastOutcome.REFUSED, error, Optional.empty(), task, rules, random);
         }
         Duration planned = requested.isPositive() ? requested : waits.delayAt(task.age());

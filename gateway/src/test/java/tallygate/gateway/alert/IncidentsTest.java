@@ -91,4 +91,10 @@ class IncidentsTest {
                 .allMatch(kind -> RunbookText.read(manual, kind.runbook(), kind.code(), language)
                         .isPresent());
     }
+
+    @Test
+    void durationsAreWordedForPeople() {
+        assertThat(new AlertWording(Language.ENGLISH).facts(Map.of("due_for", "PT1M30S")))
+                .containsExactly("Due for: 90s");
+    }
 }

@@ -149,7 +149,7 @@ class TransitionPolicyTest {
                 .isInstanceOfSatisfying(
                         TaskTransition.Fail.class,
                         fail -> assertThat(fail.error())
-                                .isEqualTo("retries exhausted (8): has waited longer than PT24H, so this counts as an"
+                                .isEqualTo("retries exhausted (8): has waited longer than 1d, so this counts as an"
                                         + " attempt: no such order"));
     }
 

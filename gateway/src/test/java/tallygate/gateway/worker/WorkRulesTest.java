@@ -128,7 +128,7 @@ class WorkRulesTest {
                         refused, SampleTasks.task("payment", 0, Duration.ofSeconds(6)), policy, new Random(1)))
                 .isInstanceOfSatisfying(TaskTransition.Fail.class, fail -> {
                     assertThat(fail.outcome()).isEqualTo(LastOutcome.REFUSED);
-                    assertThat(fail.error()).isEqualTo("retry deadline of PT10S exceeded: HTTP 503");
+                    assertThat(fail.error()).isEqualTo("retry deadline of 10s exceeded: HTTP 503");
                 });
     }
 

@@ -21,7 +21,7 @@ public final class RedisSeenKeys implements SeenKeys {
     /** @param kept the cache TTL; later duplicates are caught by the database */
     public RedisSeenKeys(RedisClient redis, String prefix, Duration kept) {
         if (kept.toSeconds() < 1) {
-            throw new IllegalArgumentException("the TTL must be at least one second, was " + kept);
+            throw new IllegalArgumentException("the TTL must be at least one second, was " + kept.toMillis() + "ms");
         }
         this.redis = redis;
         this.prefix = prefix;

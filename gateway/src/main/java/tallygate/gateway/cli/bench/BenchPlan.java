@@ -1,6 +1,7 @@
 package tallygate.gateway.cli.bench;
 
 import java.time.Duration;
+import tallygate.config.value.DurationText;
 
 /**
  * How long each part is measured, and over how many connections.
@@ -13,7 +14,8 @@ record BenchPlan(Duration warmup, Duration window, int connections, int wide) {
 
     BenchPlan {
         if (window.compareTo(Duration.ofSeconds(1)) < 0 || window.compareTo(Duration.ofMinutes(2)) > 0) {
-            throw new IllegalArgumentException("a part is measured for 1 s to 120 s, asked for " + window);
+            throw new IllegalArgumentException(
+                    "a part is measured for 1 s to 120 s, asked for " + DurationText.format(window));
         }
     }
 

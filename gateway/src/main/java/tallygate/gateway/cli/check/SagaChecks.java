@@ -14,6 +14,7 @@ import tallygate.config.AlertChannelConfig.Severity;
 import tallygate.config.GatewayConfig;
 import tallygate.config.SagaConfig;
 import tallygate.config.SagaStepConfig;
+import tallygate.config.value.DurationText;
 import tallygate.gateway.cli.check.Checkpoint.BilingualText;
 import tallygate.gateway.cli.support.OutputChannels;
 import tallygate.gateway.mysql.schema.Evidence;
@@ -145,11 +146,17 @@ final class SagaChecks {
                 faults.add(name + ": timeout-factor " + step.timeout().factor());
             }
             if (!isBackoff(step.pauses().forward())) {
-                faults.add(name + ": retry " + step.pauses().forward());
+                faults.add(name + ": retry "
+                        + step.pauses().forward().stream()
+                                .map(DurationText::format)
+                                .toList());
             }
             if (step.ways().compensation().isPresent()
                     && !isBackoff(step.pauses().backward())) {
-                faults.add(name + ": retry-compensation " + step.pauses().backward());
+                faults.add(name + ": retry-compensation "
+                        + step.pauses().backward().stream()
+                                .map(DurationText::format)
+                                .toList());
             }
         }));
         return new Observation(

@@ -1,6 +1,7 @@
 package tallygate.gateway.http.codec;
 
 import java.time.Duration;
+import tallygate.config.value.DurationText;
 
 /** Argument checks for listener settings. */
 public final class SettingChecks {
@@ -16,7 +17,8 @@ public final class SettingChecks {
 
     public static void requirePositive(String name, Duration value) {
         if (value.isZero() || value.isNegative() || value.compareTo(DAY) > 0) {
-            throw new IllegalArgumentException(name + " must be more than 0 and at most a day, was " + value);
+            throw new IllegalArgumentException(
+                    name + " must be more than 0 and at most a day, was " + DurationText.format(value));
         }
     }
 }

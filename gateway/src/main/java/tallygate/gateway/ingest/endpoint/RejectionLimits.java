@@ -1,6 +1,7 @@
 package tallygate.gateway.ingest.endpoint;
 
 import java.time.Duration;
+import tallygate.config.value.DurationText;
 import tallygate.gateway.task.RejectedStore.Quotas;
 
 /**
@@ -22,7 +23,8 @@ public record RejectionLimits(int queueRows, long queueBytes, Duration keepFor, 
     public record Alarm(int consecutive, Duration over) {
         public Alarm {
             if (consecutive < 1 || over.isNegative()) {
-                throw new IllegalArgumentException("invalid alert thresholds: " + consecutive + " over " + over);
+                throw new IllegalArgumentException(
+                        "invalid alert thresholds: " + consecutive + " over " + DurationText.format(over));
             }
         }
     }

@@ -3,6 +3,7 @@ package tallygate.gateway.mysql.jdbc;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
+import tallygate.config.value.DurationText;
 
 /**
  * Database connection settings.
@@ -20,11 +21,12 @@ public record DatabaseSettings(String url, String username, String password, Tim
     public record Timeouts(Duration ackDeadline, Duration connect, Duration statement) {
         public Timeouts {
             if (ackDeadline.compareTo(Duration.ofMillis(300)) < 0) {
-                throw new IllegalArgumentException("the response deadline must be at least 300 ms, was " + ackDeadline);
+                throw new IllegalArgumentException(
+                        "the response deadline must be at least 300 ms, was " + DurationText.format(ackDeadline));
             }
             if (connect.toMillis() < 1 || statement.toMillis() < 1) {
-                throw new IllegalArgumentException(
-                        "timeouts are at least a millisecond, were " + connect + " and " + statement);
+                throw new IllegalArgumentException("timeouts are at least a millisecond, were "
+                        + DurationText.format(connect) + " and " + DurationText.format(statement));
             }
         }
 

@@ -2,6 +2,7 @@ package tallygate.gateway.worker.policy;
 
 import java.time.Duration;
 import tallygate.callback.handler.OutcomeProbe;
+import tallygate.config.value.DurationText;
 
 /**
  * Settings of a route's outcome probe.
@@ -15,8 +16,8 @@ import tallygate.callback.handler.OutcomeProbe;
 public record ProbeRule(OutcomeProbe probe, Duration after, int batch, int maxQueries, boolean isReopening) {
     public ProbeRule {
         if (!after.isPositive() || batch < 1 || batch > 256 || maxQueries < 1) {
-            throw new IllegalArgumentException(
-                    "invalid probe after, batch or maxQueries: " + after + ", " + batch + ", " + maxQueries);
+            throw new IllegalArgumentException("invalid probe after, batch or maxQueries: " + DurationText.format(after)
+                    + ", " + batch + ", " + maxQueries);
         }
     }
 }

@@ -3,6 +3,7 @@ package tallygate.gateway.worker.policy;
 import java.time.Duration;
 import java.util.Optional;
 import tallygate.config.BreakerConfig;
+import tallygate.config.value.DurationText;
 import tallygate.gateway.task.Ordering;
 
 /**
@@ -33,8 +34,8 @@ public record RouteRules(
             throw new IllegalArgumentException("a priority is 0..9, was " + priority);
         }
         if (minConcurrency < 1 || poison < 0 || scan.isNegative()) {
-            throw new IllegalArgumentException(
-                    "invalid minConcurrency, scan or poison: " + minConcurrency + ", " + scan + ", " + poison);
+            throw new IllegalArgumentException("invalid minConcurrency, scan or poison: " + minConcurrency + ", "
+                    + DurationText.format(scan) + ", " + poison);
         }
     }
 

@@ -2,6 +2,7 @@ package tallygate.gateway.worker.policy;
 
 import java.time.Duration;
 import tallygate.config.Backoff;
+import tallygate.config.value.DurationText;
 
 /**
  * Delays for parked tasks, which use no attempt: the order does not exist yet, or the receiver is still processing.
@@ -24,14 +25,16 @@ public record WaitPolicy(Duration first, Duration max, Duration deadline, Durati
 
     public WaitPolicy {
         if (first.isNegative() || first.isZero() || max.compareTo(first) < 0) {
-            throw new IllegalArgumentException("a wait needs 0 < first <= max, was " + first + ", " + max);
+            throw new IllegalArgumentException("a wait needs 0 < first <= max, was " + DurationText.format(first) + ", "
+                    + DurationText.format(max));
         }
         if (!maxRetryAfter.isPositive()) {
-            throw new IllegalArgumentException("maxRetryAfter must be positive, was " + maxRetryAfter);
+            throw new IllegalArgumentException(
+                    "maxRetryAfter must be positive, was " + DurationText.format(maxRetryAfter));
         }
         if (deadline.isNegative() || deadline.compareTo(Backoff.DELAY_BOUND) > 0) {
-            throw new IllegalArgumentException(
-                    "the deadline of waits must be 0.." + Backoff.DELAY_BOUND + ", was " + deadline);
+            throw new IllegalArgumentException("the deadline of waits must be 0.."
+                    + DurationText.format(Backoff.DELAY_BOUND) + ", was " + DurationText.format(deadline));
         }
     }
 

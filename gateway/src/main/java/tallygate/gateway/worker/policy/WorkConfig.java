@@ -2,6 +2,7 @@ package tallygate.gateway.worker.policy;
 
 import java.time.Duration;
 import java.util.List;
+import tallygate.config.value.DurationText;
 
 /**
  * Worker settings of one node.
@@ -39,7 +40,8 @@ public record WorkConfig(long owner, Duration lease, Tuning tuning, List<WorkRou
                     || !probe.isPositive()) {
                 throw new IllegalArgumentException(
                         "expiredPoll must be at least 10 ms and the scan and probe intervals positive, were "
-                                + expiredPoll + ", " + fullDueScan + ", " + fullExpiredScan + ", " + probe);
+                                + DurationText.format(expiredPoll) + ", " + DurationText.format(fullDueScan) + ", "
+                                + DurationText.format(fullExpiredScan) + ", " + DurationText.format(probe));
             }
             if (crashesMax < 1 || calls < 1) {
                 throw new IllegalArgumentException(
@@ -56,7 +58,7 @@ public record WorkConfig(long owner, Duration lease, Tuning tuning, List<WorkRou
     public WorkConfig {
         routes = List.copyOf(routes);
         if (lease.compareTo(Duration.ofSeconds(1)) < 0 || lease.compareTo(Duration.ofHours(1)) > 0) {
-            throw new IllegalArgumentException("a lease must last 1 s to 1 h, was " + lease);
+            throw new IllegalArgumentException("a lease must last 1 s to 1 h, was " + DurationText.format(lease));
         }
         long names = routes.stream().map(WorkRoute::name).distinct().count();
         if (names != routes.size()) {

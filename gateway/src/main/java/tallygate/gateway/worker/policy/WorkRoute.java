@@ -2,6 +2,7 @@ package tallygate.gateway.worker.policy;
 
 import java.time.Duration;
 import tallygate.callback.handler.Handler;
+import tallygate.config.value.DurationText;
 
 /**
  * A route's handler, retry policy and limits.
@@ -56,7 +57,7 @@ public record WorkRoute(
                 throw new IllegalArgumentException("waiting must be 0.." + BOUND + ", was " + waiting);
             }
             if (runMax.isNegative() || runMax.isZero()) {
-                throw new IllegalArgumentException("runMax must be above 0, was " + runMax);
+                throw new IllegalArgumentException("runMax must be above 0, was " + DurationText.format(runMax));
             }
         }
     }

@@ -118,7 +118,7 @@ class BenchTest {
     @Test
     void limitsEachPartToBetweenOneSecondAndTwoMinutes() {
         assertThat(BenchPlan.of(1).warmup()).isEqualTo(BenchPlan.of(1).window());
-        assertThatThrownBy(() -> BenchPlan.of(0)).hasMessageContaining("PT0S");
+        assertThatThrownBy(() -> BenchPlan.of(0)).hasMessageContaining("asked for 0s");
         assertThatThrownBy(() -> BenchPlan.of(121)).hasMessageContaining("asked for");
     }
 

@@ -12,8 +12,8 @@ import tallygate.gateway.mysql.jdbc.Transactor;
 import tallygate.gateway.payment.LedgerCheckStore;
 import tallygate.gateway.payment.LedgerCheckStore.Difference;
 import tallygate.gateway.payment.LedgerCheckStore.Page;
-import tallygate.gateway.payment.Period;
 import tallygate.gateway.payment.LedgerCheckStore.Scan;
+import tallygate.gateway.payment.Period;
 
 /** Runs the whole ledger check, on a gateway's store or on a test's own connection. */
 public final class LedgerDifferences {

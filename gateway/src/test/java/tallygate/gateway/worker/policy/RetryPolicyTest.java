@@ -180,7 +180,7 @@ class RetryPolicyTest {
         assertThatThrownBy(() -> new Backoff.Fixed(Duration.ofSeconds(1), -1))
                 .isInstanceOf(IllegalArgumentException.class);
         assertThatThrownBy(() -> new Backoff.Fixed(Duration.ofDays(31), 1))
-                .hasMessageContaining("at most PT720H, got PT744H");
+                .hasMessageContaining("at most 30d, got 31d");
         assertThatThrownBy(() -> new Backoff.Schedule(List.of(Duration.ZERO)))
                 .isInstanceOf(IllegalArgumentException.class);
         assertThatThrownBy(() -> new Jitter.Share(101)).hasMessage("percent must be 0 to 100, got 101");
