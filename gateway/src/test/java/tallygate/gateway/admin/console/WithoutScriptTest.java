@@ -90,6 +90,29 @@ class WithoutScriptTest {
     }
 
     @Test
+    void aRefusedUploadAndARefusedFilterKeepTheirInput() {
+        rig.signIn("clerk", Role.FINANCE);
+        Page page = withoutScript("clerk");
+        page.navigate("/statements/upload");
+        page.click("main summary");
+        page.fill("input[name=day]", "2026-05-09");
+        page.fill("input[name=through]", "2026-05-01");
+        page.setInputFiles(
+                "input[name=file]", new FilePayload("may.csv", "text/csv", BILL.getBytes(StandardCharsets.UTF_8)));
+        page.click("button:has-text('Preview')");
+        page.waitForSelector("#notice");
+        assertThat(page.inputValue("input[name=through]:visible")).isEqualTo("2026-05-01");
+
+        page.navigate("/payments/totals");
+        page.fill("input[name=from]", "2026-05-09");
+        page.fill("input[name=through]", "2026-05-01");
+        page.click("form.filter button");
+        page.waitForSelector("#notice");
+        assertThat(page.inputValue("input[name=from]")).isEqualTo("2026-05-09");
+        page.context().close();
+    }
+
+    @Test
     void theEssentialsWorkWithoutScript() {
         Page page = withoutScript("boss");
         page.waitForURL("**/");
