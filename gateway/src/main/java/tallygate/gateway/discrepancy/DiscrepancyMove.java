@@ -2,6 +2,9 @@ package tallygate.gateway.discrepancy;
 
 /** An operator's action on a discrepancy. */
 public sealed interface DiscrepancyMove {
+    /** The released audit code for unassigning. Nothing writes it, but it stays reserved and keeps its label. */
+    String PUT_BACK = "discrepancy-put-back";
+
     /** Assigns or reassigns it, with a note. */
     record Assign(String owner, String note) implements DiscrepancyMove {
         public Assign {
@@ -61,7 +64,7 @@ public sealed interface DiscrepancyMove {
         };
     }
 
-    /** The audit action code. The console also keeps a label for the released {@code discrepancy-put-back}. */
+    /** The audit action code. */
     default String action() {
         return switch (this) {
             case Assign _ -> "discrepancy-assign";
