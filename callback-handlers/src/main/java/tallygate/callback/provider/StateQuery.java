@@ -14,7 +14,8 @@ public interface StateQuery {
 
     /**
      * Non-final event types without an effect. The payment is queried if no further callback arrives. That applies to
-     * the type of a refund too, so the response must then list the payment's refunds.
+     * the type of a refund too, which {@link #queryRefund} is then asked for by its id. The response lists the payment
+     * with its refunds, or the refund alone with {@link Standing#IN_PROGRESS} until it has ended.
      */
     default Set<String> openTypes() {
         return Set.of();

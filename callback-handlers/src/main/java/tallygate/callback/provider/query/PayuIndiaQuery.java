@@ -1,5 +1,6 @@
 package tallygate.callback.provider.query;
 
+import java.util.Set;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
@@ -20,6 +21,7 @@ import tallygate.signature.RawRequest;
 final class PayuIndiaQuery implements StateQuery {
     private static final String COMMAND = "check_action_status_txnid";
     private static final String ENABLE = "confirm-refunds";
+private static final String REQUEST_ID = "[0-9]{1,30}";
 
     static final QueryDefinition DEFINITION = new QueryDefinition(
             "payu-india",
@@ -50,7 +52,7 @@ final class PayuIndiaQuery implements StateQuery {
             String id = callback.scalarAt("/request_id");
             return callback.scalarAt("/action").equals("refund")
                             && callback.scalarAt("/key").equals(merchantKey)
-                            && id.matches("[0-9]{1,30}")
+                            && id.matches(REQUEST_ID)
                     ? Optional.of(new EventDraft(id)
                             .transaction(id)
                             .order(callback.scalarAt("/merchantTxnId"))
@@ -70,7 +72,19 @@ final class PayuIndiaQuery implements StateQuery {
             return Found.Failed.misconfigured(
                     "a refund was announced, but PayU does not sign refund callbacks; set " + ENABLE + ": true");
         }
-        String id = subject.transactionId();
+        return refundStatus(subject.transactionId(), tools);
+}
+
+/** Every state of a refund has this type. */
+@Override
+public Set<String> openTypes() { return isEnabled ? Set.of("refund") : Set.of(); }
+
+@Override
+public Found queryRefund(Subject subject, String refundNumber, QueryTools tools) throws InterruptedException {
+return isEnabled && refundNumber.matches(REQUEST_ID) ? refundStatus(refundNumber, tools) : ask(subject, tools);
+}
+
+private Found refundStatus(String id, QueryTools tools) throws InterruptedException {
         String hash = HashAlgorithm.SHA512.hex(
                 String.join("|", merchantKey, COMMAND, id, salt).getBytes(StandardCharsets.UTF_8));
         String form = "key=" + Api.encoded(merchantKey) + "&command=" + COMMAND + "&var1=" + Api.encoded(id) + "&hash="
@@ -104,6 +118,7 @@ final class PayuIndiaQuery implements StateQuery {
                 .effectIf(isDone, EffectKind.REFUNDED, id)
                 .movesNoMoneyIf(status.matches("(?i)in progress|queued|requested|pending|failure|failed"))
                 .build(response.body());
-        return new Found.Known(isDone ? Standing.PAID_THEN_REFUNDED : Standing.IN_PROGRESS, List.of(event));
+        Standing notRefunded = status.matches("(?i)failure|failed") ? Standing.PAID : Standing.IN_PROGRESS;
+return new Found.Known(isDone ? Standing.PAID_THEN_REFUNDED : notRefunded, List.of(event));
     }
 }

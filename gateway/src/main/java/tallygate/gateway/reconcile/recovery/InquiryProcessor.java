@@ -99,11 +99,12 @@ public final class InquiryProcessor {
         }
         // Read first, so that the provider's response is newer than all of them.
         var history = new PaymentHistory(query.get(), stores.inquiries().events(inquiry));
-        Found found =
-                query.get().ask(StateQuery.Subject.of(inquiry.transaction(), inquiry.order()), providerClients.tools());
+        var subject = StateQuery.Subject.of(inquiry.transaction(), inquiry.order());
+Optional<String> refund = inquiry.followedRefund();
+Found found = refund.isPresent() ? query.get().queryRefund(subject, refund.get(), providerClients.tools()) : query.get().ask(subject, providerClients.tools());
         switch (found) {
             case Found.Known known
-            when inquiry.followedRefund().isPresent() -> followRefund(leased, known.events(), query.get());
+            when refund.isPresent() -> followRefund(leased, known, query.get());
             case Found.Known(Standing standing, List<PaymentEvent> events) ->
                 handleStatus(leased, standing, events, history);
             case Found.NoSuch(String detail) -> retryLater(leased, "no-such", detail);
@@ -116,7 +117,10 @@ public final class InquiryProcessor {
         }
     }
 
-    private void followRefund(Leased leased, List<PaymentEvent> events, StateQuery query) {
+    private void followRefund(Leased leased, Found.Known known, StateQuery query) {
+List<PaymentEvent> events = known.events();
+// In a response about the refund alone, the standing says whether it has ended.
+boolean hasEnded = events.size() == 1 && known.standing() != Standing.IN_PROGRESS;
         String id = leased.inquiry().followedRefund().orElseThrow();
         Optional<PaymentEvent> refund = events.stream()
                 .filter(event -> event.providerTxnId().equals(id))
@@ -124,7 +128,7 @@ public final class InquiryProcessor {
         if (refund.isEmpty()) {
             // A cancelled refund may be deleted, but a list may also lag behind.
             retryLater(leased, "no-such", "the payment does not list the refund");
-        } else if (query.openTypes().contains(refund.get().eventType())) {
+        } else if (!hasEnded && query.openTypes().contains(refund.get().eventType())) {
             retryLater(leased, code(Standing.IN_PROGRESS), "the refund is not final yet");
         } else {
             new QueriedEventRecovery(stores, recovery, providerClients).recoverRefund(leased.inquiry(), refund.get());
