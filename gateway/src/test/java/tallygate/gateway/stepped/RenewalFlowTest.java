@@ -1,5 +1,7 @@
 package tallygate.gateway.stepped;
 
+import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.ParameterizedTest;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Files;
@@ -206,7 +208,24 @@ class RenewalFlowTest {
         assertThat(gateway.receiver().orders("/orders")).isEqualTo(Map.of("A-1", 500L, "O-1", 1500L));
     }
 
-    @Test
+    @ParameterizedTest
+@ValueSource(strings = {"C-3", "N-5"})
+void anOrderNamedAfterAnAssignmentWasCarriedOverIsReported(String decided) throws Exception {
+assign(1, "C-3");
+pay(2, "");
+send("invoice.payment_succeeded", "'id':'in_2','payment_intent':'pi_2','subscription':'sub_1','status':'paid','amount_paid':500,'metadata':{'order_id':'N-5'}");
+gateway.advance(Duration.ofMinutes(1));
+
+assertThat(gateway.receiver().orders("/orders")).isEqualTo(Map.of("C-3", 1000L));
+assertThat(gateway.column("SELECT detail FROM discrepancy WHERE kind = 'order-conflict'")).singleElement().asString().contains("earlier period", "C-3", "N-5");
+
+assign(2, decided);
+
+assertThat(gateway.receiver().orders("/orders")).isEqualTo(decided.equals("C-3") ? Map.of("C-3", 1000L) : Map.of("C-3", 500L, "N-5", 500L));
+assertThat(gateway.column("SELECT detail FROM discrepancy WHERE resolved_at IS NULL")).isEmpty();
+}
+
+@Test
     void anAssignmentCarriesOverButMovesNoOtherPeriod() throws Exception {
         pay(2, "");
         assign(1, "C-3");
