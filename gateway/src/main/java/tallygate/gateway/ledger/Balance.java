@@ -52,7 +52,7 @@ public record Balance(List<Position> positions, Map<String, String> orders, List
             positions.addAll(own.positions);
             orders.putAll(own.orders);
             conflicts.addAll(own.conflicts);
-Subscriptions.carriedConflict(facts, periods).ifPresent(conflicts::add);
+            Subscriptions.carriedConflict(facts, periods).ifPresent(conflicts::add);
         }
         positions.sort(Comparator.comparing(Position::source, BY_TIME));
         return new Balance(positions, orders, conflicts, isTest(admitted, all));

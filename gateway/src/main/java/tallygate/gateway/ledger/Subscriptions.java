@@ -97,26 +97,40 @@ public final class Subscriptions {
      * The conflict of a period that took over an assignment, and whose own event then named another order. Its entry
      * may have been delivered, so it stays until an operator assigns this period.
      */
-static Optional<Conflict> carriedConflict(List<Fact> period, List<List<Fact>> periods) {
-return period.stream().filter(Subscriptions::isAssignment).max(BY_TIME)
-.flatMap(assignment -> ownClaim(period)
-.filter(own -> !own.reference().order().equals(assignment.reference().order()) && isCarried(assignment, period, periods))
-.map(own -> new Conflict(Conflict.Subject.ORDER, assignment, own)));
-}
+    static Optional<Conflict> carriedConflict(List<Fact> period, List<List<Fact>> periods) {
+        return period.stream()
+                .filter(Subscriptions::isAssignment)
+                .max(BY_TIME)
+                .flatMap(assignment -> ownClaim(period)
+                        .filter(own -> !own.reference()
+                                        .order()
+                                        .equals(assignment.reference().order())
+                                && isCarried(assignment, period, periods))
+                        .map(own -> new Conflict(Conflict.Subject.ORDER, assignment, own)));
+    }
 
-private static Optional<Fact> ownClaim(List<Fact> period) {
-return period.stream().filter(fact -> !fact.reference().order().isEmpty() && fact.reference().tier() == OrderReference.Tier.PAYMENT && fact.reference().rank() < INHERITED_RANK)
-.min(Comparator.comparingInt((Fact fact) -> fact.reference().rank()).thenComparing(BY_TIME));
-}
+    private static Optional<Fact> ownClaim(List<Fact> period) {
+        return period.stream()
+                .filter(fact -> !fact.reference().order().isEmpty()
+                        && fact.reference().tier() == OrderReference.Tier.PAYMENT
+                        && fact.reference().rank() < INHERITED_RANK)
+                .min(Comparator.comparingInt((Fact fact) -> fact.reference().rank())
+                        .thenComparing(BY_TIME));
+    }
 
-/** A copy keeps the time of the assignment, so it is older than its period, or an earlier period has it too. */
-private static boolean isCarried(Fact assignment, List<Fact> period, List<List<Fact>> periods) {
-Instant start = start(period);
-return periods.stream().filter(other -> start(other).isBefore(start)).flatMap(List::stream).filter(Subscriptions::isAssignment)
-.anyMatch(earlier -> assignment.time().isBefore(start) || (earlier.time().equals(assignment.time()) && earlier.reference().equals(assignment.reference())));
-}
+    /** A copy keeps the time of the assignment, so it is older than its period, or an earlier period has it too. */
+    private static boolean isCarried(Fact assignment, List<Fact> period, List<List<Fact>> periods) {
+        Instant start = start(period);
+        return periods.stream()
+                .filter(other -> start(other).isBefore(start))
+                .flatMap(List::stream)
+                .filter(Subscriptions::isAssignment)
+                .anyMatch(earlier -> assignment.time().isBefore(start)
+                        || (earlier.time().equals(assignment.time())
+                                && earlier.reference().equals(assignment.reference())));
+    }
 
-private static Optional<Fact> assignmentBefore(List<Fact> period, List<List<Fact>> periods) {
+    private static Optional<Fact> assignmentBefore(List<Fact> period, List<List<Fact>> periods) {
         Instant start = start(period);
         return periods.stream()
                 .filter(other -> !start(other).isAfter(start))
@@ -126,7 +140,11 @@ private static Optional<Fact> assignmentBefore(List<Fact> period, List<List<Fact
     }
 
     private static Instant start(List<Fact> period) {
-        return period.stream().filter(fact -> !isAssignment(fact)).map(Fact::time).min(Comparator.naturalOrder()).orElse(Instant.MIN);
+        return period.stream()
+                .filter(fact -> !isAssignment(fact))
+                .map(Fact::time)
+                .min(Comparator.naturalOrder())
+                .orElse(Instant.MIN);
     }
 
     private static boolean isAssignment(Fact fact) {

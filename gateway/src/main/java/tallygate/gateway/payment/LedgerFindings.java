@@ -1,6 +1,5 @@
 package tallygate.gateway.payment;
 
-import tallygate.gateway.ledger.OrderReference;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -12,6 +11,7 @@ import tallygate.gateway.ledger.EffectKey;
 import tallygate.gateway.ledger.Entry;
 import tallygate.gateway.ledger.Fact;
 import tallygate.gateway.ledger.Money;
+import tallygate.gateway.ledger.OrderReference;
 import tallygate.gateway.ledger.Report;
 import tallygate.gateway.task.EffectKeys;
 
@@ -38,10 +38,22 @@ public final class LedgerFindings {
     static DiscrepancyFinding of(Conflict conflict, PaymentTask task) {
         Fact chosen = conflict.chosen();
         Fact rival = conflict.rival();
-if (chosen.reference().tier() == OrderReference.Tier.OPERATOR) {
-String order = chosen.reference().order();
-return about(task, DiscrepancyKind.ORDER_CONFLICT.code(), conflict.reference(), order, OptionalLong.empty(), "", Sentence.of("ledger.carried-order", conflict.reference(), order, rival.eventId(), rival.reference().order()));
-}
+        if (chosen.reference().tier() == OrderReference.Tier.OPERATOR) {
+            String order = chosen.reference().order();
+            return about(
+                    task,
+                    DiscrepancyKind.ORDER_CONFLICT.code(),
+                    conflict.reference(),
+                    order,
+                    OptionalLong.empty(),
+                    "",
+                    Sentence.of(
+                            "ledger.carried-order",
+                            conflict.reference(),
+                            order,
+                            rival.eventId(),
+                            rival.reference().order()));
+        }
         boolean isOrder = conflict.subject() == Conflict.Subject.ORDER;
         String detail = isOrder
                 ? "Event %s names order %s, but event %s names order %s. The payment is booked on the first. Assign the right order if that is wrong."

@@ -5,6 +5,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import tallygate.gateway.task.TaskId;
 
 /** Order data across accounts: states reported by the shop, and payments through other accounts. */
@@ -51,4 +52,7 @@ public interface OrderStore {
 
     /** The first payment of each order through any other account. */
     Map<String, Elsewhere> elsewhere(String source, Collection<String> orders);
+
+    /** Those of the orders on which another account has collected more than it has refunded. */
+    Set<String> heldElsewhere(Account account, Collection<String> orders);
 }

@@ -20,9 +20,15 @@ public record RelatedMovements(
      *
      * @param capturedMinor the sum of its partial captures, or 0
      * @param orderPayments the order's payments in this currency that were not reversed
+     * @param earlierPayments those before this one, oldest first, in any currency; for a subscription, of its period
      * @param isUndone another row reverses this one
      */
-    public record Parts(long notCapturedMinor, long capturedMinor, List<Paid> orderPayments, boolean isUndone) {
+    public record Parts(
+            long notCapturedMinor,
+            long capturedMinor,
+            List<Paid> orderPayments,
+            List<Paid> earlierPayments,
+            boolean isUndone) {
         public long orderMinor() {
             return orderMinor(_ -> true);
         }
@@ -35,5 +41,9 @@ public record RelatedMovements(
         }
     }
 
-    public record Paid(Instant time, long minor) {}
+    /**
+     * @param payment its id, which partial captures share
+     * @param refundedMinor the listed refunds of that whole payment
+     */
+    public record Paid(String payment, Instant time, long minor, String currency, long refundedMinor) {}
 }

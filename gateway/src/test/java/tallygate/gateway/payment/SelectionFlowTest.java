@@ -155,6 +155,27 @@ class SelectionFlowTest {
     }
 
     @Test
+    void aPaymentThatIsMovedByHandWithItsLaterRefundCountsOnce() throws SQLException {
+        send("hasty", "advised", REFUND);
+        send("hasty", "advised", session("b"));
+        cluster.runUntilDelivered("advised");
+        assertThat(cluster.gateway()
+                        .column("SELECT detail FROM discrepancy WHERE source = 'advised' AND kind ="
+                                + " 'selection-conflict'"))
+                .singleElement()
+                .asString()
+                .contains("Move it by hand, as well as any later refund, which route rest gets too");
+
+        send("hasty", "advised", withSite(event("later", "refunded:r2", 200).build(), "b"));
+        cluster.runUntilDelivered("advised");
+
+        assertThat(cluster.ledger("a", "advised"))
+                .as("what is moved equals what the provider holds")
+                .isEqualTo(Map.of("A", 4200L - 1000 - 200));
+        assertThat(cluster.received("b", "advised")).isEmpty();
+    }
+
+    @Test
     void anEarlyEventWithoutMoneyDecidesNothing() {
         send("hasty", "early", event("created").build());
         send("hasty", "early", session("b"));

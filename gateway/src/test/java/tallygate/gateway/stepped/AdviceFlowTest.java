@@ -45,14 +45,17 @@ class AdviceFlowTest {
             routes: { orders: { handler: { kind: http, url: "RECEIVER/orders" } } }
             statements: { shop: { format: stripe, recover: never } }
             """);
+        restartWithoutApprovals(Files.readString(gateway.configFile()));
+        day = LocalDate.ofInstant(gateway.now(), ZoneOffset.UTC).plusDays(2);
+        gateway.skip(Duration.ofDays(4));
+    }
+
+    private void restartWithoutApprovals(String written) throws Exception {
         Path config = gateway.configFile();
-        String written = Files.readString(config);
         Files.writeString(config, written.replace("server: {", "server: { management: { approvals: 'off' },"));
         gateway.restart().runUntilIdle();
         // Commands add a management section of their own to this file.
         Files.writeString(config, written);
-        day = LocalDate.ofInstant(gateway.now(), ZoneOffset.UTC).plusDays(2);
-        gateway.skip(Duration.ofDays(4));
     }
 
     @AfterEach
@@ -68,9 +71,89 @@ class AdviceFlowTest {
         assertThat(advice("paid-twice")).contains("Refund one of them");
 
         send(refund(1, refunded, "A", 10_000));
-        act("paid-twice", "resolve");
 
         assertEndsRight();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1,true", "2,true", "1,false", "2,false"})
+    void theRefundOfALaterDayEndsTheAdvice(int refunded, boolean isListed) throws Exception {
+        post("statements/shop", "orderId,status,amount\nA,paid,100\n");
+        send(pay(1, "A", 10_000));
+        send(pay(2, "A", 10_000));
+        reconcile();
+        assertThat(open()).map(one -> one.path("kind").asText()).containsExactlyInAnyOrder("paid-twice", "amount-over");
+
+        LocalDate paidOn = day;
+        day = day.plusDays(1);
+        statement.setLength(statement.indexOf("\n") + 1);
+        send(refund(1, refunded, "A", 10_000));
+        if (isListed) {
+            reconcile();
+        } else {
+            post("statements/shop/" + paidOn + "/run", "{}");
+        }
+        day = paidOn;
+
+        assertThat(open()).isEmpty();
+        assertThat(isComplete()).isTrue();
+        assertThat(gateway.receiver().orders("/orders")).isEqualTo(provider);
+    }
+
+    @Test
+    void theAdviceLastsWhileTheOrderHoldsMoreThanOnePayment() throws Exception {
+        for (int payment = 1; payment <= 3; payment++) {
+            send(pay(payment, "A", 10_000));
+        }
+        send(refund(1, 1, "A", 10_000));
+        send(refund(2, 2, "A", 4000));
+        reconcile();
+        assertThat(advice("paid-twice"))
+                .contains("transaction pi_2", "EUR 140.00 has been refunded, and EUR 160.00 remains");
+
+        send(refund(3, 3, "A", 6000));
+
+        assertEndsRight();
+    }
+
+    @Test
+    void anAcceptedSecondPaymentStaysAcceptedAfterItsRefund() throws Exception {
+        send(pay(1, "A", 10_000));
+        sendOrRequest(pay(2, "A", 10_000), false);
+        act("paid-twice", "resolve");
+
+        send(refund(1, 2, "A", 10_000));
+
+        assertEndsRight();
+        assertThat(gateway.post("/api/v1/statements/shop/" + day + "/run", "{}").body())
+                .contains("\"accepted\":1");
+    }
+
+    @Test
+    void aCorrectionThatTheRouteLeavesOutIsBookedByHand() throws Exception {
+        restartWithoutApprovals(Files.readString(gateway.configFile())
+                .replace("orders: { handler", "orders: { events: ['effect:paid'], handler"));
+        pay(1, "A", 10_000);
+        send(paymentEvent(1, "B", 10_000));
+        command("ledger assign " + gateway.number("SELECT MIN(id) FROM async_task") + " A");
+
+        Map<String, Long> receiver = gateway.receiver().orders("/orders");
+        Pattern.compile("EUR (\\S+) on order (\\w+)")
+                .matcher(advice("correction-undelivered"))
+                .results()
+                .forEach(step -> receiver.merge(
+                        step.group(2),
+                        new BigDecimal(step.group(1)).movePointRight(2).longValueExact(),
+                        Long::sum));
+        receiver.values().removeIf(net -> net == 0);
+        act("correction-undelivered", "resolve");
+        reconcile();
+
+        assertThat(receiver).isEqualTo(provider);
+        assertThat(gateway.receiver().orders("/orders"))
+                .as("nothing more was sent")
+                .isEqualTo(Map.of("B", 10_000L));
+        assertThat(open()).isEmpty();
     }
 
     @Test
@@ -89,16 +172,24 @@ class AdviceFlowTest {
         assertThat(gateway.receiver().orders("/orders")).isEqualTo(Map.of("A", 3000L));
     }
 
-    @Test
-    void aPaymentOfAnOrderThatAnotherAccountHasCollectedIsRefunded() throws Exception {
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aPaymentOfAnOrderThatAnotherAccountHasCollectedIsRefunded(boolean isOwn) throws Exception {
         gateway.stripe("other", paymentEvent(9, "A", 10_000));
         gateway.runUntilIdle();
         provider.put("A", 10_000L);
         sendOrRequest(pay(1, "A", 10_000), true);
         assertThat(advice("paid-elsewhere")).contains("Refund one of them");
 
-        send(refund(1, 1, "A", 10_000));
-        act("paid-elsewhere", "resolve");
+        if (isOwn) {
+            send(refund(1, 1, "A", 10_000));
+        } else {
+            gateway.stripe(
+                    "other",
+                    event("refund.created", "'id':'re_9','object':'refund','amount':10000,'payment_intent':'pi_9'"));
+            gateway.runUntilIdle();
+            provider.merge("A", -10_000L, Long::sum);
+        }
 
         assertEndsRight();
     }
@@ -121,8 +212,10 @@ class AdviceFlowTest {
         sendOrRequest(pay(1, "A", 10_000), false);
         assertThat(advice("amount-over")).contains("EUR 100.00 was paid, but its total is EUR 90.00", "refund it");
 
-        send(refund(1, 1, "A", 1000));
-        act("amount-over", "resolve");
+        send(refund(1, 1, "A", 400));
+        reconcile();
+        assertThat(advice("amount-over")).contains("EUR 96.00 remains");
+        send(refund(2, 1, "A", 600));
 
         assertEndsRight();
     }

@@ -142,31 +142,33 @@ class ConfirmationFlowTest {
     }
 
     @ParameterizedTest
-@CsvSource({"QUEUED,SUCCESS,-4900", "IN PROGRESS,FAILURE,0"})
-void followsUpAPayuIndiaRefund(String open, String end, long booked) throws Exception {
-gateway.reload("""
-                endpoints:
-                  - { name: payu, provider: payu-india, merchant-key: K, secrets: [SECRET], confirm-refunds: true, api-url: RECEIVER, route: orders }
-                routes: { orders: { handler: { kind: http, url: "RECEIVER/events" } } }
-                """);
-String refund = """
-                {"transaction_details":{"117":{"117":{"mihpayid":"170","amt":"49.00","action":"refund","status":"STATUS"}}}}
-                """;
-knows("/merchant/", refund.replace("STATUS", open));
-String notice = "{\"key\":\"K\",\"action\":\"refund\",\"request_id\":\"117\",\"merchantTxnId\":\"A-1\"}";
-gateway.webhook("/callbacks/payu", JSON, notice.getBytes(StandardCharsets.UTF_8));
-gateway.advance(Duration.ofMinutes(10));
-assertThat(gateway.column("SELECT answer FROM provider_question")).containsExactly("in-progress");
+    @CsvSource({"QUEUED,SUCCESS,-4900", "IN PROGRESS,FAILURE,0"})
+    void followsUpAPayuIndiaRefund(String open, String end, long booked) throws Exception {
+        gateway.reload("""
+            endpoints:
+              - { name: payu, provider: payu-india, merchant-key: K, secrets: [SECRET], confirm-refunds: true, api-url: RECEIVER, route: orders }
+            routes: { orders: { handler: { kind: http, url: "RECEIVER/events" } } }
+            """);
+        String refund = """
+            {"transaction_details":{"117":{"117":{"mihpayid":"170","amt":"49.00","action":"refund","status":"STATUS"}}}}
+            """;
+        knows("/merchant/", refund.replace("STATUS", open));
+        String notice = "{\"key\":\"K\",\"action\":\"refund\",\"request_id\":\"117\",\"merchantTxnId\":\"A-1\"}";
+        gateway.webhook("/callbacks/payu", JSON, notice.getBytes(StandardCharsets.UTF_8));
+        gateway.advance(Duration.ofMinutes(10));
+        assertThat(gateway.column("SELECT answer FROM provider_question")).containsExactly("in-progress");
 
-knows("/merchant/", refund.replace("STATUS", end));
-gateway.advance(Duration.ofHours(2));
+        knows("/merchant/", refund.replace("STATUS", end));
+        gateway.advance(Duration.ofHours(2));
 
-assertThat(gateway.column("SELECT answer FROM provider_question")).containsExactly("refund-ended");
-assertThat(gateway.number("SELECT COALESCE(SUM(delta_minor), 0) FROM ledger_entry")).isEqualTo(booked);
-assertThat(gateway.receiver().requests("/merchant/")).allMatch(call -> call.body().contains("&var1=117&"));
-}
+        assertThat(gateway.column("SELECT answer FROM provider_question")).containsExactly("refund-ended");
+        assertThat(gateway.number("SELECT COALESCE(SUM(delta_minor), 0) FROM ledger_entry"))
+                .isEqualTo(booked);
+        assertThat(gateway.receiver().requests("/merchant/"))
+                .allMatch(call -> call.body().contains("&var1=117&"));
+    }
 
-@Test
+    @Test
     void followsUpATossCancellation() {
         String payment = """
             {"paymentKey":"pay_3","orderId":"A-1","status":"DONE","totalAmount":5000,"approvedAt":"%1$s",

@@ -1,7 +1,5 @@
 package tallygate.gateway.stepped;
 
-import org.junit.jupiter.params.provider.ValueSource;
-import org.junit.jupiter.params.ParameterizedTest;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Files;
@@ -14,6 +12,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import tallygate.gateway.audit.Actor;
 import tallygate.gateway.operations.OperatorAction;
 import tallygate.gateway.stepped.StubReceiver.Reply;
@@ -209,23 +209,30 @@ class RenewalFlowTest {
     }
 
     @ParameterizedTest
-@ValueSource(strings = {"C-3", "N-5"})
-void anOrderNamedAfterAnAssignmentWasCarriedOverIsReported(String decided) throws Exception {
-assign(1, "C-3");
-pay(2, "");
-send("invoice.payment_succeeded", "'id':'in_2','payment_intent':'pi_2','subscription':'sub_1','status':'paid','amount_paid':500,'metadata':{'order_id':'N-5'}");
-gateway.advance(Duration.ofMinutes(1));
+    @ValueSource(strings = {"C-3", "N-5"})
+    void anOrderNamedAfterAnAssignmentWasCarriedOverIsReported(String decided) throws Exception {
+        assign(1, "C-3");
+        pay(2, "");
+        send(
+                "invoice.payment_succeeded",
+                "'id':'in_2','payment_intent':'pi_2','subscription':'sub_1','status':'paid','amount_paid':500,'metadata':{'order_id':'N-5'}");
+        gateway.advance(Duration.ofMinutes(1));
 
-assertThat(gateway.receiver().orders("/orders")).isEqualTo(Map.of("C-3", 1000L));
-assertThat(gateway.column("SELECT detail FROM discrepancy WHERE kind = 'order-conflict'")).singleElement().asString().contains("earlier period", "C-3", "N-5");
+        assertThat(gateway.receiver().orders("/orders")).isEqualTo(Map.of("C-3", 1000L));
+        assertThat(gateway.column("SELECT detail FROM discrepancy WHERE kind = 'order-conflict'"))
+                .singleElement()
+                .asString()
+                .contains("earlier period", "C-3", "N-5");
 
-assign(2, decided);
+        assign(2, decided);
 
-assertThat(gateway.receiver().orders("/orders")).isEqualTo(decided.equals("C-3") ? Map.of("C-3", 1000L) : Map.of("C-3", 500L, "N-5", 500L));
-assertThat(gateway.column("SELECT detail FROM discrepancy WHERE resolved_at IS NULL")).isEmpty();
-}
+        assertThat(gateway.receiver().orders("/orders"))
+                .isEqualTo(decided.equals("C-3") ? Map.of("C-3", 1000L) : Map.of("C-3", 500L, "N-5", 500L));
+        assertThat(gateway.column("SELECT detail FROM discrepancy WHERE resolved_at IS NULL"))
+                .isEmpty();
+    }
 
-@Test
+    @Test
     void anAssignmentCarriesOverButMovesNoOtherPeriod() throws Exception {
         pay(2, "");
         assign(1, "C-3");

@@ -1,9 +1,9 @@
 package tallygate.callback.provider.query;
 
-import java.util.Set;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import tallygate.callback.EffectKind;
 import tallygate.callback.PaymentEvent;
 import tallygate.callback.provider.QueryTools;
@@ -21,7 +21,7 @@ import tallygate.signature.RawRequest;
 final class PayuIndiaQuery implements StateQuery {
     private static final String COMMAND = "check_action_status_txnid";
     private static final String ENABLE = "confirm-refunds";
-private static final String REQUEST_ID = "[0-9]{1,30}";
+    private static final String REQUEST_ID = "[0-9]{1,30}";
 
     static final QueryDefinition DEFINITION = new QueryDefinition(
             "payu-india",
@@ -73,18 +73,20 @@ private static final String REQUEST_ID = "[0-9]{1,30}";
                     "a refund was announced, but PayU does not sign refund callbacks; set " + ENABLE + ": true");
         }
         return refundStatus(subject.transactionId(), tools);
-}
+    }
 
-/** Every state of a refund has this type. */
-@Override
-public Set<String> openTypes() { return isEnabled ? Set.of("refund") : Set.of(); }
+    /** Every state of a refund has this type. */
+    @Override
+    public Set<String> openTypes() {
+        return isEnabled ? Set.of("refund") : Set.of();
+    }
 
-@Override
-public Found queryRefund(Subject subject, String refundNumber, QueryTools tools) throws InterruptedException {
-return isEnabled && refundNumber.matches(REQUEST_ID) ? refundStatus(refundNumber, tools) : ask(subject, tools);
-}
+    @Override
+    public Found queryRefund(Subject subject, String refundNumber, QueryTools tools) throws InterruptedException {
+        return isEnabled && refundNumber.matches(REQUEST_ID) ? refundStatus(refundNumber, tools) : ask(subject, tools);
+    }
 
-private Found refundStatus(String id, QueryTools tools) throws InterruptedException {
+    private Found refundStatus(String id, QueryTools tools) throws InterruptedException {
         String hash = HashAlgorithm.SHA512.hex(
                 String.join("|", merchantKey, COMMAND, id, salt).getBytes(StandardCharsets.UTF_8));
         String form = "key=" + Api.encoded(merchantKey) + "&command=" + COMMAND + "&var1=" + Api.encoded(id) + "&hash="
@@ -119,6 +121,6 @@ private Found refundStatus(String id, QueryTools tools) throws InterruptedExcept
                 .movesNoMoneyIf(status.matches("(?i)in progress|queued|requested|pending|failure|failed"))
                 .build(response.body());
         Standing notRefunded = status.matches("(?i)failure|failed") ? Standing.PAID : Standing.IN_PROGRESS;
-return new Found.Known(isDone ? Standing.PAID_THEN_REFUNDED : notRefunded, List.of(event));
+        return new Found.Known(isDone ? Standing.PAID_THEN_REFUNDED : notRefunded, List.of(event));
     }
 }

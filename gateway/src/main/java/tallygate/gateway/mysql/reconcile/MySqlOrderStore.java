@@ -5,9 +5,11 @@ import java.time.LocalDate;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BinaryOperator;
 import java.util.stream.Collectors;
 import tallygate.gateway.ledger.Report;
@@ -54,6 +56,13 @@ public final class MySqlOrderStore implements OrderStore {
          GROUP BY e.order_id, e.account, effect
         HAVING SUM(e.delta_minor) > 0 AND (effect LIKE 'paid:%' OR effect LIKE 'captured:%')
            AND MAX(e.delta_minor > 0 AND (t.id IS NULL OR t.status = {task.success}))
+        """, "?");
+
+    private static final MultiRowSql HOLDING_ACCOUNTS = MultiRowSql.of("""
+        SELECT order_id, account FROM ledger_entry FORCE INDEX (k_order)
+        WHERE order_id IN ((…)) AND kind NOT IN ('charged-back', 'chargeback-reversed')
+        GROUP BY order_id, account, currency
+        HAVING SUM(delta_minor) > 0
         """, "?");
 
     private static final String ADD_UNVERIFIED = """
@@ -192,6 +201,20 @@ public final class MySqlOrderStore implements OrderStore {
                     IdColumns.column(source + ":"),
                     IdColumns.column(source));
             return found;
+        });
+    }
+
+    @Override
+    public Set<String> heldElsewhere(Account account, Collection<String> orders) {
+        return transactor.read("orders with money elsewhere", session -> {
+            Set<String> held = new HashSet<>();
+            Batches.forEach(session, HOLDING_ACCOUNTS, IdColumns.columns(orders), row -> {
+                String holder = row.text("account");
+                if (!holder.equals(account.source()) && !account.formerNames().contains(holder)) {
+                    held.add(row.text("order_id"));
+                }
+            });
+            return held;
         });
     }
 }

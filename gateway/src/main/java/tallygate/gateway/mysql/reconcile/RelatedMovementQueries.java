@@ -166,8 +166,19 @@ final class RelatedMovementQueries {
         List<Payment> ofOrder = paymentsByOrder.getOrDefault(ids.order(), List.of());
         List<RelatedMovements.Paid> orderPayments = ofOrder.stream()
                 .filter(payment -> payment.currency().equals(row.currency()))
-                .map(payment -> new RelatedMovements.Paid(
-                        payment.time(), payment.amount() - sum(payment.transaction(), RowKind.NOT_CAPTURED)))
+                .map(this::paid)
+                .toList();
+        List<Payment> ofPeriod = ofOrder.stream()
+                .filter(payment -> !row.details().isRecurring()
+                        || Duration.between(payment.time(), row.occurredAt())
+                                        .abs()
+                                        .compareTo(RENEWAL)
+                                < 0)
+                .sorted(Comparator.comparing(Payment::time).thenComparing(Payment::id))
+                .toList();
+        List<RelatedMovements.Paid> earlier = ofPeriod.stream()
+                .takeWhile(payment -> !payment.id().equals(ids.payment()))
+                .map(this::paid)
                 .toList();
         boolean undone = row.kind() == RowKind.REFUND
                 ? sum(ids.transaction(), RowKind.REFUND_REVERSED) > 0
@@ -176,21 +187,22 @@ final class RelatedMovementQueries {
         String paid = row.kind() == RowKind.REFUND ? ids.payment() : ids.original();
         return new RelatedMovements(
                 otherAmount(stored),
-                ofOrder.stream()
-                        .filter(payment -> !row.details().isRecurring()
-                                || Duration.between(payment.time(), row.occurredAt())
-                                                .abs()
-                                                .compareTo(RENEWAL)
-                                        < 0)
-                        .min(Comparator.comparing(Payment::time).thenComparing(Payment::id))
-                        .map(Payment::id)
-                        .orElse(""),
+                ofPeriod.isEmpty() ? "" : ofPeriod.getFirst().id(),
                 captured > 0
                         ? OptionalLong.of(captured)
                         : amounts(RowKind.PAY, paid).max(),
                 refunded(row.kind() == RowKind.PAY ? ids.payment() : ids.original()),
                 new RelatedMovements.Parts(
-                        sum(ids.transaction(), RowKind.NOT_CAPTURED), captured, orderPayments, undone));
+                        sum(ids.transaction(), RowKind.NOT_CAPTURED), captured, orderPayments, earlier, undone));
+    }
+
+    private RelatedMovements.Paid paid(Payment payment) {
+        return new RelatedMovements.Paid(
+                payment.id(),
+                payment.time(),
+                payment.amount() - sum(payment.transaction(), RowKind.NOT_CAPTURED),
+                payment.currency(),
+                refunded(payment.id()));
     }
 
     /** A payment has one row. Refunds and disputes that are listed under the id of their payment are separate movements. */

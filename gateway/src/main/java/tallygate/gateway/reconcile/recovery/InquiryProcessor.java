@@ -100,11 +100,12 @@ public final class InquiryProcessor {
         // Read first, so that the provider's response is newer than all of them.
         var history = new PaymentHistory(query.get(), stores.inquiries().events(inquiry));
         var subject = StateQuery.Subject.of(inquiry.transaction(), inquiry.order());
-Optional<String> refund = inquiry.followedRefund();
-Found found = refund.isPresent() ? query.get().queryRefund(subject, refund.get(), providerClients.tools()) : query.get().ask(subject, providerClients.tools());
+        Optional<String> refund = inquiry.followedRefund();
+        Found found = refund.isPresent()
+                ? query.get().queryRefund(subject, refund.get(), providerClients.tools())
+                : query.get().ask(subject, providerClients.tools());
         switch (found) {
-            case Found.Known known
-            when refund.isPresent() -> followRefund(leased, known, query.get());
+            case Found.Known known when refund.isPresent() -> followRefund(leased, known, query.get());
             case Found.Known(Standing standing, List<PaymentEvent> events) ->
                 handleStatus(leased, standing, events, history);
             case Found.NoSuch(String detail) -> retryLater(leased, "no-such", detail);
@@ -118,9 +119,9 @@ Found found = refund.isPresent() ? query.get().queryRefund(subject, refund.get()
     }
 
     private void followRefund(Leased leased, Found.Known known, StateQuery query) {
-List<PaymentEvent> events = known.events();
-// In a response about the refund alone, the standing says whether it has ended.
-boolean hasEnded = events.size() == 1 && known.standing() != Standing.IN_PROGRESS;
+        List<PaymentEvent> events = known.events();
+        // In a response about the refund alone, the standing says whether it has ended.
+        boolean hasEnded = events.size() == 1 && known.standing() != Standing.IN_PROGRESS;
         String id = leased.inquiry().followedRefund().orElseThrow();
         Optional<PaymentEvent> refund = events.stream()
                 .filter(event -> event.providerTxnId().equals(id))

@@ -70,6 +70,7 @@ final class BatchMatcher {
     private final Map<String, LocalPayment> voided;
     private final Map<String, ShopOrder> reported;
     private final Map<String, OrderStore.Elsewhere> elsewhere;
+    private final Set<String> refundedElsewhere;
 
     /**
      * Loads only what no row's result changes, so it may run while earlier batches are being matched.
@@ -103,6 +104,10 @@ final class BatchMatcher {
         byEffect.values().removeIf(LocalPayment::isVoided);
         elsewhere = new HashMap<>(shop.elsewhere(account.source(), orders));
         elsewhere.values().removeIf(payment -> formerNames.contains(payment.source()));
+        refundedElsewhere = new HashSet<>(elsewhere.keySet());
+        if (!elsewhere.isEmpty()) {
+            refundedElsewhere.removeAll(shop.heldElsewhere(account, elsewhere.keySet()));
+        }
         reported = shop.find(account, orders);
         divideTotals(openedAt);
     }
@@ -146,6 +151,7 @@ final class BatchMatcher {
         Map<String, List<LocalPayment>> byOrder = tasksByOrder(batch);
         List<RelatedMovements> related = store.relatedMovements(account.source(), batch);
         PaymentLinks links = new PaymentLinks(store, account.source(), batch, byEffect, byOrder, this::paysUnpaidOrder);
+        OrderRefunds refunds = refunds(batch, related);
         Account.Rules rules = account.rules();
         List<Match> matches = new ArrayList<>(batch.size());
         for (int i = 0; i < batch.size(); i++) {
@@ -159,6 +165,7 @@ final class BatchMatcher {
                     related.get(i),
                     reported,
                     elsewhere,
+                    refunds,
                     link,
                     found -> isAccepted.test(found.code(), reference));
             stored = stored.with(asBooked(stored.row(), known));
@@ -174,6 +181,32 @@ final class BatchMatcher {
                     new Match(stored, isWaived ? new MatchResult.Noted() : result, known, !stored.equals(read.get(i))));
         }
         return matches;
+    }
+
+    /** Reads the ledger only for the few orders that have had too much money. */
+    private OrderRefunds refunds(List<StoredStatementRow> batch, List<RelatedMovements> related) {
+        Set<String> payments = new HashSet<>();
+        for (int i = 0; i < batch.size(); i++) {
+            RelatedMovements.Parts parts = related.get(i).parts();
+            if (mayBeExcess(batch.get(i).row(), parts)) {
+                parts.orderPayments().forEach(paid -> payments.add(paid.payment()));
+                parts.earlierPayments().forEach(paid -> payments.add(paid.payment()));
+            }
+        }
+        return new OrderRefunds(
+                payments.isEmpty() ? Map.of() : store.byPayments(account.source(), payments), refundedElsewhere);
+    }
+
+    private boolean mayBeExcess(StatementRow row, RelatedMovements.Parts parts) {
+        boolean exceedsTotal = !row.details().isRecurring()
+                && Optional.ofNullable(reported.get(row.ids().order()))
+                        .flatMap(order -> order.dueIn(row.currency()))
+                        .filter(due -> parts.orderMinor() > due.amountMinor())
+                        .isPresent();
+        return row.kind() == RowKind.PAY
+                && (exceedsTotal
+                        || !parts.earlierPayments().isEmpty()
+                        || elsewhere.containsKey(row.ids().order()));
     }
 
     private boolean paysUnpaidOrder(StatementRow row) {

@@ -127,10 +127,13 @@ final class Findings {
             case MatchResult.AmountShort(var _, long ours) -> Sentence.of(key, theirs, Amounts.text(ours, currency));
             case MatchResult.AmountOver(var _, long ours, var paid) ->
                 paid.isPresent()
-                        ? Sentence.of(
-                                "finding.order-overpaid",
-                                Amounts.text(paid.getAsLong(), currency),
-                                Amounts.text(ours, currency))
+                        ? withOrderRefunds(
+                                Sentence.of(
+                                        "finding.order-overpaid",
+                                        Amounts.text(paid.getAsLong(), currency),
+                                        Amounts.text(ours, currency)),
+                                row,
+                                known)
                         : Sentence.of(key, theirs, Amounts.text(ours, currency));
             case MatchResult.CurrencyOrUnit(var _, var ours, var ourCurrency) ->
                 Sentence.of(key, theirs, Amounts.text(ours.orElse(0), ourCurrency));
@@ -157,9 +160,9 @@ final class Findings {
                         "finding.refund-returned",
                         theirs,
                         EffectKey.parse(reference(row)).reference());
-            case MatchResult.PaidTwice(var first) -> Sentence.of(key, theirs, first);
+            case MatchResult.PaidTwice(var first) -> withOrderRefunds(Sentence.of(key, theirs, first), row, known);
             case MatchResult.PaidElsewhere(var _, var account, var transaction) ->
-                Sentence.of(key, theirs, account, transaction);
+                withOrderRefunds(Sentence.of(key, theirs, account, transaction), row, known);
             case MatchResult.RefundedTooMuch(long paid, long refunded) ->
                 Sentence.of(key, Amounts.text(refunded, currency), Amounts.text(paid, currency));
             case MatchResult.Contradiction(var other) -> Sentence.of(key, theirs, other);
@@ -179,13 +182,22 @@ final class Findings {
     }
 
     private static Sentence withRefunds(Sentence finding, StatementRow row, RowMatcher.Context known) {
-        long refunded = OrderMatcher.refundedMinor(row, known);
+        return withRemainder(
+                finding, row, OrderMatcher.refundedMinor(row, known), OrderMatcher.remainingMinor(row, known));
+    }
+
+    private static Sentence withOrderRefunds(Sentence finding, StatementRow row, RowMatcher.Context known) {
+        long refunded = OrderMatcher.orderRefundsMinor(known);
+        return withRemainder(finding, row, refunded, known.related().parts().orderMinor() - refunded);
+    }
+
+    private static Sentence withRemainder(Sentence finding, StatementRow row, long refunded, long remaining) {
         return refunded <= 0
                 ? finding
                 : finding.then(Sentence.of(
                         "finding.remains",
                         Amounts.text(refunded, row.currency()),
-                        Amounts.text(Math.max(0, OrderMatcher.remainingMinor(row, known)), row.currency())));
+                        Amounts.text(Math.max(0, remaining), row.currency())));
     }
 
     /** A payout whose amount differs from the sum of its rows. */

@@ -1,6 +1,7 @@
 package tallygate.gateway.reconcile.run;
 
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -14,8 +15,10 @@ import tallygate.gateway.task.TaskId;
 
 /** Checks a payment against its order: other payments, other accounts and the state that the shop reported. */
 final class OrderMatcher {
-    /** The results and discrepancies that the shop's report of an order can cause. */
+    /** The results and discrepancies that an order's other payments, or the shop's report of it, can cause. */
     static final Set<String> RESULTS = Set.of(
+            DiscrepancyKind.PAID_TWICE.code(),
+            DiscrepancyKind.PAID_ELSEWHERE.code(),
             DiscrepancyKind.PAID_AFTER_CLOSE.code(),
             DiscrepancyKind.ORDER_FAILED.code(),
             DiscrepancyKind.ORDER_UNPAID.code(),
@@ -39,7 +42,52 @@ final class OrderMatcher {
         boolean isWanted = due(row, known)
                 .filter(due -> known.related().parts().orderMinor() <= due.amountMinor())
                 .isPresent();
-        return isWanted ? Optional.empty() : Optional.of(new MatchResult.PaidTwice(first));
+        if (isWanted) {
+            return Optional.empty();
+        }
+        List<RelatedMovements.Paid> earlier = known.related().parts().earlierPayments();
+        Optional<String> kept = earlier.isEmpty()
+                ? Optional.of(first)
+                : earlier.stream()
+                        .map(RelatedMovements.Paid::payment)
+                        .filter(payment -> !known.refunds().isRefunded(payment, earlier))
+                        .findFirst();
+        return unlessRefunded(
+                new MatchResult.PaidTwice(kept.orElse(first)),
+                kept.isEmpty() || isRefunded(row, known) || isExcessRefunded(row, known),
+                known);
+    }
+
+    /** An accepted row keeps its result, so that a later refund does not change a closed month. */
+    private static Optional<MatchResult> unlessRefunded(
+            MatchResult problem, boolean isRefunded, RowMatcher.Context known) {
+        return isRefunded && !known.isAccepted().test(problem) ? Optional.empty() : Optional.of(problem);
+    }
+
+    private static boolean isRefunded(StatementRow row, RowMatcher.Context known) {
+        return known.refunds()
+                .isRefunded(row.ids().payment(), known.related().parts().orderPayments());
+    }
+
+    /** Whether refunds have left no more than the order's total or, if that is unknown, its smallest payment. */
+    private static boolean isExcessRefunded(StatementRow row, RowMatcher.Context known) {
+        RelatedMovements.Parts parts = known.related().parts();
+        List<RelatedMovements.Paid> payments = parts.orderPayments();
+        long wanted = due(row, known)
+                .map(ShopOrder.Due::amountMinor)
+                .orElseGet(() -> payments.stream()
+                        .mapToLong(RelatedMovements.Paid::minor)
+                        .min()
+                        .orElse(0));
+        return orderRefundsMinor(known) > 0
+                && known.refunds().remainingMinor(payments) <= wanted
+                && parts.earlierPayments().stream()
+                        .allMatch(paid -> paid.currency().equals(row.currency()));
+    }
+
+    /** The refunds of all the order's payments in the row's currency. */
+    static long orderRefundsMinor(RowMatcher.Context known) {
+        return known.refunds().refundedMinor(known.related().parts().orderPayments());
     }
 
     /** Checks for an earlier payment through another account, the order's state, and whether it is paid in full. */
@@ -50,7 +98,17 @@ final class OrderMatcher {
         }
         OrderStore.Elsewhere other = known.elsewhere().get(row.ids().order());
         if (other != null && other.isBefore(local)) {
-            return Optional.of(new MatchResult.PaidElsewhere(local, other.source(), other.transaction()));
+            Optional<MatchResult> problem = unlessRefunded(
+                    new MatchResult.PaidElsewhere(local, other.source(), other.transaction()),
+                    local.isPresent()
+                            && (isRefunded(row, known)
+                                    || known.refunds()
+                                            .refundedElsewhere()
+                                            .contains(row.ids().order())),
+                    known);
+            if (problem.isPresent()) {
+                return problem;
+            }
         }
         ShopOrder order = known.orders().get(row.ids().order());
         if (order == null || !order.covers(row.occurredAt())) {
@@ -117,9 +175,13 @@ final class OrderMatcher {
                     order.state() == ShopOrder.State.OPEN || due.get().until().isPresent();
             return local.filter(_ -> awaitsRest).map(_ -> new MatchResult.SplitIncomplete(local, wanted, paid));
         }
-        return local.map(task -> paid < wanted
-                ? new MatchResult.AmountShort(task, wanted)
-                : new MatchResult.AmountOver(task, wanted, OptionalLong.of(paid)));
+        if (paid < wanted) {
+            return local.map(task -> new MatchResult.AmountShort(task, wanted));
+        }
+        return local.flatMap(task -> unlessRefunded(
+                new MatchResult.AmountOver(task, wanted, OptionalLong.of(paid)),
+                paid - orderRefundsMinor(known) <= wanted,
+                known));
     }
 
     /** Whether the order still accepts further payments. */

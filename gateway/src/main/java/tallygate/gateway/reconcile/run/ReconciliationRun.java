@@ -163,7 +163,8 @@ final class ReconciliationRun {
             // A partial refund leaves the result as it is, but changes what its discrepancy says.
             if (!match.result().code().equals(match.stored().result())
                     || (OrderMatcher.RESULTS.contains(match.result().code())
-                            && OrderMatcher.refundedMinor(match.row(), match.known()) > 0)) {
+                            && (OrderMatcher.refundedMinor(match.row(), match.known()) > 0
+                                    || OrderMatcher.orderRefundsMinor(match.known()) > 0))) {
                 results.add(conclude(match, new RowRecovery.Outcome(match.result(), Optional.empty())));
             }
         }

@@ -46,6 +46,7 @@ final class RowMatcher {
             RelatedMovements related,
             Map<String, ShopOrder> orders,
             Map<String, OrderStore.Elsewhere> elsewhere,
+            OrderRefunds refunds,
             PaymentLinks.Link link,
             Predicate<MatchResult> isAccepted) {
 

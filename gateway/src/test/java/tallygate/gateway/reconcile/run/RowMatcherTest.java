@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -27,7 +28,8 @@ import tallygate.gateway.task.TaskId;
 import tallygate.gateway.task.TaskStatus;
 
 class RowMatcherTest {
-    private static final RelatedMovements.Parts NO_PARTS = new RelatedMovements.Parts(0, 0, List.of(), false);
+    private static final RelatedMovements.Parts NO_PARTS =
+            new RelatedMovements.Parts(0, 0, List.of(), List.of(), false);
     private static final RelatedMovements NOTHING = related("", -1, 0);
 
     private static final TaskId TASK = new TaskId(7);
@@ -81,6 +83,7 @@ class RowMatcherTest {
                 related,
                 Map.of(),
                 Map.of(),
+                new OrderRefunds(Map.of(), Set.of()),
                 new PaymentLinks.Link(Optional.empty(), List.of()),
                 _ -> false);
     }
