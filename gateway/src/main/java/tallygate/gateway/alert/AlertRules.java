@@ -12,6 +12,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
@@ -34,6 +35,7 @@ public final class AlertRules {
     private final Map<String, SlidingWindow> windows = new HashMap<>();
     private volatile Limits limits = new Limits(1, Duration.ofMinutes(5), Duration.ofMinutes(1));
     private volatile Map<String, Long> failureCaps = Map.of();
+    private volatile RecentDeliveries recent = RecentDeliveries.NONE;
     private long evaluatedNanos;
     private boolean hasEvaluated;
 
@@ -61,6 +63,11 @@ public final class AlertRules {
         failureCaps = Map.copyOf(byRoute);
     }
 
+    /** As of the last evaluation. Any thread may call this. */
+    public RecentDeliveries recentDeliveries() {
+        return recent;
+    }
+
     /** Evaluates the rules if the interval has elapsed. */
     public void round() {
         long now = nanos.getAsLong();
@@ -69,8 +76,13 @@ public final class AlertRules {
         }
         hasEvaluated = true;
         evaluatedNanos = now;
-        failedTasks(now);
-        delays(now);
+        Map<String, Double> done = finished("done", now);
+        Map<String, Double> failed = finished("failed", now);
+        failureCaps.forEach(
+                (route, cap) -> failed.computeIfPresent(route, (_, count) -> Math.min(count, cap.doubleValue())));
+        failedTasks(done, failed);
+        Optional<Duration> meanDelay = delays(now);
+        recent = new RecentDeliveries(sum(done), sum(failed), meanDelay);
         backlog();
         alertOnAny("tallygate.quarantined", AlertKind.EVENT_QUARANTINED, "endpoint", now);
         alertOnAny("tallygate.provider.faults", AlertKind.PROVIDER_FAULT, "endpoint", now);
@@ -78,12 +90,15 @@ public final class AlertRules {
         skew();
     }
 
-    private void failedTasks(long now) {
-        Map<String, Double> done = increases(meters.find("tallygate.work").tag("outcome", "done"), "route", now);
-        Map<String, Double> failedByRoute =
-                increases(meters.find("tallygate.work").tag("outcome", "failed"), "route", now);
-        failureCaps.forEach((route, cap) ->
-                failedByRoute.computeIfPresent(route, (_, failed) -> Math.min(failed, cap.doubleValue())));
+    private Map<String, Double> finished(String outcome, long now) {
+        return increases(meters.find("tallygate.work").tag("outcome", outcome), "route", now);
+    }
+
+    private static long sum(Map<String, Double> byRoute) {
+        return byRoute.values().stream().mapToLong(Double::longValue).sum();
+    }
+
+    private void failedTasks(Map<String, Double> done, Map<String, Double> failedByRoute) {
         done.keySet().forEach(route -> failedByRoute.putIfAbsent(route, 0.0));
         failedByRoute.forEach((route, failed) -> {
             double ended = failed + done.getOrDefault(route, 0.0);
@@ -106,12 +121,17 @@ public final class AlertRules {
         });
     }
 
-    private void delays(long now) {
+    /** Updates each route's alert, and returns the mean delay of all routes. */
+    private Optional<Duration> delays(long now) {
+        double totalCount = 0;
+        double totalSeconds = 0;
         for (Timer timer : meters.find("tallygate.work.delay").timers()) {
             String route = String.valueOf(timer.getId().getTag("route"));
             double count = increase(timer.getId().withTag(Tag.of("of", "count")), (double) timer.count(), now);
             double seconds = increase(
                     timer.getId().withTag(Tag.of("of", "seconds")), timer.totalTime(TimeUnit.MILLISECONDS) / 1000, now);
+            totalCount += count;
+            totalSeconds += seconds;
             double mean = count == 0 ? 0 : seconds / count;
             update(
                     mean > limits.delay().toMillis() / 1000.0,
@@ -127,6 +147,9 @@ public final class AlertRules {
                                     limits.delay().toSeconds()),
                             Map.of("route", route, "delay_seconds", String.format(Locale.ROOT, "%.1f", mean))));
         }
+        return totalCount == 0
+                ? Optional.empty()
+                : Optional.of(Duration.ofMillis(Math.round(1_000 * totalSeconds / totalCount)));
     }
 
     private void backlog() {

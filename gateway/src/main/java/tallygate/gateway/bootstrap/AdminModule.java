@@ -92,6 +92,7 @@ import tallygate.gateway.admin.web.AdminDispatcher;
 import tallygate.gateway.admin.web.AdminRoute;
 import tallygate.gateway.admin.web.AdminRouter;
 import tallygate.gateway.admin.web.PendingForms;
+import tallygate.gateway.alert.RecentDeliveries;
 import tallygate.gateway.bootstrap.factory.ConfiguredAccounts;
 import tallygate.gateway.bootstrap.factory.ConfiguredBookingContext;
 import tallygate.gateway.bootstrap.factory.EndpointBindings;
@@ -150,7 +151,8 @@ public final class AdminModule {
             ToldResults results,
             EndpointService endpoints,
             KeyService keyService,
-            Function<String, Binding> candidateKeys) {
+            Function<String, Binding> candidateKeys,
+            Supplier<RecentDeliveries> recentDeliveries) {
         this.stores = stores;
         this.runtime = runtime;
         this.management = management;
@@ -169,8 +171,8 @@ public final class AdminModule {
                 stores.backoff(),
                 this::configSummary);
         this.alerts = new AlertsApi(stores::openAlerts, runtime.clock());
-        this.overview =
-                new OverviewReader(stores.admin(), stores.operations(), runtime, endpoints, routeStatus, alerts);
+        this.overview = new OverviewReader(
+                stores.admin(), stores.operations(), runtime, endpoints, routeStatus, alerts, recentDeliveries);
         this.views = new Views(
                 stores.operations(),
                 runtime.clock(),

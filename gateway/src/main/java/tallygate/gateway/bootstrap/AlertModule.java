@@ -24,6 +24,7 @@ import tallygate.gateway.alert.ChatKind;
 import tallygate.gateway.alert.HttpAlertChannel;
 import tallygate.gateway.alert.MailAlertChannel;
 import tallygate.gateway.alert.OutageRules;
+import tallygate.gateway.alert.RecentDeliveries;
 import tallygate.gateway.bootstrap.jobs.WaitingMoney;
 import tallygate.gateway.mysql.MySqlStores;
 import tallygate.gateway.node.DatabaseHealth;
@@ -64,6 +65,10 @@ final class AlertModule implements AutoCloseable {
                 OutageRules.INTERVAL,
                 new OutageRules(alertManager, runtime.meters(), runtime.nanos(), ProcessInfo.nodeName())::evaluate);
         jobs.schedule("alert-delivery", INTERVAL, alertManager::round);
+    }
+
+    RecentDeliveries recentDeliveries() {
+        return rules.recentDeliveries();
     }
 
     DatabaseHealth database() {

@@ -426,7 +426,8 @@ public final class Gateway {
                 new ToldResults(this::applyLateResult, tools.tokens()),
                 intake.endpointService(stores.admin()),
                 new KeyService(intake, stores.admin(), stores.rejected(), keyExpiry),
-                candidateKeys);
+                candidateKeys,
+                alerts::recentDeliveries);
     }
 
     /** The commits, deliveries and sagas in progress. Work that waits for its time or for a background job does not count. */

@@ -19,6 +19,7 @@ import tallygate.callback.provider.Problem;
 import tallygate.gateway.admin.web.AdminDispatcher;
 import tallygate.gateway.admin.web.AdminResponse;
 import tallygate.gateway.admin.web.AdminRoute;
+import tallygate.gateway.alert.RecentDeliveries;
 import tallygate.gateway.audit.Actor;
 import tallygate.gateway.bootstrap.AdminModule;
 import tallygate.gateway.bootstrap.RefusingEndpoint;
@@ -112,7 +113,8 @@ public final class AdminRig implements AutoCloseable {
                 new ToldResults(worker.results(), new ResultTokens(stores::resultKey)),
                 refusing.endpoints(),
                 refusing.keyService(),
-                AdminRig::toCome);
+                AdminRig::toCome,
+                () -> RecentDeliveries.NONE);
     }
 
     private static Binding toCome(String endpoint) {

@@ -5,8 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.Timer;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import java.math.BigDecimal;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -112,5 +114,21 @@ class AlertRulesTest {
         Gauge.builder("tallygate.clock.skew.seconds", () -> -2.5).register(meters);
         pass(Duration.ofSeconds(15));
         assertThat(alertManager.open()).extracting(Alert::kind).containsExactly("clock-skew");
+    }
+
+    @Test
+    void recentDeliveriesWeighEachRouteByItsCount() {
+        ended("done", 3_000);
+        ended("retried", 500);
+        meters.counter("tallygate.work", "route", "mails", "outcome", "failed").increment(9);
+        rules.failureCaps(Map.of("mails", 1L));
+        meters.timer("tallygate.work.delay", "route", "orders").record(Duration.ofMillis(100));
+        meters.timer("tallygate.work.delay", "route", "orders").record(Duration.ofMillis(200));
+        meters.timer("tallygate.work.delay", "route", "mails").record(Duration.ofMillis(900));
+        pass(Duration.ofSeconds(15));
+
+        assertThat(rules.recentDeliveries())
+                .isEqualTo(new RecentDeliveries(3_000, 1, Optional.of(Duration.ofMillis(400))));
+        assertThat(rules.recentDeliveries().failedPercent()).contains(new BigDecimal("0.1"));
     }
 }

@@ -182,4 +182,21 @@ class IncidentFlowTest {
         });
         assertThat(sent("resolved")).hasSize(1);
     }
+
+    @Test
+    void theOverviewShowsFailureRateAndDelayOfTheLastTenMinutes() throws Exception {
+        gateway.receiver().respond("/orders", 400);
+        pay("A");
+        gateway.receiver().respond("/orders", 204);
+        for (String order : List.of("B", "C", "D")) {
+            pay(order);
+        }
+        pass(1);
+        assertThat(gateway.get("/").body())
+                .contains("Failure rate <strong>25.0%<", "3 delivered, 1 failed")
+                .containsPattern("Mean delay <strong>[\\d,]+ ms<");
+
+        pass(10);
+        assertThat(gateway.get("/").body()).contains("Failure rate <strong>–<", "Mean delay <strong>–<");
+    }
 }

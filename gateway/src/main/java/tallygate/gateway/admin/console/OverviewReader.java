@@ -6,10 +6,12 @@ import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 import tallygate.gateway.admin.api.AlertsApi;
 import tallygate.gateway.admin.console.view.Attention;
 import tallygate.gateway.admin.console.view.OverviewView;
 import tallygate.gateway.admin.console.view.PageContext;
+import tallygate.gateway.alert.RecentDeliveries;
 import tallygate.gateway.ingest.EndpointService;
 import tallygate.gateway.operations.OperationsStore;
 import tallygate.gateway.runtime.RuntimeContext;
@@ -33,6 +35,7 @@ public final class OverviewReader {
     private final EndpointService endpoints;
     private final RouteStatusReader routeStatus;
     private final AlertsApi alerts;
+    private final Supplier<RecentDeliveries> recentDeliveries;
     private volatile Optional<Reading> last = Optional.empty();
     private volatile Rejections rejected = new Rejections(Map.of(), Instant.EPOCH);
 
@@ -42,13 +45,15 @@ public final class OverviewReader {
             RuntimeContext runtime,
             EndpointService endpoints,
             RouteStatusReader routeStatus,
-            AlertsApi alerts) {
+            AlertsApi alerts,
+            Supplier<RecentDeliveries> recentDeliveries) {
         this.store = store;
         this.operations = operations;
         this.runtime = runtime;
         this.endpoints = endpoints;
         this.routeStatus = routeStatus;
         this.alerts = alerts;
+        this.recentDeliveries = recentDeliveries;
     }
 
     OverviewView read() {
@@ -59,7 +64,8 @@ public final class OverviewReader {
                 endpoints.endpoints(),
                 routeStatus.all(counts),
                 rejections(),
-                alerts.list());
+                alerts.list(),
+                recentDeliveries.get());
         last = Optional.of(new Reading(view, runtime.clock().instant()));
         return view;
     }

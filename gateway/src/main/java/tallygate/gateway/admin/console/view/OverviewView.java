@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import tallygate.gateway.admin.api.AlertsApi;
 import tallygate.gateway.alert.AlertKind.Runbook;
+import tallygate.gateway.alert.RecentDeliveries;
 import tallygate.gateway.ingest.EndpointService;
 import tallygate.gateway.operations.OperationsStore;
 import tallygate.gateway.reconcile.books.Coverage;
@@ -23,7 +24,8 @@ public record OverviewView(
         List<LaneView> routes,
         Map<String, Long> rejections,
 
-        List<AlertsApi.AlertView> alerts) {
+        List<AlertsApi.AlertView> alerts,
+        RecentDeliveries recent) {
     private static final Duration LATE = Duration.ofMinutes(1);
 
     /** A status message with a link to its details. */
@@ -58,6 +60,18 @@ public record OverviewView(
                 booksDiffer
                         ? new Verdict("wait", context.text("overview.books-trouble"), books.text(), "/books")
                         : new Verdict(books.tone(), books.title(), books.text(), "/books"));
+    }
+
+    public String failureRate() {
+        return recent.failedPercent().map(percent -> percent + "%").orElse("–");
+    }
+
+    public String meanDelay(PageContext context) {
+        return recent.meanDelay()
+                .map(delay -> delay.toSeconds() < 10
+                        ? context.text("duration.millis", context.number(delay.toMillis()))
+                        : context.span(delay))
+                .orElse("–");
     }
 
     private Optional<Instant> lastWebhook() {
