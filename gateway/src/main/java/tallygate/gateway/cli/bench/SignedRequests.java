@@ -3,7 +3,7 @@ package tallygate.gateway.cli.bench;
 import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
 import java.util.List;
-import tallygate.gateway.cli.drill.StripeEvent;
+import tallygate.gateway.cli.support.StripeSigner;
 import tallygate.signature.Header;
 import tallygate.signature.RawRequest;
 
@@ -36,7 +36,7 @@ final class SignedRequests {
                         new Header("Accept", "*/*; q=0.5, application/xml"),
                         new Header("Cache-Control", "no-cache"),
                         new Header("Content-Type", "application/json; charset=utf-8"),
-                        new Header("Stripe-Signature", StripeEvent.signature(BenchGateway.SECRET, signedAt, body)),
+                        new Header(StripeSigner.HEADER, new StripeSigner(BenchGateway.SECRET).sign(signedAt, body)),
                         new Header("Content-Length", Integer.toString(body.length))),
                 body,
                 "127.0.0.1");

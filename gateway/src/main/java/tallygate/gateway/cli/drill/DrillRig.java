@@ -18,6 +18,7 @@ import tallygate.callback.participant.sample.SampleDatabase;
 import tallygate.gateway.bootstrap.factory.DatabaseSource;
 import tallygate.gateway.cli.support.ChildProcess;
 import tallygate.gateway.cli.support.Distribution;
+import tallygate.gateway.cli.support.StripeSigner;
 import tallygate.gateway.embedded.FreePorts;
 
 /** The system under test: a gateway, four participant processes, a receiver and their database. */
@@ -240,7 +241,7 @@ final class DrillRig implements AutoCloseable, DrillExercise.Restorable {
     int sendCallback(StripeEvent event) throws InterruptedException {
         var request = HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + callbacks + "/callbacks/drill"))
                 .header("Content-Type", "application/json")
-                .header("Stripe-Signature", event.signature())
+                .header(StripeSigner.HEADER, event.signature())
                 .POST(HttpRequest.BodyPublishers.ofByteArray(event.body()));
         try {
             return send(request).statusCode();

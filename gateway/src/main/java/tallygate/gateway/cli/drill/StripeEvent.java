@@ -2,8 +2,7 @@ package tallygate.gateway.cli.drill;
 
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
-import java.util.HexFormat;
-import tallygate.signature.Hmac;
+import tallygate.gateway.cli.support.StripeSigner;
 
 /** A signed Stripe webhook for a successful payment. */
 public record StripeEvent(byte[] body, String signature) {
@@ -14,14 +13,6 @@ public record StripeEvent(byte[] body, String signature) {
             "object":"payment_intent","amount":100,"amount_received":100,"currency":"usd","status":"succeeded",\
             "metadata":{"order_id":"o-%s"}}}}\
             """.formatted(id, at.getEpochSecond(), id, id).getBytes(StandardCharsets.UTF_8);
-        return new StripeEvent(body, signature(secret, at.getEpochSecond(), body));
-    }
-
-    /** The value of the {@code Stripe-Signature} header. */
-    public static String signature(String secret, long epochSecond, byte[] body) {
-        byte[] mac = Hmac.Hash.SHA256
-                .keyed(secret.getBytes(StandardCharsets.UTF_8))
-                .of((epochSecond + ".").getBytes(StandardCharsets.UTF_8), body);
-        return "t=" + epochSecond + ",v1=" + HexFormat.of().formatHex(mac);
+        return new StripeEvent(body, new StripeSigner(secret).sign(at.getEpochSecond(), body));
     }
 }

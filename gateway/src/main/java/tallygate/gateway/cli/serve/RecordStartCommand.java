@@ -30,6 +30,7 @@ import picocli.CommandLine.Command;
 import tallygate.gateway.cli.drill.StripeEvent;
 import tallygate.gateway.cli.support.BaseCommand;
 import tallygate.gateway.cli.support.Exit;
+import tallygate.gateway.cli.support.StripeSigner;
 import tallygate.gateway.cli.warmup.WarmUp;
 import tallygate.gateway.embedded.FreePorts;
 import tallygate.gateway.embedded.Trees;
@@ -151,7 +152,7 @@ public final class RecordStartCommand extends BaseCommand implements Callable<In
         private HttpRequest.Builder callback(String event) {
             StripeEvent paid = StripeEvent.paid(event, SECRET, CLOCK.instant());
             return HttpRequest.newBuilder(URI.create(callbacks + "/callbacks/shop"))
-                    .header("Stripe-Signature", paid.signature())
+                    .header(StripeSigner.HEADER, paid.signature())
                     .header("Content-Type", "application/json")
                     .POST(HttpRequest.BodyPublishers.ofByteArray(paid.body()));
         }

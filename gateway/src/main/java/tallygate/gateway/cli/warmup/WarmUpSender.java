@@ -5,7 +5,6 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -15,9 +14,9 @@ import tallygate.callback.outbound.ClientOptions;
 import tallygate.callback.outbound.HttpCall;
 import tallygate.callback.outbound.HttpCalls;
 import tallygate.callback.outbound.HttpTarget;
+import tallygate.gateway.cli.support.StripeSigner;
 import tallygate.gateway.runtime.RuntimeContext;
 import tallygate.signature.Header;
-import tallygate.signature.Hmac;
 
 /** Sends the events of generated Stripe payments to a loopback port. It uses the delivery client, so sending warms that up too. */
 final class WarmUpSender {
@@ -49,12 +48,12 @@ final class WarmUpSender {
         """);
 
     private final HttpTarget target;
-    private final Hmac key;
+    private final StripeSigner signer;
     private final RuntimeContext runtime;
 
     WarmUpSender(int port, String secret, RuntimeContext runtime) {
         this.target = HttpTarget.of(URI.create("http://127.0.0.1:" + port + "/callbacks/warm-up"));
-        this.key = Hmac.Hash.SHA256.keyed(secret.getBytes(StandardCharsets.UTF_8));
+        this.signer = new StripeSigner(secret);
         this.runtime = runtime;
     }
 
@@ -91,12 +90,13 @@ final class WarmUpSender {
     }
 
     private HttpCall webhook(String event, String paymentId) {
-        String time = Long.toString(runtime.clock().instant().getEpochSecond());
-        byte[] body = event.replace("@time", time).replace("@id", paymentId).getBytes(StandardCharsets.UTF_8);
-        String signature = HexFormat.of().formatHex(key.of((time + ".").getBytes(StandardCharsets.UTF_8), body));
+        long time = runtime.clock().instant().getEpochSecond();
+        byte[] body = event.replace("@time", Long.toString(time))
+                .replace("@id", paymentId)
+                .getBytes(StandardCharsets.UTF_8);
         List<Header> headers = List.of(
                 new Header("Content-Type", "application/json"),
-                new Header("Stripe-Signature", "t=" + time + ",v1=" + signature));
+                new Header(StripeSigner.HEADER, signer.sign(time, body)));
         return new HttpCall("POST", target, headers, body);
     }
 }
