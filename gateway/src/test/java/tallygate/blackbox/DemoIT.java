@@ -29,6 +29,8 @@ import tallygate.project.TestPorts;
 
 /** The README's commands, and those that they print. */
 class DemoIT {
+    private static final String REFUSED = "refused order (\\S+),";
+    private static final String UNPAID = "saga of (\\S+) waits";
     private static final Pattern DELIVERY =
             Pattern.compile("\\[demo receiver] \\S+ order=(\\S+) effect=(\\S+) deltaMinor=(-?\\d+)");
 
@@ -68,8 +70,22 @@ class DemoIT {
 
         assertIsQuiet(output);
         assertThat(output.lines().toList().getLast()).contains("one-time password");
-        assertThat(output.lines().filter(line -> line.contains("Webhook "))).hasSize(1);
-        assertThat(get("/sagas").findValuesAsText("status")).containsExactly("compensated", "completed");
+        assertThat(output.lines().filter(line -> line.contains("Webhook "))).hasSize(2);
+        assertThat(get("/sagas").findValuesAsText("status")).containsExactly("running", "compensated", "completed");
+        JsonNode retried = get("/tasks?bizId=" + find("Order (\\S+) had duplicate", output))
+                .path("items");
+        assertThat(retried)
+                .filteredOn(task -> task.path("deltaMinor").asLong() > 0)
+                .singleElement()
+                .satisfies(task -> {
+                    assertThat(task.path("status").asText()).isEqualTo("success");
+                    assertThat(task.path("attempts").asInt()).isEqualTo(3);
+                    await().atMost(Duration.ofMinutes(1))
+                            .until(() -> get("/tasks/" + task.path("id").asText())
+                                            .at("/copies/count")
+                                            .asInt()
+                                    == 1);
+                });
         assertThat(get("/tasks?bizId=" + find("recovered order (\\S+),", output))
                         .path("items"))
                 .singleElement()
@@ -94,7 +110,31 @@ class DemoIT {
                         .map(delivery -> delivery.group(1))
                         .distinct())
                 .hasSize(1);
-        assertThat(reconciledSums(today)).as("the sample is no money").isEqualTo(sums);
+        retryAndPay(output);
+        assertThat(reconciledSums(today)).as("the samples are no money").isEqualTo(sums);
+    }
+
+    /** Does what the tour leaves to the user, after which nothing needs attention. */
+    private void retryAndPay(String output) throws Exception {
+        String refused = find(REFUSED, output);
+        JsonNode failed = get("/tasks?status=failed").path("items");
+        assertThat(failed.findValuesAsText("bizId")).containsExactly(refused);
+        String checkout = "/sagas?bizId=" + find(UNPAID, output);
+        assertThat(get(checkout).at("/items/0/waitsUntil").isTextual()).isTrue();
+
+        var retry = api().post("/api/v1/tasks/" + failed.at("/0/id").asText() + "/retry", Map.of("reason", "tour"));
+        assertThat(retry.isSuccess()).as(retry.text()).isTrue();
+        run(find("(?m)^ +(.* sign .* --order .*)", output));
+
+        await().atMost(Duration.ofMinutes(1))
+                .pollInterval(Duration.ofMillis(250))
+                .untilAsserted(() -> {
+                    assertThat(get("/tasks?bizId=" + refused).findValuesAsText("status"))
+                            .containsExactly("success");
+                    assertThat(get(checkout).findValuesAsText("status")).containsExactly("completed");
+                    assertThat(get("/alerts").path("items")).isEmpty();
+                });
+        assertThat(output()).doesNotContain("WARN", "ERROR");
     }
 
     private JsonNode reconciledSums(LocalDate day) throws Exception {
@@ -114,14 +154,25 @@ class DemoIT {
                         && output().contains("effect=charged-back"));
         stopAll();
 
-        JsonNode closed = closeLastMonth(serve());
+        String second = serve();
+        JsonNode closed = closeLastMonth(second);
         stopAll();
 
         String again = serve("--demo");
         assertIsQuiet(again);
         assertThat(get("/books/demo-stripe?month=" + find("month=(\\S+)", again)))
                 .isEqualTo(closed);
-        assertThat(get("/sagas").path("items")).hasSize(3);
+        assertThat(get("/sagas").path("items")).hasSize(4);
+        assertThat(again).contains(find(UNPAID, second), "third attempt");
+        retryAndPay(again);
+        assertThat(get("/tasks?bizId=" + find(REFUSED, second)).findValuesAsText("status"))
+                .as("an earlier start's failure would keep its month open")
+                .containsExactly("success");
+        stopAll();
+
+        String renewed = serve();
+        assertIsQuiet(renewed);
+        retryAndPay(renewed);
         stopAll();
 
         int port = TestPorts.next();
@@ -141,7 +192,10 @@ class DemoIT {
     private void assertIsQuiet(String output) throws Exception {
         assertThat(output).doesNotContain("INFO", "WARN", "ERROR", "[demo receiver]");
         assertThat(output.lines().toList().reversed().get(1)).contains("Console", management);
-        assertThat(get("/alerts").path("items")).isEmpty();
+        assertThat(get("/alerts").path("items")).allSatisfy(alert -> {
+            assertThat(alert.path("kind").asText()).isEqualTo("task-failed");
+            assertThat(alert.at("/facts/biz_id").asText()).startsWith("TEST-");
+        });
         assertThat(get("/discrepancies").path("items")).isEmpty();
     }
 

@@ -39,6 +39,7 @@ public final class SagaErrorText {
                     "saga-error.no-success",
                     "saga-error.not-json",
                     "saga-error.status-query",
+                    "saga-error.simulated",
                     "saga-error.console-retry")
             .map(Wording::of)
             .toList();

@@ -5,6 +5,7 @@ import static tallygate.gateway.cli.support.Terminal.message;
 import java.io.PrintWriter;
 import java.net.URI;
 import java.nio.file.Path;
+import java.util.Optional;
 import tallygate.config.EndpointConfig;
 import tallygate.config.GatewayConfig;
 import tallygate.config.GatewayLocation;
@@ -12,7 +13,7 @@ import tallygate.config.value.BindAddress;
 import tallygate.gateway.cli.support.Distribution;
 import tallygate.gateway.cli.support.Terminal;
 
-/** What {@code serve} prints once it is ready: the addresses, the first password and, for the demo, one command to try. */
+/** What {@code serve} prints once it is ready: the addresses, the first password and, for the demo, commands to try. */
 final class Banner {
     private final PrintWriter out;
     private final GatewayConfig config;
@@ -40,13 +41,15 @@ final class Banner {
     }
 
     /** The console comes last, because its password follows. */
-    void printAddresses(Path file, boolean isDemo) {
+    void printAddresses(Path file, boolean isDemo, Optional<String> unpaidOrder) {
         out.println();
         out.println(message("serve.ready"));
         for (EndpointConfig endpoint : config.endpoints()) {
             out.println("  Webhook   " + callbacks + "/callbacks/" + endpoint.name());
         }
         printNextStep(file, isDemo);
+        unpaidOrder.ifPresent(order -> printPayCommand(file, order));
+        out.println();
         out.println(message("serve.console", management));
         out.flush();
     }
@@ -79,6 +82,24 @@ final class Banner {
                                 "--send",
                                 callbacks + "/callbacks/" + Demo.ACCOUNT)
                         : Terminal.command("deliveries", "list", "--config", file)));
-        out.println();
+    }
+
+    private void printPayCommand(Path file, String order) {
+        out.println(message("serve.try-checkout", order));
+        out.println("  "
+                + Terminal.command(
+                        "sign",
+                        "--config",
+                        file,
+                        "--endpoint",
+                        Demo.CHECKOUT_ENDPOINT,
+                        "--order",
+                        order,
+                        "--amount-minor",
+                        Demo.CHECKOUT_CENTS,
+                        "--currency",
+                        "EUR",
+                        "--send",
+                        callbacks + "/callbacks/" + Demo.CHECKOUT_ENDPOINT));
     }
 }

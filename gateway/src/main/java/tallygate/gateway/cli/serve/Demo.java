@@ -2,6 +2,8 @@ package tallygate.gateway.cli.serve;
 
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.LoggerContext;
+import ch.qos.logback.classic.turbo.TurboFilter;
+import ch.qos.logback.core.spi.FilterReply;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.net.URI;
@@ -11,21 +13,41 @@ import java.security.SecureRandom;
 import java.time.Clock;
 import java.time.LocalDate;
 import java.time.YearMonth;
+import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.Marker;
 import tallygate.callback.participant.sample.SampleOrder;
 import tallygate.gateway.cli.serve.ServeCommand.DemoKind;
 import tallygate.gateway.cli.support.ApiAccess;
 import tallygate.gateway.cli.support.ConfigFiles;
 import tallygate.gateway.cli.support.Secrets;
+import tallygate.gateway.cli.support.StripeSigner;
 import tallygate.gateway.cli.support.Terminal;
 import tallygate.gateway.mysql.jdbc.DatabaseSettings;
 
 /** The demo: its configuration, the services that its gateway calls, and its history. */
 final class Demo implements AutoCloseable {
     static final String ACCOUNT = "demo-stripe";
+
+    /** The endpoint whose payments continue the checkout saga. */
+    static final String CHECKOUT_ENDPOINT = "demo-checkout";
+
+    static final int CHECKOUT_CENTS = 4900;
+
+    /** Follows the definitions of {@link SampleOrder#yaml}. */
+    private static final String CHECKOUT_SAGA = """
+        checkout:
+          steps:
+            - { name: order, participant: order, action: /create, compensation: /cancel }
+            - { name: stock, participant: stock, action: /freeze, compensation: /unfreeze }
+            - { name: pay, await-payment: { within: 1d, amount: /payload/amountMinor, currency: /payload/currency } }
+            - { name: coupon, participant: coupon, action: /redeem, compensation: /restore }
+        """.indent(4);
 
     private static final Logger log = LoggerFactory.getLogger(Demo.class);
 
@@ -51,6 +73,25 @@ final class Demo implements AutoCloseable {
                 && LoggerFactory.getILoggerFactory() instanceof LoggerContext logging) {
             List.of(Logger.ROOT_LOGGER_NAME, "tallygate")
                     .forEach(name -> logging.getLogger(name).setLevel(Level.WARN));
+            logging.addTurboFilter(new StagedFailureFilter());
+        }
+    }
+
+    /** Drops the error and the alert about the delivery that fails on purpose. The tour and the console report it. */
+    private static final class StagedFailureFilter extends TurboFilter {
+        @Override
+        public FilterReply decide(
+                @Nullable Marker marker,
+                ch.qos.logback.classic.Logger logger,
+                Level level,
+                @Nullable String format,
+                Object @Nullable [] arguments,
+                @Nullable Throwable cause) {
+            boolean isStaged = level.isGreaterOrEqual(Level.WARN)
+                    && DemoDownstream.REFUSED_ORDER
+                            .matcher(Arrays.toString(arguments))
+                            .find();
+            return isStaged ? FilterReply.DENY : FilterReply.NEUTRAL;
         }
     }
 
@@ -80,14 +121,30 @@ final class Demo implements AutoCloseable {
                 opened: ${file:opened}
                 route: demo
                 additional-routes: [%3$s]
+              - name: %6$s
+                account: %2$s
+                provider: stripe
+                secrets: ["${file:stripe.secret}"]
+                environment: test
+                opened: ${file:opened}
+                route: checkout
             statements:
               %2$s: { format: stripe, recover: statement }
             routes:
-              demo: { handler: { kind: http, url: "http://127.0.0.1:%4$d/payment-events", secret: "%5$s" } }
+              demo:
+                handler: { kind: http, url: "http://127.0.0.1:%4$d/payment-events", secret: "%5$s" }
+                retry: { schedule: [300ms, 700ms, 4s, 16s, 64s] }
+              checkout: { handler: { kind: saga, saga: checkout } }
             """.formatted(
-                ConfigFiles.scalar(FOLDER.toAbsolutePath()), ACCOUNT, hasSaga ? "order" : "", receiver.port(), secret);
+                        ConfigFiles.scalar(FOLDER.toAbsolutePath()),
+                        ACCOUNT,
+                        hasSaga ? "order" : "",
+                        receiver.port(),
+                        secret,
+                        CHECKOUT_ENDPOINT);
         return Files.writeString(
-                FOLDER.resolve("tallygate.yaml"), yaml + (hasSaga ? sagaRoute : "") + services.yaml(secret));
+                FOLDER.resolve("tallygate.yaml"),
+                yaml + (hasSaga ? sagaRoute : "") + services.yaml(secret) + CHECKOUT_SAGA);
     }
 
     private YearMonth lastMonth() {
@@ -114,31 +171,48 @@ final class Demo implements AutoCloseable {
                 "tallygate_demo_");
     }
 
-    /** A failure leaves the demo running, with less history. */
-    void playHistory(URI callbacks, URI management, CountDownLatch stopRequested) throws InterruptedException {
+    /**
+     * A failure leaves the demo running, with less history.
+     *
+     * @return the order whose checkout waits for its payment
+     */
+    Optional<String> playHistory(URI callbacks, URI management, CountDownLatch stopRequested)
+            throws InterruptedException {
         out.println(Terminal.message("serve.demo-history"));
         out.flush();
         var history =
                 new DemoHistory(ApiAccess.of(management, FOLDER.resolve("management-token")), clock, stopRequested);
         try {
+            history.retryFailures();
             history.playSagas(services);
             if (kind == DemoKind.SAGA) {
                 services.lines().forEach(line -> out.println("[demo saga] " + line));
-                return;
+                return Optional.empty();
             }
-            LocalDate opened = LocalDate.parse(read("opened"));
-
+            URI endpoint = callbacks.resolve("/callbacks/" + ACCOUNT);
+            var signer = new StripeSigner(read("stripe.secret"));
+            String unpaid = history.playCheckout();
             history.playPayments(
-                    opened,
-                    callbacks.resolve("/callbacks/" + ACCOUNT),
-                    read("stripe.secret"),
+                    LocalDate.parse(read("opened")),
+                    endpoint,
+                    signer,
                     Files.createDirectories(FOLDER.resolve("statements")));
+            String failed = history.playFailure(endpoint, signer);
+
+            String retried = DemoStripe.retriedOrder(lastMonth());
+            if (history.wasRetried(retried)) {
+                out.println(Terminal.message("serve.demo-retried", retried));
+            }
             out.println(Terminal.message(
                     "serve.demo-tour",
+                    failed,
                     DemoStripe.lostOrder(lastMonth()),
+                    unpaid,
                     management.resolve("/books/" + ACCOUNT + "?month=" + lastMonth())));
+            return Optional.of(unpaid);
         } catch (IOException | ApiAccess.Unreachable e) {
             log.warn("The demo's history is incomplete: {}", e.getMessage());
+            return Optional.empty();
         }
     }
 

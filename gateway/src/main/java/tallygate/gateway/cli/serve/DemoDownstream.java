@@ -7,23 +7,29 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import tallygate.gateway.json.PlainJson;
 import tallygate.gateway.privacy.DisplayText;
 
 /** The demo's receiver. It listens on loopback and prints a line per delivery, except for the invented history. */
 final class DemoDownstream implements AutoCloseable {
 
+    /** The attempt on which the delivery of {@link DemoStripe#retriedOrder} succeeds. */
+    static final int RETRIED_ATTEMPTS = 3;
+
+    /** The orders of {@link DemoHistory#playFailure}, but not a user's own TEST-1. */
+    static final Pattern REFUSED_ORDER = Pattern.compile(DemoStripe.TEST_ORDER_PREFIX + "\\d{10}");
+
+    private static final Pattern SALE = Pattern.compile(DemoStripe.ORDER_PREFIX + "(\\d{1,9})");
     private static final int BODY_BYTES_MAX = 1 << 20;
 
     private final HttpServer server;
     private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
 
     private final PrintWriter out;
-    private final Set<String> refusedOrders = ConcurrentHashMap.newKeySet();
 
     DemoDownstream(PrintWriter out) throws IOException {
         this.out = out;
@@ -48,9 +54,16 @@ final class DemoDownstream implements AutoCloseable {
                 exchange.sendResponseHeaders(425, -1);
                 return;
             }
-            if (order.startsWith(DemoStripe.ORDER_PREFIX)) {
-                // A few orders fail once, so that the console has retries to show.
-                exchange.sendResponseHeaders(order.matches(".*[05]0") && refusedOrders.add(order) ? 503 : 204, -1);
+            int attempt = event.path("attempt").asInt();
+            Matcher sale = SALE.matcher(order);
+            if (sale.matches()) {
+                boolean isDown = attempt < RETRIED_ATTEMPTS && DemoStripe.isRetried(Long.parseLong(sale.group(1)));
+                exchange.sendResponseHeaders(isDown ? 503 : 204, -1);
+                return;
+            }
+            if (REFUSED_ORDER.matcher(order).matches()) {
+                // Unlike 503, 422 is not retried until an operator asks.
+                exchange.sendResponseHeaders(attempt == 1 ? 422 : 204, -1);
                 return;
             }
             String line = "%s order=%s effect=%s deltaMinor=%d %s"

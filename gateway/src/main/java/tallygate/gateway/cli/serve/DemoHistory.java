@@ -10,12 +10,12 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.time.temporal.TemporalAdjusters;
 import java.util.Collections;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CountDownLatch;
@@ -25,27 +25,27 @@ import tallygate.callback.participant.sample.Mode;
 import tallygate.callback.participant.sample.SampleOrder;
 import tallygate.gateway.cli.support.ApiAccess;
 import tallygate.gateway.cli.support.ApiAccess.Unreachable;
+import tallygate.gateway.cli.support.StripeSigner;
 import tallygate.gateway.reconcile.statement.Period;
-import tallygate.signature.Hmac;
 
 /** Fills a running demo through its webhook endpoint and its API, as a provider and an operator would. */
 record DemoHistory(ApiAccess api, InstantSource clock, CountDownLatch stopRequested) {
     private static final Duration POLL = Duration.ofMillis(100);
     private static final int POLLS_MAX = 600;
+    private static final String FAILED = "/api/v1/tasks?route=demo&status=failed";
     private static final String STATEMENTS = "/api/v1/statements/" + Demo.ACCOUNT + "/";
 
     /** Sends the webhooks up to now and reconciles the days that have ended. A later start adds what is new. */
-    void playPayments(LocalDate opened, URI endpoint, String secret, Path downloads)
+    void playPayments(LocalDate opened, URI endpoint, StripeSigner signer, Path downloads)
             throws IOException, Unreachable, InterruptedException {
         JsonNode complete = body(api.get("/api/v1/books")).at("/items/0/lastCompleteDay");
         LocalDate first =
                 complete.isTextual() ? LocalDate.parse(complete.asText()).plusDays(1) : opened;
         LocalDate yesterday =
                 LocalDate.ofInstant(clock.instant(), ZoneOffset.UTC).minusDays(1);
-        Hmac key = Hmac.Hash.SHA256.keyed(secret.getBytes(StandardCharsets.UTF_8));
         try (HttpClient client = HttpClient.newHttpClient()) {
             for (String event : DemoStripe.webhooks(first, clock.instant())) {
-                send(client, endpoint, key, event);
+                send(client, endpoint, signer, event);
             }
         }
         while (!first.isAfter(yesterday)) {
@@ -53,6 +53,54 @@ record DemoHistory(ApiAccess api, InstantSource clock, CountDownLatch stopReques
             reconcile(new Period(first, last), downloads);
             first = last.plusDays(1);
         }
+    }
+
+    /** False if an earlier version of the demo delivered the order. */
+    boolean wasRetried(String order) throws IOException, Unreachable {
+        return body(api.get("/api/v1/tasks?bizId=" + order))
+                .path("items")
+                .valueStream()
+                .anyMatch(task -> task.path("attempts").asInt() >= DemoDownstream.RETRIED_ATTEMPTS);
+    }
+
+    /** Retries what an earlier start left failed, because it would keep its day, and later its month, incomplete. */
+    void retryFailures() throws IOException, Unreachable {
+        for (JsonNode task : body(api.get(FAILED)).path("items")) {
+            body(api.post(
+                    "/api/v1/tasks/" + task.path("id").asText() + "/retry",
+                    Map.of("reason", "The demo started again")));
+        }
+    }
+
+    /** Sends a test payment that the receiver refuses, and returns its order once the delivery has failed. */
+    String playFailure(URI endpoint, StripeSigner signer) throws IOException, Unreachable, InterruptedException {
+        Instant now = clock.instant();
+        String order = DemoStripe.TEST_ORDER_PREFIX + now.getEpochSecond();
+        try (HttpClient client = HttpClient.newHttpClient()) {
+            send(client, endpoint, signer, DemoStripe.testPayment(order, now));
+        }
+        await(FAILED + "&bizId=" + order, tasks -> !tasks.isEmpty());
+        return order;
+    }
+
+    /** Returns an order whose saga waits for its payment: that of an earlier start, or else a new one. */
+    String playCheckout() throws IOException, Unreachable, InterruptedException {
+        JsonNode sagas = body(api.get("/api/v1/sagas")).path("items");
+        for (JsonNode saga : sagas) {
+            if (awaitsPayment(saga)) {
+                return saga.path("bizId").asText();
+            }
+        }
+        String order = "CART-" + (sagas.at("/0/number").asLong() + 1);
+        var price = Map.of("amountMinor", Demo.CHECKOUT_CENTS, "currency", "EUR");
+        body(api.post("/api/v1/sagas", Map.of("saga", "checkout", "key", order, "bizId", order, "payload", price)));
+        await("/api/v1/sagas?bizId=" + order, started -> awaitsPayment(started.path(0)));
+        return order;
+    }
+
+    private boolean awaitsPayment(JsonNode saga) {
+        JsonNode deadline = saga.path("waitsUntil");
+        return deadline.isTextual() && Instant.parse(deadline.asText()).isAfter(clock.instant());
     }
 
     private void reconcile(Period period, Path downloads) throws IOException, Unreachable, InterruptedException {
@@ -93,7 +141,7 @@ record DemoHistory(ApiAccess api, InstantSource clock, CountDownLatch stopReques
     }
 
     private void awaitDeliveries() throws IOException, Unreachable, InterruptedException {
-        await("/api/v1/tasks?status=pending&status=processing", JsonNode::isEmpty);
+        await("/api/v1/tasks?endpoint=" + Demo.ACCOUNT + "&status=pending&status=processing", JsonNode::isEmpty);
     }
 
     private void await(String list, Predicate<JsonNode> isFinished)
@@ -116,15 +164,14 @@ record DemoHistory(ApiAccess api, InstantSource clock, CountDownLatch stopReques
         return response.body();
     }
 
-    private void send(HttpClient client, URI endpoint, Hmac key, String event)
+    private void send(HttpClient client, URI endpoint, StripeSigner signer, String event)
             throws IOException, InterruptedException {
         byte[] body = event.getBytes(StandardCharsets.UTF_8);
         long now = clock.instant().getEpochSecond();
-        String signature = HexFormat.of().formatHex(key.of((now + ".").getBytes(StandardCharsets.UTF_8), body));
         var request = HttpRequest.newBuilder(endpoint)
                 .timeout(Duration.ofSeconds(10))
                 .header("Content-Type", "application/json")
-                .header("Stripe-Signature", "t=" + now + ",v1=" + signature)
+                .header(StripeSigner.HEADER, signer.sign(now, body))
                 .POST(HttpRequest.BodyPublishers.ofByteArray(body));
         int status = client.send(request.build(), HttpResponse.BodyHandlers.discarding())
                 .statusCode();

@@ -7,6 +7,7 @@ import java.time.LocalDate;
 import java.time.YearMonth;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -17,6 +18,7 @@ import tallygate.gateway.reconcile.statement.Period;
 /** The demo's invented Stripe account: its webhooks and its balance report. A day always has the same movements. */
 final class DemoStripe {
     static final String ORDER_PREFIX = "WEB-";
+    static final String TEST_ORDER_PREFIX = "TEST-";
 
     private static final int SALES_PER_DAY = 3;
     private static final Duration SLOT = Duration.ofDays(1).dividedBy(SALES_PER_DAY);
@@ -25,6 +27,9 @@ final class DemoStripe {
 
     /** The webhooks of this day's first sale never arrive, in every month. */
     private static final int LOSSY_DAY = 20;
+
+    /** The webhooks of this day's first sale arrive twice, and its delivery needs retries, in every month. */
+    private static final int RETRY_DAY = 1;
 
     /** Each day's net is paid out in the evening, so the balance returns to this minimum. */
     private static final String BALANCE = "500.00";
@@ -48,6 +53,24 @@ final class DemoStripe {
 
     static String lostOrder(YearMonth month) {
         return ORDER_PREFIX + movements(month.atDay(LOSSY_DAY)).getFirst().sale();
+    }
+
+    static String retriedOrder(YearMonth month) {
+        return ORDER_PREFIX + movements(month.atDay(RETRY_DAY)).getFirst().sale();
+    }
+
+    /** The webhook of a payment in test mode, which no report lists. */
+    static String testPayment(String order, Instant time) {
+        return """
+            {"id":"evt_demo_%1$d","object":"event","livemode":false,"type":"payment_intent.succeeded","created":%1$d,\
+            "data":{"object":{"id":"pi_demo_%1$d","object":"payment_intent","status":"succeeded",\
+            "amount_received":2490,"currency":"eur","metadata":{"order_id":"%2$s"}}}}\
+            """.formatted(time.getEpochSecond(), order);
+    }
+
+    static boolean isRetried(long sale) {
+        return sale % SALES_PER_DAY == 0
+                && LocalDate.ofEpochDay(sale / SALES_PER_DAY).getDayOfMonth() == RETRY_DAY;
     }
 
     private static List<Movement> movements(LocalDate day) {
@@ -74,6 +97,7 @@ final class DemoStripe {
         return first.datesUntil(LocalDate.ofInstant(now, ZoneOffset.UTC).plusDays(1))
                 .flatMap(day -> movements(day).stream())
                 .filter(movement -> !movement.isLost() && movement.time().isBefore(now))
+                .flatMap(movement -> Collections.nCopies(isRetried(movement.sale()) ? 2 : 1, movement).stream())
                 .flatMap(movement -> events(movement).stream())
                 .toList();
     }

@@ -237,11 +237,13 @@ final class ServerRunner {
             if (exit == Exit.OK && stopRequested.getCount() > 0) {
                 gateway.setWarmingUp(false);
                 Banner banner = new Banner(out, loaded.config(), gateway.callbackPort(), management.port());
+                Optional<String> unpaidOrder = Optional.empty();
                 if (origin.demo().isPresent() && !isPaused) {
-                    origin.demo().get().playHistory(banner.callbacks(), banner.management(), stopRequested);
+                    unpaidOrder =
+                            origin.demo().get().playHistory(banner.callbacks(), banner.management(), stopRequested);
                 }
                 gateway.setLoadingHistory(false);
-                banner.printAddresses(origin.file(), origin.demo().isPresent());
+                banner.printAddresses(origin.file(), origin.demo().isPresent(), unpaidOrder);
                 printFirstPassword(admin, banner, origin.file(), stopRequested);
                 out.flush();
                 stopRequested.await();

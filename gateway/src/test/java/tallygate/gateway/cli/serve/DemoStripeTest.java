@@ -6,6 +6,7 @@ import java.time.Instant;
 import java.time.LocalDate;
 import java.time.YearMonth;
 import java.time.ZoneOffset;
+import java.util.Collections;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -48,5 +49,17 @@ class DemoStripeTest {
         List<String> later = DemoStripe.webhooks(first, Instant.parse("2027-03-02T00:00:00Z"));
 
         assertThat(later).startsWith(earlier.toArray(String[]::new)).hasSizeGreaterThan(earlier.size());
+    }
+
+    @ParameterizedTest
+    @MethodSource("months")
+    void onlyTheRetriedOrdersPaymentArrivesTwice(YearMonth month) {
+        Instant end = month.plusMonths(1).atDay(1).atStartOfDay(ZoneOffset.UTC).toInstant();
+        List<String> webhooks = DemoStripe.webhooks(month.atDay(1), end);
+
+        assertThat(webhooks)
+                .filteredOn(body -> body.contains("order_id") && Collections.frequency(webhooks, body) == 2)
+                .hasSize(4)
+                .allMatch(body -> body.contains(DemoStripe.retriedOrder(month)));
     }
 }
