@@ -3,8 +3,6 @@ package tallygate.gateway.confirm;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
@@ -78,19 +76,8 @@ public final class OlderRefunds {
                 refund.amountMinor().isPresent()
                         ? new Money(refund.amountMinor().getAsLong(), refund.currency()).text()
                         : "?");
-        return new DiscrepancyFinding(
-                DiscrepancyKind.UNBOOKED_EVENT.code(),
-                account,
-                "older " + id,
-                "query",
-                OptionalLong.empty(),
-                refund.bizId(),
-                OptionalLong.empty(),
-                refund.amountMinor(),
-                refund.currency(),
-                sentence.english(),
-                Optional.empty(),
-                sentence,
-                DiscrepancyFinding.Delivery.UNAVAILABLE);
+        return DiscrepancyFinding.of(DiscrepancyKind.UNBOOKED_EVENT.code(), account, "older " + id, "query", sentence)
+                .aboutOrder(refund.bizId())
+                .withTheirs(refund.amountMinor(), refund.currency());
     }
 }

@@ -45,34 +45,6 @@ public record DiscrepancyFinding(
         APPROVED
     }
 
-    /** A finding with an English detail only, which counts for the day of its task. */
-    public DiscrepancyFinding(
-            String kind,
-            String source,
-            String reference,
-            String statement,
-            OptionalLong task,
-            String bizId,
-            OptionalLong oursMinor,
-            OptionalLong theirsMinor,
-            String currency,
-            String detail) {
-        this(
-                kind,
-                source,
-                reference,
-                statement,
-                task,
-                bizId,
-                oursMinor,
-                theirsMinor,
-                currency,
-                detail,
-                Optional.empty(),
-                Sentence.verbatim(detail),
-                Delivery.UNAVAILABLE);
-    }
-
     public DiscrepancyFinding {
         if (kind.isBlank() || kind.length() > 32) {
             throw new IllegalArgumentException("a discrepancy's kind has 1..32 characters, got '" + kind + "'");
@@ -95,16 +67,88 @@ public record DiscrepancyFinding(
 
     /** A finding without amounts, such as an effect that a probe reports missing. */
     public static DiscrepancyFinding ofTask(String kind, TaskRow task, String foundBy, String detail) {
+        return of(kind, task.source(), task.id().toString(), foundBy, detail)
+                .about(task.id().value(), task.bizId())
+                .withOurs(task.amountMinor(), task.currency());
+    }
+
+    /** A finding without task, order, amounts or day, which the methods below add. */
+    public static DiscrepancyFinding of(String kind, String source, String reference, String foundIn, Sentence detail) {
         return new DiscrepancyFinding(
                 kind,
-                task.source(),
-                task.id().toString(),
-                foundBy,
-                OptionalLong.of(task.id().value()),
-                task.bizId(),
-                task.amountMinor(),
+                source,
+                reference,
+                foundIn,
                 OptionalLong.empty(),
-                task.currency(),
-                detail);
+                "",
+                OptionalLong.empty(),
+                OptionalLong.empty(),
+                "",
+                detail.english(),
+                Optional.empty(),
+                detail,
+                Delivery.UNAVAILABLE);
+    }
+
+    /** The same, with a detail in English only. */
+    public static DiscrepancyFinding of(String kind, String source, String reference, String foundIn, String detail) {
+        return of(kind, source, reference, foundIn, Sentence.verbatim(detail));
+    }
+
+    public DiscrepancyFinding aboutOrder(String order) {
+        return about(task, order);
+    }
+
+    public DiscrepancyFinding about(long task, String order) {
+        return about(OptionalLong.of(task), order);
+    }
+
+    public DiscrepancyFinding about(OptionalLong task, String order) {
+        return new DiscrepancyFinding(
+                kind,
+                source,
+                reference,
+                statement,
+                task,
+                order,
+                oursMinor,
+                theirsMinor,
+                currency,
+                detail,
+                day,
+                sentence,
+                delivery);
+    }
+
+    public DiscrepancyFinding withOurs(OptionalLong minor, String currency) {
+        return withAmounts(minor, theirsMinor, currency);
+    }
+
+    public DiscrepancyFinding withTheirs(OptionalLong minor, String currency) {
+        return withAmounts(oursMinor, minor, currency);
+    }
+
+    public DiscrepancyFinding withAmounts(OptionalLong ours, OptionalLong theirs, String currency) {
+        return new DiscrepancyFinding(
+                kind, source, reference, statement, task, bizId, ours, theirs, currency, detail, day, sentence,
+                delivery);
+    }
+
+    /** Without this, a finding counts for the day of its task. */
+    public DiscrepancyFinding onDay(LocalDate day) {
+        return new DiscrepancyFinding(
+                kind,
+                source,
+                reference,
+                statement,
+                task,
+                bizId,
+                oursMinor,
+                theirsMinor,
+                currency,
+                detail,
+                Optional.of(day),
+                sentence,
+                delivery);
     }
 }

@@ -185,17 +185,14 @@ public final class DeliveryPreparer {
                     + " delivered without an effect. Configure the endpoint's API credentials and run the task again,"
                     + " or book it by hand.";
         log.warn("task={} account={} delivered without an effect: its amount is unknown", id, task.source());
-        discrepancies.open(new DiscrepancyFinding(
-                DiscrepancyKind.AMOUNT_UNKNOWN.code(),
-                task.source(),
-                EffectKeys.effect(task.effectKey()),
-                "delivery",
-                OptionalLong.of(id.value()),
-                task.bizId(),
-                OptionalLong.empty(),
-                OptionalLong.empty(),
-                task.currency(),
-                detail));
+        discrepancies.open(DiscrepancyFinding.of(
+                        DiscrepancyKind.AMOUNT_UNKNOWN.code(),
+                        task.source(),
+                        EffectKeys.effect(task.effectKey()),
+                        "delivery",
+                        detail)
+                .about(id.value(), task.bizId())
+                .withTheirs(OptionalLong.empty(), task.currency()));
         alerts.raise(new Alert(
                 AlertKind.DISCREPANCIES_OPEN,
                 "reconcile",

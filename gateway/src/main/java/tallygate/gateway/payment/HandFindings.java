@@ -1,7 +1,6 @@
 package tallygate.gateway.payment;
 
 import java.util.List;
-import java.util.Optional;
 import java.util.OptionalLong;
 import tallygate.gateway.discrepancy.DiscrepancyFinding;
 import tallygate.gateway.discrepancy.Sentence;
@@ -120,19 +119,8 @@ public final class HandFindings {
             OptionalLong theirs,
             Sentence detail) {
         Money amount = booked.amount().orElseThrow().absolute();
-        return new DiscrepancyFinding(
-                kind,
-                account,
-                reference,
-                LedgerFindings.FOUND_BY,
-                task == 0 ? OptionalLong.empty() : OptionalLong.of(task),
-                booked.order(),
-                OptionalLong.of(amount.minor()),
-                theirs,
-                amount.currency(),
-                detail.english(),
-                Optional.empty(),
-                detail,
-                DiscrepancyFinding.Delivery.UNAVAILABLE);
+        return DiscrepancyFinding.of(kind, account, reference, LedgerFindings.FOUND_BY, detail)
+                .about(task == 0 ? OptionalLong.empty() : OptionalLong.of(task), booked.order())
+                .withAmounts(OptionalLong.of(amount.minor()), theirs, amount.currency());
     }
 }

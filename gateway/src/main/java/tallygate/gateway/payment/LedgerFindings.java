@@ -64,17 +64,17 @@ public final class LedgerFindings {
                                 rival.reference().order())
                 : "Events %s and %s report different amounts for one movement. The amount of the first is booked. Void the event that is wrong."
                         .formatted(chosen.eventId(), rival.eventId());
-        return new DiscrepancyFinding(
-                isOrder ? DiscrepancyKind.ORDER_CONFLICT.code() : DiscrepancyKind.AMOUNT_CONFLICT.code(),
-                chosen.account(),
-                conflict.reference(),
-                FOUND_BY,
-                OptionalLong.of(task.id().value()),
-                chosen.reference().order(),
-                isOrder ? OptionalLong.empty() : minor(chosen),
-                isOrder ? OptionalLong.empty() : minor(rival),
-                isOrder ? "" : amount(chosen).map(Money::currency).orElse(""),
-                detail);
+        return DiscrepancyFinding.of(
+                        isOrder ? DiscrepancyKind.ORDER_CONFLICT.code() : DiscrepancyKind.AMOUNT_CONFLICT.code(),
+                        chosen.account(),
+                        conflict.reference(),
+                        FOUND_BY,
+                        detail)
+                .about(task.id().value(), chosen.reference().order())
+                .withAmounts(
+                        isOrder ? OptionalLong.empty() : minor(chosen),
+                        isOrder ? OptionalLong.empty() : minor(rival),
+                        isOrder ? "" : amount(chosen).map(Money::currency).orElse(""));
     }
 
     private static Optional<Money> amount(Fact fact) {
@@ -116,20 +116,9 @@ public final class LedgerFindings {
             case SHORT_OF_TOTAL -> "ledger.short-of-total";
         };
         Sentence detail = Sentence.of(key, gap.endpoint(), gap.type(), event);
-        return new DiscrepancyFinding(
-                UNBOOKED,
-                gap.account(),
-                reference,
-                FOUND_BY_GAP,
-                OptionalLong.of(gap.task().value()),
-                gap.order(),
-                OptionalLong.empty(),
-                gap.amountMinor(),
-                gap.currency(),
-                detail.english(),
-                Optional.empty(),
-                detail,
-                DiscrepancyFinding.Delivery.UNAVAILABLE);
+        return DiscrepancyFinding.of(UNBOOKED, gap.account(), reference, FOUND_BY_GAP, detail)
+                .about(gap.task().value(), gap.order())
+                .withTheirs(gap.amountMinor(), gap.currency());
     }
 
     /** Whether an operator can mark the type of such a finding as harmless. */
@@ -217,20 +206,8 @@ public final class LedgerFindings {
                 "check.differs",
                 difference.payment(),
                 Sentence.clauses(details.subList(0, Math.min(details.size(), NAMED_MAX))));
-        return new DiscrepancyFinding(
-                DIFFERS,
-                accountOf(difference.payment()),
-                difference.payment(),
-                FOUND_BY,
-                OptionalLong.empty(),
-                difference.order(),
-                OptionalLong.empty(),
-                OptionalLong.empty(),
-                "",
-                detail.english(),
-                Optional.empty(),
-                detail,
-                DiscrepancyFinding.Delivery.UNAVAILABLE);
+        return DiscrepancyFinding.of(DIFFERS, accountOf(difference.payment()), difference.payment(), FOUND_BY, detail)
+                .aboutOrder(difference.order());
     }
 
     /** The account of a payment's key. A damaged key stands for itself. */
@@ -241,17 +218,14 @@ public final class LedgerFindings {
 
     /** The finding as the given group of its kind, for use after the earlier groups were resolved. */
     public static DiscrepancyFinding numbered(DiscrepancyFinding finding, int group) {
-        return new DiscrepancyFinding(
-                finding.kind(),
-                finding.source(),
-                finding.reference() + " #" + group,
-                finding.statement(),
-                finding.task(),
-                finding.bizId(),
-                finding.oursMinor(),
-                finding.theirsMinor(),
-                finding.currency(),
-                finding.detail());
+        return DiscrepancyFinding.of(
+                        finding.kind(),
+                        finding.source(),
+                        finding.reference() + " #" + group,
+                        finding.statement(),
+                        finding.detail())
+                .about(finding.task(), finding.bizId())
+                .withAmounts(finding.oursMinor(), finding.theirsMinor(), finding.currency());
     }
 
     static DiscrepancyFinding lateOrder(PaymentTask task, String order) {
@@ -266,17 +240,13 @@ public final class LedgerFindings {
 
     /** The task stays in the booking lane and is tried again. */
     public static DiscrepancyFinding bookingFailed(String account, long task, String cause) {
-        return new DiscrepancyFinding(
-                BOOKING_FAILED,
-                account,
-                Long.toString(task),
-                FOUND_BY,
-                OptionalLong.of(task),
-                "",
-                OptionalLong.empty(),
-                OptionalLong.empty(),
-                "",
-                "The event could not be entered into the ledger and is tried again every minute: " + cause);
+        return DiscrepancyFinding.of(
+                        BOOKING_FAILED,
+                        account,
+                        Long.toString(task),
+                        FOUND_BY,
+                        "The event could not be entered into the ledger and is tried again every minute: " + cause)
+                .about(task, "");
     }
 
     private static DiscrepancyFinding about(
@@ -294,19 +264,8 @@ public final class LedgerFindings {
             OptionalLong minor,
             String currency,
             Sentence detail) {
-        return new DiscrepancyFinding(
-                kind,
-                task.event().account(),
-                reference,
-                FOUND_BY,
-                OptionalLong.of(task.id().value()),
-                order,
-                OptionalLong.empty(),
-                minor,
-                currency,
-                detail.english(),
-                Optional.empty(),
-                detail,
-                DiscrepancyFinding.Delivery.UNAVAILABLE);
+        return DiscrepancyFinding.of(kind, task.event().account(), reference, FOUND_BY, detail)
+                .about(task.id().value(), order)
+                .withTheirs(minor, currency);
     }
 }

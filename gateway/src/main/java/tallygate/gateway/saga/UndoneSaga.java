@@ -109,19 +109,9 @@ public record UndoneSaga(
                 step,
                 reason.isEmpty() ? Sentence.of("saga.undone-by-operator") : SagaErrorText.read(reason));
         Money first = held.amounts().getFirst();
-        return new DiscrepancyFinding(
-                DiscrepancyKind.PAID_BUT_UNDONE.code(),
-                held.account(),
-                held.reference(),
-                "saga",
-                OptionalLong.of(held.task()),
-                saga.bizId(),
-                OptionalLong.of(first.minor()),
-                OptionalLong.empty(),
-                first.currency(),
-                text.english(),
-                Optional.empty(),
-                text,
-                DiscrepancyFinding.Delivery.UNAVAILABLE);
+        return DiscrepancyFinding.of(
+                        DiscrepancyKind.PAID_BUT_UNDONE.code(), held.account(), held.reference(), "saga", text)
+                .about(held.task(), saga.bizId())
+                .withOurs(OptionalLong.of(first.minor()), first.currency());
     }
 }

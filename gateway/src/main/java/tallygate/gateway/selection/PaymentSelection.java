@@ -12,7 +12,6 @@ import java.util.function.BiFunction;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import tallygate.callback.Outcome;
-import tallygate.config.text.Language;
 import tallygate.gateway.discrepancy.DiscrepancyFinding;
 import tallygate.gateway.discrepancy.DiscrepancyKind;
 import tallygate.gateway.discrepancy.DiscrepancyStore;
@@ -191,19 +190,16 @@ public final class PaymentSelection {
                 .filter(entry -> entry.amount().currency().equals(currency))
                 .mapToLong(entry -> entry.amount().minor())
                 .sum();
-        discrepancies.open(new DiscrepancyFinding(
-                kind.code(),
-                task.source(),
-                payment.facts().stream().findFirst().map(Fact::paymentKey).orElse(task.eventId()),
-                "delivery",
-                OptionalLong.of(task.lease().id().value()),
-                task.bizId(),
-                OptionalLong.empty(),
-                entries.isEmpty() ? OptionalLong.empty() : OptionalLong.of(net),
-                currency,
-                detail.in(Language.ENGLISH),
-                Optional.empty(),
-                detail,
-                DiscrepancyFinding.Delivery.UNAVAILABLE));
+        discrepancies.open(DiscrepancyFinding.of(
+                        kind.code(),
+                        task.source(),
+                        payment.facts().stream()
+                                .findFirst()
+                                .map(Fact::paymentKey)
+                                .orElse(task.eventId()),
+                        "delivery",
+                        detail)
+                .about(task.lease().id().value(), task.bizId())
+                .withTheirs(entries.isEmpty() ? OptionalLong.empty() : OptionalLong.of(net), currency));
     }
 }

@@ -156,20 +156,8 @@ public final class StuckEntries {
     }
 
     private static DiscrepancyFinding finding(String kind, TaskRow task, String setting, Sentence cause) {
-        return new DiscrepancyFinding(
-                kind,
-                task.source(),
-                (task.endpoint() + " " + setting).strip(),
-                "delivery",
-                OptionalLong.of(task.id().value()),
-                "",
-                OptionalLong.empty(),
-                OptionalLong.empty(),
-                "",
-                cause.english(),
-                Optional.empty(),
-                cause,
-                DiscrepancyFinding.Delivery.UNAVAILABLE);
+        return DiscrepancyFinding.of(kind, task.source(), (task.endpoint() + " " + setting).strip(), "delivery", cause)
+                .about(task.id().value(), "");
     }
 
     /** @return whether the entry is on its way now */

@@ -144,19 +144,11 @@ public final class StuckEntriesJob {
                         ? cause.sentence().arguments().getLast()
                         : cause.sentence());
         Optional<Money> amount = Optional.of(totals.getFirst().amount()).filter(_ -> totals.size() == 1);
-        discrepancies.open(new DiscrepancyFinding(
-                cause.kind(),
-                cause.source(),
-                cause.reference(),
-                cause.statement(),
-                cause.task(),
-                "",
-                amount.map(sum -> OptionalLong.of(sum.minor())).orElse(OptionalLong.empty()),
-                OptionalLong.empty(),
-                amount.map(Money::currency).orElse(""),
-                sentence.english(),
-                Optional.empty(),
-                sentence,
-                DiscrepancyFinding.Delivery.UNAVAILABLE));
+        discrepancies.open(DiscrepancyFinding.of(
+                        cause.kind(), cause.source(), cause.reference(), cause.statement(), sentence)
+                .about(cause.task(), "")
+                .withOurs(
+                        amount.map(sum -> OptionalLong.of(sum.minor())).orElse(OptionalLong.empty()),
+                        amount.map(Money::currency).orElse("")));
     }
 }

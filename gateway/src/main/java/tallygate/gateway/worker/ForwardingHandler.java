@@ -6,7 +6,6 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -186,17 +185,10 @@ public final class ForwardingHandler extends HandlerDecorator {
                 + " resend the task.";
         String task = Long.toString(delivery.taskId());
         log.warn("task={} route={} success in response to {}", task, delivery.route(), defect);
-        discrepancies.open(new DiscrepancyFinding(
-                DiscrepancyKind.SIGNATURE_STALE.code(),
-                delivery.source(),
-                task,
-                "delivery",
-                OptionalLong.of(delivery.taskId()),
-                delivery.bizId(),
-                delivery.amountMinor(),
-                OptionalLong.empty(),
-                delivery.currency(),
-                detail));
+        discrepancies.open(DiscrepancyFinding.of(
+                        DiscrepancyKind.SIGNATURE_STALE.code(), delivery.source(), task, "delivery", detail)
+                .about(delivery.taskId(), delivery.bizId())
+                .withOurs(delivery.amountMinor(), delivery.currency()));
         alerts.raise(new Alert(
                 AlertKind.DISCREPANCIES_OPEN,
                 "reconcile",

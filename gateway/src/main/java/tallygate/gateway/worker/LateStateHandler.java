@@ -1,7 +1,6 @@
 package tallygate.gateway.worker;
 
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -111,19 +110,7 @@ public final class LateStateHandler extends HandlerDecorator implements LeasedHa
     }
 
     private static DiscrepancyFinding finding(Delivery delivery, String reference, Sentence why) {
-        return new DiscrepancyFinding(
-                DiscrepancyKind.OUT_OF_ORDER.code(),
-                delivery.source(),
-                reference,
-                "delivery",
-                OptionalLong.of(delivery.taskId()),
-                delivery.bizId(),
-                OptionalLong.empty(),
-                OptionalLong.empty(),
-                "",
-                why.english(),
-                Optional.empty(),
-                why,
-                DiscrepancyFinding.Delivery.UNAVAILABLE);
+        return DiscrepancyFinding.of(DiscrepancyKind.OUT_OF_ORDER.code(), delivery.source(), reference, "delivery", why)
+                .about(delivery.taskId(), delivery.bizId());
     }
 }

@@ -50,17 +50,9 @@ class DiscrepanciesApiTest {
     private long opened(String detail) {
         return rig.stores()
                 .discrepancies()
-                .open(new DiscrepancyFinding(
-                        "amount-differs",
-                        "shop",
-                        "txn-1",
-                        "bill 2026-03-01",
-                        OptionalLong.empty(),
-                        "order-1",
-                        OptionalLong.of(100),
-                        OptionalLong.of(90),
-                        "CNY",
-                        detail))
+                .open(DiscrepancyFinding.of("amount-differs", "shop", "txn-1", "bill 2026-03-01", detail)
+                        .aboutOrder("order-1")
+                        .withAmounts(OptionalLong.of(100), OptionalLong.of(90), "CNY"))
                 .id();
     }
 

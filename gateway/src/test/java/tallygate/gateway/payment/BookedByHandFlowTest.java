@@ -62,17 +62,9 @@ class BookedByHandFlowTest {
     private long accept(String kind, String reference, String order, long minor) {
         long id = gateway.stores()
                 .discrepancies()
-                .open(new DiscrepancyFinding(
-                        kind,
-                        "shop",
-                        reference,
-                        "statement",
-                        OptionalLong.empty(),
-                        order,
-                        OptionalLong.empty(),
-                        OptionalLong.of(minor),
-                        "EUR",
-                        ""))
+                .open(DiscrepancyFinding.of(kind, "shop", reference, "statement", "")
+                        .aboutOrder(order)
+                        .withTheirs(OptionalLong.of(minor), "EUR"))
                 .id();
         move(id, new DiscrepancyMove.Resolve("booked in the shop"));
         return id;

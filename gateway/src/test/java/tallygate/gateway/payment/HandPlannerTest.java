@@ -173,17 +173,9 @@ class HandPlannerTest {
         "amount-short, paid:t,"
     })
     void resolvingAMissingMovementBooksItByHand(String kind, String reference, String effect) {
-        var finding = new DiscrepancyFinding(
-                kind,
-                "shop",
-                reference,
-                "file",
-                OptionalLong.empty(),
-                "A",
-                OptionalLong.empty(),
-                OptionalLong.of(-700),
-                "EUR",
-                "");
+        var finding = DiscrepancyFinding.of(kind, "shop", reference, "file", "")
+                .aboutOrder("A")
+                .withTheirs(OptionalLong.of(-700), "EUR");
         Instant now = Instant.EPOCH;
         var row = new DiscrepancyRow(
                 1,

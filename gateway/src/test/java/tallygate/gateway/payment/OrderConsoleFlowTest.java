@@ -143,17 +143,9 @@ class OrderConsoleFlowTest {
         var task = OptionalLong.of(gateway.number("SELECT task_id FROM ledger_entry WHERE order_id = 'A'"));
         gateway.stores()
                 .discrepancies()
-                .open(new DiscrepancyFinding(
-                        "amount-short",
-                        "shop",
-                        "pi_A",
-                        "statement",
-                        task,
-                        "",
-                        OptionalLong.of(4500),
-                        OptionalLong.of(4000),
-                        "EUR",
-                        "five short"));
+                .open(DiscrepancyFinding.of("amount-short", "shop", "pi_A", "statement", "five short")
+                        .about(task, "")
+                        .withAmounts(OptionalLong.of(4500), OptionalLong.of(4000), "EUR"));
 
         assertThat(gateway.get("/order?orderId=A").body())
                 .contains("five short")

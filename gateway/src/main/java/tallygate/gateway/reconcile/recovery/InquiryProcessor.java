@@ -258,17 +258,18 @@ public final class InquiryProcessor {
     }
 
     private void open(Inquiry inquiry, DiscrepancyKind kind, String detail) {
-        var finding = new DiscrepancyFinding(
-                kind.code(),
-                inquiry.source(),
-                inquiry.reference(),
-                "inquiry: " + inquiry.reason().code(),
-                inquiry.task().map(task -> OptionalLong.of(task.value())).orElse(OptionalLong.empty()),
-                inquiry.order(),
-                inquiry.amountMinor(),
-                OptionalLong.empty(),
-                inquiry.currency(),
-                detail);
+        var finding = DiscrepancyFinding.of(
+                        kind.code(),
+                        inquiry.source(),
+                        inquiry.reference(),
+                        "inquiry: " + inquiry.reason().code(),
+                        detail)
+                .about(
+                        inquiry.task()
+                                .map(task -> OptionalLong.of(task.value()))
+                                .orElse(OptionalLong.empty()),
+                        inquiry.order())
+                .withOurs(inquiry.amountMinor(), inquiry.currency());
         stores.discrepancies().open(finding);
     }
 

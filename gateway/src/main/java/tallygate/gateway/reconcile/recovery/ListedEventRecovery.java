@@ -3,7 +3,6 @@ package tallygate.gateway.reconcile.recovery;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -102,20 +101,10 @@ final class ListedEventRecovery {
     }
 
     private void report(String source, PaymentEvent event, Sentence why) {
-        discrepancies.open(new DiscrepancyFinding(
-                DiscrepancyKind.WEBHOOK_MISSING.code(),
-                source,
-                event.eventId(),
-                "event list",
-                OptionalLong.empty(),
-                event.bizId(),
-                OptionalLong.empty(),
-                event.amountMinor(),
-                event.currency(),
-                why.english(),
-                Optional.empty(),
-                why,
-                DiscrepancyFinding.Delivery.UNAVAILABLE));
+        discrepancies.open(DiscrepancyFinding.of(
+                        DiscrepancyKind.WEBHOOK_MISSING.code(), source, event.eventId(), "event list", why)
+                .aboutOrder(event.bizId())
+                .withTheirs(event.amountMinor(), event.currency()));
     }
 
     /** Resolves the reports of events whose webhook has come since. */

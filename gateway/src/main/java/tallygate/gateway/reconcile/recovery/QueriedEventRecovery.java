@@ -3,7 +3,6 @@ package tallygate.gateway.reconcile.recovery;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -109,19 +108,12 @@ final class QueriedEventRecovery {
         Sentence why = Sentence.of(
                 "webhook.failure-missing", inquiry.order().isEmpty() ? inquiry.transaction() : inquiry.order());
         stores.discrepancies()
-                .open(new DiscrepancyFinding(
-                        DiscrepancyKind.WEBHOOK_MISSING.code(),
-                        inquiry.source(),
-                        inquiry.reference(),
-                        "inquiry: " + inquiry.reason().code(),
-                        OptionalLong.empty(),
-                        inquiry.order(),
-                        OptionalLong.empty(),
-                        OptionalLong.empty(),
-                        "",
-                        why.english(),
-                        Optional.empty(),
-                        why,
-                        DiscrepancyFinding.Delivery.UNAVAILABLE));
+                .open(DiscrepancyFinding.of(
+                                DiscrepancyKind.WEBHOOK_MISSING.code(),
+                                inquiry.source(),
+                                inquiry.reference(),
+                                "inquiry: " + inquiry.reason().code(),
+                                why)
+                        .aboutOrder(inquiry.order()));
     }
 }

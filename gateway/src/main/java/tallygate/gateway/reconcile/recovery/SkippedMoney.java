@@ -143,22 +143,13 @@ public final class SkippedMoney {
                         ? Sentence.verbatim(Money.sums(amounts))
                         : Sentence.of("opening.partial-sum", Money.sums(amounts), unknown),
                 first);
-        return new DiscrepancyFinding(
-                KIND,
-                source,
-                REFERENCE,
-                foundIn(movements.size()),
-                OptionalLong.empty(),
-                "",
-                OptionalLong.empty(),
-                hasSum
-                        ? OptionalLong.of(
-                                amounts.stream().mapToLong(Money::minor).sum())
-                        : OptionalLong.empty(),
-                hasSum ? amounts.getFirst().currency() : "",
-                sentence.english(),
-                Optional.of(movements.getFirst().day()),
-                sentence,
-                DiscrepancyFinding.Delivery.UNAVAILABLE);
+        return DiscrepancyFinding.of(KIND, source, REFERENCE, foundIn(movements.size()), sentence)
+                .withTheirs(
+                        hasSum
+                                ? OptionalLong.of(
+                                        amounts.stream().mapToLong(Money::minor).sum())
+                                : OptionalLong.empty(),
+                        hasSum ? amounts.getFirst().currency() : "")
+                .onDay(movements.getFirst().day());
     }
 }

@@ -287,20 +287,10 @@ final class Findings {
             OptionalLong theirs,
             String currency,
             Sentence sentence) {
-        return new DiscrepancyFinding(
-                kind.code(),
-                source,
-                reference,
-                foundIn,
-                task,
-                order,
-                ours,
-                theirs,
-                currency,
-                sentence.english(),
-                Optional.of(day),
-                sentence,
-                DiscrepancyFinding.Delivery.UNAVAILABLE);
+        return DiscrepancyFinding.of(kind.code(), source, reference, foundIn, sentence)
+                .about(task, order)
+                .withAmounts(ours, theirs, currency)
+                .onDay(day);
     }
 
     /** Ends the reference of a payout, whose day can change as rows arrive. */

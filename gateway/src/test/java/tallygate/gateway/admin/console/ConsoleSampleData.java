@@ -145,17 +145,10 @@ final class ConsoleSampleData {
     private void differences() {
         rig.stores()
                 .discrepancies()
-                .open(new DiscrepancyFinding(
-                        "amount-short",
-                        "stripe-eu",
-                        "txn-0008841",
-                        "bill 2026-11-17",
-                        OptionalLong.empty(),
-                        "SO-20261116-0008841",
-                        OptionalLong.of(129_600),
-                        OptionalLong.of(120_800),
-                        "CNY",
-                        "they booked 88.00 less"));
+                .open(DiscrepancyFinding.of(
+                                "amount-short", "stripe-eu", "txn-0008841", "bill 2026-11-17", "they booked 88.00 less")
+                        .aboutOrder("SO-20261116-0008841")
+                        .withAmounts(OptionalLong.of(129_600), OptionalLong.of(120_800), "CNY"));
     }
 
     /** Yesterday's statement, complete for one endpoint and incomplete for the other. */

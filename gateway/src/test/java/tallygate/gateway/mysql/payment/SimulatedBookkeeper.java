@@ -170,17 +170,9 @@ final class SimulatedBookkeeper {
         String kind = effect.collects()
                 ? "callback-missing"
                 : effect.is(EffectKind.REFUNDED) ? "refund-unknown" : "dispute-unknown";
-        var missing = new DiscrepancyFinding(
-                kind,
-                ACCOUNT,
-                effect.toString(),
-                "statement",
-                OptionalLong.empty(),
-                ORDER,
-                OptionalLong.empty(),
-                OptionalLong.of(real.minor()),
-                "EUR",
-                "");
+        var missing = DiscrepancyFinding.of(kind, ACCOUNT, effect.toString(), "statement", "")
+                .aboutOrder(ORDER)
+                .withTheirs(OptionalLong.of(real.minor()), "EUR");
         resolve(rig.stores().discrepancies().open(missing).id());
         remember(new Booked(real, Typo.NONE, 0, null));
         bookInShop(effect, ORDER, real.minor());

@@ -61,17 +61,9 @@ class DiscrepancyStoreTest {
     }
 
     private static DiscrepancyFinding finding(long theirs) {
-        return new DiscrepancyFinding(
-                "amount-short",
-                "wechat-shop",
-                "4200001",
-                "bill 2026-03-01",
-                OptionalLong.empty(),
-                "PG-1",
-                OptionalLong.of(100),
-                OptionalLong.of(theirs),
-                "CNY",
-                "the bill says less");
+        return DiscrepancyFinding.of("amount-short", "wechat-shop", "4200001", "bill 2026-03-01", "the bill says less")
+                .aboutOrder("PG-1")
+                .withAmounts(OptionalLong.of(100), OptionalLong.of(theirs), "CNY");
     }
 
     private DiscrepancyRow openOne() {
@@ -196,17 +188,8 @@ class DiscrepancyStoreTest {
     @Test
     void filtersAndPagesNewestFirst() {
         long first = store().open(finding(90)).id();
-        DiscrepancyFinding other = new DiscrepancyFinding(
-                "callback-missing",
-                "stripe-eu",
-                "ch_1",
-                "",
-                OptionalLong.empty(),
-                "",
-                OptionalLong.empty(),
-                OptionalLong.of(1),
-                "EUR",
-                "");
+        DiscrepancyFinding other = DiscrepancyFinding.of("callback-missing", "stripe-eu", "ch_1", "", "")
+                .withTheirs(OptionalLong.of(1), "EUR");
         long second = store().open(other).id();
 
         assertThat(store().list(DiscrepancyQuery.unsettled(10)))

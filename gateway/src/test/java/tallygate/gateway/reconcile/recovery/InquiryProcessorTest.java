@@ -230,17 +230,9 @@ class InquiryProcessorTest {
 
     private void bankMiss() {
         stores.discrepancies()
-                .open(new DiscrepancyFinding(
-                        "bank-miss",
-                        "shop",
-                        "paid:pi_1",
-                        "bills",
-                        OptionalLong.empty(),
-                        "PG-1",
-                        OptionalLong.of(8_800),
-                        OptionalLong.empty(),
-                        "EUR",
-                        "3 bills"));
+                .open(DiscrepancyFinding.of("bank-miss", "shop", "paid:pi_1", "bills", "3 bills")
+                        .aboutOrder("PG-1")
+                        .withOurs(OptionalLong.of(8_800), "EUR"));
         stores.inquiries().open(missed(), Duration.ZERO, Duration.ofDays(30));
     }
 
@@ -276,17 +268,8 @@ class InquiryProcessorTest {
                 "",
                 Optional.empty());
         long id = stores.discrepancies()
-                .open(new DiscrepancyFinding(
-                        inquiry.kind(),
-                        "shop",
-                        "paid:pi_1",
-                        "bill",
-                        OptionalLong.empty(),
-                        "PG-1",
-                        OptionalLong.empty(),
-                        OptionalLong.empty(),
-                        "",
-                        "missing"))
+                .open(DiscrepancyFinding.of(inquiry.kind(), "shop", "paid:pi_1", "bill", "missing")
+                        .aboutOrder("PG-1"))
                 .id();
         int version = stores.discrepancies().find(id).orElseThrow().version();
         stores.discrepancies()
