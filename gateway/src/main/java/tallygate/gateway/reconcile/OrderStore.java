@@ -55,4 +55,7 @@ public interface OrderStore {
 
     /** Those of the orders on which another account has collected more than it has refunded. */
     Set<String> heldElsewhere(Account account, Collection<String> orders);
+
+    /** By order number and then currency, the amounts that the order's sagas have awaited and received. */
+    Map<String, Map<String, Long>> sagaTotals(Collection<String> orders);
 }

@@ -8,6 +8,10 @@ import static tallygate.gateway.saga.SagaStatus.RUNNING;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.AfterEach;
@@ -29,6 +33,7 @@ class CheckoutSagaFlowTest {
         routes:
           checkout: { handler: { kind: saga, saga: checkout } }
           fulfil: { events: ["effect:paid"], handler: { kind: saga, saga: orderFulfil } }
+        statements: { shop: { format: stripe } }
         sagas:
           participants: { shop: { url: "RECEIVER" } }
           definitions:
@@ -265,5 +270,28 @@ class CheckoutSagaFlowTest {
         assertThat(gateway.command("check-config").out()).doesNotContain("await-payment", "every event");
         gateway.writeConfig(CONFIG.replace("route: checkout", "route: fulfil"));
         assertThat(gateway.command("check-config").out()).contains("no route feeds");
+    }
+
+    @Test
+    void reconciliationTakesAnOrdersTotalFromItsSaga() throws Exception {
+        gateway.skip(Duration.ofDays(1));
+        Instant paidAt = gateway.now().truncatedTo(ChronoUnit.SECONDS);
+        checkOut("parts", "twice");
+        var statement =
+                new StringBuilder("balance_transaction_id,created_utc,currency,gross,fee,net,reporting_category,"
+                        + "source_id,payment_intent_id,payment_metadata[order_id]\n");
+        for (String order : List.of("parts", "parts", "twice", "twice")) {
+            long dollars = order.equals("parts") ? 25 : 50;
+            statement.append("txn_%1$s,%2$tF %2$tT,usd,%3$d.00,0.00,%3$d.00,charge,ch_%1$s,pi_%1$s,%4$s\n"
+                    .formatted(pay(order, dollars * 100), paidAt.atOffset(ZoneOffset.UTC), dollars, order));
+        }
+        gateway.advance(MINUTE).skip(Duration.ofDays(2));
+
+        String day = "/api/v1/statements/shop/" + LocalDate.ofInstant(paidAt, ZoneOffset.UTC);
+        assertThat(gateway.post(day, statement.toString()).status()).isEqualTo(200);
+        assertThat(gateway.post(day + "/run", "{}").status()).isEqualTo(200);
+
+        assertThat(sagas("parts")).containsExactly(SagaStatus.COMPLETED);
+        assertThat(reported()).singleElement().asString().startsWith("paid-twice twice");
     }
 }

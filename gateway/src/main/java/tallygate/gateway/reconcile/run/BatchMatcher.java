@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiPredicate;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import tallygate.callback.EffectKind;
 import tallygate.gateway.discrepancy.DiscrepancyKind;
 import tallygate.gateway.reconcile.Account;
@@ -63,6 +64,7 @@ final class BatchMatcher {
             DiscrepancyKind.CURRENCY_OR_UNIT);
 
     private final StatementStore store;
+    private final OrderStore shop;
     private final BiPredicate<String, String> isAccepted;
     private final Account account;
     private final List<StoredStatementRow> read;
@@ -86,6 +88,7 @@ final class BatchMatcher {
             Instant openedAt) {
         this.isAccepted = isAccepted;
         this.store = store;
+        this.shop = shop;
         this.account = account;
         this.read = read;
         Set<String> effects = new HashSet<>();
@@ -152,6 +155,7 @@ final class BatchMatcher {
         List<RelatedMovements> related = store.relatedMovements(account.source(), batch);
         PaymentLinks links = new PaymentLinks(store, account.source(), batch, byEffect, byOrder, this::paysUnpaidOrder);
         OrderRefunds refunds = refunds(batch, related);
+        Map<String, Map<String, Long>> sagaTotals = sagaTotals(batch, related);
         Account.Rules rules = account.rules();
         List<Match> matches = new ArrayList<>(batch.size());
         for (int i = 0; i < batch.size(); i++) {
@@ -166,6 +170,7 @@ final class BatchMatcher {
                     reported,
                     elsewhere,
                     refunds,
+                    sagaTotals.getOrDefault(stored.row().ids().order(), Map.of()),
                     link,
                     found -> isAccepted.test(found.code(), reference));
             stored = stored.with(asBooked(stored.row(), known));
@@ -195,6 +200,14 @@ final class BatchMatcher {
         }
         return new OrderRefunds(
                 payments.isEmpty() ? Map.of() : store.byPayments(account.source(), payments), refundedElsewhere);
+    }
+
+    private Map<String, Map<String, Long>> sagaTotals(List<StoredStatementRow> batch, List<RelatedMovements> related) {
+        Set<String> orders = IntStream.range(0, batch.size())
+                .filter(i -> !related.get(i).parts().earlierPayments().isEmpty())
+                .mapToObj(i -> batch.get(i).row().ids().order())
+                .collect(Collectors.toSet());
+        return orders.isEmpty() ? Map.of() : shop.sagaTotals(orders);
     }
 
     private boolean mayBeExcess(StatementRow row, RelatedMovements.Parts parts) {

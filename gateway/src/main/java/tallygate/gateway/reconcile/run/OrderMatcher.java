@@ -39,8 +39,8 @@ final class OrderMatcher {
                 || known.related().parts().isUndone()) {
             return Optional.empty();
         }
-        boolean isWanted = due(row, known)
-                .filter(due -> known.related().parts().orderMinor() <= due.amountMinor())
+        boolean isWanted = totalMinor(row, known)
+                .filter(total -> known.related().parts().orderMinor() <= total)
                 .isPresent();
         if (isWanted) {
             return Optional.empty();
@@ -73,8 +73,7 @@ final class OrderMatcher {
     private static boolean isExcessRefunded(StatementRow row, RowMatcher.Context known) {
         RelatedMovements.Parts parts = known.related().parts();
         List<RelatedMovements.Paid> payments = parts.orderPayments();
-        long wanted = due(row, known)
-                .map(ShopOrder.Due::amountMinor)
+        long wanted = totalMinor(row, known)
                 .orElseGet(() -> payments.stream()
                         .mapToLong(RelatedMovements.Paid::minor)
                         .min()
@@ -187,6 +186,13 @@ final class OrderMatcher {
     /** Whether the order still accepts further payments. */
     static boolean acceptsMorePayments(StatementRow row, RowMatcher.Context known, Instant now) {
         return due(row, known).filter(due -> !due.isOver(now)).isPresent();
+    }
+
+    /** The total that the shop has reported, or else the amount that the order's sagas have awaited. */
+    private static Optional<Long> totalMinor(StatementRow row, RowMatcher.Context known) {
+        return due(row, known)
+                .map(ShopOrder.Due::amountMinor)
+                .or(() -> Optional.ofNullable(known.sagaTotals().get(row.currency())));
     }
 
     /** The order total, if it is in the row's currency. */

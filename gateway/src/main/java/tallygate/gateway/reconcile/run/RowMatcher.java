@@ -37,6 +37,7 @@ final class RowMatcher {
      * @param voided the effects that the ledger has taken back, in the same way
      * @param orders the states reported by the shop
      * @param elsewhere payments through other accounts, by order number
+     * @param sagaTotals by currency, what the sagas of the row's order have awaited; read only for a further payment
      * @param isAccepted whether a user has accepted this result for the row
      */
     record Context(
@@ -47,6 +48,7 @@ final class RowMatcher {
             Map<String, ShopOrder> orders,
             Map<String, OrderStore.Elsewhere> elsewhere,
             OrderRefunds refunds,
+            Map<String, Long> sagaTotals,
             PaymentLinks.Link link,
             Predicate<MatchResult> isAccepted) {
 

@@ -84,6 +84,7 @@ class RowMatcherTest {
                 Map.of(),
                 Map.of(),
                 new OrderRefunds(Map.of(), Set.of()),
+                Map.of(),
                 new PaymentLinks.Link(Optional.empty(), List.of()),
                 _ -> false);
     }
