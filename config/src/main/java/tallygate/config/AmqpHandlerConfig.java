@@ -39,8 +39,8 @@ public record AmqpHandlerConfig(
     private static final Key<Secret> MANAGEMENT_URL =
             Key.optional("amqp-handler.management-url", BrokerUrl.kind(List.of("http", "https")));
     private static final Key<String> EXCHANGE =
-            Key.of("amqp-handler.exchange", Kinds.line(NAME_MAX)).or("tallygate");
-    private static final Key<String> QUEUE = Key.of("amqp-handler.queue", Kinds.line(NAME_MAX));
+            Key.of("amqp-handler.exchange", Kinds.nonBlank(NAME_MAX)).or("tallygate");
+    private static final Key<String> QUEUE = Key.of("amqp-handler.queue", Kinds.nonBlank(NAME_MAX));
     private static final Key<Duration> RETRY_DELAY =
             Key.of("amqp-handler.retry-delay", Kinds.duration("100ms", "10m")).or("10s");
     static final Key<Declare> DECLARE =

@@ -28,8 +28,8 @@ public record ParticipantQueueConfig(
     private static final Key<Secret> BROKER =
             Key.optional("participant-queue.broker", BrokerUrl.kind(List.of("amqp", "amqps")));
     private static final Key<String> EXCHANGE =
-            Key.of("participant-queue.exchange", Kinds.line(NAME_MAX)).or("tallygate");
-    private static final Key<String> QUEUE = Key.optional("participant-queue.queue", Kinds.line(NAME_MAX));
+            Key.of("participant-queue.exchange", Kinds.nonBlank(NAME_MAX)).or("tallygate");
+    private static final Key<String> QUEUE = Key.optional("participant-queue.queue", Kinds.nonBlank(NAME_MAX));
     private static final Key<Duration> RETRY_DELAY = Key.of(
                     "participant-queue.retry-delay", Kinds.duration("100ms", "10m"))
             .or("10s");

@@ -142,6 +142,16 @@ public final class Kinds {
         return line(1, lengthMax, "is empty, too long or has several lines");
     }
 
+    /** A line that is more than white space. */
+    public static Kind<String> nonBlank(int lengthMax) {
+        Pattern line = Pattern.compile("[^\\p{Cntrl}]{1," + lengthMax + "}");
+        return TextKind.of(
+                text -> checked(text.isBlank() ? "" : text, line, "is empty, too long or has several lines"),
+                Function.identity(),
+                Words.of("kinds.line.format", 1, lengthMax),
+                Map.of("type", List.of("string", "number", "boolean")));
+    }
+
     public static Kind<String> lineOrEmpty(int lengthMax) {
         return line(0, lengthMax, "is too long or has several lines");
     }
