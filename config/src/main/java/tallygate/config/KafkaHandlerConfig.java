@@ -19,8 +19,8 @@ public record KafkaHandlerConfig(
         String servers, String topic, Optional<Path> client, Duration timeout, DoneWhenConfig doneWhen)
         implements HandlerConfig {
     private static final Key<String> KIND = Key.of("kafka-handler.kind", Kinds.choice(List.of("kafka")));
-    private static final Key<String> SERVERS = Key.of("kafka-handler.servers", Kinds.line(1000));
-    private static final Key<String> TOPIC = Key.of("kafka-handler.topic", Kinds.line(200));
+    private static final Key<String> SERVERS = Key.of("kafka-handler.servers", Kinds.nonBlank(1000));
+    private static final Key<String> TOPIC = Key.of("kafka-handler.topic", Kinds.nonBlank(200));
     static final Key<Path> CLIENT = Key.optional(
             "kafka-handler.client-properties",
             Kinds.text(Path::of, Path::toString, Words.of("kafka-handler.client-properties.format"), "^.+$"));

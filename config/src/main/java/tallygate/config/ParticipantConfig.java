@@ -50,9 +50,9 @@ public record ParticipantConfig(
             Key.optional("participant.secret", Kinds.oneOrMore(WebhookSecret.KIND, 5));
 
     private static final Key<String> SERVERS =
-            Key.optional("participant.servers", Kinds.line(1000)).since("0.2.0");
+            Key.optional("participant.servers", Kinds.nonBlank(1000)).since("0.2.0");
     private static final Key<String> TOPIC =
-            Key.optional("participant.topic", Kinds.line(200)).since("0.2.0");
+            Key.optional("participant.topic", Kinds.nonBlank(200)).since("0.2.0");
     private static final Key<Path> CLIENT_PROPERTIES = KafkaHandlerConfig.CLIENT.since("0.2.0");
 
     static final Group GROUP = Group.of(

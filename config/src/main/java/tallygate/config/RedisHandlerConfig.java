@@ -14,7 +14,7 @@ public record RedisHandlerConfig(Secret url, String queue, Duration timeout, Don
         implements HandlerConfig {
     private static final Key<String> KIND = Key.of("redis-handler.kind", Kinds.choice(List.of("redis")));
     private static final Key<Secret> URL = Key.of("redis-handler.url", BrokerUrl.kind(List.of("redis", "rediss")));
-    private static final Key<String> QUEUE = Key.of("redis-handler.queue", Kinds.line(200));
+    private static final Key<String> QUEUE = Key.of("redis-handler.queue", Kinds.nonBlank(200));
     private static final Key<Duration> TIMEOUT =
             Key.of("redis-handler.timeout", Kinds.duration("100ms", "1m")).or("2s");
 

@@ -54,7 +54,7 @@ public record SagaStepConfig(
 
     private static final Key<String> NAME = Key.of("saga-step.name", Kinds.name());
     private static final Key<String> PARTICIPANT = Key.optional("saga-step.participant", Kinds.name());
-    private static final Key<String> ACTION = Key.optional("saga-step.action", Kinds.line(TEXT_MAX));
+    private static final Key<String> ACTION = Key.optional("saga-step.action", Kinds.nonBlank(TEXT_MAX));
     private static final Key<String> COMPENSATION = Key.optional("saga-step.compensation", Kinds.line(TEXT_MAX));
     private static final Key<String> STATUS = Key.optional("saga-step.status", Kinds.line(TEXT_MAX));
     private static final Key<Flag> PARALLEL = flag("parallel");

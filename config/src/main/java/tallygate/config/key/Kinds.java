@@ -139,26 +139,22 @@ public final class Kinds {
 
     /** A non-empty, single-line string. */
     public static Kind<String> line(int lengthMax) {
-        return line(1, lengthMax, "is empty, too long or has several lines");
+        return line("", 1, lengthMax, "is empty, too long or has several lines");
     }
 
     /** A line that is more than white space. */
     public static Kind<String> nonBlank(int lengthMax) {
-        Pattern line = Pattern.compile("[^\\p{Cntrl}]{1," + lengthMax + "}");
-        return TextKind.of(
-                text -> checked(text.isBlank() ? "" : text, line, "is empty, too long or has several lines"),
-                Function.identity(),
-                Words.of("kinds.line.format", 1, lengthMax),
-                Map.of("type", List.of("string", "number", "boolean")));
+        return line("(?!\\p{javaWhitespace}*$)", 1, lengthMax, "is blank, too long or has several lines");
     }
 
     public static Kind<String> lineOrEmpty(int lengthMax) {
-        return line(0, lengthMax, "is too long or has several lines");
+        return line("", 0, lengthMax, "is too long or has several lines");
     }
 
-    private static Kind<String> line(int lengthMin, int lengthMax, String otherwise) {
+    private static Kind<String> line(String lookahead, int lengthMin, int lengthMax, String otherwise) {
+        Pattern line = Pattern.compile(lookahead + "[^\\p{Cntrl}]{" + lengthMin + "," + lengthMax + "}");
         return TextKind.of(
-                text -> checked(text, Pattern.compile("[^\\p{Cntrl}]{" + lengthMin + "," + lengthMax + "}"), otherwise),
+                text -> checked(text, line, otherwise),
                 Function.identity(),
                 Words.of("kinds.line.format", lengthMin, lengthMax),
                 Map.of("type", List.of("string", "number", "boolean")));

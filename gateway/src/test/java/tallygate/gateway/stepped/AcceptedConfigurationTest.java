@@ -83,17 +83,20 @@ class AcceptedConfigurationTest {
 
     private final Set<String> drawn = new TreeSet<>();
     private Random random;
+    private List<String> preferred;
     private ObjectNode root;
     private Path file;
 
     static IntStream seeds() {
-        return IntStream.range(0, Integer.getInteger("config.seeds", 3));
+        return IntStream.range(0, Integer.getInteger("config.seeds", 4));
     }
 
     @ParameterizedTest
     @MethodSource("seeds")
     void theGatewayIsBuiltFromAnyAcceptedValues(int seed, @TempDir Path folder) throws Exception {
         random = new Random(new SplittableRandom(seed).nextLong());
+        // Every other seed gives one awkward text to all the keys that take it.
+        preferred = seed % 2 == 0 ? List.of() : List.of(TEXTS.get(seed / 2 % TEXTS.size()));
         file = folder.resolve("tallygate.yaml");
         var database = TestDatabases.embedded().settings();
         root = (ObjectNode) PlainJson.MAPPER.readTree(BASE.replace("NAME", NAMES.get(seed % NAMES.size()))
@@ -184,8 +187,10 @@ class AcceptedConfigurationTest {
             values.addAll(List.of(root.textNode(text), root.arrayNode().add(text)));
         }
         values.add(root.arrayNode());
-        values.removeIf(value -> !fits(key, value));
         Collections.shuffle(values, random);
+        preferred.forEach(text ->
+                values.addAll(0, List.of(root.textNode(text), root.arrayNode().add(text))));
+        values.removeIf(value -> !fits(key, value));
         return values;
     }
 
