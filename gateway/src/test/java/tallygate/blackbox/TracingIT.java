@@ -87,7 +87,10 @@ class TracingIT {
                             .sorted(java.util.Comparator.comparingLong(OtlpReceiver.Received::start))
                             .map(span -> "00-" + span.trace() + "-" + span.id() + "-01")
                             .toList());
-            assertThat(spans.toString()).doesNotContain("evt_traced", "order-", "1099", SECRET);
+            // The amount's digits may also occur within an id or a timestamp.
+            assertThat(spans.toString())
+                    .doesNotContain("evt_traced", "order-", SECRET)
+                    .doesNotContainPattern("(?<![0-9a-f])1099(?![0-9a-f])");
             // An attempt's span ends before its outcome is committed, measured and logged.
             await().atMost(Duration.ofSeconds(30)).untilAsserted(() -> {
                 latenciesPointAtTheTrace(gateway, root);
