@@ -115,7 +115,7 @@ public final class AgedInstallation {
                amount_minor, currency, occurred_at, content_digest, effect_key, effect_of, status, attempts, lease_epoch, last_error,
                next_retry_time, created_at, updated_at, request_method, request_target, request_headers, remote_address, payload,
                payment_flags, payment_facts, payment_ref)
-        SELECT first_id + slot, source, provider, provider, route, lane, biz_type, REPLACE(biz_id, '#', n), CONCAT('evt_', MD5(n), slot),
+        SELECT first_id + slot, source, provider, provider, route, lane, biz_type, REPLACE(biz_id, '#', n), CONCAT('evt_', LEFT(SHA2(n, 256), 32), slot),
                type, REPLACE(txn, '#', n), NULLIF(amount, 0), currency, at, UNHEX(SHA2(CONCAT(n, slot), 256)),
                NULLIF(REPLACE(effect, '#', n), ''), IF(flags & %1$d, first_id, NULL), IF(%2$s, 3, 2), 1, 1, IF(%2$s, 'HTTP 400', NULL),
                at, at, at, 'POST', CONCAT('/callbacks/', provider), IF(is_recent OR %2$s, 'Content-Type: application/json\\n', NULL),

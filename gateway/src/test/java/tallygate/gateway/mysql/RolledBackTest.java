@@ -131,7 +131,7 @@ class RolledBackTest {
             statement.execute(INSERT + "(1, 'stripe-eu', 'evt_b')");
             List<NewTask> batch = List.of(task("evt_a"), task("evt_b"));
             Future<Kind> ours = thread.submit(() -> kindOf(() -> insert(batch)));
-            awaitLockWait();
+            awaitUncommittedInsert("evt_a");
             statement.execute(INSERT + "(2, 'stripe-eu', 'evt_a')");
             assertThat(ours.get()).isEqualTo(Kind.TRANSIENT);
             NewTask next = task("evt_next");
@@ -160,18 +160,18 @@ class RolledBackTest {
         }
     }
 
-    /** The server refreshes its lock tables only if they have not been read for 100 ms. */
-    private void awaitLockWait() {
-        await().pollInterval(Duration.ofMillis(150)).until(() -> {
-            try (Connection root = database.connectAsRoot();
-                    Statement statement = root.createStatement();
-                    var waits = statement.executeQuery(
-                            "SELECT COUNT(*) FROM information_schema.innodb_trx WHERE trx_state = 'LOCK WAIT'")) {
-                waits.next();
-                return waits.getLong(1) > 0;
-            } catch (SQLException e) {
-                throw new IllegalStateException(e);
-            }
-        });
+    /** MySQL 9.6 cannot list lock waits in {@code innodb_trx} while a waiting statement has binary values. */
+    private void awaitUncommittedInsert(String eventId) throws SQLException {
+        try (Connection reader = database.connect();
+                var query = reader.prepareStatement(
+                        "SELECT 1 FROM async_task WHERE source = 'stripe-eu' AND event_id = ?")) {
+            reader.setTransactionIsolation(Connection.TRANSACTION_READ_UNCOMMITTED);
+            query.setString(1, eventId);
+            await().until(() -> {
+                try (var rows = query.executeQuery()) {
+                    return rows.next();
+                }
+            });
+        }
     }
 }
