@@ -166,6 +166,13 @@ public sealed interface MatchResult {
         };
     }
 
+    /** What reports count the row as. An order's problem shows there even while the payment is reported as missing. */
+    default String rowCode() {
+        return this instanceof CallbackMissing(var problem)
+                ? problem.orElse(this).code()
+                : code();
+    }
+
     /** At most 32 characters. */
     default String code() {
         return switch (this) {

@@ -157,6 +157,25 @@ class AdviceFlowTest {
     }
 
     @Test
+    void aSecondPaymentIsRecoveredOnlyOnRequest() throws Exception {
+        restartWithoutApprovals(Files.readString(gateway.configFile()).replace("recover: never", "recover: statement"));
+        send(pay(1, "A", 10_000));
+        pay(2, "A", 10_000);
+        reconcile();
+
+        assertThat(gateway.receiver().orders("/orders")).isEqualTo(Map.of("A", 10_000L));
+        assertThat(advice("callback-missing")).contains("before you refund anything", "only on request");
+        assertThat(gateway.post("/api/v1/statements/shop/" + day + "/run", "{}").body())
+                .contains("\"paid-twice\":1");
+
+        act("callback-missing", "deliver");
+        reconcile();
+        assertThat(advice("paid-twice")).contains("Refund one of them");
+        send(refund(1, 2, "A", 10_000));
+        assertEndsRight();
+    }
+
+    @Test
     void aSecondPaymentThatWasAcceptedWithoutItsWebhookStaysAccepted() throws Exception {
         send(pay(1, "A", 3000));
         pay(2, "A", 7000);

@@ -161,7 +161,7 @@ final class ReconciliationRun {
         for (BatchMatcher.Match found : load(disagreeing).match(now)) {
             BatchMatcher.Match match = found.withOpening(openedAt);
             // A partial refund leaves the result as it is, but changes what its discrepancy says.
-            if (!match.result().code().equals(match.stored().result())
+            if (!match.result().rowCode().equals(match.stored().result())
                     || (OrderMatcher.RESULTS.contains(match.result().code())
                             && (OrderMatcher.refundedMinor(match.row(), match.known()) > 0
                                     || OrderMatcher.orderRefundsMinor(match.known()) > 0))) {
@@ -243,7 +243,7 @@ final class ReconciliationRun {
             hasSkippedRows |= isSkipped(match.row());
             idsAgree |= match.row().ids().firstIn(match.known().byEffect()).isPresent();
             if (dryRun) {
-                count(day, match.result().code());
+                count(day, match.result().rowCode());
             } else if (needsRecovery(match)) {
                 pagesWithMissing.add(page.getFirst().stored());
                 Optional<TaskId> task = match.listed().map(LocalPayment::id);
@@ -283,7 +283,7 @@ final class ReconciliationRun {
                 if (outcome.isInconclusive()) {
                     listener.scheduleInquiry(recovery.inquiry(match.row(), Findings.reference(match.row())));
                 }
-                count(first.day(), outcome.result().code());
+                count(first.day(), outcome.result().rowCode());
                 results.add(conclude(match, outcome));
             }
             store.saveResults(results);
@@ -335,7 +335,7 @@ final class ReconciliationRun {
         return new RowResult(
                 match.stored(),
                 match.isCorrected(),
-                isAccepted ? MatchResult.ACCEPTED : result.code(),
+                isAccepted ? MatchResult.ACCEPTED : result.rowCode(),
                 result.taskId().or(() -> listed.map(LocalPayment::id)),
                 listed.filter(_ -> !isAccepted).flatMap(LocalPayment::delivered),
                 listed.flatMap(LocalPayment::occurredAt).map(account::dayOf).filter(booked -> !booked.equals(day)));

@@ -40,10 +40,8 @@ final class RecoveryPolicy {
         if (known.voided(row).isPresent()) {
             return refusal("voided");
         }
-        // A delivery could reopen an order that the shop has closed, or that another provider's payment has settled.
-        if (result instanceof MatchResult.CallbackMissing(var problem)
-                && problem.isPresent()
-                && !(problem.get() instanceof MatchResult.PaidTwice)) {
+        // A delivery could reopen an order that the shop has closed, or fulfil a paid one again.
+        if (result instanceof MatchResult.CallbackMissing(var problem) && problem.isPresent()) {
             return refusal("order");
         }
         if (row.kind() == RowKind.PAY

@@ -22,6 +22,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import tallygate.callback.PaymentFacts;
 import tallygate.gateway.audit.Actor;
+import tallygate.gateway.discrepancy.DiscrepancyFinding;
 import tallygate.gateway.ledger.Fact;
 import tallygate.gateway.ledger.Money;
 import tallygate.gateway.mysql.reconcile.SeededMonth.Merchant;
@@ -107,6 +108,19 @@ class MonthPropertyTest extends ReconcileRig {
 
                 if (agrees(report)) {
                     assertThat(fault).as(which).isEqualTo(Fault.WEBHOOK);
+                }
+                if (fault == Fault.SECOND_PAYMENTS_WEBHOOK) {
+                    assertThat(discrepancies())
+                            .as(which)
+                            .singleElement()
+                            .asString()
+                            .startsWith("callback-missing");
+                    rig().execute("UPDATE discrepancy SET delivery = %d WHERE delivery = %d"
+                            .formatted(
+                                    DiscrepancyFinding.Delivery.APPROVED.ordinal(),
+                                    DiscrepancyFinding.Delivery.AVAILABLE.ordinal()));
+                    report = reconcile(month);
+                    assertThat(agrees(report)).as(which).isFalse();
                 }
                 if (fault == Fault.ADJUSTED_ORDER || fault == Fault.SECOND_PAYMENTS_WEBHOOK) {
                     assertThat(discrepancies())
