@@ -145,9 +145,7 @@ public record SagaStepConfig(
                 || timeout.initial().compareTo(timeout.ceiling()) > 0) {
             section.problem("timeout", "must lie between timeout-floor and timeout-ceiling");
         }
-        if (action.filter(String::isBlank).isPresent()) {
-            section.problem("action", "is blank");
-        }
+
         if (compensation.isPresent() && compensation.equals(action)) {
             section.problem("compensation", "must be a different operation from action");
         }
