@@ -11,7 +11,9 @@ import java.time.InstantSource;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -133,6 +135,9 @@ abstract class ReconcileRig {
                 new RecordingListener());
     }
 
+    /** Each holds a connection until the class ends. */
+    private final Map<String, IntakeStore> writers = new HashMap<>();
+
     final List<String> capped = new ArrayList<>();
     long testRows;
 
@@ -163,7 +168,7 @@ abstract class ReconcileRig {
 
     Recovery recovery(String writer) {
         return new Recovery(
-                rig().stores().intake(writer, ids::next),
+                writers.computeIfAbsent(writer, name -> rig().stores().intake(name, ids::next)),
                 ids::next,
                 Duration.ofDays(400),
                 // The samples are dated May 2026. By the system clock they would outlive the dedup memory.
