@@ -15,7 +15,7 @@ public final class MySqlSagaMonitorStore implements SagaMonitorStore {
     private static final String OVERDUE = """
         SELECT saga_type, version, COUNT(*) AS total,
                TIMESTAMPDIFF(MICROSECOND, MIN(next_retry_time), UTC_TIMESTAMP(3)) AS overdue_micros
-          FROM saga_instance
+          FROM saga_instance FORCE INDEX (k_due)
          WHERE status = ? AND held = 0 AND next_retry_time < UTC_TIMESTAMP(3) - INTERVAL ? MICROSECOND
          GROUP BY saga_type, version
         """;

@@ -34,14 +34,14 @@ public final class SagaSql {
 
     static final String ANY_DUE = """
         SELECT saga_type, version, status
-          FROM saga_instance
+          FROM saga_instance FORCE INDEX (k_due)
          WHERE status = ? AND next_retry_time <= UTC_TIMESTAMP(3) AND held = 0
          LIMIT 1
         """;
 
     public static final String CLAIM = """
         SELECT id
-          FROM saga_instance
+          FROM saga_instance FORCE INDEX (k_kind_due)
          WHERE saga_type = ? AND version = ? AND status = ? AND held = 0 AND next_retry_time <= UTC_TIMESTAMP(3)
          ORDER BY next_retry_time
          LIMIT ?
