@@ -70,9 +70,18 @@ public final class SagaModule {
 
         this.config = config;
         var timeouts = new MeasuredTimeouts(stores.timeoutChanges(), runtime.alerts());
+        SagaMaintenance currentMaintenance = new SagaMaintenance(
+                stores.sagaAdmin(),
+                stores.sagaMonitor(),
+                incarnation,
+                () -> Objects.requireNonNull(worker).catalog().known(),
+                timeouts,
+                runtime.alerts(),
+                runtime.clock(),
+                config.sagas().patrolAt());
         SagaWorker started = new SagaWorker(
                 stores.sagas(),
-                runtime.alerts(),
+                currentMaintenance::raise,
                 new SagaMetrics(runtime.meters()),
                 runtime.nanos(),
                 incarnation,
@@ -85,15 +94,6 @@ public final class SagaModule {
                 runtime.newScheduler());
         worker = started;
         started.start();
-        SagaMaintenance currentMaintenance = new SagaMaintenance(
-                stores.sagaAdmin(),
-                stores.sagaMonitor(),
-                incarnation,
-                () -> started.catalog().known(),
-                timeouts,
-                runtime.alerts(),
-                runtime.clock(),
-                config.sagas().patrolAt());
         currentMaintenance.start(jobs);
         maintenance = currentMaintenance;
         jobs.schedulePaced(

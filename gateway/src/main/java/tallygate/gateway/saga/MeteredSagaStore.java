@@ -2,17 +2,18 @@ package tallygate.gateway.saga;
 
 import java.util.Map;
 import java.util.Optional;
-import tallygate.gateway.alert.Alerts;
+import java.util.function.Consumer;
+import tallygate.gateway.alert.Alert;
 
 /** Decorates the saga store with metrics and alerts for committed transitions. */
 final class MeteredSagaStore implements SagaTransitionStore {
     private final SagaStore store;
-    private final Alerts alerts;
+    private final Consumer<Alert> alerts;
     private final SagaMetrics metrics;
     private final String type;
     private final String bizId;
 
-    MeteredSagaStore(SagaStore store, Alerts alerts, SagaMetrics metrics, String type, String bizId) {
+    MeteredSagaStore(SagaStore store, Consumer<Alert> alerts, SagaMetrics metrics, String type, String bizId) {
         this.store = store;
         this.alerts = alerts;
         this.metrics = metrics;
@@ -54,10 +55,10 @@ final class MeteredSagaStore implements SagaTransitionStore {
                     tries,
                     "error",
                     letter.error());
-            alerts.raise(SagaAlerts.deadLetter(letter.requestId(), facts));
+            alerts.accept(SagaAlerts.deadLetter(letter.requestId(), facts));
         }
         if (transition.leaseAction() instanceof Transition.LeaseAction.Hold(String why)) {
-            alerts.raise(SagaAlerts.held(transition.lease().row(), type, bizId, why));
+            alerts.accept(SagaAlerts.held(transition.lease().row(), type, bizId, why));
         }
     }
 

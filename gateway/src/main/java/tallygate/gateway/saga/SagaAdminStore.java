@@ -106,6 +106,9 @@ public interface SagaAdminStore {
     /** Rolls back a running saga. STALE if its pivot is done, or may have run and has no compensation. */
     ActionResult compensate(SagaId id, Actor actor, String reason);
 
+    /** The same for a person who has checked the participant's records, and so may also roll back a refused pivot. */
+    ActionResult compensateAfterCheck(SagaId id, Actor actor, String reason);
+
     /**
      * Starts {@link SagaId#rerun()} with the payload of a compensated saga and the newest definition. It has to be a new
      * saga, because participants refuse request ids that they have compensated.

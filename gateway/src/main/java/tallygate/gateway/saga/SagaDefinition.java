@@ -113,6 +113,11 @@ public record SagaDefinition(String name, int version, Duration timeLimit, Lock 
                                 .isPresent());
     }
 
+    /** A refusal says nothing about the pivot's earlier attempts, but the participant's records do. */
+    public boolean mayRollBackAfterCheck(SagaSnapshot saga) {
+        return mayRollBack(saga) || pivotEntry(saga).orElseThrow().status() == StepStatus.FAILED;
+    }
+
     /** The delay before a rejected compensation is retried. */
     public Duration compensationDelay(int seq, int attempts) {
         return step(seq).rules().backward().beforeRetry(attempts, Duration.ZERO);

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -24,7 +25,8 @@ import tallygate.gateway.runtime.JobScheduler;
 public final class SagaMaintenance {
     private static final Logger log = LoggerFactory.getLogger(SagaMaintenance.class);
     private static final int OPEN_MAX = 1_000;
-    private static final Duration INTERVAL = Duration.ofSeconds(30);
+    private static final Duration TIMEOUTS_INTERVAL = Duration.ofSeconds(30);
+    private static final Duration ALERTS_INTERVAL = Duration.ofSeconds(10);
     private static final Duration DUTY_LEASE = Duration.ofSeconds(90);
     private static final Duration OVERDUE_MIN = Duration.ofMinutes(1);
     private static final Duration STALLED_AFTER = Duration.ofSeconds(30);
@@ -38,6 +40,7 @@ public final class SagaMaintenance {
     private final Alerts alerts;
     private final InstantSource clock;
     private final Set<AlertKey> raised = new HashSet<>();
+    private final Set<AlertKey> raisedByWorker = ConcurrentHashMap.newKeySet();
 
     private volatile List<LocalTime> reminderTimes;
     private Instant last;
@@ -70,18 +73,30 @@ public final class SagaMaintenance {
     }
 
     public void start(JobScheduler jobs) {
-        jobs.schedule("saga-timeouts", INTERVAL, timeouts::adjust);
-        jobs.schedule("saga-alerts", INTERVAL, this::updateAlerts);
+        jobs.schedule("saga-timeouts", TIMEOUTS_INTERVAL, timeouts::adjust);
+        jobs.schedule("saga-alerts", ALERTS_INTERVAL, this::updateAlerts);
     }
 
     public void reminderTimes(List<LocalTime> times) {
         reminderTimes = List.copyOf(times);
     }
 
+    /** Raises an alert for a committed transition. It is resolved even if the saga is repaired before the next update. */
+    public void raise(Alert alert) {
+        alerts.raise(alert);
+        raisedByWorker.add(new AlertKey(alert.kind(), alert.subject()));
+    }
+
     /** Raises and resolves the alerts that follow from the stored sagas. */
     public void updateAlerts() {
 
+        Set<AlertKey> committed = Set.copyOf(raisedByWorker);
         SagaAdminStore.Open open = sagaAdmin.open(OPEN_MAX);
+        // Absence from a truncated list does not mean repaired.
+        if (open.letters().size() < OPEN_MAX && open.held().size() < OPEN_MAX) {
+            raisedByWorker.removeAll(committed);
+            raised.addAll(committed);
+        }
         List<SagaMonitorStore.Overdue> unknown = monitor.overdue(OVERDUE_MIN).stream()
                 .filter(overdue -> !known.get().contains(overdue.kind()))
                 .toList();

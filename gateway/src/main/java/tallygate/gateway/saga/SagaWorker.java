@@ -9,12 +9,13 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import tallygate.callback.saga.Reply;
 import tallygate.callback.saga.StepResults;
-import tallygate.gateway.alert.Alerts;
+import tallygate.gateway.alert.Alert;
 import tallygate.gateway.runtime.BackgroundJob;
 import tallygate.gateway.runtime.JobScheduler;
 import tallygate.gateway.task.Lease;
@@ -29,7 +30,7 @@ public final class SagaWorker implements AutoCloseable, StepResults {
     private static final Duration RETRY_DELAY = Duration.ofMillis(200);
 
     private final SagaStore store;
-    private final Alerts alerts;
+    private final Consumer<Alert> alerts;
     private final SagaMetrics metrics;
     private final LongSupplier nanos;
     private final long owner;
@@ -52,7 +53,7 @@ public final class SagaWorker implements AutoCloseable, StepResults {
 
     public SagaWorker(
             SagaStore store,
-            Alerts alerts,
+            Consumer<Alert> alerts,
             SagaMetrics metrics,
             LongSupplier nanos,
             long owner,

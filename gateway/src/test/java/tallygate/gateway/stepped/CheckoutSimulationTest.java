@@ -28,6 +28,7 @@ import org.slf4j.LoggerFactory;
 import tallygate.callback.provider.read.JsonReader;
 import tallygate.gateway.audit.Actor;
 import tallygate.gateway.operations.OperatorAction;
+import tallygate.gateway.saga.SagaAdminStore;
 import tallygate.gateway.saga.SagaId;
 import tallygate.gateway.saga.SagaStarter;
 import tallygate.gateway.saga.UndoneSaga;
@@ -98,6 +99,8 @@ class CheckoutSimulationTest {
             gateway.advance(Duration.ofMinutes(40));
             assign();
             gateway.advance(Duration.ofMinutes(3));
+            rollBackHeldSagas();
+            gateway.advance(Duration.ofMinutes(2));
             rerunReportedOrders();
             gateway.advance(Duration.ofMinutes(20));
 
@@ -287,6 +290,18 @@ class CheckoutSimulationTest {
                                 OPERATOR,
                                 "wrong order");
             }
+        }
+    }
+
+    /** The operator learns of a refused shipment from its dead letter, and checks with the shop that nothing was sent. */
+    private void rollBackHeldSagas() {
+        var sagas = gateway.stores().sagaAdmin();
+        for (SagaAdminStore.Letter letter : sagas.deadLetters(true, ORDERS_PER_RUN)) {
+            SimulatedCheckout order = orders.get(letter.bizId());
+            assertThat(order.refusedStep).as("%s", letter).isEqualTo("/ship");
+            assertThat(order.shipped).as("%s", letter).isEmpty();
+            assertThat(sagas.compensateAfterCheck(letter.saga(), OPERATOR, "not shipped"))
+                    .isEqualTo(SagaAdminStore.ActionResult.MADE);
         }
     }
 

@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
@@ -57,6 +58,7 @@ final class SimulatedCheckout {
     final AtomicLong paidSoFar = new AtomicLong();
     volatile boolean wasShippedUnpaid;
     volatile boolean isRepaired;
+    private final AtomicBoolean losesShipResponse = new AtomicBoolean();
 
     SimulatedCheckout(long seed) {
         random = new SplittableRandom(seed);
@@ -84,6 +86,7 @@ final class SimulatedCheckout {
             case OTHER_CURRENCY -> pays(inTime(), PRICE, "eur");
             case NEVER -> {}
         }
+        losesShipResponse.set(random.nextInt(3) == 0);
     }
 
     private int inTime() {
@@ -97,8 +100,13 @@ final class SimulatedCheckout {
         payments.add(new Payment(order + "x" + payments.size(), tick, amount, currency, webhook, refund, later));
     }
 
-    /** The shop's participant, which is idempotent per saga. */
     int respond(String path, String saga) {
+        int status = execute(path, saga);
+        return path.equals("/ship") && losesShipResponse.getAndSet(false) ? 502 : status;
+    }
+
+    /** The shop's participant, which is idempotent per saga. */
+    private int execute(String path, String saga) {
         if ((path.equals(refusedStep) && !isRepaired) || (path.equals("/freeze") && released.contains(saga))) {
             return 409;
         }

@@ -175,7 +175,12 @@ public final class SagaPages {
                     Listing.Field.text(context.text("common.reason"), "reason"));
         }
         switch (saga.status()) {
-            case RUNNING -> addAction(context, list, context.text("saga.compensate"), path + "compensate");
+            case RUNNING ->
+                list.choice(
+                        context.text("saga.compensate"),
+                        context.text("saga.compensate-hint"),
+                        path + "compensate",
+                        Listing.Field.text(context.text("common.reason"), "reason"));
             case COMPENSATION_FAILED ->
                 addAction(context, list, context.text("saga.mark-compensated"), path + "settle");
             case COMPENSATED -> {
@@ -221,7 +226,7 @@ public final class SagaPages {
         return toResponse(
                 call,
                 "notice.compensating",
-                store.compensate(id, call.actor(), call.formReason()),
+                store.compensateAfterCheck(id, call.actor(), call.formReason()),
                 "/sagas/" + LocalUrls.encode(id.value()));
     }
 

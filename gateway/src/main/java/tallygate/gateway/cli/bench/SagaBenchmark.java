@@ -190,7 +190,7 @@ final class SagaBenchmark {
         stores.definitions().save(definition);
         return new SagaWorker(
                 stores.sagas(),
-                new LoggedAlerts(),
+                new LoggedAlerts()::raise,
                 new SagaMetrics(meters),
                 System::nanoTime,
                 incarnation,

@@ -3,6 +3,7 @@ package tallygate.gateway.mysql.saga;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiPredicate;
 import tallygate.callback.provider.read.JsonReader;
 import tallygate.callback.provider.read.JsonValue;
 import tallygate.gateway.audit.Actor;
@@ -241,16 +242,25 @@ public final class MySqlSagaAdminStore implements SagaAdminStore {
 
     @Override
     public ActionResult compensate(SagaId id, Actor actor, String reason) {
+        return compensateIf(SagaDefinition::mayRollBack, id, actor, reason);
+    }
+
+    @Override
+    public ActionResult compensateAfterCheck(SagaId id, Actor actor, String reason) {
+        return compensateIf(SagaDefinition::mayRollBackAfterCheck, id, actor, reason);
+    }
+
+    private ActionResult compensateIf(
+            BiPredicate<SagaDefinition, SagaSnapshot> isAllowed, SagaId id, Actor actor, String reason) {
         return onLocked(id, "saga-compensate", (session, locked) -> {
             SagaSnapshot saga = SagaRows.snapshot(session, locked.row());
             Optional<SagaDefinition> began =
                     MySqlSagaDefinitionStore.of(session, new NewSaga.Kind(saga.type(), saga.version()));
-            if (locked.status() != SagaStatus.RUNNING
-                    || began.isEmpty()
-                    || !began.get().mayRollBack(saga)) {
+            if (locked.status() != SagaStatus.RUNNING || began.isEmpty() || !isAllowed.test(began.get(), saga)) {
                 return ActionResult.STALE;
             }
             resume(session, locked, SagaStatus.COMPENSATING);
+            resolveDeadLetters(session, id.value(), actor, "saga-compensate: " + reason);
             audit(session, actor, "saga-compensate", id.value(), "RUNNING", "COMPENSATING", reason);
             return ActionResult.MADE;
         });

@@ -130,6 +130,57 @@ class SagaPagesTest {
     }
 
     @Test
+    void aRollbackAlertsWithinSeconds() throws Exception {
+        gateway.reload(
+                CONFIG.replace("action: /stock,", "action: /stock, retry: [],").replace("fulfil", "once"));
+        gateway.receiver().respond("/stock", 500);
+        for (String order : List.of("A", "B", "C")) {
+            gateway.stripe("shop", gateway.payment(order, 5000));
+            gateway.runUntilIdle().advance(Duration.ofSeconds(15));
+
+            assertThat(page("/alerts")).contains(sagaPage(order));
+        }
+    }
+
+    @Test
+    void anOperatorRollsBackAPivotThatWasRefusedAfterAnUnknownOutcome() throws Exception {
+        gateway.receiver().respond("/ship", 502);
+        pay("A");
+        assertThat(press(sagaPage("A"), "Compensate")).contains("does not allow");
+
+        gateway.receiver().respond("/ship", 409);
+        press(sagaPage("A"), "Retry now");
+        gateway.advance(MINUTE);
+        assertThat(page("/order?orderId=A")).contains("saga on hold");
+        assertThat(page("/alerts")).contains("/sagas?order=A");
+        assertThat(gateway.post("/api/v1" + sagaPage("A") + "/compensate", "{\"reason\": \"cancelled\"}")
+                        .status())
+                .isEqualTo(409);
+        assertThat(gateway.receiver().requests("/undo")).isEmpty();
+
+        press(sagaPage("A"), "Compensate");
+        gateway.advance(MINUTE);
+
+        assertThat(ofOrder("A", "/sagas/0/status")).isEqualTo("compensated");
+        assertThat(gateway.receiver().requests("/undo")).hasSize(2);
+        assertThat(ofOrder("A", "/discrepancies/0/kind")).isEqualTo("paid-but-undone");
+        assertThat(page("/dead-letters")).contains("No open dead letter");
+        assertThat(page("/alerts")).doesNotContain("/sagas?order=A");
+    }
+
+    @Test
+    void theAlertsOfASagaEndEvenIfItIsRepairedAtOnce() throws Exception {
+        gateway.runUntilIdle().receiver().respond("/mail", 409);
+        gateway.stripe("shop", gateway.payment("A", 5000));
+        gateway.runUntilIdle();
+        assertThat(press(sagaPage("A"), "Skip mail")).contains("The request is skipped");
+
+        gateway.advance(MINUTE);
+
+        assertThat(page("/alerts")).doesNotContain("/sagas?order=A", sagaPage("A"));
+    }
+
+    @Test
     void pagesDoNotReadTheCartsOfOtherOrders() throws Exception {
         pay("A");
         gateway.execute("""

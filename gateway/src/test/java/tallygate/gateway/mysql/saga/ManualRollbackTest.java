@@ -22,7 +22,7 @@ import tallygate.gateway.saga.SagaId;
 import tallygate.gateway.saga.Step;
 import tallygate.gateway.saga.TimeoutRule;
 
-/** A manual rollback follows the same pivot rule as an automatic one. */
+/** A manual rollback follows the same pivot rule as an automatic one, unless a person has checked a refused pivot. */
 @Tag("mysql")
 class ManualRollbackTest {
     private static final String SAGA = "0123456789abcdef0123456789abcdef";
@@ -50,18 +50,20 @@ class ManualRollbackTest {
     /** Status of the pivot's request: 0 sent, 1 done, 2 failed, 5 unknown; empty: it was not sent. */
     @ParameterizedTest
     @CsvSource({
-        ",     0, 0, /undo2, MADE",
-        ",     0, 0, ,       MADE",
-        "0,    1, 1, ,       MADE",
-        "0,    1, 0, ,       STALE",
-        "0,    1, 0, /undo2, MADE",
-        "1,    1, 0, ,       STALE",
-        "1,    1, 0, /undo2, STALE",
-        "2,    1, 0, ,       MADE",
-        "5,    2, 1, ,       STALE"
+        ",     0, 0, /undo2, MADE,  MADE",
+        ",     0, 0, ,       MADE,  MADE",
+        "0,    1, 1, ,       MADE,  MADE",
+        "0,    1, 0, ,       STALE, STALE",
+        "0,    1, 0, /undo2, MADE,  MADE",
+        "1,    1, 0, ,       STALE, STALE",
+        "1,    1, 0, /undo2, STALE, STALE",
+        "2,    1, 0, ,       MADE,  MADE",
+        "2,    2, 0, ,       STALE, MADE",
+        "5,    2, 1, ,       STALE, STALE"
     })
     void rollsBackOnlyBeforePivotOrIfItIsCompensable(
-            Integer pivot, int tries, int misses, String compensation, ActionResult expected) throws SQLException {
+            Integer pivot, int tries, int misses, String compensation, ActionResult expected, ActionResult afterCheck)
+            throws SQLException {
         try (MySqlStores stores = database.open()) {
             stores.definitions()
                     .save(new SagaDefinition(
@@ -87,6 +89,10 @@ class ManualRollbackTest {
                     .isEqualTo(expected);
             assertThat(stores.sagaAdmin().find(id).orElseThrow().status().name())
                     .isEqualTo(expected == ActionResult.MADE ? "COMPENSATING" : "RUNNING");
+
+            sql("UPDATE saga_instance SET status = 1");
+            assertThat(stores.sagaAdmin().compensateAfterCheck(id, new Actor("ann", "test"), "not shipped"))
+                    .isEqualTo(afterCheck);
         }
     }
 }
