@@ -171,4 +171,16 @@ class GapRulesTest {
         assertThat(gaps(paid(), last, effect("charged-back:1", 200))).isEmpty();
         assertThat(gaps(last)).isEmpty();
     }
+
+    @Test
+    void aRefundOfAnotherPeriodMatchesNothing() {
+        FactBuilder march = effect("paid:3", 1000).ids("3", "subscription:s");
+        FactBuilder april = effect("paid:4", 1000).ids("4", "subscription:s");
+        FactBuilder announced = out(Announcement.ANY, false, 0).ids("4");
+
+        assertThat(gaps(march, april, announced, effect("refunded:r", 100).ids("3")))
+                .containsExactly("n MONEY_OUT");
+        assertThat(gaps(march, april, announced, effect("refunded:r", 100).ids("4")))
+                .isEmpty();
+    }
 }

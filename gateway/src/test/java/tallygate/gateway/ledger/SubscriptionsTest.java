@@ -5,7 +5,11 @@ import static tallygate.gateway.ledger.FactBuilder.effect;
 import static tallygate.gateway.ledger.FactBuilder.notice;
 
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class SubscriptionsTest {
     private final Fact checkout = notice("checkout")
@@ -67,5 +71,133 @@ class SubscriptionsTest {
         assertThat(Balance.of(facts).counted())
                 .extracting(position -> position.effect() + " " + position.order())
                 .containsExactlyInAnyOrder("paid:1 A", "paid:2 B", "paid:3 A");
+    }
+
+    private static FactBuilder renewal(int month) {
+        return effect("paid:" + month, 500).ids("" + month, "subscription:s").at(month);
+    }
+
+    private static FactBuilder assignment(int month, String order, int madeIn) {
+        return notice("assign-" + month + order)
+                .ids("" + month)
+                .order(order, OrderReference.Tier.OPERATOR, 0)
+                .source(Fact.Source.OPERATOR)
+                .at(madeIn);
+    }
+
+    private static FactBuilder invoiceOf(int month) {
+        return notice("invoice-" + month).ids("" + month, "subscription:s").at(month);
+    }
+
+    private static List<Fact> facts(FactBuilder... builders) {
+        return Stream.of(builders).map(FactBuilder::build).toList();
+    }
+
+    private static List<String> carried(List<Entry> entries, FactBuilder... builders) {
+        return Subscriptions.carriedAssignments(facts(builders), entries).entrySet().stream()
+                .map(one -> one.getKey() + " " + one.getValue().reference().order())
+                .sorted()
+                .toList();
+    }
+
+    private static Optional<Conflict> conflictOfLast(FactBuilder... builders) {
+        List<List<Fact>> periods = Subscriptions.periods(facts(builders));
+        return Subscriptions.carriedConflict(periods.getLast(), periods);
+    }
+
+    @Test
+    void onlyIdsWithThePrefixNameASubscription() {
+        assertThat(Subscriptions.idsAmong(invoice.ids())).containsExactly("subscription:s");
+        assertThat(Subscriptions.starts(List.of(invoice, checkout, first))).containsExactly(checkout);
+    }
+
+    @Test
+    void laterPeriodsTakeTheLatestAssignmentUnlessTheyNameAnOrder() {
+        assertThat(carried(
+                        List.of(),
+                        renewal(2),
+                        renewal(3),
+                        assignment(3, "B", 5),
+                        renewal(4),
+                        renewal(6).order("own"),
+                        renewal(7),
+                        assignment(7, "C", 8),
+                        renewal(9)))
+                .containsExactly("paid:4 B", "paid:9 C");
+        assertThat(carried(List.of(), renewal(3).order("A"), renewal(4))).isEmpty();
+    }
+
+    @Test
+    void anAssignmentMovesNoEntryThatHasAnOrder() {
+        List<Entry> entries = EntryRules.enter(Balance.of(facts(renewal(4).order("A"), renewal(5))), List.of());
+
+        assertThat(carried(entries, renewal(3), assignment(3, "B", 6), renewal(4), renewal(5)))
+                .containsExactly("paid:5 B");
+    }
+
+    @Test
+    void onlyAnAdmittedPaymentTakesAnAssignmentOver() {
+        assertThat(carried(
+                        List.of(),
+                        renewal(3),
+                        assignment(3, "B", 3),
+                        renewal(4).state(Fact.Admission.State.HELD, ""),
+                        renewal(5),
+                        invoiceOf(5),
+                        effect("refunded:r", 100).ids("5").at(6)))
+                .containsExactly("paid:5 B");
+    }
+
+    @Test
+    void anAssignmentOutranksALookedUpOrderButNotANamedOne() {
+        FactBuilder april = renewal(4).ids("4", "subscription:s", "subscription:start:s");
+
+        assertThat(carried(
+                        List.of(),
+                        renewal(3),
+                        assignment(3, "B", 3),
+                        april.order("A", OrderReference.Tier.PAYMENT, Subscriptions.INHERITED_RANK)))
+                .containsExactly("paid:4 B");
+        assertThat(carried(List.of(), renewal(3), assignment(3, "B", 3), april.order("A")))
+                .isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {3, 5})
+    void aPeriodThatNamesAnotherOrderAfterTakingOverAnAssignmentIsAConflict(int madeIn) {
+        FactBuilder original = assignment(3, "B", madeIn);
+        FactBuilder copy = assignment(4, "B", madeIn);
+        FactBuilder own = invoiceOf(4).order("C");
+        FactBuilder weaker =
+                renewal(4).order("D", OrderReference.Tier.PAYMENT, 2).id("earlier");
+
+        assertThat(conflictOfLast(renewal(3), original, weaker, copy, own))
+                .contains(new Conflict(Conflict.Subject.ORDER, copy.build(), own.build()));
+        assertThat(conflictOfLast(renewal(3), original, renewal(4), copy, own, assignment(4, "B", 6)))
+                .as("an operator has decided for this period")
+                .isEmpty();
+        for (FactBuilder harmless : List.of(
+                invoiceOf(4),
+                invoiceOf(4).order("B"),
+                invoiceOf(4).order("note-1", OrderReference.Tier.MODIFICATION, 1),
+                invoiceOf(4).order("A", OrderReference.Tier.PAYMENT, Subscriptions.INHERITED_RANK))) {
+            assertThat(conflictOfLast(renewal(3), original, renewal(4), copy, harmless))
+                    .isEmpty();
+        }
+    }
+
+    @Test
+    void aFailedRenewalFollowsAnAssignmentAtOnce() {
+        List<Fact> march = facts(renewal(3), assignment(3, "B", 3));
+        List<Fact> failed = facts(invoiceOf(4));
+        List<Fact> paid = facts(renewal(5));
+        List<Fact> refunded = facts(
+                renewal(6), effect("refunded:r", 100).ids("6").order("note-1").at(6));
+        List<List<Fact>> periods = List.of(march, failed, paid, refunded);
+
+        assertThat(List.of(failed, paid, refunded))
+                .flatMap(period -> Subscriptions.claimsFor(period, periods, List.of(checkout)))
+                .map(claim -> claim.reference().order())
+                .containsExactly("B", "A", "A");
     }
 }

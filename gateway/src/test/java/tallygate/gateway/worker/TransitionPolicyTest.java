@@ -228,4 +228,23 @@ class TransitionPolicyTest {
         assertThat(TransitionPolicy.after(outcome, task(0, YOUNG.plusMillis(1)), policy, random))
                 .isInstanceOf(TaskTransition.Fail.class);
     }
+
+    @ParameterizedTest
+    @CsvSource({", PT4S, PT1H", "PT9H, PT4S, PT1H", "PT30M, PT4S, PT20M", ", PT2H, PT2H"})
+    void aTypeThatIsAlwaysRefusedIsRetriedHourlyUpToTheDeadline(
+            Duration deadline, Duration planned, Duration expected) {
+        LeasedTask task = task(1, Duration.ofMinutes(10));
+        var policy = new RetryPolicy(
+                EXACT.backoff(),
+                EXACT.jitter(),
+                Map.of(),
+                Map.of(),
+                EXACT.waits(),
+                Optional.ofNullable(deadline),
+                EXACT.step());
+        var retry = new TaskTransition.Retry(task.lease(), planned, LastOutcome.REFUSED, "HTTP 500");
+
+        assertThat(TransitionPolicy.rarely(retry, task, policy))
+                .isEqualTo(new TaskTransition.Retry(task.lease(), expected, LastOutcome.REFUSED, "HTTP 500"));
+    }
 }
