@@ -106,7 +106,7 @@ public interface SagaAdminStore {
     /** Rolls back a running saga. STALE if its pivot is done, or may have run and has no compensation. */
     ActionResult compensate(SagaId id, Actor actor, String reason);
 
-    /** The same for a person who has checked the participant's records, and so may also roll back a refused pivot. */
+    /** Rolls back a held saga, once a person has checked that its pivot did not take effect. STALE if the pivot is done. */
     ActionResult compensateAfterCheck(SagaId id, Actor actor, String reason);
 
     /**

@@ -113,9 +113,10 @@ public record SagaDefinition(String name, int version, Duration timeLimit, Lock 
                                 .isPresent());
     }
 
-    /** A refusal says nothing about the pivot's earlier attempts, but the participant's records do. */
-    public boolean mayRollBackAfterCheck(SagaSnapshot saga) {
-        return mayRollBack(saga) || pivotEntry(saga).orElseThrow().status() == StepStatus.FAILED;
+    public boolean isPivotDone(SagaSnapshot saga) {
+        return pivotEntry(saga)
+                .filter(entry -> entry.status() == StepStatus.DONE)
+                .isPresent();
     }
 
     /** The delay before a rejected compensation is retried. */

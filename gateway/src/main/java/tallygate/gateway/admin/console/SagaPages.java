@@ -175,12 +175,18 @@ public final class SagaPages {
                     Listing.Field.text(context.text("common.reason"), "reason"));
         }
         switch (saga.status()) {
-            case RUNNING ->
-                list.choice(
-                        context.text("saga.compensate"),
-                        context.text("saga.compensate-hint"),
-                        path + "compensate",
-                        Listing.Field.text(context.text("common.reason"), "reason"));
+            case RUNNING -> {
+                if (saga.isHeld()) {
+                    list.choice(
+                            context.text("saga.compensate"),
+                            context.text("saga.compensate-hint"),
+                            path + "compensate",
+                            Listing.Field.preset("", "checked", saga.updatedAt().toString()),
+                            Listing.Field.text(context.text("common.reason"), "reason"));
+                } else {
+                    addAction(context, list, context.text("saga.compensate"), path + "compensate");
+                }
+            }
             case COMPENSATION_FAILED ->
                 addAction(context, list, context.text("saga.mark-compensated"), path + "settle");
             case COMPENSATED -> {
@@ -223,11 +229,18 @@ public final class SagaPages {
 
     private AdminResponse compensate(AdminRequest call) {
         SagaId id = id(call);
-        return toResponse(
-                call,
-                "notice.compensating",
-                store.compensateAfterCheck(id, call.actor(), call.formReason()),
-                "/sagas/" + LocalUrls.encode(id.value()));
+        // The operator's check does not cover attempts that were made after the page was shown.
+        boolean isChecked = store.find(id)
+                .map(saga -> saga.updatedAt().toString())
+                .filter(call.forms("checked")::contains)
+                .isPresent();
+        SagaAdminStore.ActionResult result = isChecked
+                ? store.compensateAfterCheck(id, call.actor(), call.formReason())
+                : store.compensate(id, call.actor(), call.formReason());
+        if (result == SagaAdminStore.ActionResult.STALE) {
+            throw ProblemException.conflict("error.saga-cannot-roll-back");
+        }
+        return toResponse(call, "notice.compensating", result, "/sagas/" + LocalUrls.encode(id.value()));
     }
 
     private AdminResponse rerun(AdminRequest call) {

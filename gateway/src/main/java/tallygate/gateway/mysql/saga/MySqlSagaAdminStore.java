@@ -3,7 +3,6 @@ package tallygate.gateway.mysql.saga;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.BiPredicate;
 import tallygate.callback.provider.read.JsonReader;
 import tallygate.callback.provider.read.JsonValue;
 import tallygate.gateway.audit.Actor;
@@ -242,21 +241,23 @@ public final class MySqlSagaAdminStore implements SagaAdminStore {
 
     @Override
     public ActionResult compensate(SagaId id, Actor actor, String reason) {
-        return compensateIf(SagaDefinition::mayRollBack, id, actor, reason);
+        return rollBack(id, false, actor, reason);
     }
 
     @Override
     public ActionResult compensateAfterCheck(SagaId id, Actor actor, String reason) {
-        return compensateIf(SagaDefinition::mayRollBackAfterCheck, id, actor, reason);
+        return rollBack(id, true, actor, reason);
     }
 
-    private ActionResult compensateIf(
-            BiPredicate<SagaDefinition, SagaSnapshot> isAllowed, SagaId id, Actor actor, String reason) {
+    private ActionResult rollBack(SagaId id, boolean isChecked, Actor actor, String reason) {
         return onLocked(id, "saga-compensate", (session, locked) -> {
             SagaSnapshot saga = SagaRows.snapshot(session, locked.row());
             Optional<SagaDefinition> began =
                     MySqlSagaDefinitionStore.of(session, new NewSaga.Kind(saga.type(), saga.version()));
-            if (locked.status() != SagaStatus.RUNNING || began.isEmpty() || !isAllowed.test(began.get(), saga)) {
+            boolean isAllowed = began.filter(definition ->
+                            isChecked ? locked.isHeld() && !definition.isPivotDone(saga) : definition.mayRollBack(saga))
+                    .isPresent();
+            if (locked.status() != SagaStatus.RUNNING || !isAllowed) {
                 return ActionResult.STALE;
             }
             resume(session, locked, SagaStatus.COMPENSATING);

@@ -11,6 +11,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import tallygate.gateway.admin.AdminRig;
 import tallygate.gateway.admin.Browser;
 import tallygate.gateway.identity.Role;
@@ -124,6 +126,7 @@ class SagaPagesTest {
                 .doesNotContain("/sagas/fulfil");
         assertThat(page("/sagas?order=held")).contains(sagaPage("held"));
         assertThat(page("/order?orderId=held")).contains("saga on hold").doesNotContain("say good");
+        assertThat(press(sagaPage("held"), "Compensate")).contains("Not rolled back");
         gateway.receiver().respond("/mail", 200);
         press(sagaPage("held"), "Retry now");
         assertThat(page("/order?orderId=held")).contains("saga completed", "say good");
@@ -142,15 +145,19 @@ class SagaPagesTest {
         }
     }
 
-    @Test
-    void anOperatorRollsBackAPivotThatWasRefusedAfterAnUnknownOutcome() throws Exception {
+    @ParameterizedTest
+    @ValueSource(ints = {409, 500, 503})
+    void anOperatorRollsBackAPivotThatFailedAfterAnUnknownOutcome(int status) throws Exception {
         gateway.receiver().respond("/ship", 502);
         pay("A");
-        assertThat(press(sagaPage("A"), "Compensate")).contains("does not allow");
+        Browser.Form outdated = operator.form(sagaPage("A"), "Compensate");
 
-        gateway.receiver().respond("/ship", 409);
+        gateway.receiver().respond("/ship", status);
         press(sagaPage("A"), "Retry now");
-        gateway.advance(MINUTE);
+        for (int i = 0; i < 3; i++) {
+            gateway.advance(Duration.ofMinutes(4));
+        }
+        assertThat(operator.press(outdated)).contains("Not rolled back");
         assertThat(page("/order?orderId=A")).contains("saga on hold");
         assertThat(page("/alerts")).contains("/sagas?order=A");
         assertThat(gateway.post("/api/v1" + sagaPage("A") + "/compensate", "{\"reason\": \"cancelled\"}")

@@ -22,7 +22,7 @@ import tallygate.gateway.saga.SagaId;
 import tallygate.gateway.saga.Step;
 import tallygate.gateway.saga.TimeoutRule;
 
-/** A manual rollback follows the same pivot rule as an automatic one, unless a person has checked a refused pivot. */
+/** A manual rollback follows the same pivot rule as an automatic one, unless a person has checked a held saga. */
 @Tag("mysql")
 class ManualRollbackTest {
     private static final String SAGA = "0123456789abcdef0123456789abcdef";
@@ -53,13 +53,13 @@ class ManualRollbackTest {
         ",     0, 0, /undo2, MADE,  MADE",
         ",     0, 0, ,       MADE,  MADE",
         "0,    1, 1, ,       MADE,  MADE",
-        "0,    1, 0, ,       STALE, STALE",
+        "0,    1, 0, ,       STALE, MADE",
         "0,    1, 0, /undo2, MADE,  MADE",
         "1,    1, 0, ,       STALE, STALE",
         "1,    1, 0, /undo2, STALE, STALE",
         "2,    1, 0, ,       MADE,  MADE",
         "2,    2, 0, ,       STALE, MADE",
-        "5,    2, 1, ,       STALE, STALE"
+        "5,    2, 1, ,       STALE, MADE"
     })
     void rollsBackOnlyBeforePivotOrIfItIsCompensable(
             Integer pivot, int tries, int misses, String compensation, ActionResult expected, ActionResult afterCheck)
@@ -91,6 +91,9 @@ class ManualRollbackTest {
                     .isEqualTo(expected == ActionResult.MADE ? "COMPENSATING" : "RUNNING");
 
             sql("UPDATE saga_instance SET status = 1");
+            assertThat(stores.sagaAdmin().compensateAfterCheck(id, new Actor("ann", "test"), "not held"))
+                    .isEqualTo(ActionResult.STALE);
+            sql("UPDATE saga_instance SET held = 1");
             assertThat(stores.sagaAdmin().compensateAfterCheck(id, new Actor("ann", "test"), "not shipped"))
                     .isEqualTo(afterCheck);
         }
