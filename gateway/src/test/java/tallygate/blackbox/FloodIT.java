@@ -36,6 +36,8 @@ class FloodIT {
     private static final int CONNECTIONS_MAX = 300;
     private static final int CONNECTIONS_PER_ADDRESS_MAX = 200;
     private static final long DIRECT_BYTES_MAX = 64L << 20;
+    /** A connection can be evicted after one second, and the candidates are listed every 100 ms. */
+    private static final Duration UNTIL_ALL_EVICTABLE = Duration.ofMillis(1_200);
 
     @TempDir
     private static Path folder;
@@ -153,22 +155,22 @@ class FloodIT {
     @Test
     @Tag("T-11")
     void evictsIdleConnectionsToAdmitProviders() throws Exception {
+        double before = gateway.metric("tallygate_http_connections_displaced_total");
         try (Attackers first = new Attackers(gateway.callbacksPort());
                 Attackers second = new Attackers(gateway.callbacksPort(), "127.0.0.67")) {
             first.hold(Hold.KEPT_ALIVE, CONNECTIONS_PER_ADDRESS_MAX);
             second.hold(Hold.KEPT_ALIVE, CONNECTIONS_PER_ADDRESS_MAX);
             await().atMost(DONE_MAX).until(() -> openConnections() == CONNECTIONS_MAX);
-            // A connection counts as idle after one second.
-            await().atMost(DONE_MAX).until(() -> {
+            await().pollDelay(UNTIL_ALL_EVICTABLE).atMost(DONE_MAX).until(() -> {
                 second.hold(Hold.KEPT_ALIVE, 1);
-                return gateway.metric("tallygate_http_connections_displaced_total") > 0;
+                return gateway.metric("tallygate_http_connections_displaced_total") > before;
             });
             try (ProviderLoad load = load()) {
                 load.end();
                 assertEachCallbackStoredOnce(load);
             }
             assertThat(gateway.metric("tallygate_http_connections_displaced_total"))
-                    .isGreaterThanOrEqualTo(PROVIDERS);
+                    .isGreaterThanOrEqualTo(before + PROVIDERS);
         }
     }
 
@@ -179,8 +181,11 @@ class FloodIT {
         double before = gateway.metric("tallygate_http_connections_displaced_total");
         try (Attackers first = new Attackers(gateway.callbacksPort());
                 Attackers second = new Attackers(gateway.callbacksPort(), "127.0.0.67")) {
+            await().atMost(DONE_MAX).until(() -> openConnections() <= PROVIDERS + 1);
+            first.hold(Hold.HALF_A_HEAD, CONNECTIONS_MAX / 2);
+            second.hold(Hold.HALF_A_HEAD, CONNECTIONS_MAX / 2);
             // No connection is idle, so any eviction is that of an incomplete request.
-            await().atMost(DONE_MAX).until(() -> {
+            await().pollDelay(UNTIL_ALL_EVICTABLE).atMost(DONE_MAX).until(() -> {
                 int free = CONNECTIONS_MAX - openConnections();
                 first.hold(Hold.HALF_A_HEAD, free / 2);
                 second.hold(Hold.HALF_A_HEAD, free - free / 2 + 1);

@@ -69,8 +69,12 @@ final class ConnectionLimitHandler extends ChannelDuplexHandler {
         if (state != State.NEW) {
             return;
         }
-        if (slotFreed && tryAcquireSlot()) {
+        if (tryAcquireSlot()) {
             admit(ctx);
+        } else if (slotFreed) {
+            // Another connection took the slot, or a reload has lowered the limit.
+            ctx.executor().execute(() -> evictor.freeSlot(connection.loop(), made -> decide(ctx, made)));
+            return;
         } else {
             reject(ctx, HttpRejection.CONNECTIONS);
         }

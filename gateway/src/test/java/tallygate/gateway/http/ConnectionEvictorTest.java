@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -198,6 +199,28 @@ class ConnectionEvictorTest {
             assertThat(fixture.listener.openConnections()).isEqualTo(50);
             clients.forEach(RawClient::close);
             await().until(() -> fixture.listener.openConnections() == 0);
+        }
+    }
+
+    /** One newcomer can take the slot that another has just freed on a different loop. */
+    @Test
+    void admitsSimultaneousNewcomersWhileIdleConnectionsRemain() {
+        try (TestListener fixture = TestListener.answering(s -> {
+            s.connections = connections(50, 100);
+            s.threads = 4;
+        })) {
+            List<RawClient> clients = new ArrayList<>();
+            for (int wave = 0; wave < 10; wave++) {
+                List<RawClient> newcomers = Stream.generate(() -> RawClient.to(fixture.listener.boundAddress()))
+                        .limit(40)
+                        .toList();
+                clients.addAll(newcomers);
+                newcomers.forEach(ConnectionEvictorTest::isServed);
+                fixture.advance(LONG);
+            }
+
+            assertThat(fixture.count("connections.displaced")).isEqualTo(350);
+            clients.forEach(RawClient::close);
         }
     }
 }
