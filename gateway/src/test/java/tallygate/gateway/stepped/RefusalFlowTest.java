@@ -316,7 +316,10 @@ class RefusalFlowTest {
 
         shopRefuses(502, _ -> false);
         gateway.receiver().hold();
-        gateway.pass(Duration.ofMinutes(1));
+        // Beyond the retry delay of one minute and its jitter.
+        gateway.pass(Duration.ofMinutes(2));
+        assertThat(gateway.column("SELECT biz_type FROM async_task WHERE next_retry_time <= UTC_TIMESTAMP(3)"))
+                .containsExactlyInAnyOrder("payment", "refund");
         gateway.runUntilIdle();
         List<String> atOnce = List.copyOf(accepted);
         gateway.receiver().release();
