@@ -16,6 +16,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import tallygate.gateway.mysql.payment.LedgerDifferences;
 import tallygate.gateway.stepped.SteppedGateway;
+import tallygate.gateway.stepped.StubReceiver.Reply;
 import tallygate.gateway.task.BackoffStore;
 
 /** Operators' corrections, from the command to the receiver. */
@@ -188,8 +189,11 @@ class CorrectionFlowTest {
     @Test
     void undeliveredAmountsKeepTestMoneyApart() throws Exception {
         start("effects: once");
+        gateway.receiver()
+                .respond(
+                        "/orders",
+                        call -> Reply.of(call.json().path("bizId").asText().endsWith("400") ? 400 : 500));
         for (int status : new int[] {400, 500}) {
-            gateway.receiver().respond("/orders", status);
             gateway.stripe("shop", """
                 {"id":"evt_%1$d","type":"payment_intent.succeeded","livemode":false,"created":%2$d,"data":{"object":{"id":"pi_%1$d",\
                 "object":"payment_intent","amount_received":700,"currency":"eur","status":"succeeded","metadata":{"order_id":"T%1$d"}}}}\
@@ -198,7 +202,6 @@ class CorrectionFlowTest {
         }
         // Test events that follow live ones would be held.
         for (int status : new int[] {400, 500}) {
-            gateway.receiver().respond("/orders", status);
             shop.checkout("A" + status, 4500);
         }
 

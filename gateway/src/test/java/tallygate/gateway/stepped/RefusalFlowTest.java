@@ -176,11 +176,12 @@ class RefusalFlowTest {
         gateway.runUntilIdle();
         gateway.pass(Duration.ofMillis(100));
         gateway.stripe("plugin", event("updated", 2));
-        for (int step = 0; step < 160; step++) {
+        // About 104 s. With jitter, the fifth attempt is due by 98 s and the sixth from 113 s.
+        for (int step = 0; step < 135; step++) {
             gateway.advance(Duration.ofMillis(250));
         }
         assertThat(gateway.number("SELECT MAX(attempts) FROM async_task"))
-                .as("four by the schedule, and one before the later events may pass")
+                .as("no more attempts than the schedule has")
                 .isBetween(4L, 5L);
 
         shopRefuses(400, _ -> false);
