@@ -315,6 +315,10 @@
           <scope>test</scope>
           <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
         </dependency>
+        <!-- The broker for BadDayTableTest. -->
+        <dependency>
+          <groupId>org.apache.kafka</groupId><artifactId>kafka_2.13</artifactId><version>${kafka.version}</version><scope>test</scope>
+        </dependency>
       </dependencies>
     </profile>
     <profile>

@@ -1,10 +1,10 @@
 package tallygate.gateway.runtime;
 
-import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Executors;
 import java.util.function.LongSupplier;
 
 /** Runs background jobs on the test's thread, and only when the test asks. */
@@ -15,6 +15,7 @@ public final class ManualScheduler implements JobRunner {
     private final LongSupplier nanos;
     private final List<Scheduled> jobs = new CopyOnWriteArrayList<>();
     private final Set<String> suspended = new HashSet<>();
+    private boolean isConcurrent;
 
     private static final class Scheduled {
         final BackgroundJob job;
@@ -39,21 +40,43 @@ public final class ManualScheduler implements JobRunner {
 
     /** Runs each job that is due or was woken, once, and returns their names. */
     public List<String> runDue() {
-        List<String> ran = new ArrayList<>();
-        for (Scheduled next : jobs) {
-            if (next.job.isStopped() || suspended.contains(next.job.name())) {
-                continue;
-            }
-            boolean isWoken = next.isWakeable && next.job.takeWakeUp();
-            if (isWoken || nanos.getAsLong() - next.dueNanos >= 0) {
-                NextRun run = next.job.runOnce();
-                next.dueNanos = nanos.getAsLong() + run.delay().toNanos();
-                next.isWakeable = run.isWakeable() || next.job.name().equals(OUTCOME_WRITER);
-                next.hasFailed = run.hasFailed();
-                ran.add(next.job.name());
+        if (!isConcurrent) {
+            return jobs.stream()
+                    .filter(this::runIfDue)
+                    .map(next -> next.job.name())
+                    .toList();
+        }
+        List<String> ran = new CopyOnWriteArrayList<>();
+        try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
+            for (Scheduled next : jobs) {
+                threads.execute(() -> {
+                    if (runIfDue(next)) {
+                        ran.add(next.job.name());
+                    }
+                });
             }
         }
         return ran;
+    }
+
+    private boolean runIfDue(Scheduled next) {
+        if (next.job.isStopped() || suspended.contains(next.job.name())) {
+            return false;
+        }
+        boolean isWoken = next.isWakeable && next.job.takeWakeUp();
+        if (!isWoken && nanos.getAsLong() - next.dueNanos < 0) {
+            return false;
+        }
+        NextRun run = next.job.runOnce();
+        next.dueNanos = nanos.getAsLong() + run.delay().toNanos();
+        next.isWakeable = run.isWakeable() || next.job.name().equals(OUTCOME_WRITER);
+        next.hasFailed = run.hasFailed();
+        return true;
+    }
+
+    /** Gives each due job a thread, as in production. Otherwise their waits for a failing database add up. */
+    public void setConcurrent(boolean concurrent) {
+        isConcurrent = concurrent;
     }
 
     /** Then finished attempts stay active until time passes. */

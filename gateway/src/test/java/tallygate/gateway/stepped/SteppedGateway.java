@@ -25,6 +25,7 @@ import java.util.Map;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.IntSupplier;
 import java.util.stream.Stream;
 import tallygate.blackbox.StripeCallback;
 import tallygate.gateway.admin.Management;
@@ -44,7 +45,7 @@ import tallygate.gateway.mysql.jdbc.ConnectionFactory;
  */
 public final class SteppedGateway implements AutoCloseable {
     public static final String SECRET = "whsec_c3RlcHBlZC1nYXRld2F5LXNlY3JldC0wMTIzNDU2Nzg5";
-    static final String TOKEN = "0123456789abcdef0123456789abcdef";
+    public static final String TOKEN = "0123456789abcdef0123456789abcdef";
 
     /** Four of these cover every poll interval, and stay below the first retry delay. */
     private static final Duration TICK = Duration.ofMillis(130);
@@ -75,6 +76,7 @@ public final class SteppedGateway implements AutoCloseable {
     private final CapturedLog log = new CapturedLog();
     private final Connection sql;
     private HttpClient client = newClient();
+    private IntSupplier hangingCalls = () -> 0;
     private int nodesStarted;
 
     public SteppedGateway(Path folder, String config) throws IOException, SQLException {
@@ -195,13 +197,20 @@ public final class SteppedGateway implements AutoCloseable {
         client = newClient();
     }
 
+    /** Tells {@link #runDueJobs} how many calls hang until time passes, so that it does not wait for them. */
+    public void allowHanging(IntSupplier calls) {
+        hangingCalls = calls;
+    }
+
     /** Runs what is due and waits for the calls that it starts. No time passes. */
     public void runDueJobs() {
         long deadline = System.nanoTime() + STUCK_AFTER.toNanos();
         while (true) {
             // Read first: work that ends after this has woken its job before the next round reads it again.
             int active =
-                    nodes.stream().mapToInt(node -> node.gateway().activeWork()).sum() - receiver.heldCalls();
+                    nodes.stream().mapToInt(node -> node.gateway().activeWork()).sum()
+                            - receiver.heldCalls()
+                            - hangingCalls.getAsInt();
             List<String> ran = nodes.stream()
                     .flatMap(node -> node.scheduler().runDue().stream())
                     .toList();

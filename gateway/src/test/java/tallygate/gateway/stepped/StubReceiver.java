@@ -56,8 +56,7 @@ public final class StubReceiver implements AutoCloseable {
 
     private record Call(Request request, Reply reply) {}
 
-    private final HttpServer server =
-            HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 512);
+    private final HttpServer server;
     private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
     private final List<Call> calls = new CopyOnWriteArrayList<>();
     private final Map<String, Function<Request, Reply>> rules = new ConcurrentHashMap<>();
@@ -65,7 +64,12 @@ public final class StubReceiver implements AutoCloseable {
     private final Semaphore releases = new Semaphore(0);
     private boolean isHolding;
 
-    StubReceiver() throws IOException {
+    public StubReceiver() throws IOException {
+        this(0);
+    }
+
+    public StubReceiver(int port) throws IOException {
+        server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), port), 512);
         respond("/", 204);
         server.setExecutor(threads);
         server.createContext("/", this::handle);

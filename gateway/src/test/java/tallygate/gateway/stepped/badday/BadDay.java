@@ -1,0 +1,390 @@
+package tallygate.gateway.stepped.badday;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.FutureTask;
+import java.util.stream.Stream;
+import org.assertj.core.api.SoftAssertions;
+import tallygate.blackbox.DatabaseGate;
+import tallygate.gateway.mysql.DirectSql;
+import tallygate.gateway.mysql.TestDatabases;
+import tallygate.gateway.mysql.TestDatabases.TestDatabase;
+import tallygate.gateway.runtime.ManualScheduler;
+import tallygate.gateway.stepped.SteppedGateway;
+import tallygate.gateway.stepped.StubReceiver;
+import tallygate.project.Repository;
+
+/**
+ * One column of the table: a fault meets a shop that keeps selling, and an operator repairs what the alerts name. All
+ * destinations get every payment, so their waits in real time overlap.
+ */
+final class BadDay {
+    static final Duration BRIEFLY = Duration.ofSeconds(30);
+    static final Duration AN_HOUR = Duration.ofHours(1);
+
+    /** The seconds since the fault began at which the gateway's jobs run, and those at which customers pay. */
+    private static final List<Integer> STEPS = List.of(0, 6, 20, 30, 70, 90, 700, 720, 1800, 3580, 3600);
+
+    private static final List<Integer> SALES = List.of(0, 20, 1800);
+
+    private static final List<Integer> RECOVERY_STEPS = List.of(3, 6, 20, 40, 80, 80, 160, 320, 640, 20, 700, 20, 80);
+
+    /** After a long step they would take work that has not had its turn yet for work that is stuck. */
+    private static final List<String> ALERT_JOBS =
+            List.of("database-health", "outage-rules", "alert-rules", "task-alerts", "alert-delivery");
+
+    private final Fault fault;
+    private final Map<Destination, Site> sites = new EnumMap<>(Destination.class);
+    private final List<String> routes;
+    private final StubReceiver channel = new StubReceiver();
+    private final TestDatabase database = TestDatabases.embedded();
+    private final DatabaseGate databaseGate = new DatabaseGate(LocalSite.port(database), DatabaseGate.State.OPEN);
+    private final SoftAssertions softly = new SoftAssertions();
+    private final Providers providers;
+    private final Init init;
+    private final String config;
+    private final SteppedGateway gateway;
+    private final Console console;
+    private Connection lock;
+    private boolean isDatabaseFailing;
+
+    /** @param destinations the first is the endpoints' main route */
+    static void play(
+            Path folder,
+            Fault fault,
+            Duration duration,
+            List<Destination> destinations,
+            Map<Destination, Broker> brokers)
+            throws Exception {
+        var day = new BadDay(folder, fault, destinations, brokers);
+        // The console reads the runbooks from the distribution.
+        Path manual = Files.createDirectory(folder.resolve("config")).resolve("docs");
+        Files.createSymbolicLink(manual, Repository.root().resolve("docs"));
+        System.setProperty("tallygate.home", folder.toString());
+        try {
+            day.play(duration);
+        } finally {
+            System.clearProperty("tallygate.home");
+            Files.delete(manual);
+            day.close();
+        }
+    }
+
+    private BadDay(Path folder, Fault fault, List<Destination> destinations, Map<Destination, Broker> brokers)
+            throws Exception {
+        this.fault = fault;
+        providers = new Providers(fault == Fault.API_RESPONDS_403 || fault == Fault.API_RESPONDS_500);
+        init = new Init(folder, providers, channel.url());
+        routes = destinations.stream().map(Destination::route).toList();
+        var text = new StringBuilder(init.endpoints(routes)).append("routes:\n");
+        for (Destination destination : destinations) {
+            text.append("  ").append(destination.route()).append(":\n");
+            if (destination == Destination.LOG) {
+                text.append("    handler: { kind: log }\n");
+            } else {
+                sites.put(destination, open(destination, brokers));
+                text.append(sites.get(destination).route(init, fault));
+            }
+        }
+        sites.values().forEach(site -> text.append(site.sections(fault)));
+        config = text + init.rest();
+        gateway = new SteppedGateway(
+                folder, config, fault == Fault.DATABASE_RESTARTS ? database.through(databaseGate.port()) : database);
+        if (sites.get(Destination.LOCAL) instanceof LocalSite local) {
+            gateway.allowHanging(local::hangingCalls);
+        }
+        console = new Console(gateway);
+    }
+
+    private static Site open(Destination destination, Map<Destination, Broker> brokers) throws Exception {
+        return switch (destination) {
+            case ENVELOPE, ORIGINAL, SAGA -> new HttpSite(destination);
+            case LOCAL -> new LocalSite();
+            case REDIS, AMQP, KAFKA -> new BrokerSite(brokers.get(destination));
+            case LOG -> throw new IllegalArgumentException("a log has no shop behind it");
+        };
+    }
+
+    private void play(Duration duration) throws Exception {
+        providers.sell(gateway.now());
+        providers.sendWebhooks(gateway);
+        recover();
+        assertAllAgree("before the fault");
+        assertThat(sent("alerts")).as("alerts before the fault").isEmpty();
+
+        try {
+            meetFault(duration);
+        } catch (AssertionError stop) {
+            softly.fail(stop.getMessage(), stop);
+        }
+        softly.assertAll();
+    }
+
+    private void meetFault(Duration duration) throws Exception {
+        setFault(true);
+        int previous = 0;
+        for (int second :
+                STEPS.stream().filter(at -> at <= duration.toSeconds()).toList()) {
+            step(second - previous);
+            previous = second;
+            if (SALES.contains(second)) {
+                providers.sell(gateway.now());
+            }
+            sendWebhooks();
+        }
+        checkTools();
+        softly.assertThat(names(sent("resolved")))
+                .as("resolved during the fault")
+                .isEmpty();
+        if (duration.equals(AN_HOUR)) {
+            checkNotifications(1);
+            if (fault == Fault.WRONG_SECRET) {
+                providers.stopRetrying();
+            }
+        }
+
+        List<JsonNode> alerts = openAlerts();
+        setFault(false);
+        follow(alerts);
+        recover();
+        checkNotifications(0);
+        assertAllAgree("after the repair");
+        softly.assertThat(names(sent("resolved"))).containsExactlyInAnyOrderElementsOf(names(sent("alerts")));
+    }
+
+    private void step(int seconds) {
+        ManualScheduler scheduler = gateway.node().scheduler();
+        ALERT_JOBS.forEach(scheduler::suspend);
+        gateway.pass(Duration.ofSeconds(seconds));
+        gateway.runDueJobs();
+        ALERT_JOBS.forEach(scheduler::resume);
+        gateway.runDueJobs();
+    }
+
+    private void sendWebhooks() throws Exception {
+        var sending = new FutureTask<>(() -> {
+            providers.sendWebhooks(gateway);
+            return true;
+        });
+        Thread sender = Thread.startVirtualThread(sending);
+        // Behind a lock, a webhook is answered at its deadline, which follows the stepped clock.
+        while (lock != null && !sender.join(Duration.ofMillis(500))) {
+            gateway.clock().pass(Duration.ofSeconds(2));
+        }
+        sending.get();
+        if (isDatabaseFailing) {
+            gateway.runDueJobs();
+        } else {
+            gateway.runUntilIdle();
+        }
+    }
+
+    private void setFault(boolean isOn) throws Exception {
+        switch (fault) {
+            case AWAY, RESPONDS_502, HANGS, THROWS, REFUSES_ONE_ORDER -> {
+                for (var site : sites.entrySet()) {
+                    if (!isOn) {
+                        site.getValue().end();
+                    } else if (site.getKey().canHave(fault)) {
+                        site.getValue().begin(fault);
+                    }
+                }
+            }
+            case DATABASE_LOCKED -> {
+                setDatabaseFailing(isOn);
+                setLock(isOn);
+            }
+            case DATABASE_RESTARTS -> {
+                setDatabaseFailing(isOn);
+                databaseGate.be(isOn ? DatabaseGate.State.CLOSED : DatabaseGate.State.OPEN);
+            }
+            case API_RESPONDS_403 -> providers.apiResponds(isOn ? 403 : 200);
+            case API_RESPONDS_500 -> providers.apiResponds(isOn ? 500 : 200);
+            case WRONG_SECRET -> {
+                providers.rollStripeSecret();
+                if (!isOn) {
+                    init.secret("stripe.secrets", Providers.NEW_SECRET);
+                    gateway.reload(config);
+                }
+            }
+        }
+    }
+
+    private void setDatabaseFailing(boolean isOn) {
+        isDatabaseFailing = isOn;
+        gateway.node().scheduler().setConcurrent(isOn);
+    }
+
+    private void setLock(boolean isOn) throws SQLException {
+        if (!isOn) {
+            lock.close();
+            lock = null;
+            return;
+        }
+        lock = database.connectAsRoot();
+        lock.setTransactionIsolation(Connection.TRANSACTION_REPEATABLE_READ);
+        lock.setAutoCommit(false);
+        try (var statement = lock.createStatement()) {
+            statement.execute("SELECT * FROM async_task FOR UPDATE");
+        }
+    }
+
+    private void checkTools() throws Exception {
+        if (fault == Fault.DATABASE_RESTARTS) {
+            softly.assertThat(console.get("/livez").status()).isEqualTo(200);
+            softly.assertThat(console.get("/readyz").body()).contains("down");
+            softly.assertThat(console.get("/").body()).contains("database");
+            return;
+        }
+        softly.assertThat(console.brokenPages()).as("broken pages").isEmpty();
+        softly.assertThat(console.brokenApiCalls()).as("broken API calls").isEmpty();
+        for (String command : List.of("routes list", "jobs causes", "deliveries list", "rejected list")) {
+            var result = gateway.command(command.split(" "));
+            softly.assertThat(result.exit()).as("%s: %s", command, result.err()).isZero();
+        }
+    }
+
+    /** Each cause notifies at most once, and names itself. A healthy destination is not mentioned. */
+    private void checkNotifications(int atLeast) {
+        List<JsonNode> others = new ArrayList<>(sent("alerts"));
+        if (!fault.meetsDestination()) {
+            checkCause("the gateway", others, atLeast, gatewayCause());
+            return;
+        }
+        sites.forEach((destination, site) -> {
+            if (destination.canHave(fault)) {
+                List<JsonNode> own = others.stream()
+                        .filter(alert -> concerns(alert, destination))
+                        .toList();
+                others.removeAll(own);
+                checkCause(destination.route(), own, atLeast, site.cause(fault));
+            }
+        });
+        softly.assertThat(others).as("alerts about something else").isEmpty();
+    }
+
+    private static boolean concerns(JsonNode alert, Destination destination) {
+        String kind = alert.path("kind").asText();
+        return alert.path("subject").asText().equals(destination.route())
+                || (destination == Destination.SAGA && (kind.startsWith("saga-") || kind.equals("discrepancies-open")));
+    }
+
+    private void checkCause(String where, List<JsonNode> alerts, int atLeast, String cause) {
+        softly.assertThat(names(alerts)).as("notifications about %s", where).hasSizeBetween(atLeast, 1);
+        alerts.stream()
+                .findFirst()
+                .ifPresent(
+                        alert -> softly.assertThat(alert.toString()).as(where).containsPattern("(?i)" + cause));
+    }
+
+    private String gatewayCause() {
+        return switch (fault) {
+            case API_RESPONDS_403 -> "403";
+            case API_RESPONDS_500 -> "500";
+            case WRONG_SECRET -> "signature|secret";
+            default -> "database";
+        };
+    }
+
+    /** The operator reads the open alerts after each step, and stops when nothing is left. */
+    private void recover() throws Exception {
+        for (int seconds : RECOVERY_STEPS) {
+            step(seconds);
+            sendWebhooks();
+            follow(openAlerts());
+            if (unfinished().isEmpty()
+                    && sent("alerts").size() == sent("resolved").size()) {
+                return;
+            }
+        }
+    }
+
+    private void follow(List<JsonNode> alerts) throws IOException {
+        var operator = new Operator(gateway, console);
+        for (JsonNode alert : alerts) {
+            if (!alert.path("facts").has("cause")) {
+                operator.follow(
+                        alert.path("kind").asText(), alert.path("subject").asText());
+                gateway.runDueJobs();
+            }
+        }
+    }
+
+    /** None while the database is away, since the API cannot say. */
+    private List<JsonNode> openAlerts() {
+        return console.get("/api/v1/alerts").json().path("items").valueStream().toList();
+    }
+
+    private List<String> unfinished() throws SQLException {
+        List<String> open = new ArrayList<>(names(openAlerts()));
+        Stream.of("tasks?status=pending", "tasks?status=processing", "tasks?status=failed", "discrepancies?status=open")
+                .flatMap(list ->
+                        console.get("/api/v1/" + list).json().required("items").valueStream())
+                .forEach(item -> open.add(item.toString()));
+        console.get("/api/v1/sagas")
+                .json()
+                .required("items")
+                .valueStream()
+                .filter(saga -> !saga.path("isFinal").asBoolean())
+                .forEach(saga -> open.add(saga.toString()));
+        sites.forEach((destination, site) -> {
+            if (!site.orders().equals(providers.orders())) {
+                open.add("%s has %s of %s".formatted(destination.route(), site.orders(), providers.orders()));
+            }
+        });
+        return open;
+    }
+
+    private void assertAllAgree(String when) throws Exception {
+        softly.assertThat(unfinished()).as("open %s", when).isEmpty();
+        Map<String, Long> ledger = new HashMap<>();
+        try (var sql = new DirectSql(database)) {
+            for (String row : sql.column("SELECT CONCAT(order_id, ' ', delta_minor) FROM ledger_entry")) {
+                ledger.merge(row.split(" ")[0], Long.parseLong(row.split(" ")[1]), Long::sum);
+            }
+        }
+        softly.assertThat(ledger).as("the ledger %s", when).isEqualTo(providers.orders());
+        softly.assertThat(gateway.command("ledger", "verify").exit())
+                .as("ledger verify")
+                .isZero();
+    }
+
+    /** @param list of a message: {@code alerts} or {@code resolved} */
+    private List<JsonNode> sent(String list) {
+        return channel.requests("/").stream()
+                .flatMap(message -> message.json().path(list).valueStream())
+                .toList();
+    }
+
+    private static List<String> names(List<JsonNode> alerts) {
+        return alerts.stream()
+                .map(alert -> alert.path("kind").asText() + " "
+                        + alert.path("subject").asText())
+                .toList();
+    }
+
+    private void close() throws Exception {
+        try (databaseGate;
+                channel;
+                providers;
+                Connection _ = lock) {
+            databaseGate.be(DatabaseGate.State.OPEN);
+            gateway.close();
+            for (Site site : sites.values()) {
+                site.close();
+            }
+        }
+    }
+}

@@ -1,0 +1,157 @@
+package tallygate.gateway.stepped.badday;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.InputStream;
+import java.net.URLEncoder;
+import java.sql.SQLException;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import tallygate.gateway.admin.web.AdminDispatcher;
+import tallygate.gateway.admin.web.AdminResponse;
+import tallygate.gateway.admin.web.AdminRoute;
+import tallygate.gateway.http.codec.HttpReply;
+import tallygate.gateway.stepped.SteppedGateway;
+import tallygate.gateway.stepped.SteppedGateway.Response;
+import tallygate.signature.Header;
+import tallygate.signature.RawRequest;
+
+/** Opens pages and API calls as an operator, without a socket. */
+final class Console {
+    private static final Pattern LINK = Pattern.compile("<a [^>]*?href=\"(/[^\"#]*)");
+    private static final Pattern FORM =
+            Pattern.compile("<form[^>]* method=\"post\" action=\"(.*?)\"(.*?)</form>", Pattern.DOTALL);
+    private static final Pattern HIDDEN = Pattern.compile("type=\"hidden\" name=\"(\\w+)\" value=\"(.*?)\"");
+    private static final Pattern UNFILLED = Pattern.compile("(\\{\\d}|Optional[\\[.])[^<>]*<");
+
+    /** The operator has a token here, and so no account. */
+    private static final String OWN_ACCOUNT = "/account";
+
+    /** The clock stands still, so a dispatcher's rate limit would never admit more than its first burst. */
+    private static final int CALLS_PER_DISPATCHER = 90;
+
+    private final SteppedGateway gateway;
+    private AdminDispatcher dispatcher;
+    private int calls;
+
+    Console(SteppedGateway gateway) {
+        this.gateway = gateway;
+    }
+
+    Response get(String target) {
+        return send("GET", target, "", "en");
+    }
+
+    private Response send(String method, String target, String body, String language) {
+        if (calls++ % CALLS_PER_DISPATCHER == 0) {
+            dispatcher = gateway.node().admin().dispatcher(SteppedGateway.TOKEN);
+        }
+        var headers = List.of(
+                new Header("Authorization", "Bearer " + SteppedGateway.TOKEN),
+                new Header("Accept", "text/html"),
+                new Header("Accept-Language", language),
+                new Header("Content-Type", "application/x-www-form-urlencoded"));
+        var request =
+                new RawRequest(method, "http", "127.0.0.1:8081", target, headers, body.getBytes(UTF_8), "127.0.0.1");
+        return switch (dispatcher.handle(request, InputStream.nullInputStream())) {
+            case AdminResponse.Whole(HttpReply reply) -> new Response(reply.status(), new String(reply.body(), UTF_8));
+            case AdminResponse.Chunked file -> {
+                file.chunks().forEachRemaining(_ -> {});
+                yield new Response(200, "");
+            }
+            case AdminResponse.EventStream events ->
+                new Response(200, events.next().get().orElse(""));
+        };
+    }
+
+    /** Submits the page's first form with this button, and gives a reason. */
+    void press(String page, String button) {
+        MatchResult form = FORM.matcher(get(page).body().replace("&amp;", "&"))
+                .results()
+                .filter(found -> found.group(2).contains(">" + button + "</button>"))
+                .findFirst()
+                .orElseThrow(() -> new AssertionError(page + " has no button " + button));
+        String fields = HIDDEN.matcher(form.group(2))
+                .results()
+                .map(field -> "&" + field.group(1) + "=" + URLEncoder.encode(field.group(2), UTF_8))
+                .collect(Collectors.joining("", "reason=repaired", ""));
+        Response response = send("POST", form.group(1), fields, "en");
+        assertThat(response.status())
+                .as("%s on %s: %s", button, page, response.body())
+                .isEqualTo(303);
+    }
+
+    /** Follows every link from the overview, and returns what is broken. Lists are opened for one date only. */
+    List<String> brokenPages() {
+        List<String> broken = new ArrayList<>();
+        Set<String> seen = new HashSet<>(Set.of("/", OWN_ACCOUNT));
+        var next = new ArrayDeque<>(List.of("/"));
+        while (!next.isEmpty()) {
+            String target = next.removeFirst();
+            for (String language : List.of("en", "zh")) {
+                Response page = send("GET", target, "", language);
+                boolean hasGap = !target.startsWith("/api")
+                        && UNFILLED.matcher(page.body()).find();
+                if (page.status() >= 400 || hasGap) {
+                    broken.add("%s in %s: %s".formatted(target, language, hasGap ? "unfilled text" : page.status()));
+                }
+                LINK.matcher(page.body().replace("&amp;", "&"))
+                        .results()
+                        .map(link -> link.group(1))
+                        .filter(link -> seen.add(link.replaceAll("\\d{4}-\\d\\d(-\\d\\d)?|back=[^&]*", "")))
+                        .forEach(next::add);
+            }
+        }
+        assertThat(seen).as("pages that links lead to").hasSizeGreaterThan(broken.isEmpty() ? 30 : 0);
+        return broken;
+    }
+
+    /** Makes every reading API call for every object that exists, and returns those that fail. */
+    List<String> brokenApiCalls() throws SQLException {
+        String today = LocalDate.ofInstant(gateway.now(), ZoneOffset.UTC).toString();
+        Map<String, String> queries =
+                Map.of("from", today, "through", today, "orderId", Site.REFUSED_ORDER, "q", Site.REFUSED_ORDER);
+        List<String> broken = new ArrayList<>();
+        for (AdminRoute route : gateway.node().admin().routes()) {
+            if (route.isApi() && !route.isWrite()) {
+                String query = queries.keySet().stream()
+                        .filter(route.doc().query()::containsKey)
+                        .map(name -> name + "=" + queries.get(name))
+                        .collect(Collectors.joining("&", "?", ""));
+                for (String id : ids(route.pattern())) {
+                    String path = route.pattern().replaceAll("\\{\\w+}", id);
+                    for (String target : Set.copyOf(List.of(path, query.length() > 1 ? path + query : path))) {
+                        int status = get(target).status();
+                        if (status >= 500 || status == 429) {
+                            broken.add(target + ": " + status);
+                        }
+                    }
+                }
+            }
+        }
+        return broken;
+    }
+
+    private List<String> ids(String pattern) throws SQLException {
+        String query = switch (pattern.replaceFirst("/api/v1/(.*?)/\\{.*", "$1")) {
+            case "tasks" -> "SELECT id FROM async_task";
+            case "lanes" -> "SELECT route FROM lane WHERE route LIKE 'to-%'";
+            case "endpoints", "books" -> "SELECT DISTINCT endpoint FROM async_task WHERE endpoint <> ''";
+            case "sagas" -> "SELECT saga_id FROM saga_instance";
+            case "discrepancies" -> "SELECT id FROM discrepancy";
+            case "rejected" -> "SELECT id FROM rejected_callback";
+            default -> "SELECT 1";
+        };
+        return gateway.column(query);
+    }
+}

@@ -1,0 +1,71 @@
+package tallygate.gateway.stepped.badday;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.io.IOException;
+import java.util.List;
+import java.util.stream.Stream;
+import tallygate.gateway.stepped.SteppedGateway;
+
+/** Does what the runbook of an alert says once the cause is gone, and nothing else. Each action quotes its runbook. */
+final class Operator {
+    private final SteppedGateway gateway;
+    private final Console console;
+
+    Operator(SteppedGateway gateway, Console console) {
+        this.gateway = gateway;
+        this.console = console;
+    }
+
+    void follow(String kind, String subject) throws IOException {
+        switch (kind) {
+            case "route-failing", "consumers-gone" -> {
+                quote(kind, "tallygate routes retry-now");
+                run("routes", "retry-now", subject);
+            }
+            case "task-failed" -> {
+                quote(kind, "fix it and retry");
+                pressOnEach("/api/v1/tasks?status=failed&route=" + subject, "id", "/tasks/", "Retry now");
+            }
+            case "endpoint-refuses-everything" -> {
+                quote(kind, "tallygate rejected verify");
+                run("rejected", "verify", "--endpoint", subject);
+            }
+            case "saga-rolled-back" -> {
+                quote(kind, "Run again");
+                pressOnEach("/api/v1/sagas?status=4", "sagaId", "/sagas/", "Run again");
+            }
+            case "saga-dead-letter", "saga-held" -> {
+                quote(kind, "etry");
+                pressOnEach("/api/v1/saga-dead-letters", "saga/value", "/sagas/", "Retry now");
+            }
+            case "discrepancies-open" -> {
+                quote("discrepancies/paid-but-undone", "Run again");
+                pressOnEach(
+                        "/api/v1/discrepancies?status=open&kind=paid-but-undone", "id", "/discrepancies/", "Run again");
+            }
+            // The other runbooks only ask to remove the cause.
+            default -> {}
+        }
+    }
+
+    private void quote(String runbook, String words) {
+        assertThat(console.get("/alerts/runbooks/" + runbook)
+                        .body()
+                        .replaceAll("\\s+", " ")
+                        .contains(words))
+                .as("the runbook of %s says '%s'", runbook, words)
+                .isTrue();
+    }
+
+    private void run(String... command) throws IOException {
+        var result = gateway.command(command);
+        assertThat(result.exit()).as("%s: %s", List.of(command), result).isZero();
+    }
+
+    private void pressOnEach(String list, String idField, String page, String button) {
+        Stream<JsonNode> items = console.get(list).json().path("items").valueStream();
+        items.map(item -> item.at("/" + idField).asText()).distinct().forEach(id -> console.press(page + id, button));
+    }
+}

@@ -1,0 +1,191 @@
+package tallygate.gateway.stepped.badday;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.IOException;
+import java.math.BigDecimal;
+import java.net.URLEncoder;
+import java.security.GeneralSecurityException;
+import java.security.KeyPair;
+import java.security.KeyPairGenerator;
+import java.security.Signature;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.util.ArrayDeque;
+import java.util.Base64;
+import java.util.Deque;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import tallygate.gateway.stepped.SteppedGateway;
+import tallygate.gateway.stepped.StubReceiver;
+import tallygate.gateway.stepped.StubReceiver.Reply;
+
+/** Stripe, with its API, takes the even orders, and Alipay the odd ones. Both repeat a webhook until it is acknowledged. */
+final class Providers implements AutoCloseable {
+    static final String ALIPAY_APP = "2021000000000001";
+    static final String NEW_SECRET = "whsec_dGhlLXNlY3JldC10aGF0LXN0cmlwZS1oYXMtbm93LTAx";
+    private static final KeyPair ALIPAY_KEYS = keys();
+    private static final DateTimeFormatter BEIJING =
+            DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm:ss", Locale.ROOT).withZone(ZoneOffset.ofHours(8));
+
+    private final StubReceiver api = new StubReceiver();
+    private final Map<String, Instant> paid = new ConcurrentSkipListMap<>();
+    private final Deque<String> unacknowledged = new ArrayDeque<>();
+    private final boolean sendsThinEvents;
+    private volatile int apiStatus = 200;
+    private String stripeSecret = SteppedGateway.SECRET;
+
+    /** @param sendsThinEvents then no Stripe payment can be booked without the API */
+    Providers(boolean sendsThinEvents) throws IOException {
+        this.sendsThinEvents = sendsThinEvents;
+        api.respond("/", request -> apiStatus == 200 ? Reply.json(read(request.target())) : Reply.of(apiStatus));
+    }
+
+    private static KeyPair keys() {
+        try {
+            var generator = KeyPairGenerator.getInstance("RSA");
+            generator.initialize(2048);
+            return generator.generateKeyPair();
+        } catch (GeneralSecurityException e) {
+            throw new IllegalStateException(e);
+        }
+    }
+
+    static String alipayPublicKey() {
+        return Base64.getEncoder().encodeToString(ALIPAY_KEYS.getPublic().getEncoded());
+    }
+
+    static long price(String order) {
+        return 1_000 + Long.parseLong(order.substring(1));
+    }
+
+    String apiUrl() {
+        return api.url();
+    }
+
+    void apiResponds(int status) {
+        apiStatus = status;
+    }
+
+    void rollStripeSecret() {
+        stripeSecret = NEW_SECRET;
+    }
+
+    Map<String, Long> orders() {
+        return paid.keySet().stream().collect(Collectors.toMap(order -> order, Providers::price));
+    }
+
+    /** One customer pays with each provider. */
+    void sell(Instant now) {
+        for (int i = 0; i < 2; i++) {
+            String order = "A" + paid.size();
+            paid.put(order, now);
+            unacknowledged.add(order);
+        }
+    }
+
+    /** Stops at the first 5xx, since each may take the gateway's whole deadline. */
+    void sendWebhooks(SteppedGateway gateway) throws GeneralSecurityException {
+        for (String order : List.copyOf(unacknowledged)) {
+            int status = send(gateway, order);
+            if (status >= 500) {
+                return;
+            }
+            if (status == 200) {
+                unacknowledged.remove(order);
+            }
+        }
+    }
+
+    /** The next attempts are hours away. */
+    void stopRetrying() {
+        unacknowledged.clear();
+    }
+
+    private int send(SteppedGateway gateway, String order) throws GeneralSecurityException {
+        if (price(order) % 2 == 0) {
+            return gateway.stripe(
+                    gateway.node(), "stripe", sendsThinEvents ? thin(order) : snapshot(order), stripeSecret);
+        }
+        return gateway.webhook(
+                        "/callbacks/alipay",
+                        Map.of("Content-Type", "application/x-www-form-urlencoded; charset=utf-8"),
+                        notification(order, gateway.now()).getBytes(UTF_8))
+                .status();
+    }
+
+    private String snapshot(String order) {
+        return """
+            {"id":"evt_%1$s","type":"payment_intent.succeeded","livemode":true,"created":%3$d,"data":{"object":{"id":"pi_%1$s",\
+            "object":"payment_intent","amount_received":%2$d,"currency":"cny","status":"succeeded","metadata":{"order_id":"%1$s"}}}}\
+            """.formatted(order, price(order), paid.get(order).getEpochSecond());
+    }
+
+    private String thin(String order) {
+        return """
+            {"id":"evt_thin_%1$s","object":"v2.core.event","type":"v1.payment_intent.succeeded","livemode":true,"created":"%2$s",\
+            "related_object":{"id":"pi_%1$s","url":"/v1/payment_intents/pi_%1$s"},"snapshot_event":"evt_%1$s"}\
+            """.formatted(order, paid.get(order));
+    }
+
+    /** The list of events stays empty, so that the gap check cannot hide what the operator fails to repair. */
+    private String read(String target) {
+        String order = target.substring(target.lastIndexOf('_') + 1);
+        if (target.startsWith("/v2/core/events/")) {
+            return thin(order);
+        }
+        if (target.startsWith("/v1/events/")) {
+            return snapshot(order);
+        }
+        return !target.startsWith("/v1/webhook_endpoints") ? "{\"data\":[]}" : """
+            {"data":[{"id":"we_1","status":"enabled","url":"https://pay.example/callbacks/stripe","enabled_events":["*"]}]}
+            """;
+    }
+
+    private String notification(String order, Instant now) throws GeneralSecurityException {
+        var fields = new TreeMap<>(Map.of(
+                "app_id",
+                ALIPAY_APP,
+                "charset",
+                "utf-8",
+                "gmt_payment",
+                BEIJING.format(paid.get(order)),
+                "notify_id",
+                "notify" + order,
+                "notify_time",
+                BEIJING.format(now),
+                "notify_type",
+                "trade_status_sync",
+                "out_trade_no",
+                order,
+                "total_amount",
+                BigDecimal.valueOf(price(order), 2).toPlainString(),
+                "trade_no",
+                "2026000000" + price(order),
+                "trade_status",
+                "TRADE_SUCCESS"));
+        var signature = Signature.getInstance("SHA256withRSA");
+        signature.initSign(ALIPAY_KEYS.getPrivate());
+        signature.update(join(fields, value -> value).getBytes(UTF_8));
+        fields.put("sign", Base64.getEncoder().encodeToString(signature.sign()));
+        fields.put("sign_type", "RSA2");
+        return join(fields, value -> URLEncoder.encode(value, UTF_8));
+    }
+
+    private static String join(Map<String, String> fields, UnaryOperator<String> encode) {
+        return fields.entrySet().stream()
+                .map(field -> field.getKey() + "=" + encode.apply(field.getValue()))
+                .collect(Collectors.joining("&"));
+    }
+
+    @Override
+    public void close() {
+        api.close();
+    }
+}
