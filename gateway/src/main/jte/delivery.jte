@@ -4,8 +4,11 @@
 @import tallygate.gateway.admin.console.view.PageContext
 @import tallygate.gateway.admin.console.view.PaymentWording
 @import tallygate.gateway.admin.web.LocalUrls
+@import tallygate.gateway.discrepancy.DiscrepancyRow
+@import tallygate.gateway.discrepancy.OutcomeText
 @import tallygate.gateway.operations.TimelineEntry
 @param PageContext context
+@param List<DiscrepancyRow> discrepancies
 @param DeliveryView view
 @param List<TimelineEntry> history
 @param List<TasksApi.AttemptView> attempts
@@ -13,8 +16,12 @@
 @template.layout(context = context, title = title, content = @`
 <div class="lead"><div><h1>${title}</h1><p><bdi>${context.truncate(task.eventType(), 60)}</bdi> · ${PaymentWording.amount(context, task)}</p></div>
 @if(context.may("payload"))<a class="button" href="/tasks/${task.id()}/payload">${context.text("payments.webhook")}</a>@if(view.row().isDelivery())<a class="button" href="/tasks/${task.id()}/request">${context.text("payments.request")}</a>@endif@endif
-<a class="button main" href="/tasks/${task.id()}/order"><bdi>${task.bizId().isEmpty() ? context.text("common.actions") : context.text("order.order-named", context.shortened(task.bizId()))}</bdi></a></div>
+<a class="button" href="/tasks/${task.id()}/order"><bdi>${task.bizId().isEmpty() ? context.text("payments.no-order") : context.text("order.order-named", context.shortened(task.bizId()))}</bdi></a></div>
 <div class="say ${view.tone()}" role="status"><h2>${view.next(context)}</h2><p><bdi>${context.truncate(view.nextDetail(context), 600)}</bdi></p></div>
+@for(var open : discrepancies)@template.openDiscrepancy(context, open)@endfor
+@if(context.may("operate") && (view.canVoid() || !view.actions(context).isEmpty()))
+<section class="card" id="actions" aria-labelledby="actions-title"><div class="delivery"><h2 id="actions-title">${context.text("common.actions")}</h2>@template.deliveryActions(context, view, task.bizId(), discrepancies)</div></section>
+@endif
 <div class="two"><div>
 @if(!attempts.isEmpty())
 <section class="card" id="attempts" aria-labelledby="responses"><header><h2 id="responses">${context.text("order.responses")}</h2><span>${context.text("order.responses-hint")}</span></header>
@@ -40,6 +47,6 @@
 @if(task.effectKey().isPresent())<dt>${context.text("order.effect")}</dt><dd><code>${context.truncate(task.effectKey().get(), 200)}</code></dd>@endif
 @if(task.effectOf().isPresent())<dt>${context.text("order.carried-by")}</dt><dd><a href="/tasks/${task.effectOf().get()}">${task.effectOf().get()}</a></dd>@endif
 @if(task.test())<dt>${context.text("order.environment")}</dt><dd>${context.text("order.test-event")}</dd>@endif
-@if(task.lastError().isPresent())<dt>${context.text(task.status().equals("success") ? "order.earlier-error" : "order.last-error")}</dt><dd><bdi>${context.truncate(task.lastError().get(), 512)}</bdi></dd>@endif
+@if(task.lastError().isPresent())<dt>${context.text(task.status().equals("success") ? "order.earlier-error" : "order.last-error")}</dt><dd><bdi>${context.truncate(context.text(OutcomeText.read(task.lastError().get())), 512)}</bdi></dd>@endif
 </dl></aside></div>
 `)

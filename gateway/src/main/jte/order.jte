@@ -1,4 +1,3 @@
-@import tallygate.gateway.admin.console.view.DiscrepancyKinds
 @import tallygate.gateway.admin.console.view.OrderView
 @import tallygate.gateway.admin.console.view.PageContext
 @import tallygate.gateway.admin.console.view.PaymentWording
@@ -11,7 +10,7 @@
 @if(view.isCorrected())<p class="say" role="status">${context.text("order.corrected")}</p>@endif
 @if(!order.id().isEmpty() && !(view.isCorrected() && order.summary().isEmpty()))<div class="say ${PaymentWording.tone(order)}" role="status"><h2>${PaymentWording.headline(context, order)}</h2>@if(!order.isComplete())<p>${context.text("payments.incomplete")}</p>@endif</div>@endif
 @for(var open : order.discrepancies())
-<div class="say wait"><h2><a href="/discrepancies/${open.id()}">${context.text("discrepancy.discrepancy-named", open.id())} · ${context.truncate(DiscrepancyKinds.of(context, open.finding().kind()), 100)}</a></h2><p><bdi>${context.truncate(OrderView.detail(context, open), 1000)}</bdi></p></div>
+@template.openDiscrepancy(context, open)
 @endfor
 @if(!order.sagas().isEmpty())
 <section class="card" aria-labelledby="sagas"><header><h2 id="sagas">${context.text("common.sagas")}</h2></header>

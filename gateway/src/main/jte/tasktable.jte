@@ -1,8 +1,9 @@
-@import tallygate.gateway.admin.console.view.PageContext
-@import tallygate.gateway.admin.console.view.TaskList
-@import tallygate.gateway.admin.api.TaskView
 @import java.util.List
+@import tallygate.gateway.admin.api.TaskView
+@import tallygate.gateway.admin.console.view.PageContext
 @import tallygate.gateway.admin.console.view.PaymentWording
+@import tallygate.gateway.admin.console.view.TaskList
+@import tallygate.gateway.discrepancy.OutcomeText
 @param PageContext context
 @param List<TaskView> tasks
 @param boolean hasBoxes
@@ -13,7 +14,7 @@
 @for(TaskView task : tasks)
 <tr data-href="${PaymentWording.address(task)}" data-id="${task.id()}">
 @if(hasBoxes)<td class="pick">@if((task.status().equals("failed") && !task.followsCarrier()) || TaskList.isOnHold(task))<input type="checkbox" name="task" value="${task.id()}" form="picked" aria-label="${context.text("tasks.select-task", task.id())}">@endif</td>@endif
-<td data-label="${context.text("common.status")}">@template.state(context, task)@if(List.of("failed", "pending").contains(task.status()) && task.lastError().isPresent())<small class="clip" title="${context.truncate(task.lastError().get(), 300)}"><bdi>${context.truncate(task.lastError().get(), 90)}</bdi></small>@endif</td>
+<td data-label="${context.text("common.status")}">@template.state(context, task)@if(List.of("failed", "pending").contains(task.status()) && task.lastError().isPresent())!{String error = context.text(OutcomeText.read(task.lastError().get()));}<small class="clip" title="${context.truncate(error, 300)}"><bdi>${context.truncate(error, 90)}</bdi></small>@endif</td>
 <th scope="row"><a href="${PaymentWording.address(task)}"><bdi>${task.bizId().isEmpty() ? context.text("payments.no-order") : context.shortened(task.bizId())}</bdi></a><small>${task.id()}</small></th>
 <td class="right money" data-label="${context.text("common.amount")}">${PaymentWording.amount(context, task)}@if(task.test())<small>${context.text("ledger.test")}</small>@endif</td>
 <td class="all" data-label="${context.text(context.onlyRoute().isEmpty() ? "tasks.endpoint-route" : "common.endpoint")}"><bdi>${context.truncate(task.endpoint(), 64)}</bdi>@if(!task.route().equals(context.onlyRoute()))<small>→ <bdi>${context.truncate(task.route(), 64)}</bdi></small>@endif</td>

@@ -11,6 +11,7 @@ import java.util.Set;
  * @param source one provider account
  * @param kind one kind, or one group of kinds
  * @param order one order number
+ * @param task one task
  * @param from the first statement day
  * @param through the last statement day
  * @param before only ids below; {@link Long#MAX_VALUE} for the first page
@@ -21,13 +22,14 @@ public record DiscrepancyQuery(
         Optional<String> source,
         Optional<String> kind,
         Optional<String> order,
+        Optional<Long> task,
         Optional<LocalDate> from,
         Optional<LocalDate> through,
         long before,
         int limit) {
     public DiscrepancyQuery(
             Set<DiscrepancyStatus> statuses, Optional<String> source, Optional<String> kind, long before, int limit) {
-        this(statuses, source, kind, Optional.empty(), Optional.empty(), Optional.empty(), before, limit);
+        this(statuses, source, kind, Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty(), before, limit);
     }
 
     public DiscrepancyQuery {
@@ -48,20 +50,24 @@ public record DiscrepancyQuery(
     }
 
     public DiscrepancyQuery ofAccount(String account) {
-        return new DiscrepancyQuery(statuses, Optional.of(account), kind, order, from, through, before, limit);
+        return new DiscrepancyQuery(statuses, Optional.of(account), kind, order, task, from, through, before, limit);
     }
 
     public DiscrepancyQuery ofOrder(String number) {
-        return new DiscrepancyQuery(statuses, source, kind, Optional.of(number), from, through, before, limit);
+        return new DiscrepancyQuery(statuses, source, kind, Optional.of(number), task, from, through, before, limit);
+    }
+
+    public DiscrepancyQuery ofTask(long id) {
+        return new DiscrepancyQuery(statuses, source, kind, order, Optional.of(id), from, through, before, limit);
     }
 
     public DiscrepancyQuery ofDays(LocalDate first, LocalDate last) {
         return new DiscrepancyQuery(
-                statuses, source, kind, order, Optional.of(first), Optional.of(last), before, limit);
+                statuses, source, kind, order, task, Optional.of(first), Optional.of(last), before, limit);
     }
 
     /** Another page of the same selection. */
     public DiscrepancyQuery page(long idsBelow, int size) {
-        return new DiscrepancyQuery(statuses, source, kind, order, from, through, idsBelow, size);
+        return new DiscrepancyQuery(statuses, source, kind, order, task, from, through, idsBelow, size);
     }
 }

@@ -16,8 +16,9 @@ import tallygate.config.text.Messages;
 import tallygate.gateway.json.PlainJson;
 
 /**
- * A message of the {@code findings} or {@code console} bundle with its arguments, so that it can be stored and later shown in each
- * reader's language. Sentences nest. One with an empty key is its plain text, followed by its arguments.
+ * A message of the {@code findings}, {@code outcomes} or {@code console} bundle with its arguments, so that it can be
+ * stored and later shown in each reader's language. Sentences nest. One with an empty key is its plain text,
+ * followed by its arguments.
  *
  * <p>Findings are stored as {@link #toJson JSON}, approvals and bulk jobs as {@link #encode lines}. Earlier versions read both.
  */
@@ -70,7 +71,14 @@ public record Sentence(String key, String text, List<Sentence> arguments) {
                 arguments.stream().map(argument -> argument.in(language)).toList();
         return key.isEmpty()
                 ? text + String.join("", values)
-                : Messages.of(isKnown(key) ? BUNDLE : "console", language).get(key, values.toArray());
+                : Messages.of(bundle(), language).get(key, values.toArray());
+    }
+
+    private String bundle() {
+        if (key.startsWith("outcome.")) {
+            return "outcomes";
+        }
+        return isKnown(key) ? BUNDLE : "console";
     }
 
     public String english() {

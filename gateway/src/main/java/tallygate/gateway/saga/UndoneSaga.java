@@ -1,5 +1,6 @@
 package tallygate.gateway.saga;
 
+import tallygate.gateway.discrepancy.OutcomeText;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
@@ -107,7 +108,7 @@ public record UndoneSaga(
                 Money.sums(held.amounts()),
                 saga.type(),
                 step,
-                reason.isEmpty() ? Sentence.of("saga.undone-by-operator") : SagaErrorText.read(reason));
+                reason.isEmpty() ? Sentence.of("saga.undone-by-operator") : OutcomeText.read(reason));
         Money first = held.amounts().getFirst();
         return DiscrepancyFinding.of(
                         DiscrepancyKind.PAID_BUT_UNDONE.code(), held.account(), held.reference(), "saga", text)

@@ -136,6 +136,62 @@ class OrderConsoleFlowTest {
         assertThat(gateway.get("/order?orderId=A").body()).doesNotContain("/discrepancies/", "On hold");
     }
 
+    private String deliveryPage(String order, String status) {
+        return "/tasks/" + find("/tasks?status=" + status + "&orderPrefix=" + order, "data-id=\"(\\d+)\"")
+                .getFirst()
+                .group(1);
+    }
+
+    private void press(String page, String button, String notice) {
+        assertThat(operator.press(operator.form(page, button)))
+                .startsWith(page + ": ")
+                .contains(notice);
+        gateway.advance(Duration.ofMinutes(1));
+    }
+
+    @Test
+    void aFailedDeliveryIsRetriedResentOrResolvedOnItsOwnPage() throws Exception {
+        gateway.receiver().respond("/orders", 400);
+        shop.checkout("A", 1000);
+        shop.checkout("B", 2000);
+        String page = deliveryPage("A", "failed");
+        assertThat(AdminRig.body(console.signIn("vera", Role.VIEWER).get(page)))
+                .doesNotContain("/change", "/correction");
+        receiverIsUp();
+
+        press(deliveryPage("B", "failed"), "Mark as resolved", "is closed");
+        press(page, "Retry now", "Another attempt is queued");
+        assertThat(accepted).containsExactly(1000L);
+        press(page, "Resend", "queued again");
+        assertThat(accepted).containsExactly(1000L, 1000L);
+    }
+
+    @Test
+    void aHeldDeliveryShowsItsQuestionAndIsReleasedOnItsOwnPage() throws Exception {
+        shop.checkout("A", 4500);
+        shop.approved("ledger adjust --endpoint shop --order A --currency EUR --kind refunded --amount 7".split(" "));
+        shop.refund("A", "re_1", 700);
+        String page = "/tasks/" + gateway.number("SELECT task_id FROM hand_question");
+        assertThat(AdminRig.body(operator.get(page))).contains("/discrepancies/", "name=\"discrepancy\"");
+
+        press(page, "Release", "");
+
+        assertThat(accepted).containsExactly(4500L, -700L, -700L);
+    }
+
+    @Test
+    void chinesePagesTranslateWhyADeliveryFailed() throws Exception {
+        gateway.receiver().respond("/orders", 409);
+        shop.checkout("A", 1000);
+        String delivery = deliveryPage("A", "failed");
+        console.change("UPDATE user_account SET language = 'zh-Hans'");
+
+        assertThat(List.of(delivery, "/order?orderId=A", "/tasks", "/tasks?status=failed"))
+                .allSatisfy(page -> assertThat(AdminRig.body(operator.get(page)).replaceAll("href=\".*?\"", ""))
+                        .contains("永久失败：HTTP 409（空响应），且没有")
+                        .doesNotContain("permanent", "(empty", " without "));
+    }
+
     @Test
     void anOrderShowsADiscrepancyThatNamesOnlyItsDelivery() throws Exception {
         shop.checkout("A", 4500);

@@ -192,8 +192,9 @@ public final class DiscrepanciesApi {
                 call.query("source"),
                 call.query("kind"),
                 call.query("order").map(String::strip),
-                call.query("from").map(StatementsApi::day),
-                call.query("through").map(StatementsApi::day),
+                Optional.empty(),
+                call.query("from").map(text -> StatementsApi.day("from", text)),
+                call.query("through").map(text -> StatementsApi.day("through", text)),
                 Long.MAX_VALUE,
                 1000);
     }

@@ -62,7 +62,7 @@ public final class Mentions {
                 Set.of(),
                 Optional.empty(),
                 Optional.empty(),
-                Optional.of(id),
+                Optional.of(id), Optional.empty(),
                 Optional.empty(),
                 Optional.empty(),
                 Long.MAX_VALUE,

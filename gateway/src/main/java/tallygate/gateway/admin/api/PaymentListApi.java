@@ -1,5 +1,6 @@
 package tallygate.gateway.admin.api;
 
+import tallygate.gateway.task.TaskId;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -148,6 +149,11 @@ public final class PaymentListApi {
                         ? List.of()
                         : discrepancies.list(
                                 DiscrepancyQuery.unsettled(RELATED_MAX).ofOrder(id)));
+    }
+
+    /** The unresolved ones. A held event can have one before it has its order. */
+    public List<DiscrepancyRow> discrepanciesOf(TaskId task) {
+        return discrepancies.list(DiscrepancyQuery.unsettled(RELATED_MAX).ofTask(task.value()));
     }
 
     /** Newest first. */

@@ -1,5 +1,7 @@
 package tallygate.gateway.admin.console;
 
+import tallygate.gateway.admin.console.view.DeliveryView;
+import java.util.Optional;
 import java.util.List;
 import tallygate.gateway.admin.api.TaskView;
 import tallygate.gateway.admin.api.TasksApi;
@@ -61,7 +63,7 @@ public final class DeliveryActions {
             case "release" ->
                 tasks.release(task, call.actor(), call.formReason()) instanceof TasksApi.Released.Asked asked
                         ? awaitApproval(call, asked.approval())
-                        : Notice.done("notice.released").showOn(call, order);
+                        : Notice.done("notice.released").showOn(call, ownPage(call, task).orElse(order));
             case "force" -> {
                 long approval = tasks.requestResend(task, call.actor(), optionalReason(call));
                 yield tasks.requiresApproval()
@@ -70,6 +72,11 @@ public final class DeliveryActions {
             }
             default -> throw ProblemException.badRequest("to", "error.invalid-action");
         };
+    }
+
+    /** The delivery's page, if the form was on it. A question's page is no place to return to once it is answered. */
+    private static Optional<String> ownPage(AdminRequest call, TaskRow task) {
+        return call.formPage().filter(("/tasks/" + task.id())::equals);
     }
 
     /** A hold leaves the version as it is, but pages offer only a release during one. */
@@ -114,7 +121,7 @@ public final class DeliveryActions {
         return call.form("reason")
                 .filter(text -> !text.isBlank())
                 .map(OperatorAction::checkedReason)
-                .orElse("no reason given");
+                .orElse(DeliveryView.NO_REASON);
     }
 
     private static AdminResponse awaitApproval(AdminRequest call, long approval) {

@@ -1,5 +1,6 @@
 package tallygate.gateway.admin.console;
 
+import tallygate.gateway.discrepancy.DiscrepancyRow;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -133,7 +134,8 @@ public final class TaskPages {
         List<TimelineEntry> history = operations.timeline(List.of(task), task.bizId());
         List<TasksApi.AttemptView> attempts =
                 call.caller().may(Permission.PAYLOAD) ? tasksApi.attempts(task.id(), call.actor()) : List.of();
-        return views.page(call, "delivery", Map.of("view", view, "history", history, "attempts", attempts));
+        List<DiscrepancyRow> discrepancies = orders.discrepanciesOf(task.id());
+        return views.page(call, "delivery", Map.of("discrepancies", discrepancies, "view", view, "history", history, "attempts", attempts));
     }
 
     private List<DeliveryView> describe(List<TaskRow> tasks) {

@@ -3,6 +3,7 @@ package tallygate.gateway.cli.admin;
 import static tallygate.gateway.cli.admin.LedgerCommand.major;
 import static tallygate.gateway.cli.support.Terminal.message;
 
+import tallygate.gateway.discrepancy.OutcomeText;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.Map;
 import java.util.Optional;
@@ -18,7 +19,6 @@ import tallygate.gateway.cli.support.Table;
 import tallygate.gateway.cli.support.Terminal;
 import tallygate.gateway.ledger.Money;
 import tallygate.gateway.privacy.DisplayText;
-import tallygate.gateway.saga.SagaErrorText;
 
 /** Finds payments and shows what became of an order. */
 @Command(name = "payments", mixinStandardHelpOptions = true)
@@ -105,7 +105,7 @@ public final class PaymentsCommand {
     private static String saga(JsonNode saga) {
         String detail = saga.hasNonNull("waitsUntil")
                 ? message("ledger.saga-waits", saga.path("waitsUntil").asText())
-                : SagaErrorText.read(saga.path("error").asText()).in(Terminal.language());
+                : OutcomeText.read(saga.path("error").asText()).in(Terminal.language());
         return message(
                 "ledger.saga",
                 saga.path("sagaId").asText(),

@@ -223,6 +223,7 @@ public final class MySqlDiscrepancyStore implements DiscrepancyStore {
             conditions.add("(biz_id = ? OR task_id IN (SELECT t.id FROM async_task t WHERE t.biz_id = ?))");
             values.addAll(List.of(order, order));
         });
+        filter.accept("task_id = ?", query.task());
         filter.accept("COALESCE(bill_day, DATE(opened_at)) >= ?", query.from());
         filter.accept("COALESCE(bill_day, DATE(opened_at)) <= ?", query.through());
         if (!query.statuses().isEmpty()) {

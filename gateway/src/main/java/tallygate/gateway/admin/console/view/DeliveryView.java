@@ -1,5 +1,6 @@
 package tallygate.gateway.admin.console.view;
 
+import tallygate.gateway.discrepancy.OutcomeText;
 import java.util.List;
 import java.util.Optional;
 import tallygate.gateway.admin.api.TaskView;
@@ -15,6 +16,8 @@ import tallygate.gateway.task.TaskRow;
  */
 public record DeliveryView(
         TaskRow row, TaskView task, boolean isProbing, Optional<LaneView> route, boolean requiresApproval) {
+    /** What is audited for an action that needs no reason and got none. */
+    public static final String NO_REASON = "no reason given";
 
     /**
      * An action that the delivery's status allows.
@@ -85,7 +88,7 @@ public record DeliveryView(
         return obstacle(context)
                 .filter(_ -> error.isEmpty() || !route.orElseThrow().isFailing())
                 .map(OverviewView.Verdict::text)
-                .or(() -> error)
+                .or(() -> error.map(OutcomeText::read).map(context::text))
                 .orElse("");
     }
 
@@ -128,12 +131,20 @@ public record DeliveryView(
         return TaskList.isOnHold(task) ? Optional.empty() : route.flatMap(lane -> lane.obstacle(context));
     }
 
-    /** An attempt's text starts with its bare number, which gets a label here. */
+    /**
+     * An entry's text is its subject, such as an attempt's number or a saga's request, and then what was stored about it.
+     * A person's reason stays as they wrote it.
+     */
     public static String detail(PageContext context, TimelineEntry entry) {
+        String[] parts = entry.text().split(": ", 2);
         boolean isAttempt =
                 entry.actor() == TimelineEntry.Actor.WORKER && !entry.kind().startsWith("probe-");
-        return isAttempt
-                ? entry.text().replaceFirst("^\\d+(?=: |$)", context.text("order.attempt", "$0"))
-                : entry.text();
+        String subject = isAttempt && parts[0].matches("\\d+") ? context.text("order.attempt", parts[0]) : parts[0];
+        if (parts.length == 1) {
+            return subject;
+        }
+        boolean isPersonal = entry.actor() == TimelineEntry.Actor.PERSON && !parts[1].equals(NO_REASON);
+        return context.text(
+                "saga.with-detail", subject, isPersonal ? parts[1] : context.text(OutcomeText.read(parts[1])));
     }
 }

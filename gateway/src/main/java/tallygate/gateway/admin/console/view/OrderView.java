@@ -46,13 +46,12 @@ public record OrderView(PaymentListApi.Order order, List<DeliveryView> events, b
         return tasks;
     }
 
-    /** The ids of the open discrepancies about this delivery. */
-    public List<Long> discrepanciesOf(DeliveryView delivery) {
+    /** The open discrepancies about this delivery. */
+    public List<DiscrepancyRow> discrepanciesOf(DeliveryView delivery) {
         return order.discrepancies().stream()
                 .filter(open -> open.finding()
                         .task()
                         .equals(OptionalLong.of(delivery.row().id().value())))
-                .map(DiscrepancyRow::id)
                 .toList();
     }
 }

@@ -1,5 +1,6 @@
 package tallygate.gateway.admin.console.view;
 
+import tallygate.gateway.discrepancy.OutcomeText;
 import java.time.Instant;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
@@ -20,6 +21,6 @@ public record RouteFailure(TaskId task, String error, Instant at, BackoffStore.W
         String backlog = money.isEmpty()
                 ? context.text("route.waiting-tasks", tasks)
                 : context.text(waiting.isCapped() ? "route.waiting-money-capped" : "route.waiting-money", tasks, money);
-        return context.text("route.last-response", context.ago(at), context.truncate(error, ERROR_CHARS_MAX), backlog);
+        return context.text("route.last-response", context.ago(at), context.truncate(context.text(OutcomeText.read(error)), ERROR_CHARS_MAX), backlog);
     }
 }

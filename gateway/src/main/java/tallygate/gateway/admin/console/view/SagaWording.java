@@ -1,9 +1,9 @@
 package tallygate.gateway.admin.console.view;
 
+import tallygate.gateway.discrepancy.OutcomeText;
 import java.util.stream.Stream;
 import tallygate.gateway.admin.web.LocalUrls;
 import tallygate.gateway.saga.SagaAdminStore;
-import tallygate.gateway.saga.SagaErrorText;
 import tallygate.gateway.saga.SagaId;
 import tallygate.gateway.saga.SagaStatus;
 
@@ -31,7 +31,7 @@ public final class SagaWording {
     }
 
     public static String error(PageContext context, String stored) {
-        return context.text(SagaErrorText.read(stored));
+        return context.text(OutcomeText.read(stored));
     }
 
     /** Of a timeline entry: a participant's reply, or the status after an operator's action. */
