@@ -29,7 +29,16 @@ public record DiscrepancyQuery(
         int limit) {
     public DiscrepancyQuery(
             Set<DiscrepancyStatus> statuses, Optional<String> source, Optional<String> kind, long before, int limit) {
-        this(statuses, source, kind, Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty(), before, limit);
+        this(
+                statuses,
+                source,
+                kind,
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                before,
+                limit);
     }
 
     public DiscrepancyQuery {

@@ -43,6 +43,10 @@ public record User(
         return name;
     }
 
+    public static boolean isReserved(String name) {
+        return RESERVED.contains(name);
+    }
+
     /**
      * Validates a new user's name. The names of the gateway's own audit actors are reserved, so that actions cannot be
      * misattributed.
@@ -50,7 +54,7 @@ public record User(
      * @throws IllegalArgumentException for an invalid or reserved name
      */
     public static String requireFree(String name) {
-        if (RESERVED.contains(requireName(name))) {
+        if (isReserved(requireName(name))) {
             throw new IllegalArgumentException("the name " + name + " is reserved for the gateway's own audit entries");
         }
         return name;

@@ -1,6 +1,5 @@
 package tallygate.gateway.saga;
 
-import tallygate.gateway.discrepancy.OutcomeText;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
@@ -8,6 +7,7 @@ import java.util.OptionalLong;
 import tallygate.callback.provider.read.JsonValue;
 import tallygate.gateway.discrepancy.DiscrepancyFinding;
 import tallygate.gateway.discrepancy.DiscrepancyKind;
+import tallygate.gateway.discrepancy.OutcomeText;
 import tallygate.gateway.discrepancy.Sentence;
 import tallygate.gateway.ledger.Money;
 

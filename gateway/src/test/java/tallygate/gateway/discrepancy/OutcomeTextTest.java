@@ -51,27 +51,32 @@ class OutcomeTextTest {
     @Test
     void noWordingHidesAnother() {
         assertThat(OutcomeText.WORDINGS)
-                .allSatisfy(wording -> assertThat(OutcomeText.read(wording.english().replace("{}", "503"))
-                                .key())
+                .allSatisfy(wording -> assertThat(
+                                OutcomeText.read(wording.english().replace("{}", "503"))
+                                        .key())
                         .isEqualTo(wording.key()));
     }
 
     @Test
     void everyCurrentWordingIsStillWritten() {
-        Set<String> literals = SOURCES.stream().flatMap(OutcomeTextTest::literals).collect(Collectors.toSet());
+        Set<String> literals =
+                SOURCES.stream().flatMap(OutcomeTextTest::literals).collect(Collectors.toSet());
 
         assertThat(OutcomeText.WORDINGS)
-                .filteredOn(wording -> !wording.key().startsWith("outcome.former.") && !ASSEMBLED.contains(wording.key()))
+                .filteredOn(
+                        wording -> !wording.key().startsWith("outcome.former.") && !ASSEMBLED.contains(wording.key()))
                 .filteredOn(wording -> !fixedParts(wording).allMatch(literals::contains))
                 .map(OutcomeText.Wording::key)
-                .as("reworded: keep the old wording as outcome.former.NAME in the outcomes bundles, and add the new one")
+                .as("reworded: keep the old wording as outcome.former.NAME in the outcomes bundles, and add the"
+                        + " new one")
                 .isEmpty();
     }
 
     @Test
     void everySentenceOfAnOutcomeHasAWording() {
-        Set<String> known =
-                OutcomeText.WORDINGS.stream().flatMap(OutcomeTextTest::fixedParts).collect(Collectors.toSet());
+        Set<String> known = OutcomeText.WORDINGS.stream()
+                .flatMap(OutcomeTextTest::fixedParts)
+                .collect(Collectors.toSet());
 
         assertThat(SOURCES.stream()
                         .flatMap(source -> STORED_OUTCOME.matcher(source).results())

@@ -137,9 +137,10 @@ class OrderConsoleFlowTest {
     }
 
     private String deliveryPage(String order, String status) {
-        return "/tasks/" + find("/tasks?status=" + status + "&orderPrefix=" + order, "data-id=\"(\\d+)\"")
-                .getFirst()
-                .group(1);
+        return "/tasks/"
+                + find("/tasks?status=" + status + "&orderPrefix=" + order, "data-id=\"(\\d+)\"")
+                        .getFirst()
+                        .group(1);
     }
 
     private void press(String page, String button, String notice) {

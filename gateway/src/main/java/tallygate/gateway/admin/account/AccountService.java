@@ -42,8 +42,10 @@ public final class AccountService {
             if (!store.add(new IdentityStore.NewUser(name, role, passwords.hash(password), true), actor)) {
                 throw ProblemException.conflict("error.name-taken", name);
             }
-        } catch (IllegalArgumentException e) {
-            throw ProblemException.badRequest("name", "error.invalid-name", String.valueOf(e.getMessage()));
+        } catch (IllegalArgumentException _) {
+            throw User.isReserved(name)
+                    ? ProblemException.badRequest("name", "error.reserved-name", name)
+                    : ProblemException.badRequest("name", "error.user-name");
         }
         return password;
     }

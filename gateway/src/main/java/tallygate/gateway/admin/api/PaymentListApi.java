@@ -1,6 +1,5 @@
 package tallygate.gateway.admin.api;
 
-import tallygate.gateway.task.TaskId;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -20,6 +19,7 @@ import tallygate.gateway.payment.LedgerStore;
 import tallygate.gateway.payment.OrderLedger;
 import tallygate.gateway.saga.OrderSagaState;
 import tallygate.gateway.saga.SagaAdminStore;
+import tallygate.gateway.task.TaskId;
 
 /** The list of payments, and what became of one order. */
 public final class PaymentListApi {

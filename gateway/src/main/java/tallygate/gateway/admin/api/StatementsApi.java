@@ -302,7 +302,7 @@ public final class StatementsApi {
     /** @throws ProblemException 400 unless the last day is within a year after the first */
     public static Period period(String first, Optional<String> through) {
         LocalDate from = day(first);
-        LocalDate last = through.map(StatementsApi::day).orElse(from);
+        LocalDate last = through.map(text -> day("through", text)).orElse(from);
         if (last.isBefore(from) || new Period(from, last).isTooLong()) {
             throw ProblemException.badRequest("through", "error.invalid-period");
         }
@@ -507,14 +507,18 @@ public final class StatementsApi {
 
     /** @throws ProblemException 400 if the text is not a date */
     public static LocalDate day(String text) {
+        return day("day", text);
+    }
+
+    public static LocalDate day(String field, String text) {
         try {
             LocalDate day = LocalDate.parse(text);
             if (day.getYear() >= 2000 && day.getYear() < 3000) {
                 return day;
             }
         } catch (DateTimeException e) {
-            throw ProblemException.badRequest("day", "error.invalid-day", text);
+            throw ProblemException.badRequest(field, "error.invalid-day", text);
         }
-        throw ProblemException.badRequest("day", "error.invalid-day", text);
+        throw ProblemException.badRequest(field, "error.invalid-day", text);
     }
 }

@@ -1,10 +1,10 @@
 package tallygate.gateway.admin.console;
 
-import tallygate.gateway.admin.console.view.DeliveryView;
-import java.util.Optional;
 import java.util.List;
+import java.util.Optional;
 import tallygate.gateway.admin.api.TaskView;
 import tallygate.gateway.admin.api.TasksApi;
+import tallygate.gateway.admin.console.view.DeliveryView;
 import tallygate.gateway.admin.console.view.PaymentWording;
 import tallygate.gateway.admin.console.view.TaskList;
 import tallygate.gateway.admin.web.AdminRequest;
@@ -63,7 +63,8 @@ public final class DeliveryActions {
             case "release" ->
                 tasks.release(task, call.actor(), call.formReason()) instanceof TasksApi.Released.Asked asked
                         ? awaitApproval(call, asked.approval())
-                        : Notice.done("notice.released").showOn(call, ownPage(call, task).orElse(order));
+                        : Notice.done("notice.released")
+                                .showOn(call, ownPage(call, task).orElse(order));
             case "force" -> {
                 long approval = tasks.requestResend(task, call.actor(), optionalReason(call));
                 yield tasks.requiresApproval()

@@ -1,6 +1,5 @@
 package tallygate.gateway.admin.console;
 
-import tallygate.gateway.discrepancy.DiscrepancyRow;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -25,6 +24,7 @@ import tallygate.gateway.admin.web.AdminRequest;
 import tallygate.gateway.admin.web.AdminResponse;
 import tallygate.gateway.admin.web.AdminRoute;
 import tallygate.gateway.admin.web.ProblemException;
+import tallygate.gateway.discrepancy.DiscrepancyRow;
 import tallygate.gateway.identity.Permission;
 import tallygate.gateway.operations.OperationsStore;
 import tallygate.gateway.operations.TaskSearch;
@@ -135,7 +135,10 @@ public final class TaskPages {
         List<TasksApi.AttemptView> attempts =
                 call.caller().may(Permission.PAYLOAD) ? tasksApi.attempts(task.id(), call.actor()) : List.of();
         List<DiscrepancyRow> discrepancies = orders.discrepanciesOf(task.id());
-        return views.page(call, "delivery", Map.of("discrepancies", discrepancies, "view", view, "history", history, "attempts", attempts));
+        return views.page(
+                call,
+                "delivery",
+                Map.of("discrepancies", discrepancies, "view", view, "history", history, "attempts", attempts));
     }
 
     private List<DeliveryView> describe(List<TaskRow> tasks) {

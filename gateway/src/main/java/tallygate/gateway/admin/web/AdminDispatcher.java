@@ -132,7 +132,7 @@ public final class AdminDispatcher implements WebServer.Handler {
             String page = call.formPage()
                     .or(() -> call.filterPage().filter(_ -> e.problem().status() == 400))
                     .orElseThrow(() -> e);
-            var notice = new Notice(false, e.detail());
+            var notice = new Notice(false, e.detailOnPage(call.request().path()));
             // Another site must not fill in a form. A page of our own may merely have an outdated token.
             if (!route.isWrite()
                     || passesCsrfCheck(call)
@@ -285,7 +285,7 @@ public final class AdminDispatcher implements WebServer.Handler {
                         .toLowerCase(Locale.ROOT)
                         .contains("text/html");
         return isPage
-                ? errorPages.page(failure.problem(), failure.detail(), request, caller)
+                ? errorPages.page(failure.problem(), failure.detailOnPage(request.path()), request, caller)
                 : new AdminResponse.Whole(failure.problem().reply(headers));
     }
 }

@@ -1,5 +1,6 @@
 package tallygate.gateway.admin.web;
 
+import java.util.Optional;
 import tallygate.gateway.discrepancy.Sentence;
 
 /** Ends a request with an error: English problem+json for the API, a translated page in the console. A {@code key} names a message of the console bundle. */
@@ -8,6 +9,9 @@ public final class ProblemException extends RuntimeException {
 
     private final transient Problem problem;
     private final transient Sentence detail;
+    private final transient Optional<InvalidField> invalid;
+
+    private record InvalidField(String name, Sentence why) {}
 
     public ProblemException(Problem problem) {
         this(problem, Sentence.verbatim(problem.detail()));
@@ -19,9 +23,14 @@ public final class ProblemException extends RuntimeException {
     }
 
     private ProblemException(Problem problem, Sentence detail) {
+        this(problem, detail, Optional.empty());
+    }
+
+    private ProblemException(Problem problem, Sentence detail, Optional<InvalidField> invalid) {
         super(problem.detail());
         this.problem = problem;
         this.detail = detail;
+        this.invalid = invalid;
     }
 
     public Problem problem() {
@@ -32,10 +41,18 @@ public final class ProblemException extends RuntimeException {
         return detail;
     }
 
+    /** The detail for the console, which calls an invalid field by its label. The API keeps the field's name. */
+    Sentence detailOnPage(String path) {
+        return invalid.flatMap(field ->
+                        FieldLabels.of(path, field.name()).map(label -> Sentence.of("error.field", label, field.why())))
+                .orElse(detail);
+    }
+
     /** An invalid parameter, header or field. */
     public static ProblemException badRequest(String name, Sentence why) {
-        return new ProblemException(
+        var named = new ProblemException(
                 400, "bad-request", Sentence.verbatim(name + ": ").append(why));
+        return new ProblemException(named.problem, named.detail, Optional.of(new InvalidField(name, why)));
     }
 
     public static ProblemException badRequest(String name, String key, Object... arguments) {

@@ -3,7 +3,6 @@ package tallygate.gateway.cli.admin;
 import static tallygate.gateway.cli.admin.LedgerCommand.major;
 import static tallygate.gateway.cli.support.Terminal.message;
 
-import tallygate.gateway.discrepancy.OutcomeText;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.Map;
 import java.util.Optional;
@@ -17,6 +16,7 @@ import picocli.CommandLine.Parameters;
 import tallygate.gateway.cli.support.AdminApiMixin;
 import tallygate.gateway.cli.support.Table;
 import tallygate.gateway.cli.support.Terminal;
+import tallygate.gateway.discrepancy.OutcomeText;
 import tallygate.gateway.ledger.Money;
 import tallygate.gateway.privacy.DisplayText;
 

@@ -71,6 +71,19 @@ class ConsoleMessagesTest {
     }
 
     @Test
+    void everyFieldThatCanBeRefusedHasALabel() throws IOException {
+        Set<String> ofApiOnly = Set.of("amountMinor", "bizId", "heads", "occurredAt", "outcome", "payload", "saga");
+
+        assertThat(Pattern.compile("(?:badRequest|requiredField|InvalidArgumentException)\\(\\s*\"(\\w+)\"")
+                        .matcher(sources())
+                        .results()
+                        .map(call -> call.group(1)))
+                .hasSizeGreaterThan(80)
+                .filteredOn(field -> !ofApiOnly.contains(field) && !keys.contains("field." + field))
+                .isEmpty();
+    }
+
+    @Test
     void everyCodeHasALabel() {
         assertThat(Reason.values()).allMatch(reason -> keys.contains("rejection." + reason.code()));
         assertThat(Finding.Cause.values()).allMatch(cause -> keys.contains("finding." + cause.code()));

@@ -3,6 +3,7 @@ package tallygate.gateway.admin.console;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
@@ -73,6 +74,22 @@ class FormNoticeTest {
 
         assertThat(admin.press(form)).startsWith(page + ": ").contains(first);
         assertThat(admin.press(form)).startsWith(page + ": ").contains(second);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        en      | /tokens         | days | Lifetime in days: must be a number
+        zh-Hans | /tokens         | days | 有效天数：
+        en      | /privacy/revoke | from | Leaked since: must be a time
+        zh-Hans | /privacy/revoke | from | 泄露时间：
+        zh-Hans | /users          | name | 用户名：须为 1 至 64 个字符
+        """)
+    void aRefusalCallsTheFieldByItsLabel(String language, String action, String field, String notice) {
+        rig.change("UPDATE user_account SET language = ?", language);
+        var fields = new HashMap<>(Map.of("back", "/nodes", "name", "ci", "permission", "read", "role", "viewer"));
+        fields.put(field, "?");
+
+        assertThat(after(admin.post(action, fields))).contains("<bdi>" + notice);
     }
 
     @Test

@@ -1,9 +1,9 @@
 package tallygate.gateway.admin.console.view;
 
-import tallygate.gateway.discrepancy.OutcomeText;
 import java.util.List;
 import java.util.Optional;
 import tallygate.gateway.admin.api.TaskView;
+import tallygate.gateway.discrepancy.OutcomeText;
 import tallygate.gateway.operations.TimelineEntry;
 import tallygate.gateway.task.PaymentInfo;
 import tallygate.gateway.task.TaskRow;

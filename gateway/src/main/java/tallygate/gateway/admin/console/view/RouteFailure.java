@@ -1,9 +1,9 @@
 package tallygate.gateway.admin.console.view;
 
-import tallygate.gateway.discrepancy.OutcomeText;
 import java.time.Instant;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
+import tallygate.gateway.discrepancy.OutcomeText;
 import tallygate.gateway.task.BackoffStore;
 import tallygate.gateway.task.TaskId;
 
@@ -21,6 +21,10 @@ public record RouteFailure(TaskId task, String error, Instant at, BackoffStore.W
         String backlog = money.isEmpty()
                 ? context.text("route.waiting-tasks", tasks)
                 : context.text(waiting.isCapped() ? "route.waiting-money-capped" : "route.waiting-money", tasks, money);
-        return context.text("route.last-response", context.ago(at), context.truncate(context.text(OutcomeText.read(error)), ERROR_CHARS_MAX), backlog);
+        return context.text(
+                "route.last-response",
+                context.ago(at),
+                context.truncate(context.text(OutcomeText.read(error)), ERROR_CHARS_MAX),
+                backlog);
     }
 }

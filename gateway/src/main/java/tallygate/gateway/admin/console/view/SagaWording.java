@@ -1,8 +1,8 @@
 package tallygate.gateway.admin.console.view;
 
-import tallygate.gateway.discrepancy.OutcomeText;
 import java.util.stream.Stream;
 import tallygate.gateway.admin.web.LocalUrls;
+import tallygate.gateway.discrepancy.OutcomeText;
 import tallygate.gateway.saga.SagaAdminStore;
 import tallygate.gateway.saga.SagaId;
 import tallygate.gateway.saga.SagaStatus;
