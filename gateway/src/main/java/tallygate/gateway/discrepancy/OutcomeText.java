@@ -34,7 +34,7 @@ public final class OutcomeText {
                     keys("outcomes"), keys("findings").filter(key -> key.startsWith("saga-error.")))
             .map(Wording::of)
             .sorted(Comparator.comparing((Wording wording) -> wording.english().startsWith(ARGUMENT))
-                    .thenComparing(wording -> -wording.english().length())
+                    .thenComparingInt(wording -> -wording.english().length())
                     .thenComparing(Wording::key))
             .toList();
 
