@@ -9,13 +9,24 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.ServiceConfigurationError;
 import java.util.ServiceLoader;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import tallygate.callback.outbound.TimeoutText;
 
-/** Runs steps in the gateway's process. They are loaded from the class path with {@link ServiceLoader}. */
+/**
+ * Runs steps in the gateway's process. They are loaded from the class path with {@link ServiceLoader}.
+ *
+ * <p>Each call has a platform thread, since steps that compute on virtual threads would stall the whole node, and their
+ * own timeouts too. The saga worker's concurrency bounds the calls that are awaited. Java cannot stop a thread, so
+ * those that run past their timeout are bounded here.
+ */
 public final class LocalParticipant implements Participant {
     /** A local step. It may run more than once, so it must be idempotent. */
     public interface LocalStep {
@@ -23,18 +34,27 @@ public final class LocalParticipant implements Participant {
         String name();
 
         /**
-         * Runs on a virtual thread.
+         * Runs on a platform thread, which is interrupted when the timeout passes.
          *
          * @throws InterruptedException when the step's timeout passes or the node stops
          */
         Reply run(StepCall call) throws InterruptedException;
     }
 
+    /** Keeps the retries of one call that always hangs from blocking the step for other sagas. */
+    static final int STUCK_PER_REQUEST_MAX = 2;
+    /** A step starts no call while this many of its calls are running past their timeout. */
+    static final int STUCK_PER_STEP_MAX = 16;
+
     /** {@link ServiceLoader} does not promise to get past a failure. */
     private static final int FAILURES_MAX = 1_000;
 
     private final Map<String, LocalStep> steps;
     private final List<String> problems;
+    private final ExecutorService threads = Executors.newCachedThreadPool(
+            Thread.ofPlatform().daemon().name("local-step-", 1).factory());
+    /** The calls that have not returned. A cancelled one is no longer awaited. */
+    private final Map<Future<Reply>, StepCall> running = new ConcurrentHashMap<>();
 
     public LocalParticipant(Iterable<LocalStep> steps) {
         Map<String, LocalStep> byName = new HashMap<>();
@@ -98,17 +118,42 @@ public final class LocalParticipant implements Participant {
                 : runWithTimeout(step, call);
     }
 
-    private static Reply runWithTimeout(LocalStep step, StepCall call) throws InterruptedException {
-        var task = new FutureTask<>(() -> step.run(call));
-        Thread.ofVirtual().start(task);
+    private Reply runWithTimeout(LocalStep step, StepCall call) throws InterruptedException {
+        List<StepCall> stuck = running.entrySet().stream()
+                .filter(entry -> entry.getKey().isCancelled())
+                .map(Map.Entry::getValue)
+                .filter(other -> other.operation().equals(call.operation()))
+                .toList();
+        long ofRequest = stuck.stream()
+                .filter(other -> other.request().requestId().equals(call.request().requestId()))
+                .count();
+        if (stuck.size() >= STUCK_PER_STEP_MAX || ofRequest >= STUCK_PER_REQUEST_MAX) {
+            return new Reply.Later("earlier calls of the local step have not returned", Duration.ZERO);
+        }
+        var started = new CountDownLatch(1);
+        var task = new FutureTask<>(() -> {
+            started.countDown();
+            return step.run(call);
+        });
+        running.put(task, call);
         try {
+            threads.execute(() -> {
+                task.run();
+                running.remove(task);
+            });
+        } catch (OutOfMemoryError _) {
+            running.remove(task);
+            return new Reply.Later("no thread could be started for the local step", Duration.ZERO);
+        }
+        try {
+            started.await();
             return task.get(call.timeout().toNanos(), TimeUnit.NANOSECONDS);
         } catch (TimeoutException _) {
             return new Reply.Unknown("the local step did not finish within " + TimeoutText.of(call.timeout()));
         } catch (ExecutionException e) {
             throw e.getCause() instanceof RuntimeException thrown
                     ? thrown
-                    : new IllegalStateException("local step " + step.name() + " failed", e);
+                    : new IllegalStateException("local step " + call.operation() + " failed", e);
         } finally {
             task.cancel(true);
         }
