@@ -33,14 +33,33 @@ public sealed interface Outcome {
     }
 
     /**
-     * Waits without spending an attempt, because the order does not exist yet or the result must be polled.
+     * Waits without spending an attempt, because the order does not exist yet ({@link #early}), the result must be
+     * polled, or the gateway cannot deliver the task yet.
      *
      * @param delay requested by the receiver; zero for the route's policy
      * @param statusUrl where to poll; empty to send the task again
      */
     record Park(String reason, Duration delay, String statusUrl) implements Outcome {
+        /** Starts the stored reason of an {@link #early} outcome. Nodes of earlier versions look for it too. */
+        public static final String EARLY = "too early";
+        /** What versions up to 0.7.0 stored instead for the header {@code Tallygate-Wait}. */
+        public static final String FORMER_EARLY = "the order does not exist yet: HTTP";
+
         public Park(String reason, Duration delay) {
             this(reason, delay, "");
+        }
+
+        /**
+         * The receiver does not have the order yet, and has certainly applied nothing. The ledger may therefore
+         * withdraw the delivery when it corrects the entry, and a missing order is looked up at the provider.
+         */
+        public static Park early(String detail, Duration delay) {
+            return new Park(EARLY + ": " + detail, delay);
+        }
+
+        /** Whether a task's last error stems from an {@link #early} outcome. The worker may have put words before it. */
+        public static boolean isEarly(String lastError) {
+            return lastError.contains(EARLY) || lastError.contains(FORMER_EARLY);
         }
     }
 

@@ -67,7 +67,7 @@ sealed interface ConsumerResult {
             case "retry" -> Optional.of(new Outcome.Retry(error, retryAfter(fields)));
             case "unknown" -> Optional.of(new Outcome.Unknown(error));
             case "early" ->
-                Optional.of(new Outcome.Park(error, retryAfter(fields).orElse(Duration.ZERO)));
+                Optional.of(Outcome.Park.early(error, retryAfter(fields).orElse(Duration.ZERO)));
             case "permanent" -> Optional.of(new Outcome.Permanent(error));
             default -> Optional.empty();
         };

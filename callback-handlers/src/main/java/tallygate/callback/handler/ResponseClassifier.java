@@ -33,9 +33,7 @@ final class ResponseClassifier {
         boolean isFinal =
                 answers.alreadyDone().contains(status) || answers.permanent().contains(status);
         if (status >= 400 && !isFinal && hasHeaderValue(answer, WAIT_HEADER, "early")) {
-            return new Outcome.Park(
-                    "the order does not exist yet: " + describe(answer),
-                    retryAfter(answer).orElse(Duration.ZERO));
+            return early(answer);
         }
         return configured(answer, success, Optional.empty()).orElseGet(() -> byDefault(answer));
     }
@@ -93,14 +91,16 @@ final class ResponseClassifier {
                 hasHeaderValue(answer, DONE_HEADER, "done")
                         ? new Outcome.Done("HTTP 409, already done")
                         : new Outcome.Permanent(describe(answer) + " without Idempotency-Status: done");
-            case 425 ->
-                new Outcome.Park(
-                        "too early: " + describe(answer), retryAfter(answer).orElse(Duration.ZERO));
+            case 425 -> early(answer);
             case 429, 503 -> new Outcome.Retry(describe(answer), retryAfter(answer));
             case 401, 403, 404 -> new Outcome.Misconfigured(describe(answer));
             case 408 -> new Outcome.Unknown(describe(answer));
             default -> byClass(answer);
         };
+    }
+
+    private Outcome early(Called.Answered answer) {
+        return Outcome.Park.early(describe(answer), retryAfter(answer).orElse(Duration.ZERO));
     }
 
     private static Outcome byClass(Called.Answered answer) {

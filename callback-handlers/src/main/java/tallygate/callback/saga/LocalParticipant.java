@@ -125,7 +125,8 @@ public final class LocalParticipant implements Participant {
                 .filter(other -> other.operation().equals(call.operation()))
                 .toList();
         long ofRequest = stuck.stream()
-                .filter(other -> other.request().requestId().equals(call.request().requestId()))
+                .filter(other ->
+                        other.request().requestId().equals(call.request().requestId()))
                 .count();
         if (stuck.size() >= STUCK_PER_STEP_MAX || ofRequest >= STUCK_PER_REQUEST_MAX) {
             return new Reply.Later("earlier calls of the local step have not returned", Duration.ZERO);

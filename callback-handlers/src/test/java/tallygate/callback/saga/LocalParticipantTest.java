@@ -41,10 +41,12 @@ class LocalParticipantTest {
 
     @Test
     void runsAStepOnAThreadThatTheSystemPreempts() throws InterruptedException {
-        var participant = new LocalParticipant(List.of(
-                step("thread", () -> new Reply.Done(String.valueOf(Thread.currentThread().isVirtual())))));
+        var participant = new LocalParticipant(List.of(step(
+                "thread",
+                () -> new Reply.Done(String.valueOf(Thread.currentThread().isVirtual())))));
 
-        assertThat(participant.send(call("thread", "sg1", Duration.ofMinutes(1)))).isEqualTo(new Reply.Done("false"));
+        assertThat(participant.send(call("thread", "sg1", Duration.ofMinutes(1))))
+                .isEqualTo(new Reply.Done("false"));
     }
 
     @Test
@@ -79,19 +81,22 @@ class LocalParticipantTest {
     @Timeout(30)
     void callsThatIgnoreTheirTimeoutAreBoundedPerRequestAndPerStep() throws InterruptedException {
         var released = new CompletableFuture<Reply>();
-        var participant = new LocalParticipant(
-                List.of(step("stuck", released::join), step("other", () -> new Reply.Done("{}"))));
+        var participant =
+                new LocalParticipant(List.of(step("stuck", released::join), step("other", () -> new Reply.Done("{}"))));
         try {
             for (int attempt = 0; attempt < LocalParticipant.STUCK_PER_REQUEST_MAX; attempt++) {
                 assertThat(participant.send(call("stuck", "first", SHORT))).isInstanceOf(Reply.Unknown.class);
             }
             assertThat(participant.send(call("stuck", "first", SHORT))).isInstanceOf(Reply.Later.class);
-            for (int saga = LocalParticipant.STUCK_PER_REQUEST_MAX; saga < LocalParticipant.STUCK_PER_STEP_MAX; saga++) {
+            for (int saga = LocalParticipant.STUCK_PER_REQUEST_MAX;
+                    saga < LocalParticipant.STUCK_PER_STEP_MAX;
+                    saga++) {
                 assertThat(participant.send(call("stuck", "sg" + saga, SHORT))).isInstanceOf(Reply.Unknown.class);
             }
 
             assertThat(participant.send(call("stuck", "last", SHORT))).isInstanceOf(Reply.Later.class);
-            assertThat(participant.send(call("other", "last", Duration.ofMinutes(1)))).isInstanceOf(Reply.Done.class);
+            assertThat(participant.send(call("other", "last", Duration.ofMinutes(1))))
+                    .isInstanceOf(Reply.Done.class);
         } finally {
             released.complete(new Reply.Done("{}"));
         }

@@ -26,9 +26,7 @@ import tallygate.config.LocalHandlerConfig;
 /** The user's object with its database: opens and closes it, and turns each call into an outcome. */
 final class HandlerInstance {
     private static final Logger log = LoggerFactory.getLogger(HandlerInstance.class);
-    /** The ledger reads "too early" as certainly not applied, as it does for status 425. */
-    private static final Outcome TOO_EARLY = new Outcome.Park("too early: the order does not exist yet", Duration.ZERO);
-
+    private static final Outcome TOO_EARLY = Outcome.Park.early("the order does not exist yet", Duration.ZERO);
     private static final Outcome DONE = new Outcome.Done("handled");
 
     private final String route;

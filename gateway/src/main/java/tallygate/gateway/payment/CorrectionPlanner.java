@@ -106,8 +106,8 @@ final class CorrectionPlanner {
     }
 
     /**
-     * For a reversal that was planned earlier: if the reversed entry's carrier has since been cancelled with an unknown
-     * outcome, as a held task of a voided event is, the entry is sent again.
+     * For a reversal that was planned earlier: if the reversed entry's carrier has since been cancelled, the entry is
+     * sent again. That happens to a voided event's task that is held, or that a late result shows as not applied.
      */
     void repeatCancelledEntry(Entry reversal) {
         EffectKey reversed = EffectKey.parse(reversal.reverses());
@@ -115,7 +115,6 @@ final class CorrectionPlanner {
         if (carrier != null
                 && carrier.fact.isVoided()
                 && carrier.isCancelled()
-                && carrier.task.progress().isUncertain()
                 && route.carrierId(reversal.key()).isPresent()) {
             ensureDelivered(carrier, payment.entry(reversed));
         }

@@ -97,7 +97,7 @@ public final class DeliveryPreparer {
     private boolean isOrderRequested(LeasedTask task) {
         return isRepeatedWithoutOrder(task)
                 && tasks.find(task.lease().id())
-                        .filter(row -> row.lastError().contains("too early"))
+                        .filter(row -> Outcome.Park.isEarly(row.lastError()))
                         .isPresent();
     }
 

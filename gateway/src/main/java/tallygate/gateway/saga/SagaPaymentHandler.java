@@ -36,8 +36,7 @@ public final class SagaPaymentHandler implements LeasedHandler {
                     yield new Outcome.Done("given to saga " + type);
                 }
                 case IGNORED -> new Outcome.Done("test money pays no saga on a live route");
-                // The ledger reads "too early" as certainly not applied, as it does for status 425.
-                case NO_SAGA -> new Outcome.Park("too early: the order has no saga " + type + " yet", Duration.ZERO);
+                case NO_SAGA -> Outcome.Park.early("the order has no saga " + type + " yet", Duration.ZERO);
             };
         } catch (StoreException e) {
             return new Outcome.Unknown("unknown whether the saga got the payment: " + e.kind());

@@ -72,7 +72,8 @@ public interface WorkStore {
 
     /** The result of {@link #takeOver}. */
     sealed interface TakeOverResult {
-        record Leased(LeasedTask task) implements TakeOverResult {}
+        /** @param isAnswered every attempt is known not to have been applied, so none awaits a result */
+        record Leased(LeasedTask task, boolean isAnswered) implements TakeOverResult {}
 
         /** The task belongs to another route and was not changed. */
         record OtherRoute(String route) implements TakeOverResult {}

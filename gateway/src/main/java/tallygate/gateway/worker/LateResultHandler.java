@@ -54,8 +54,11 @@ public final class LateResultHandler implements LateResults {
                     ? Optional.of(new WorkStore.DeliveryRef(epoch.getAsInt(), outcome instanceof Outcome.Done))
                     : Optional.empty();
             return switch (store.takeOver(new TaskId(taskId), known.keySet(), delivery, owner, lease)) {
-                case WorkStore.TakeOverResult.Leased(var task) ->
-                    settle(task, Objects.requireNonNull(known.get(task.route())), outcome);
+                case WorkStore.TakeOverResult.Leased(var task, var isAnswered) ->
+                    settle(
+                            task,
+                            Objects.requireNonNull(known.get(task.route())),
+                            isAnswered ? asRepeat(outcome) : outcome);
                 case WorkStore.TakeOverResult.OtherRoute(var route) -> {
                     log.warn(
                             "task={} route={} late result for a route unknown to this node; requesting redelivery",
@@ -70,6 +73,16 @@ public final class LateResultHandler implements LateResults {
             log.warn("task={} kind={} could not store a late result; requesting redelivery", taskId, e.kind());
             return Taken.AGAIN_LATER;
         }
+    }
+
+    /**
+     * The ledger counts one attempt as not applied for each record that starts as "early" does. A result that answers no
+     * attempt must not be counted, or it would make up for a later attempt that times out.
+     */
+    private static Outcome asRepeat(Outcome outcome) {
+        return outcome instanceof Outcome.Park park
+                ? new Outcome.Park("reported again: " + park.reason(), park.delay(), park.statusUrl())
+                : outcome;
     }
 
     private Taken settle(LeasedTask task, WorkRoute route, Outcome outcome) {

@@ -181,6 +181,6 @@ final class MemoryWork {
             row.wait = WaitReason.NONE;
             row.next = tasks.now().plusMillis(lease.toMillis());
         });
-        return new WorkStore.TakeOverResult.Leased(row.leased(tasks.now()));
+        return new WorkStore.TakeOverResult.Leased(row.leased(tasks.now()), false);
     }
 }

@@ -59,6 +59,8 @@ final class StoredSurface {
 
     /** Constants that are stored, that are compared with stored text, or that split it. */
     private static final List<String> TEXTS = List.of(
+            "callback.Outcome$Park.EARLY",
+            "callback.Outcome$Park.FORMER_EARLY",
             "callback.PaymentFacts.SUBSCRIPTION",
             "callback.provider.recipe.KeyVerifier.DERIVED_ID_PREFIX",
             "gateway.ingest.UnsignedNotifications.PREFIX",

@@ -183,7 +183,7 @@ public final class ShopApi {
             case "done" -> new Outcome.Done("reported by the shop");
             case "failed" -> new Outcome.Permanent(error);
             case "retry" -> new Outcome.Retry(error, after);
-            case "early" -> new Outcome.Park(error, after.orElse(Duration.ZERO));
+            case "early" -> Outcome.Park.early(error, after.orElse(Duration.ZERO));
             default -> throw ProblemException.badRequest("outcome", "error.invalid-outcome");
         };
     }

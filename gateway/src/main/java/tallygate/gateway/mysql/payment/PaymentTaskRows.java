@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import tallygate.callback.Customer;
+import tallygate.callback.Outcome;
 import tallygate.callback.PaymentEvent;
 import tallygate.gateway.ledger.HandBooking;
 import tallygate.gateway.mysql.encryption.CustomerDigests.Digests;
@@ -23,6 +24,7 @@ import tallygate.gateway.mysql.jdbc.Row;
 import tallygate.gateway.mysql.task.AdminSql;
 import tallygate.gateway.mysql.task.LaneIds;
 import tallygate.gateway.mysql.task.LongIds;
+import tallygate.gateway.mysql.task.WorkSql;
 import tallygate.gateway.payment.PaymentCheck;
 import tallygate.gateway.payment.PaymentTask;
 import tallygate.gateway.payment.PaymentTask.Trigger;
@@ -36,8 +38,9 @@ import tallygate.gateway.task.WaitReason;
 /** Locks tasks and reads them as the ledger sees them. */
 final class PaymentTaskRows {
     /**
-     * An attempt is certainly not applied only if it is recorded as refused or as too early. A first attempt that succeeds is
-     * not recorded, but every success needs a lease, ends it and clears the last outcome.
+     * An attempt is certainly not applied only if it is recorded as refused or as too early. The result "early" can
+     * also follow an attempt whose outcome was unknown; it adds a record, but no attempt. A first attempt that succeeds
+     * is not recorded, but every success needs a lease, ends it and clears the last outcome.
      */
     private static final String SELECT = """
         SELECT t.id, t.source, t.endpoint, t.provider, t.route, t.lane, t.biz_type, t.biz_id, t.event_id, t.event_type,
@@ -52,14 +55,15 @@ final class PaymentTaskRows {
                    t.lease_epoch = 0 AND t.payment_flags & {flag.ledger} <> 0 OR t.lease_owner <> 0 OR t.last_outcome <> {outcome.none}
                    OR EXISTS (SELECT 1 FROM task_attempt a
                                WHERE a.task_id = t.id AND a.lease_epoch = t.lease_epoch AND a.outcome <> 'done')) AS lacks_success,
-               t.last_outcome = {outcome.unknown} OR t.status_url IS NOT NULL OR t.attempts > (
-                   SELECT COUNT(*) FROM task_attempt a
-                    WHERE a.task_id = t.id
-                      AND (a.last_outcome = {outcome.refused} OR a.outcome = 'park' AND a.error LIKE 'too early%%')) AS is_uncertain
+               t.last_outcome = {outcome.unknown} AND NOT (COALESCE(t.last_error, '') LIKE '%s%%' AND EXISTS (
+                   SELECT 1 FROM task_attempt u JOIN task_attempt a ON a.task_id = u.task_id AND a.lease_epoch = u.lease_epoch + 1
+                    WHERE u.task_id = t.id AND u.outcome = 'retry' AND u.last_outcome = {outcome.unknown} AND a.outcome = 'park'))
+                   OR t.status_url IS NOT NULL OR t.attempts > %s AS is_uncertain
           FROM async_task t FORCE INDEX (PRIMARY)
          WHERE t.id IN ((…))
          ORDER BY t.id
-        """.formatted(BookingTransaction.DEFERRED, HandBooking.HOLD);
+        """.formatted(
+                    BookingTransaction.DEFERRED, HandBooking.HOLD, Outcome.Park.EARLY, WorkSql.UNAPPLIED_ATTEMPTS);
 
     private static final MultiRowSql READ = MultiRowSql.of(SELECT, "?");
     private static final MultiRowSql LOCK = MultiRowSql.of(SELECT + " FOR UPDATE", "?");

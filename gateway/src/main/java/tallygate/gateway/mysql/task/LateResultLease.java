@@ -67,7 +67,8 @@ public final class LateResultLease {
             throw new IllegalStateException(
                     taken + " rows were taken over for task " + id.value() + ": its state changed under the lock");
         }
-        return new TakeOverResult.Leased(task);
+        return new TakeOverResult.Leased(
+                task, session.prepare(WorkSql.IS_ANSWERED, id.value()).exists());
     }
 
     private static boolean isApplicable(JdbcSession session, TaskId id, DeliveryRef delivery, int epoch)

@@ -1,6 +1,7 @@
 package tallygate.gateway.mysql.task;
 
 import java.util.Collections;
+import tallygate.callback.Outcome;
 import tallygate.gateway.mysql.jdbc.MultiRowSql;
 import tallygate.gateway.task.PaymentInfo.Flag;
 
@@ -49,6 +50,17 @@ public final class WorkSql {
                link_due = IF(payment_flags & {flag.awaits_booking} <> 0, UTC_TIMESTAMP(3), link_due)
          WHERE id = ? AND status = ? AND lease_epoch = ?
         """;
+
+    /** How many attempts of task {@code t} are recorded as certainly not applied: refused, or too early. */
+    public static final String UNAPPLIED_ATTEMPTS = """
+        (SELECT COUNT(*) FROM task_attempt a
+          WHERE a.task_id = t.id
+            AND (a.last_outcome = {outcome.refused} OR a.outcome = 'park' AND (a.error LIKE '%s%%' OR a.error LIKE '%s%%')))
+        """.formatted(Outcome.Park.EARLY, Outcome.Park.FORMER_EARLY);
+
+    /** Whether each attempt of the task is known not to have been applied. */
+    static final String IS_ANSWERED =
+            "SELECT 1 FROM async_task t WHERE t.id = ? AND t.attempts <= " + UNAPPLIED_ATTEMPTS;
 
     /** Whether an operator has reopened, held or edited the task. */
     static final String CHANGED_BY_OPERATOR = """
