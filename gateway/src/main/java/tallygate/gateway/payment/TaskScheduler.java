@@ -91,12 +91,13 @@ final class TaskScheduler {
 
     /** Makes the task a sibling of the latest carrier of the effect that it reports, if there is one. */
     private boolean linkToCarrier(TaskDraft draft) {
-        if (draft.fact.report().isEmpty()
-                || draft.fact.isVoided()
-                || (draft.task.isHeld() && !draft.info().isRecovered())) {
+        if (draft.fact.report().isEmpty() || draft.fact.isVoided()) {
             return false;
         }
         EffectKey effect = draft.fact.report().get().effect();
+        if (draft.task.isHeld() && !(draft.info().isRecovered() && isReportedByProvider(effect))) {
+            return false;
+        }
         List<Entry> entries = payment.entriesOf(effect);
         if (entries.isEmpty()) {
             return follow(draft, draft.fact.account(), effect);
@@ -109,6 +110,16 @@ final class TaskScheduler {
             }
         }
         return false;
+    }
+
+    /**
+     * Only another event of the provider ends the hold of a recovered one. If an adjustment with the same key did, the
+     * event would count before an operator has said whether the two are the same money.
+     */
+    private boolean isReportedByProvider(EffectKey effect) {
+        return payment.balance().positions().stream()
+                .anyMatch(position ->
+                        position.effect().equals(effect) && !position.source().isAdjustment());
     }
 
     private boolean follow(TaskDraft draft, String account, EffectKey key) {

@@ -61,6 +61,10 @@ class HandPlannerTest {
         a webhook that a waiting adjustment was is delivered | PAID; event r refunded:1 7; adjust h refunded:h 7 A; event s refunded:2 7 | 1=h? DROP_ADJUSTMENT; 2=h? CORRECT | A=93
         two totals replace one adjustment each | PAID; adjust h refunded:h 10 A, adjust i refunded:i 20 A; settle; event t refunded:1 10 total, event u refunded:2 30 total; same t | 2=i? REPLACE | A=70
         another movement does not wait for the adjustment's attempt | PAID; adjust h refunded:h 7 A; event r refunded:1 7; start h, release r; refuse h | '' | A=86
+        a recovered refund with the adjustment's key goes on waiting | PAID; adjust h refunded:1 7 A; settle; recovered s refunded:1 9; event z refunded:2 30 | 1=1? CORRECT; 2=1? CORRECT | A=93
+        so does one without an amount, until it is answered | PAID; adjust h refunded:1 7 A; settle; recovered s refunded:1; same s | '' | A=93
+        an adjustment does not release a held recovered refund | PAID; recovered s refunded:1 9, hold s; adjust h refunded:1 7 A; settle; event z paid:p 100 A | '' | A=93
+        which is asked about once an operator has | PAID; recovered s refunded:1 9, hold s; adjust h refunded:1 7 A; settle; release s | 1=1? CORRECT | A=93
         """)
     void aHistoryEndsWithTheseQuestionsAndSums(String name, String history, String open, String sums) {
         var script = new BookingScript(true);
