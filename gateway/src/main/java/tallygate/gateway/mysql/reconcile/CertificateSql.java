@@ -2,10 +2,10 @@ package tallygate.gateway.mysql.reconcile;
 
 /** SQL for day totals and certificates. */
 final class CertificateSql {
-    /** The account's tasks of one day, by the provider's clock, without ignored events and held test events. */
+    /** The account's tasks of one day, by the provider's clock, without ignored events and undelivered test events. */
     static final String IN_DAY = """
          t.source = ? AND t.payment_flags & {flag.ignored} = 0
-        AND NOT (t.payment_flags & {flag.test} <> 0 AND t.wait_reason = {wait.held})
+        AND NOT (t.payment_flags & {flag.test} <> 0 AND t.status IN ({task.pending}, {task.processing}, {task.failed}))
         AND COALESCE(t.occurred_at, t.created_at) >= ? AND COALESCE(t.occurred_at, t.created_at) < ?
         """;
 

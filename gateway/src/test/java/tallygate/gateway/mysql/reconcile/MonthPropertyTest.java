@@ -18,6 +18,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import tallygate.callback.PaymentFacts;
@@ -41,6 +42,7 @@ import tallygate.gateway.reconcile.books.Settled;
 import tallygate.gateway.reconcile.imports.StatementImport;
 import tallygate.gateway.reconcile.run.Balance;
 import tallygate.gateway.task.IntakeStore;
+import tallygate.gateway.task.TaskStatus;
 import tallygate.gateway.task.WaitReason;
 
 /** Every row of a seeded month is in one shown sum, and the month agrees only if nothing is missing or changed. */
@@ -260,11 +262,12 @@ class MonthPropertyTest extends ReconcileRig {
         assertThat(discrepancies()).containsExactly("bank-miss paid:" + month.id(sale));
     }
 
-    @Test
-    void aHeldTestEventKeepsNoDayOpen() throws Exception {
+    @ParameterizedTest
+    @CsvSource({"PENDING, HELD", "PENDING, EARLY", "PENDING, NONE", "FAILED, NONE"})
+    void anUndeliveredTestEventKeepsNoDayOpen(TaskStatus status, WaitReason reason) throws Exception {
         var month = new SeededMonth(Merchant.STRIPE, new SplittableRandom(4));
         play(month);
-        rig().execute("UPDATE async_task SET status = 0, wait_reason = " + WaitReason.HELD.code()
+        rig().execute("UPDATE async_task SET status = " + status.code() + ", wait_reason = " + reason.code()
                 + " WHERE event_id = 'evt_pi_900'");
 
         assertThat(reconciliation().run(account(month), DAYS.first(), false).certificates())
