@@ -14,7 +14,6 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -54,7 +53,7 @@ public final class LocalParticipant implements Participant {
     private final ExecutorService threads = Executors.newCachedThreadPool(
             Thread.ofPlatform().daemon().name("local-step-", 1).factory());
     /** The calls that have not returned. A cancelled one is no longer awaited. */
-    private final Map<Future<Reply>, StepCall> running = new ConcurrentHashMap<>();
+    private final Map<FutureTask<Reply>, StepCall> running = new ConcurrentHashMap<>();
 
     public LocalParticipant(Iterable<LocalStep> steps) {
         Map<String, LocalStep> byName = new HashMap<>();

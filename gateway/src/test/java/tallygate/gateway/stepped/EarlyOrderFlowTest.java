@@ -32,7 +32,7 @@ class EarlyOrderFlowTest {
     private static final Reply UNKNOWN = Reply.of(500);
 
     /** A response, and whether the result "early" follows it through the API. */
-    private enum Way {
+    enum Way {
         STATUS(Reply.of(425), false),
         HEADER(new Reply(404, Map.of("Tallygate-Wait", "early"), ""), false),
         RESULT_OF_ACCEPTED(ACCEPTED, true),
