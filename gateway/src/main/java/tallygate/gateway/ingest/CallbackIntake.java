@@ -1,5 +1,6 @@
 package tallygate.gateway.ingest;
 
+import java.util.stream.Collectors;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -117,8 +118,18 @@ public final class CallbackIntake implements RequestHandler {
             EndpointMeters meters = router.named(endpoint.name()).orElseThrow().meters();
             previous.named(endpoint.name()).ifPresent(before -> meters.continueFrom(before.meters()));
         }
+        monitors.reset(table.endpoints().stream()
+                .filter(endpoint -> this.table.endpoints().stream().anyMatch(before -> hasSameKeys(before, endpoint)))
+                .map(Endpoint::name)
+                .collect(Collectors.toSet()));
         this.table = table;
-        monitors.reset();
+    }
+
+    /** False for a provider that does not list its keys. */
+    private static boolean hasSameKeys(Endpoint before, Endpoint now) {
+        return before.name().equals(now.name())
+                && !now.bound().keys().isEmpty()
+                && before.bound().keys().equals(now.bound().keys());
     }
 
     /** Clears the caches after a possible failover: the new server may lack recent commits. */

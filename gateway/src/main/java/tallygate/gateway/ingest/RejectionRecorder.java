@@ -1,5 +1,7 @@
 package tallygate.gateway.ingest;
 
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.Map;
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import com.github.benmanes.caffeine.cache.Ticker;
@@ -30,7 +32,8 @@ import tallygate.signature.Reason;
 
 /**
  * Stores rejected requests for diagnosis and reverification. It writes asynchronously through a bounded queue, so a
- * flood of forgeries delays no response and exhausts neither memory nor the database.
+ * flood of forgeries delays no response and exhausts neither memory nor the database. What it does not store, it counts
+ * in memory and adds to the store's counters.
  */
 final class RejectionRecorder {
     private static final Logger log = LoggerFactory.getLogger(RejectionRecorder.class);
@@ -40,6 +43,9 @@ final class RejectionRecorder {
     private static final Duration OPERATOR_GRACE = Duration.ofDays(7);
     private static final Duration PAUSE_AFTER_FAILURE = Duration.ofSeconds(1);
     private static final Duration IDLE_INTERVAL = Duration.ofSeconds(10);
+    private static final Duration COUNT_INTERVAL = Duration.ofSeconds(1);
+
+    private record Tally(String endpoint, Reason reason) {}
 
     private record Sender(String endpoint, String address, Reason reason) {
         static Sender of(Rejection rejection) {
@@ -55,6 +61,9 @@ final class RejectionRecorder {
     private final AtomicLong bytes = new AtomicLong();
     /** Senders over their storage quota, whose rejections are temporarily not queued. */
     private final Cache<Sender, Boolean> muted;
+
+    /** Rejections that were not stored, and that the store has not counted yet. */
+    private final Map<Tally, Long> uncounted = new ConcurrentHashMap<>();
 
     private final CountDownLatch flushed = new CountDownLatch(1);
     private volatile @Nullable BackgroundJob job;
@@ -90,18 +99,23 @@ final class RejectionRecorder {
         }
         int size = rejection.request().body().length;
         if (isClosed || muted.getIfPresent(Sender.of(rejection)) != null) {
-            metrics.rejectedDropped().increment();
+            drop(rejection);
             return;
         }
         if (bytes.addAndGet(size) > limits.queueBytes() || !queue.offer(rejection)) {
             bytes.addAndGet(-size);
-            metrics.rejectedDropped().increment();
+            drop(rejection);
             return;
         }
         BackgroundJob started = job;
         if (started != null) {
             started.wake();
         }
+    }
+
+    private void drop(Rejection rejection) {
+        metrics.rejectedDropped().increment();
+        uncounted.merge(new Tally(rejection.endpoint(), rejection.reason()), 1L, Long::sum);
     }
 
     /** Retention covers the provider's retry period plus time for an operator to react. */
@@ -128,16 +142,34 @@ final class RejectionRecorder {
         boolean isLast = isClosed;
         Rejection first = queue.poll();
         if (first == null) {
+            boolean isCounted = writeCounts();
             if (isLast) {
                 flushed.countDown();
             }
-            return NextRun.after(IDLE_INTERVAL);
+            // A muted sender does not wake this job, so that a flood costs one write per second.
+            return isCounted
+                    ? NextRun.after(muted.asMap().keySet().iterator().hasNext() ? COUNT_INTERVAL : IDLE_INTERVAL)
+                    : NextRun.afterFailure(PAUSE_AFTER_FAILURE);
         }
         List<Rejection> batch = new ArrayList<>(ROWS_PER_CALL);
         batch.add(first);
         queue.drainTo(batch, ROWS_PER_CALL - 1);
         batch.forEach(r -> bytes.addAndGet(-r.request().body().length));
         return write(batch) || isClosed ? NextRun.NOW : NextRun.afterFailure(PAUSE_AFTER_FAILURE);
+    }
+
+    /** Returns false if the store failed. The counts then stay for the next run. */
+    private boolean writeCounts() {
+        try {
+            Map.copyOf(uncounted).forEach((tally, count) -> {
+                store.addNotKept(tally.endpoint(), tally.reason(), count);
+                uncounted.computeIfPresent(tally, (_, now) -> now > count ? now - count : null);
+            });
+            return true;
+        } catch (StoreException e) {
+            log.debug("could not count rejected requests; will retry: {}", e.getMessage());
+            return false;
+        }
     }
 
     /** Redacts here to keep the work off the event loop. */
@@ -162,7 +194,7 @@ final class RejectionRecorder {
         } catch (RuntimeException e) {
             log.error("refused={} could not record rejected requests", batch.size(), e);
         }
-        metrics.rejectedDropped().increment(batch.size());
+        batch.forEach(this::drop);
         return false;
     }
 }

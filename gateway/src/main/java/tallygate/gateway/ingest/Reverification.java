@@ -1,5 +1,6 @@
 package tallygate.gateway.ingest;
 
+import java.util.Collections;
 import io.micrometer.core.instrument.Counter;
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -83,6 +84,11 @@ public final class Reverification {
             }
         }
         return results;
+    }
+
+    /** How many requests {@link #verifyAll} did not reach before its limit, given its results. */
+    public long countOlder(String endpoint, Optional<Reason> reason, Map<Long, ReverificationResult> results) {
+        return results.isEmpty() ? 0 : store.countUnaccepted(endpoint, reason, Collections.min(results.keySet()));
     }
 
     private static boolean wasAccepted(RejectedRequest kept) {

@@ -1,11 +1,15 @@
 package tallygate.gateway.task;
 
+import tallygate.signature.Reason;
 import java.util.List;
 import java.util.Optional;
 import tallygate.gateway.audit.Actor;
 
 /** Stores rejected requests in full, for diagnosis and for reverification after a key or proxy fix. */
 public interface RejectedStore {
+    /** Rejections that were not stored are reported for as long as the others are kept. */
+    int NOT_KEPT_DAYS = 35;
+
     /**
      * Storage quotas per UTC day. Further rejections are only counted.
      *
@@ -24,6 +28,24 @@ public interface RejectedStore {
 
     /** @return one result per rejection, in order */
     List<StoreResult> record(List<Rejection> batch, Quotas caps);
+
+    /** Counts rejections that never reached {@link #record}, or that it failed to store. */
+    void addNotKept(String endpoint, Reason reason, long count);
+
+    /**
+     * How many rejections were counted but not stored, today and in the {@link #NOT_KEPT_DAYS} days before.
+     *
+     * @param reason empty for all
+     */
+    long notKept(String endpoint, Optional<Reason> reason);
+
+    /**
+     * How many stored requests have not been accepted by a reverification.
+     *
+     * @param reason empty for all
+     * @param before only smaller ids
+     */
+    long countUnaccepted(String endpoint, Optional<Reason> reason, long before);
 
     Optional<RejectedRequest> find(long id);
 

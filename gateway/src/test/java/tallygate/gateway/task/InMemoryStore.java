@@ -1,5 +1,6 @@
 package tallygate.gateway.task;
 
+import tallygate.signature.Reason;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
@@ -254,6 +255,19 @@ public final class InMemoryStore
     @Override
     public synchronized List<StoreResult> record(List<Rejection> batch, Quotas caps) {
         return rejected.record(batch, caps);
+    }
+
+    @Override
+    public synchronized void addNotKept(String endpoint, Reason reason, long count) {rejected.addNotKept(endpoint, reason, count);}
+
+    @Override
+    public synchronized long notKept(String endpoint, Optional<Reason> reason) {
+        return rejected.notKept(endpoint, reason);
+    }
+
+    @Override
+    public synchronized long countUnaccepted(String endpoint, Optional<Reason> reason, long before) {
+        return rejected.countUnaccepted(endpoint, reason, before);
     }
 
     @Override

@@ -16,6 +16,7 @@ final class MemoryRejected implements RejectedStore {
 
     private static final class Tallied {
         long kept;
+ long notKept;
     }
 
     private final InstantSource clock;
@@ -33,7 +34,7 @@ final class MemoryRejected implements RejectedStore {
     public List<StoreResult> record(List<Rejection> batch, Quotas caps) {
         List<StoreResult> answers = new ArrayList<>();
         for (Rejection rejection : batch) {
-            LocalDate day = LocalDate.ofInstant(clock.instant(), ZoneOffset.UTC);
+            LocalDate day = today();
             var sender = new Sender(
                     day,
                     rejection.endpoint(),
@@ -47,7 +48,7 @@ final class MemoryRejected implements RejectedStore {
                     .mapToLong(entry -> entry.getValue().kept)
                     .sum();
             if (tally.kept >= caps.perSender() || ofEndpoint >= caps.perEndpoint()) {
-
+ tally.notKept++;
                 answers.add(new StoreResult.Capped());
             } else {
                 tally.kept++;
@@ -56,6 +57,19 @@ final class MemoryRejected implements RejectedStore {
             }
         }
         return answers;
+    }
+
+    @Override
+    public void addNotKept(String endpoint, Reason reason, long count) {tallies.computeIfAbsent(new Sender(today(), endpoint, reason, "*"), _ -> new Tallied()).notKept += count;}
+
+    @Override
+    public long notKept(String endpoint, Optional<Reason> reason) {
+        return tallies.entrySet().stream().filter(entry -> entry.getKey().endpoint().equals(endpoint) && reason.map(entry.getKey().reason()::equals).orElse(true) && !entry.getKey().day().isBefore(today().minusDays(NOT_KEPT_DAYS))).mapToLong(entry -> entry.getValue().notKept).sum();
+    }
+
+    @Override
+    public long countUnaccepted(String endpoint, Optional<Reason> reason, long before) {
+        return list(endpoint, before, Integer.MAX_VALUE).stream().filter(row -> reason.map(row.rejection().reason()::equals).orElse(true) && !row.result().startsWith("genuine")).count();
     }
 
     @Override
@@ -94,4 +108,6 @@ final class MemoryRejected implements RejectedStore {
         old.forEach(kept::remove);
         return old.size();
     }
+
+private LocalDate today() { return LocalDate.ofInstant(clock.instant(), ZoneOffset.UTC); }
 }

@@ -2,6 +2,7 @@ package tallygate.gateway.task;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.Optional;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -122,5 +123,19 @@ interface RejectedContract extends StoreContract {
         assertThat(rig().rejected().purge(100)).isEqualTo(1);
         assertThat(rig().rejected().purge(100)).isZero();
         assertThat(rig().rejected().list("", Long.MAX_VALUE, 10)).hasSize(1);
+    }
+
+    @Test
+    default void countsWhatWasNotKeptByEndpointAndReason() {
+        RejectedStore store = rig().rejected();
+        store.record(Collections.nCopies(5, rejection("203.0.113.1", Reason.SIGNATURE_MISMATCH)), CAPS);
+        store.addNotKept("shop", Reason.SIGNATURE_MISMATCH, 10);
+        store.addNotKept("shop", Reason.SIGNATURE_MISSING, 100);
+        store.addNotKept("other", Reason.SIGNATURE_MISMATCH, 1000);
+
+        assertThat(store.notKept("shop", Optional.empty())).isEqualTo(112);
+        assertThat(store.notKept("shop", Optional.of(Reason.SIGNATURE_MISMATCH))).isEqualTo(12);
+        assertThat(store.countUnaccepted("shop", Optional.empty(), Long.MAX_VALUE)).isEqualTo(3);
+        assertThat(store.countUnaccepted("shop", Optional.of(Reason.SIGNATURE_MISSING), Long.MAX_VALUE)).isZero();
     }
 }

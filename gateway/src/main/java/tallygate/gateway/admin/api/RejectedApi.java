@@ -108,8 +108,14 @@ public final class RejectedApi {
      */
     public record Which(String endpoint, Optional<String> reason, Optional<Integer> limit) {}
 
-    /** @param taken how many are now valid */
-    public record VerifiedAll(int verified, int taken, List<VerifiedView> results) {}
+    /**
+     * The result of re-verifying an endpoint's requests, and what it could not cover.
+     *
+     * @param taken how many are now valid
+     * @param beyondLimit older stored requests that were not verified
+     * @param notKept recent rejections that were only counted, so that they cannot be verified
+     */
+    public record VerifiedAll(int verified, int taken, long beyondLimit, long notKept, List<VerifiedView> results) {}
 
     public List<AdminRoute> routes() {
         return List.of(
@@ -195,7 +201,7 @@ public final class RejectedApi {
             long taken = results.values().stream()
                     .filter(ReverificationResult.Taken.class::isInstance)
                     .count();
-            return AdminResponse.ok(new VerifiedAll(views.size(), Math.toIntExact(taken), views));
+            return AdminResponse.ok(new VerifiedAll(views.size(), Math.toIntExact(taken), keyService.reverification().countOlder(endpoint, reason, results), keyService.rejected().notKept(endpoint, reason), views));
         } catch (InterruptedException e) {
             throw interrupted();
         }

@@ -91,11 +91,16 @@ public final class RejectedCommand extends BaseCommand {
     private static String outcomes(JsonNode response) {
         StringBuilder out = new StringBuilder();
         response.path("results").forEach(result -> out.append(outcome(result)).append('\n'));
-        return out.append(message(
-                        "rejected.verified",
-                        response.path("verified").asInt(),
-                        response.path("taken").asInt()))
-                .toString();
+        out.append(message("rejected.verified", response.path("verified").asInt(), response.path("taken").asInt()));
+        long beyondLimit = response.path("beyondLimit").asLong();
+        if (beyondLimit > 0) {
+            out.append('\n').append(message("rejected.beyond-limit", beyondLimit));
+        }
+        long notKept = response.path("notKept").asLong();
+        if (notKept > 0) {
+            out.append('\n').append(message("rejected.not-kept", notKept));
+        }
+        return out.toString();
     }
 
     private static String outcome(JsonNode verified) {

@@ -1,5 +1,6 @@
 package tallygate.gateway.cli.warmup;
 
+import tallygate.signature.Reason;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -79,6 +80,19 @@ final class DiscardingStore implements IntakeStore, WorkStore, RejectedStore {
     @Override
     public List<StoreResult> record(List<Rejection> batch, Quotas caps) {
         return Collections.nCopies(batch.size(), new StoreResult.Capped());
+    }
+
+    @Override
+    public void addNotKept(String endpoint, Reason reason, long count) {}
+
+    @Override
+    public long notKept(String endpoint, Optional<Reason> reason) {
+        return 0;
+    }
+
+    @Override
+    public long countUnaccepted(String endpoint, Optional<Reason> reason, long before) {
+        return 0;
     }
 
     @Override

@@ -1,5 +1,6 @@
 package tallygate.gateway.ingest.endpoint;
 
+import java.util.Set;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -22,8 +23,16 @@ public final class RejectionMonitors {
         return byName.computeIfAbsent(endpoint, name -> new RejectionMonitor(name, limits, alerts, registry));
     }
 
-    /** Called on reload: earlier rejections say nothing about new endpoints or keys. */
-    public void reset() {
-        byName.values().forEach(RejectionMonitor::reset);
+    /**
+     * Called on reload: earlier rejections say nothing about new keys, or about an endpoint that is gone.
+     *
+     * @param withSameKeys the endpoints that the reload has not given other keys
+     */
+    public void reset(Set<String> withSameKeys) {
+        byName.forEach((name, monitor) -> {
+            if (!withSameKeys.contains(name)) {
+                monitor.reset();
+            }
+        });
     }
 }

@@ -1,5 +1,11 @@
 package tallygate.gateway.mysql.ingest;
 
+import tallygate.gateway.task.RejectedStore;
+import tallygate.signature.Reason;
+import java.util.stream.Stream;
+import java.util.stream.IntStream;
+import java.util.stream.Collectors;
+
 /** Statements on {@code rejected_callback} and {@code rejected_tally}. */
 final class RejectedSql {
     /** Address {@code *} is all addresses together. */
@@ -23,6 +29,30 @@ final class RejectedSql {
         UPDATE rejected_tally
            SET kept = kept + ?, capped = capped + ?
          WHERE day = UTC_DATE() AND endpoint = ? AND reason = ? AND remote_address = ?
+        """;
+
+    static final String ADD_NOT_KEPT = """
+        INSERT INTO rejected_tally (capped, day, endpoint, reason, remote_address)
+        VALUES (?, UTC_DATE(), ?, ?, ?)
+            ON DUPLICATE KEY UPDATE capped = capped + VALUES(capped)
+        """;
+
+    /** Names every day and reason, so that the counters of a flood's many addresses are not read. */
+    static final String NOT_KEPT = """
+        SELECT COALESCE(SUM(capped), 0)
+          FROM rejected_tally
+         WHERE day IN (%s) AND endpoint = ? AND reason IN (%s) AND remote_address = '%s' AND ? IN ('', reason)
+        """.formatted(
+            IntStream.rangeClosed(0, RejectedStore.NOT_KEPT_DAYS)
+                    .mapToObj(days -> "UTC_DATE() - INTERVAL " + days + " DAY")
+                    .collect(Collectors.joining(", ")),
+            Stream.of(Reason.values()).map(reason -> "'" + reason.code() + "'").collect(Collectors.joining(", ")),
+            ALL_ADDRESSES);
+
+    static final String UNACCEPTED = """
+        SELECT COUNT(*)
+          FROM rejected_callback
+         WHERE endpoint = ? AND id < ? AND ? IN ('', reason) AND result NOT LIKE 'genuine%'
         """;
 
     static final String KEEP = """
