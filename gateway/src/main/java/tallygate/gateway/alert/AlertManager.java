@@ -31,6 +31,7 @@ public final class AlertManager implements Alerts {
     private final LongSupplier nanos;
     private final MeterRegistry meters;
     private final Map<String, ActiveAlert> open = new LinkedHashMap<>();
+    private final AlertCauses causes = new AlertCauses(this);
     private final Incidents incidents = new Incidents();
     private final AtomicReference<@Nullable List<ChannelNotifier>> nextNotifiers = new AtomicReference<>();
     private List<ChannelNotifier> notifiers = List.of();
@@ -102,6 +103,11 @@ public final class AlertManager implements Alerts {
         synchronized (open) {
             open.remove(Alert.key(kind, subject));
         }
+    }
+
+    @Override
+    public Alerts forCause(String cause) {
+        return causes.of(cause);
     }
 
     /** Raises these alerts and resolves all others of their kind. */

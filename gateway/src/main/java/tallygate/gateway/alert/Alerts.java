@@ -12,4 +12,12 @@ public interface Alerts {
 
     /** The same by the code of an alert that was raised. */
     void resolve(String kind, String subject);
+
+    /**
+     * For an alert that can have several causes at once. What is raised through the result stays open until each cause
+     * has resolved it. Example: a downloaded statement does not end the alert about a refused file in the folder.
+     */
+    default Alerts forCause(String cause) {
+        return this;
+    }
 }

@@ -25,6 +25,7 @@ import tallygate.gateway.ingest.endpoint.Endpoint;
 import tallygate.gateway.provider.ProviderClient;
 import tallygate.gateway.provider.ProviderClient.Reply;
 import tallygate.gateway.task.AccountOpenings;
+import tallygate.gateway.task.InquiryTasks;
 import tallygate.gateway.task.OpeningFacts;
 import tallygate.gateway.task.ThinEvents;
 import tallygate.signature.RawRequest;
@@ -109,8 +110,7 @@ public final class ConfirmationHandler implements Handler {
         Optional<StateQuery> query = endpoint.bound().stateQuery();
         if (query.isEmpty()) {
             String why = "no credentials for the API of " + endpoint.provider() + " are configured";
-            client.reportMisconfigured(endpoint.name(), why);
-            return misconfigured(endpoint, why);
+            return misconfigured(delivery, endpoint, hint, why);
         }
         InquiryKey key = new InquiryKey(endpoint.account(), hint.hintId());
         Instant answeredFor = answered.getIfPresent(key);
@@ -164,12 +164,22 @@ public final class ConfirmationHandler implements Handler {
                 yield new Outcome.Done(detail);
             }
             case Found.NotAskable(String detail) -> fail(endpoint, Result.NOT_ASKABLE, detail);
-            case Found.Failed(String why, boolean isOurs, var _) when isOurs -> misconfigured(endpoint, why);
+            case Found.Failed(String why, boolean isOurs, var _)
+            when isOurs -> misconfigured(delivery, endpoint, hint, why);
             case Found.Failed(String why, boolean _, Optional<Duration> notBefore) -> {
                 metrics.count(endpoint.name(), Result.NO_ANSWER);
-                yield new Outcome.Retry(why, notBefore);
+                yield retry(delivery, why, notBefore);
             }
         };
+    }
+
+    /** A burst of thin events meets the provider's rate limit. Waiting is no failed attempt, which would be reported. */
+    private Outcome retry(Delivery delivery, String why, Optional<Duration> notBefore) {
+        Duration age =
+                Duration.between(delivery.receivedAt(), client.tools().clock().instant());
+        return notBefore.isPresent() && isOfThinEvent(delivery) && age.compareTo(ThinEvents.PATIENCE) < 0
+                ? new Outcome.Park(why, notBefore.get())
+                : new Outcome.Retry(why, notBefore);
     }
 
     /** A shop behind {@code format: original} has had the thin event, and gets nothing that the provider did not send. */
@@ -204,9 +214,12 @@ public final class ConfirmationHandler implements Handler {
         return new Outcome.Permanent(detail);
     }
 
-    private Outcome misconfigured(Endpoint endpoint, String why) {
+    private Outcome misconfigured(Delivery delivery, Endpoint endpoint, Judgement.NeedsConfirmation hint, String why) {
         metrics.count(endpoint.name(), Result.NO_ANSWER);
-
-        return new Outcome.Misconfigured("the provider cannot be queried: " + why);
+        // What an unsigned notification claims proves nothing.
+        boolean mayMoveMoney = !isOfThinEvent(delivery)
+                || hint.claimed().stream()
+                        .anyMatch(thin -> thin.facts().announcement().isOfMoney());
+        return new Outcome.Misconfigured(InquiryTasks.refusal(why, mayMoveMoney));
     }
 }

@@ -1,8 +1,8 @@
 package tallygate.gateway.ingest;
 
-import java.util.Collections;
 import io.micrometer.core.instrument.Counter;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

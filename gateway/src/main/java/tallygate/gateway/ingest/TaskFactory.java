@@ -6,7 +6,6 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
-import tallygate.callback.Announcement;
 import tallygate.callback.PaymentEvent;
 import tallygate.callback.provider.read.BusinessDigest;
 import tallygate.callback.provider.read.EventDraft;
@@ -55,8 +54,6 @@ record TaskFactory(Endpoint endpoint, Instant at, Duration memory, String hold) 
                     : CvvRedactor.redacted(received, request);
             if (event.hold().isEmpty() && endpoint.bound().fetchesFullEvent(event)) {
                 additional.add(PendingEvent.Row.inquiry(endpoint, inquiry(event), request));
-                // The inquiry now answers for the money: it is retried, and reported if it fails.
-                event = event.withFacts(event.facts().withAnnouncement(Announcement.NOTHING));
             }
             int bytes = request.body().length / (sharesRequest ? count : 1)
                     + event.content().length / (sharesContent ? count : 1);

@@ -15,6 +15,7 @@ import tallygate.callback.provider.Judgement.NeedsConfirmation;
 import tallygate.gateway.ingest.endpoint.EndpointMeters.ResponseKind;
 import tallygate.gateway.privacy.CvvRedactor;
 import tallygate.gateway.task.DedupKey;
+import tallygate.gateway.task.InquiryTasks;
 import tallygate.signature.HashAlgorithm;
 import tallygate.signature.RawRequest;
 
@@ -31,9 +32,9 @@ public final class UnsignedNotifications {
     public static final Duration WINDOW = Duration.ofSeconds(2);
 
     /** Prefix of the inquiry routes. Configured routes cannot have such a name. */
-    public static final String ROUTE = "tallygate:confirm";
+    public static final String ROUTE = InquiryTasks.ROUTE;
 
-    public static final String PREFIX = "hint:";
+    public static final String PREFIX = InquiryTasks.ID_PREFIX;
     private static final int REMEMBERED_MAX = 100_000;
 
     private record StoredInquiry(long sentAt, Receipt receipt) {}

@@ -61,7 +61,11 @@ public final class ProviderAmounts {
             return Lookup.NOTHING;
         }
         var subject = StateQuery.Subject.of(transactionId, task.bizId());
-        return lookup(task, tools -> query.get().ask(subject, tools), events -> match(task, transactionId, events));
+        return lookup(
+                task,
+                "amount of " + task.bizType(),
+                tools -> query.get().ask(subject, tools),
+                events -> match(task, transactionId, events));
     }
 
     /** Finds the order of the task's payment. The resulting event names nothing else but its subscription. */
@@ -72,6 +76,7 @@ public final class ProviderAmounts {
         }
         return lookup(
                 task,
+                "order",
                 tools -> query.get().queryOrderReferences(task.payment().paymentId(), tools),
                 ProviderAmounts::bestOrder);
     }
@@ -93,10 +98,13 @@ public final class ProviderAmounts {
     }
 
     private Lookup lookup(
-            LeasedTask task, ProviderClient.Call call, Function<List<PaymentEvent>, Optional<PaymentEvent>> choose)
+            LeasedTask task,
+            String kind,
+            ProviderClient.Call call,
+            Function<List<PaymentEvent>, Optional<PaymentEvent>> choose)
             throws InterruptedException {
         boolean isFirstTry = task.age().compareTo(ProviderClient.UNKNOWN_PAUSE) < 0;
-        return switch (client.ask(task.endpoint(), isFirstTry, call)) {
+        return switch (client.ask(task.endpoint(), isFirstTry, client.reporting(task.endpoint(), kind, call))) {
             case Reply.Wait(String why, Duration pause) -> new Lookup(Optional.empty(), Optional.of(why), pause);
             case Reply.Answered(StateQuery.Found.Known known) ->
                 new Lookup(choose.apply(known.events()), Optional.empty(), Duration.ZERO);

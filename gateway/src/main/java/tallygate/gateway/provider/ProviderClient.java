@@ -15,8 +15,8 @@ import tallygate.gateway.runtime.TokenBucket;
 
 /**
  * Queries providers for the state of payments, by the same rules for every caller: at most ten queries per second and
- * endpoint, one alert while the credentials are rejected, and a second try for an id that the provider does not know yet.
- * Thread-safe.
+ * endpoint, one alert while the credentials are rejected, and a second try for an id that the provider does not know
+ * yet. Thread-safe.
  */
 public final class ProviderClient {
     /** A notification can arrive before the provider's API knows the object. */
@@ -54,7 +54,7 @@ public final class ProviderClient {
     }
 
     /**
-     * Queries for a task, which can be parked.
+     * Queries for a task, which can be parked. It raises no alert: see {@link #reporting}.
      *
      * @param isFirstTry whether "no such id" is not final yet
      */
@@ -65,7 +65,7 @@ public final class ProviderClient {
                     "this node's rate limit for provider queries is reached",
                     delay.compareTo(PAUSE_MIN) < 0 ? PAUSE_MIN : delay);
         }
-        Found found = run(endpoint, call);
+        Found found = call.run(tools);
         return isFirstTry && found instanceof Found.NoSuch(String detail)
                 ? new Reply.Wait(detail + "; will query once more", UNKNOWN_PAUSE)
                 : new Reply.Answered(found);
@@ -86,7 +86,7 @@ public final class ProviderClient {
         if (takePermit(endpoint).isPositive()) {
             Thread.sleep(PERIOD);
         }
-        return run(endpoint, call);
+        return reporting(endpoint, "reconciliation", call).run(tools);
     }
 
     /** Zero if a permit was taken, otherwise the time until the next one. */
@@ -96,24 +96,29 @@ public final class ProviderClient {
                 .tryTake(now));
     }
 
-    private Found run(String endpoint, Call call) throws InterruptedException {
-        Found found = call.run(tools);
-        switch (found) {
-            case Found.Known _, Found.NoSuch _ -> alerts.resolve(AlertKind.PROVIDER_NOT_ASKED, endpoint);
-            case Found.Failed failed when failed.isOurs() -> reportMisconfigured(endpoint, failed.why());
-            case Found.Failed _, Found.NotAskable _ -> {}
-        }
-        return found;
-    }
-
-    /** The next query that the provider answers resolves the alert. */
-    public void reportMisconfigured(String endpoint, String why) {
-        alerts.raise(new Alert(
-                AlertKind.PROVIDER_NOT_ASKED,
-                endpoint,
-                Alert.Severity.CRITICAL,
-                "The provider cannot be queried, so some events are not confirmed or booked. The queries will be"
-                        + " retried.",
-                Map.of("error", why)));
+    /**
+     * Adds the alert to a call. A key may have only some permissions, so only an answer to the same kind of query ends it.
+     *
+     * @param kind one of a few names, such as {@code order}
+     */
+    public Call reporting(String endpoint, String kind, Call call) {
+        Alerts ofKind = alerts.forCause(kind);
+        return given -> {
+            Found found = call.run(given);
+            switch (found) {
+                case Found.Known _, Found.NoSuch _ -> ofKind.resolve(AlertKind.PROVIDER_NOT_ASKED, endpoint);
+                case Found.Failed failed
+                when failed.isOurs() ->
+                    ofKind.raise(new Alert(
+                            AlertKind.PROVIDER_NOT_ASKED,
+                            endpoint,
+                            Alert.Severity.CRITICAL,
+                            "The provider cannot be queried, so some events are not confirmed or booked. The queries"
+                                    + " will be retried.",
+                            Map.of("error", failed.why())));
+                case Found.Failed _, Found.NotAskable _ -> {}
+            }
+            return found;
+        };
     }
 }

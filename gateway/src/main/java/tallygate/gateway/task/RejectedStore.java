@@ -1,9 +1,9 @@
 package tallygate.gateway.task;
 
-import tallygate.signature.Reason;
 import java.util.List;
 import java.util.Optional;
 import tallygate.gateway.audit.Actor;
+import tallygate.signature.Reason;
 
 /** Stores rejected requests in full, for diagnosis and for reverification after a key or proxy fix. */
 public interface RejectedStore {

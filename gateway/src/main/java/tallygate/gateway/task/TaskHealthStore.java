@@ -28,6 +28,12 @@ public interface TaskHealthStore {
     /** @param since by the database's clock */
     boolean hasSucceededSince(String route, Instant since);
 
+    /**
+     * For each endpoint with refused {@link InquiryTasks} that are still retried, one of them, if possible about money.
+     * It looks only where {@link #failingFor} has seen a failed attempt, so that a healthy route costs no query.
+     */
+    List<TaskRow> refusedInquiries();
+
     /** By endpoint, the task of its latest unresolved conflict. */
     Map<String, TaskRow> latestConflicts();
 

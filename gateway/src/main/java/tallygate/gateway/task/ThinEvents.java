@@ -1,5 +1,6 @@
 package tallygate.gateway.task;
 
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import tallygate.callback.PaymentEvent;
@@ -13,6 +14,9 @@ public final class ThinEvents {
 
     /** The event type of the inquiry's task. */
     public static final String INQUIRY_TYPE = "thin-event";
+
+    /** For how long an inquiry may wait for its turn, or for a rate limit, before the unbooked money is reported. */
+    public static final Duration PATIENCE = Duration.ofMinutes(15);
 
     /**
      * The digest of every fetched event. The API may render an event in another version than the webhook, so the two

@@ -2,13 +2,17 @@ package tallygate.gateway.worker;
 
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Predicate;
 import tallygate.gateway.alert.Alert;
 import tallygate.gateway.alert.AlertKind;
 import tallygate.gateway.alert.AlertManager;
+import tallygate.gateway.alert.Alerts;
 import tallygate.gateway.task.AdminStore;
+import tallygate.gateway.task.InquiryTasks;
 import tallygate.gateway.task.TaskHealthStore;
 import tallygate.gateway.task.TaskId;
 import tallygate.gateway.task.TaskRow;
@@ -31,6 +35,8 @@ public final class TaskAlerts {
     /** By route, the task that last showed it to be failing. */
     private final Map<String, TaskRow> failingRoutes = new HashMap<>();
 
+    private Set<String> refusedEndpoints = Set.of();
+
     public TaskAlerts(TaskHealthStore health, AdminStore tasks, AlertManager alerts) {
         this.health = health;
         this.tasks = tasks;
@@ -42,6 +48,7 @@ public final class TaskAlerts {
                 AlertKind.TASK_FAILED,
                 health.latestFailed().stream().map(TaskAlerts::taskFailed).toList());
         updateFailingRoutes();
+        updateRefusedInquiries();
         alerts.replace(
                 AlertKind.EVENT_CONFLICT,
                 health.latestConflicts().entrySet().stream()
@@ -79,6 +86,8 @@ public final class TaskAlerts {
                         || health.isHarmless(task)
                         || tasks.find(task.id()).filter(TaskAlerts::isUnsettled).isEmpty());
         health.failingFor(FAILING_PERIOD).forEach(task -> failingRoutes.put(task.route(), task));
+        // These have an alert of their own, which names the cause.
+        failingRoutes.values().removeIf(InquiryTasks::isRefused);
         alerts.replace(
                 AlertKind.ROUTE_FAILING,
                 failingRoutes.values().stream()
@@ -90,6 +99,25 @@ public final class TaskAlerts {
                                         + " or the queue's consumer.",
                                 facts(task)))
                         .toList());
+    }
+
+    private void updateRefusedInquiries() {
+        Alerts ofInquiries = alerts.forCause("inquiries");
+        Set<String> endpoints = new HashSet<>();
+        for (TaskRow task : health.refusedInquiries()) {
+            endpoints.add(task.endpoint());
+            ofInquiries.raise(new Alert(
+                    AlertKind.PROVIDER_NOT_ASKED,
+                    task.endpoint(),
+                    InquiryTasks.mayMoveMoney(task) ? Alert.Severity.CRITICAL : Alert.Severity.WARNING,
+                    "The provider cannot be queried, so some events are not confirmed or booked. The queries will be"
+                            + " retried.",
+                    facts(task)));
+        }
+        refusedEndpoints.stream()
+                .filter(endpoint -> !endpoints.contains(endpoint))
+                .forEach(endpoint -> ofInquiries.resolve(AlertKind.PROVIDER_NOT_ASKED, endpoint));
+        refusedEndpoints = endpoints;
     }
 
     /** For alerts that the worker raises once, with the task id as their subject. */

@@ -181,4 +181,21 @@ class AlertManagerTest {
                 .extracting(Alert::summary)
                 .containsExactly("Task 1.", "Task 2.");
     }
+
+    @Test
+    void anAlertLastsUntilEachOfItsCausesHasEnded() {
+        var alerts = new AlertManager(new LoggedAlerts(), () -> 0, new SimpleMeterRegistry());
+        var critical = new Alert(AlertKind.PROVIDER_NOT_ASKED, "shop", Alert.Severity.CRITICAL, "orders", Map.of());
+        var warning = new Alert(AlertKind.PROVIDER_NOT_ASKED, "shop", Alert.Severity.WARNING, "inquiries", Map.of());
+        alerts.forCause("order").raise(critical);
+        alerts.forCause("inquiries").raise(warning);
+        alerts.forCause("reconciliation").resolve(AlertKind.PROVIDER_NOT_ASKED, "shop");
+        assertThat(alerts.open()).containsExactly(critical);
+
+        alerts.forCause("order").resolve(AlertKind.PROVIDER_NOT_ASKED, "shop");
+        assertThat(alerts.open()).containsExactly(warning);
+
+        alerts.forCause("inquiries").resolve(AlertKind.PROVIDER_NOT_ASKED, "shop");
+        assertThat(alerts.open()).isEmpty();
+    }
 }

@@ -32,13 +32,17 @@ class RejectionCountFlowTest {
             gateway.writeConfig(CONFIG.formatted(RIGHT_SECRET));
             gateway.crashAndRestart().runUntilIdle();
 
-            assertThat(gateway.command("rejected", "verify", "--endpoint", "shop", "--limit", "5").out())
-                    .contains("5 re-verified, 5 accepted", "Not reached within the limit: 15.", "35 days: 30.", "resend");
-            assertThat(gateway.command("rejected", "verify", "--endpoint", "shop", "--json").out())
+            assertThat(gateway.command("rejected", "verify", "--endpoint", "shop", "--limit", "5")
+                            .out())
+                    .contains(
+                            "5 re-verified, 5 accepted", "Not reached within the limit: 15.", "35 days: 30.", "resend");
+            assertThat(gateway.command("rejected", "verify", "--endpoint", "shop", "--json")
+                            .out())
                     .containsIgnoringWhitespaces("\"taken\":15", "\"beyondLimit\":0", "\"notKept\":30");
 
             gateway.execute("UPDATE rejected_tally SET day = day - INTERVAL 36 DAY");
-            assertThat(gateway.command("rejected", "verify", "--endpoint", "shop").out())
+            assertThat(gateway.command("rejected", "verify", "--endpoint", "shop")
+                            .out())
                     .isEqualToIgnoringWhitespace("0 re-verified, 0 accepted");
         }
     }

@@ -156,6 +156,81 @@ class ThinEventFlowTest {
         assertShopsHave(5000, thin);
     }
 
+    /** Leaves out what the rig causes: its clock jumps, and its Stripe lacks the event list and some event types. */
+    private List<String> alerts() throws Exception {
+        return gateway.column("SELECT DISTINCT CONCAT(kind, ' ', severity) FROM alert_open"
+                + " WHERE seen_at >= UTC_TIMESTAMP(3) - INTERVAL 20 SECOND AND subject <> 'shop event list'"
+                + " AND kind NOT IN ('webhook-misconfigured', 'database-down')");
+    }
+
+    private static String refund(String id, String type, String status, long created) {
+        return """
+            {'id':'%s','type':'%s','created':%d,'livemode':true,'data':{'previous_attributes':{'status':'pending'},
+             'object':{'id':'re_1','object':'refund','status':'%s','amount':1000,'currency':'eur','payment_intent':'pi_1'}}}
+            """.formatted(id, type, created, status);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {403, 500})
+    void anEventThatCannotBeFetchedIsReportedUntilItIsBooked(int status) throws Exception {
+        start(KEY, "orders");
+        String refund = thin("refund.created", "re_1", "'evt_2'");
+        gateway.receiver().respond("/v1/events/evt_2", status);
+        send(refund);
+        send(thin);
+        for (int starts = 0; starts < 2; starts++) {
+            assertThat(open()).singleElement().asString().contains("v1.refund.created", "fetch");
+            assertThat(alerts().contains("provider-not-asked CRITICAL")).isEqualTo(status == 403);
+            gateway.crashAndRestart().advance(Duration.ofSeconds(30));
+        }
+
+        knows(
+                "/v1/events/evt_2",
+                refund("evt_2", "refund.created", "succeeded", gateway.now().getEpochSecond()));
+        gateway.advance(Duration.ofMinutes(40)).advance(Duration.ofMinutes(2));
+
+        assertShopsHave(4000, refund, thin);
+        assertThat(alerts()).noneMatch(alert -> alert.startsWith("provider-not-asked"));
+    }
+
+    @Test
+    void anEarlierUpdateDoesNotStandInForOneThatCannotBeFetched() throws Exception {
+        start(KEY, "orders");
+        send(thin);
+        send(refund("evt_2", "refund.updated", "succeeded", gateway.now().getEpochSecond())
+                .replace('\'', '"'));
+        gateway.receiver().respond("/v1/events/evt_3", 500);
+        send(thin("refund.updated", "re_1", "'evt_3'"));
+
+        assertThat(open()).singleElement().asString().contains("v1.refund.updated");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"3,0", "20,1"})
+    void aRateLimitIsReportedOnlyIfItLasts(int minutes, int reports) throws Exception {
+        start(KEY, "orders");
+        gateway.receiver().respond("/v1/events/evt_1", 429);
+        send(thin);
+        gateway.advance(Duration.ofMinutes(minutes));
+        assertThat(alerts().isEmpty()).as("%s", alerts()).isEqualTo(reports == 0);
+        knows("/v1/events/evt_1", snapshot);
+        gateway.advance(Duration.ofMinutes(40));
+
+        assertShopsHave(5000, thin);
+        assertThat(gateway.column("SELECT kind FROM discrepancy")).hasSize(reports);
+    }
+
+    @Test
+    void aRefusedEventWithoutMoneyIsOnlyAWarning() throws Exception {
+        start(KEY, "orders");
+        gateway.receiver().respond("/v1/events/evt_2", 403);
+        send(thin("customer.subscription.updated", "sub_1", "'evt_2'"));
+        gateway.advance(Duration.ofMinutes(10));
+
+        assertThat(alerts()).containsExactly("provider-not-asked WARNING");
+        assertThat(open()).isEmpty();
+    }
+
     @Test
     void aLostThinEventIsBookedAndReportedButNotForwarded() throws Exception {
         start(KEY, "plugin");

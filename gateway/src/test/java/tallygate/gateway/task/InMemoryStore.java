@@ -1,6 +1,5 @@
 package tallygate.gateway.task;
 
-import tallygate.signature.Reason;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
@@ -12,6 +11,7 @@ import tallygate.gateway.audit.Actor;
 import tallygate.gateway.audit.AuditRow;
 import tallygate.gateway.node.NodeLease;
 import tallygate.gateway.node.NodeStore;
+import tallygate.signature.Reason;
 
 /**
  * All stores in memory, for tests and the simulation. Deterministic: the clock is handed in and plays the database's clock, and
@@ -258,7 +258,9 @@ public final class InMemoryStore
     }
 
     @Override
-    public synchronized void addNotKept(String endpoint, Reason reason, long count) {rejected.addNotKept(endpoint, reason, count);}
+    public synchronized void addNotKept(String endpoint, Reason reason, long count) {
+        rejected.addNotKept(endpoint, reason, count);
+    }
 
     @Override
     public synchronized long notKept(String endpoint, Optional<Reason> reason) {

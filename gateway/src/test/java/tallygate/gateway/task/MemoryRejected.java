@@ -16,7 +16,7 @@ final class MemoryRejected implements RejectedStore {
 
     private static final class Tallied {
         long kept;
- long notKept;
+        long notKept;
     }
 
     private final InstantSource clock;
@@ -48,7 +48,7 @@ final class MemoryRejected implements RejectedStore {
                     .mapToLong(entry -> entry.getValue().kept)
                     .sum();
             if (tally.kept >= caps.perSender() || ofEndpoint >= caps.perEndpoint()) {
- tally.notKept++;
+                tally.notKept++;
                 answers.add(new StoreResult.Capped());
             } else {
                 tally.kept++;
@@ -60,16 +60,26 @@ final class MemoryRejected implements RejectedStore {
     }
 
     @Override
-    public void addNotKept(String endpoint, Reason reason, long count) {tallies.computeIfAbsent(new Sender(today(), endpoint, reason, "*"), _ -> new Tallied()).notKept += count;}
+    public void addNotKept(String endpoint, Reason reason, long count) {
+        tallies.computeIfAbsent(new Sender(today(), endpoint, reason, "*"), _ -> new Tallied()).notKept += count;
+    }
 
     @Override
     public long notKept(String endpoint, Optional<Reason> reason) {
-        return tallies.entrySet().stream().filter(entry -> entry.getKey().endpoint().equals(endpoint) && reason.map(entry.getKey().reason()::equals).orElse(true) && !entry.getKey().day().isBefore(today().minusDays(NOT_KEPT_DAYS))).mapToLong(entry -> entry.getValue().notKept).sum();
+        return tallies.entrySet().stream()
+                .filter(entry -> entry.getKey().endpoint().equals(endpoint)
+                        && reason.map(entry.getKey().reason()::equals).orElse(true)
+                        && !entry.getKey().day().isBefore(today().minusDays(NOT_KEPT_DAYS)))
+                .mapToLong(entry -> entry.getValue().notKept)
+                .sum();
     }
 
     @Override
     public long countUnaccepted(String endpoint, Optional<Reason> reason, long before) {
-        return list(endpoint, before, Integer.MAX_VALUE).stream().filter(row -> reason.map(row.rejection().reason()::equals).orElse(true) && !row.result().startsWith("genuine")).count();
+        return list(endpoint, before, Integer.MAX_VALUE).stream()
+                .filter(row -> reason.map(row.rejection().reason()::equals).orElse(true)
+                        && !row.result().startsWith("genuine"))
+                .count();
     }
 
     @Override
@@ -109,5 +119,7 @@ final class MemoryRejected implements RejectedStore {
         return old.size();
     }
 
-private LocalDate today() { return LocalDate.ofInstant(clock.instant(), ZoneOffset.UTC); }
+    private LocalDate today() {
+        return LocalDate.ofInstant(clock.instant(), ZoneOffset.UTC);
+    }
 }

@@ -2,12 +2,12 @@ package tallygate.gateway.task;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.Optional;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import tallygate.gateway.audit.Actor;
 import tallygate.signature.Header;
@@ -134,8 +134,11 @@ interface RejectedContract extends StoreContract {
         store.addNotKept("other", Reason.SIGNATURE_MISMATCH, 1000);
 
         assertThat(store.notKept("shop", Optional.empty())).isEqualTo(112);
-        assertThat(store.notKept("shop", Optional.of(Reason.SIGNATURE_MISMATCH))).isEqualTo(12);
-        assertThat(store.countUnaccepted("shop", Optional.empty(), Long.MAX_VALUE)).isEqualTo(3);
-        assertThat(store.countUnaccepted("shop", Optional.of(Reason.SIGNATURE_MISSING), Long.MAX_VALUE)).isZero();
+        assertThat(store.notKept("shop", Optional.of(Reason.SIGNATURE_MISMATCH)))
+                .isEqualTo(12);
+        assertThat(store.countUnaccepted("shop", Optional.empty(), Long.MAX_VALUE))
+                .isEqualTo(3);
+        assertThat(store.countUnaccepted("shop", Optional.of(Reason.SIGNATURE_MISSING), Long.MAX_VALUE))
+                .isZero();
     }
 }

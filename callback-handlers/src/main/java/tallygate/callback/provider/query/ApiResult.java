@@ -166,7 +166,11 @@ sealed interface ApiResult {
                     true,
                     Optional.empty());
         }
-        if (status == 429 || status == 408 || status == 425 || status >= 500) {
+        if (status == 429) {
+            // This is a request to wait, even without Retry-After. Zero leaves the time to the caller's backoff.
+            return new Failure(message, false, retryAfter(answer).or(() -> Optional.of(Duration.ZERO)));
+        }
+        if (status == 408 || status == 425 || status >= 500) {
             return new Failure(message, false, retryAfter(answer));
         }
         if (status >= 300 && status < 400) {

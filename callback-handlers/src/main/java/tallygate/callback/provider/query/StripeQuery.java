@@ -61,7 +61,8 @@ final class StripeQuery implements StateQuery, EventList {
                     QueryDefinition.secret(
                             "api-key",
                             "a restricted key (rk_…) that may read Events, Webhook Endpoints, PaymentIntents, Charges,"
-                                + " Refunds, Checkout Sessions and Invoices; to fetch statements, also write reports"),
+                                    + " Refunds, Disputes, Checkout Sessions, Invoices and Subscriptions; to fetch"
+                                    + " statements, also write reports"),
                     QueryDefinition.plain(
                             EVENT_TYPES,
                             "the event types that gap checks recover; a trailing * matches any ending. Default: those"

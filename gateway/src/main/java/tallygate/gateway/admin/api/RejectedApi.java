@@ -201,7 +201,12 @@ public final class RejectedApi {
             long taken = results.values().stream()
                     .filter(ReverificationResult.Taken.class::isInstance)
                     .count();
-            return AdminResponse.ok(new VerifiedAll(views.size(), Math.toIntExact(taken), keyService.reverification().countOlder(endpoint, reason, results), keyService.rejected().notKept(endpoint, reason), views));
+            return AdminResponse.ok(new VerifiedAll(
+                    views.size(),
+                    Math.toIntExact(taken),
+                    keyService.reverification().countOlder(endpoint, reason, results),
+                    keyService.rejected().notKept(endpoint, reason),
+                    views));
         } catch (InterruptedException e) {
             throw interrupted();
         }

@@ -62,6 +62,7 @@ public final class ReconciliationFactory {
     public Reconciliation reconciliation() {
         var notifier = new ReconciliationNotifier(
                 stores.inquiries(),
+                stores.reconciliation().reports(),
                 runtime.alerts(),
                 this::schedule,
                 () -> config.get().mode() == Mode.PRODUCTION);

@@ -5,6 +5,7 @@ import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
@@ -80,7 +81,14 @@ final class GapCheckJob {
     }
 
     private void checkWebhook(String account, Account.Target target) throws InterruptedException {
-        gaps.subscription(account, target)
+        Optional<Subscription> subscription = gaps.subscription(account, target);
+        if (subscription
+                .filter(found -> !found.isListed() && found.problem().isEmpty())
+                .isPresent()) {
+            // A list that has failed says nothing about the webhook.
+            return;
+        }
+        subscription
                 .flatMap(Subscription::problem)
                 .ifPresentOrElse(
                         problem -> alerts.raise(new Alert(

@@ -22,7 +22,7 @@ final class StatementDownloadJob {
     StatementDownloadJob(ConfiguredAccounts accounts, StatementFetcher fetcher, Alerts alerts) {
         this.accounts = accounts;
         this.fetcher = fetcher;
-        this.alerts = alerts;
+        this.alerts = alerts.forCause("no keys");
     }
 
     NextRun run() throws InterruptedException {

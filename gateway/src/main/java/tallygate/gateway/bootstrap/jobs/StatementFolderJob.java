@@ -11,9 +11,11 @@ import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.regex.Matcher;
@@ -25,6 +27,7 @@ import tallygate.config.GatewayConfig;
 import tallygate.config.StatementConfig;
 import tallygate.gateway.alert.Alert;
 import tallygate.gateway.alert.AlertKind;
+import tallygate.gateway.alert.Alerts;
 import tallygate.gateway.discrepancy.Sentence;
 import tallygate.gateway.mysql.MySqlStores;
 import tallygate.gateway.reconcile.Account;
@@ -51,6 +54,9 @@ public final class StatementFolderJob {
     private final RuntimeContext runtime;
     private final StatementImport importer;
     private final Reconciliation reconciliation;
+
+    /** The accounts whose folder has an open alert. */
+    private final Set<String> reported = new HashSet<>();
 
     public StatementFolderJob(
             Supplier<GatewayConfig> config,
@@ -85,6 +91,7 @@ public final class StatementFolderJob {
             for (String sub : new String[] {"working", "taken", "refused"}) {
                 Files.createDirectories(folder.resolve(sub));
             }
+            Optional<Alert> stuck = Optional.empty();
             for (Path file : files(folder)) {
                 try {
                     importAndRun(folder, file, account);
@@ -94,15 +101,15 @@ public final class StatementFolderJob {
                             account.source(),
                             file.getFileName(),
                             e.toString());
-                    runtime.alerts()
-                            .raise(new Alert(
-                                    AlertKind.STATEMENT_REFUSED,
-                                    account.source(),
-                                    Alert.Severity.WARNING,
-                                    "A statement file could not be processed and will be retried.",
-                                    Map.of("file", String.valueOf(file.getFileName()), "error", e.toString())));
+                    stuck = Optional.of(new Alert(
+                            AlertKind.STATEMENT_REFUSED,
+                            account.source(),
+                            Alert.Severity.WARNING,
+                            "A statement file could not be processed and will be retried.",
+                            Map.of("file", String.valueOf(file.getFileName()), "error", e.toString())));
                 }
             }
+            report(account, stuck.isPresent() ? stuck : refusedFile(folder, account));
         } catch (IOException e) {
             log.warn(
                     "account={} folder={} cannot be read; retrying in 30 s: {}",
@@ -147,9 +154,6 @@ public final class StatementFolderJob {
             List<RunReport> reports = reconciliation.run(account, imported.days(), false, Progress.NONE);
             Files.move(
                     working, folder.resolve("taken").resolve(file.getFileName()), StandardCopyOption.REPLACE_EXISTING);
-            if (!hasRefusedDay(folder, account)) {
-                runtime.alerts().resolve(AlertKind.STATEMENT_REFUSED, account.source());
-            }
             log.info(
                     "account={} day={} file={} rows={} complete={} recovered={} discrepancies={} statement imported",
                     account.source(),
@@ -166,37 +170,65 @@ public final class StatementFolderJob {
         }
     }
 
-    /** A good file must not clear the alert for a refused file whose day still has no statement. */
-    private boolean hasRefusedDay(Path folder, Account account) throws IOException {
+    private void report(Account account, Optional<Alert> alert) {
+        Alerts alerts = runtime.alerts().forCause("folder");
+        if (alert.isPresent()) {
+            reported.add(account.source());
+            alerts.raise(alert.get());
+        } else if (reported.remove(account.source())) {
+            alerts.resolve(AlertKind.STATEMENT_REFUSED, account.source());
+        }
+    }
+
+    /** The folder decides, so that the alert outlasts a restart and the import of another day. */
+    private Optional<Alert> refusedFile(Path folder, Account account) throws IOException {
         try (Stream<Path> refused = Files.list(folder.resolve("refused"))) {
-            for (Path file : refused.filter(path -> Files.exists(path.resolveSibling(path.getFileName() + ".txt")))
+            for (Path file : refused.filter(path -> Files.exists(reasonOf(path)))
+                    .sorted()
                     .toList()) {
-                if (stores
-                        .statements()
-                        .files(account.source(), day(file.getFileName().toString()))
-                        .stream()
-                        .noneMatch(StoredFile::isStatementOfDay)) {
-                    return true;
+                if (!isReplaced(folder, file, account)) {
+                    return Optional.of(new Alert(
+                            AlertKind.STATEMENT_REFUSED,
+                            account.source(),
+                            Alert.Severity.WARNING,
+                            "A statement file was refused; nothing was imported.",
+                            Map.of(
+                                    "file",
+                                    String.valueOf(file.getFileName()),
+                                    "error",
+                                    Files.readString(reasonOf(file)).strip())));
                 }
             }
-            return false;
-        } catch (BadStatementException _) {
-            return true;
         }
+        return Optional.empty();
+    }
+
+    /** Whether a file has been imported since this one was refused, and its day has a statement. */
+    private boolean isReplaced(Path folder, Path refused, Account account) throws IOException {
+        if (Files.getLastModifiedTime(folder.resolve("taken")).compareTo(Files.getLastModifiedTime(reasonOf(refused)))
+                <= 0) {
+            return false;
+        }
+        try {
+            return stores
+                    .statements()
+                    .files(account.source(), day(refused.getFileName().toString()))
+                    .stream()
+                    .anyMatch(StoredFile::isStatementOfDay);
+        } catch (BadStatementException _) {
+            return false;
+        }
+    }
+
+    private static Path reasonOf(Path refused) {
+        return refused.resolveSibling(refused.getFileName() + ".txt");
     }
 
     private void refuse(Path folder, Path working, Account account, String why) throws IOException {
         Path refused = folder.resolve("refused").resolve(working.getFileName());
-        Files.writeString(refused.resolveSibling(working.getFileName() + ".txt"), why + System.lineSeparator());
+        Files.writeString(reasonOf(refused), why + System.lineSeparator());
         Files.move(working, refused, StandardCopyOption.REPLACE_EXISTING);
         log.error("account={} file={} refused and moved to refused/: {}", account.source(), working.getFileName(), why);
-        runtime.alerts()
-                .raise(new Alert(
-                        AlertKind.STATEMENT_REFUSED,
-                        account.source(),
-                        Alert.Severity.WARNING,
-                        "A statement file was refused; nothing was imported.",
-                        Map.of("file", String.valueOf(working.getFileName()), "error", why)));
     }
 
     /** A name with one day is that day's statement. With two, the file shows its period itself. */

@@ -91,7 +91,10 @@ public final class RejectedCommand extends BaseCommand {
     private static String outcomes(JsonNode response) {
         StringBuilder out = new StringBuilder();
         response.path("results").forEach(result -> out.append(outcome(result)).append('\n'));
-        out.append(message("rejected.verified", response.path("verified").asInt(), response.path("taken").asInt()));
+        out.append(message(
+                "rejected.verified",
+                response.path("verified").asInt(),
+                response.path("taken").asInt()));
         long beyondLimit = response.path("beyondLimit").asLong();
         if (beyondLimit > 0) {
             out.append('\n').append(message("rejected.beyond-limit", beyondLimit));

@@ -1,6 +1,5 @@
 package tallygate.gateway.cli.warmup;
 
-import tallygate.signature.Reason;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -19,6 +18,7 @@ import tallygate.gateway.task.Rejection;
 import tallygate.gateway.task.TaskId;
 import tallygate.gateway.task.TaskTransition;
 import tallygate.gateway.task.WorkStore;
+import tallygate.signature.Reason;
 
 /** Reports every write as successful and keeps nothing. Only generated webhooks may ever reach it. */
 final class DiscardingStore implements IntakeStore, WorkStore, RejectedStore {

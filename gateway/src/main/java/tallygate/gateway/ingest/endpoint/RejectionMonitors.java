@@ -1,8 +1,8 @@
 package tallygate.gateway.ingest.endpoint;
 
-import java.util.Set;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import tallygate.gateway.alert.Alerts;
 

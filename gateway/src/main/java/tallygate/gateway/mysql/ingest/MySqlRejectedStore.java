@@ -94,17 +94,35 @@ public final class MySqlRejectedStore implements RejectedStore {
 
     @Override
     public void addNotKept(String endpoint, Reason reason, long count) {
-transactor.transaction("count rejected", session -> session.prepare(RejectedSql.ADD_NOT_KEPT, count, TextColumns.truncate(endpoint, 64), reason.code()).addBytes(RejectedSql.ALL_ADDRESSES).update());
-}
+        transactor.transaction(
+                "count rejected",
+                session -> session.prepare(
+                                RejectedSql.ADD_NOT_KEPT, count, TextColumns.truncate(endpoint, 64), reason.code())
+                        .addBytes(RejectedSql.ALL_ADDRESSES)
+                        .update());
+    }
 
     @Override
     public long notKept(String endpoint, Optional<Reason> reason) {
-        return transactor.read("rejected and not kept", session -> session.prepare(RejectedSql.NOT_KEPT, endpoint, reason.map(Reason::code).orElse("")).number());
+        return transactor.read(
+                "rejected and not kept",
+                session -> session.prepare(
+                                RejectedSql.NOT_KEPT,
+                                endpoint,
+                                reason.map(Reason::code).orElse(""))
+                        .number());
     }
 
     @Override
     public long countUnaccepted(String endpoint, Optional<Reason> reason, long before) {
-        return transactor.read("rejected and not accepted", session -> session.prepare(RejectedSql.UNACCEPTED, endpoint, before, reason.map(Reason::code).orElse("")).number());
+        return transactor.read(
+                "rejected and not accepted",
+                session -> session.prepare(
+                                RejectedSql.UNACCEPTED,
+                                endpoint,
+                                before,
+                                reason.map(Reason::code).orElse(""))
+                        .number());
     }
 
     @Override

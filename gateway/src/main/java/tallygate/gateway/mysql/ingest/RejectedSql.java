@@ -1,10 +1,10 @@
 package tallygate.gateway.mysql.ingest;
 
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import tallygate.gateway.task.RejectedStore;
 import tallygate.signature.Reason;
-import java.util.stream.Stream;
-import java.util.stream.IntStream;
-import java.util.stream.Collectors;
 
 /** Statements on {@code rejected_callback} and {@code rejected_tally}. */
 final class RejectedSql {

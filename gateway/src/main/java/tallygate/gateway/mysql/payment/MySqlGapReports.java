@@ -21,7 +21,9 @@ import tallygate.gateway.payment.BookingResult;
 import tallygate.gateway.payment.GapReports;
 import tallygate.gateway.payment.LedgerFindings;
 import tallygate.gateway.payment.OpenGap;
+import tallygate.gateway.task.InquiryTasks;
 import tallygate.gateway.task.TaskId;
+import tallygate.gateway.task.ThinEvents;
 
 /** The {@code ledger_gap} table. Booking writes its rows, and {@link #update} ties them to discrepancies. */
 public final class MySqlGapReports implements GapReports {
@@ -39,17 +41,27 @@ public final class MySqlGapReports implements GapReports {
 
     private static final String GAPS =
             "SELECT account, event_id, COALESCE(exact_cause, cause) AS cause, endpoint, event_type, task_id, biz_id,"
-                    + " amount_minor, currency FROM ledger_gap ";
+                    + " amount_minor, currency FROM ledger_gap g ";
 
-    /** While a question about a hand booking is open, the event that books the order's announced money may be waiting. */
+    /** The task that fetches the full form of a gap's thin event. */
+    private static final String INQUIRY =
+            "SELECT 1 FROM async_task i WHERE i.source = g.account AND i.event_id = CONCAT('" + InquiryTasks.ID_PREFIX
+                    + "', g.event_id)";
+
+    /**
+     * While a question about a hand booking is open, the event that books the order's announced money may be waiting.
+     * A thin event's inquiry gets some time, unless an attempt has failed.
+     */
     private static final String DUE = GAPS + """
         WHERE discrepancy_id = 0 AND created_at <= UTC_TIMESTAMP(3) - INTERVAL ? SECOND
           AND NOT (COALESCE(exact_cause, cause) IN ('MONEY_IN', 'MONEY_OUT') AND biz_id <> '' AND EXISTS (
                 SELECT 1 FROM discrepancy d
-                 WHERE d.biz_id = ledger_gap.biz_id AND d.source = ledger_gap.account AND d.kind = 'booked-by-hand'
+                 WHERE d.biz_id = g.biz_id AND d.source = g.account AND d.kind = 'booked-by-hand'
                    AND d.status IN ({discrepancy.open}, {discrepancy.in_work})))
+          AND NOT (exact_cause <=> 'THIN_EVENT' AND created_at > UTC_TIMESTAMP(3) - INTERVAL ? SECOND AND EXISTS (
+                %s AND i.status IN ({task.pending}, {task.processing}) AND i.last_outcome = {outcome.none}))
         ORDER BY created_at LIMIT ?
-        """;
+        """.formatted(INQUIRY);
 
     private static final String LATEST = GAPS + "WHERE discrepancy_id = ? ORDER BY created_at DESC LIMIT 1";
 
@@ -59,15 +71,18 @@ public final class MySqlGapReports implements GapReports {
     private static final String LOCK = REPORTS + "WHERE id = ? FOR UPDATE";
 
     /**
-     * The gap is a thin event's, and the account has the full event too: {@code charge.succeeded} for
-     * {@code v1.charge.succeeded}. For a success, any event that has booked the object will do.
+     * The gap is a thin event's, and its inquiry has succeeded or the account has the full event anyway:
+     * {@code charge.succeeded} for {@code v1.charge.succeeded}. For a success, any event that has booked the object will
+     * do. An object can be updated many times, so an update from another time does not stand in for an inquiry.
      */
     private static final String HAS_FULL_EVENT = """
-        g.exact_cause <=> 'THIN_EVENT' AND EXISTS (
+        g.exact_cause <=> 'THIN_EVENT' AND (EXISTS (%1$s AND i.status = {task.success}) OR EXISTS (
             SELECT 1 FROM async_task t STRAIGHT_JOIN async_task f FORCE INDEX (k_txn) ON f.provider_txn_id = t.provider_txn_id
              WHERE t.id = g.task_id AND t.provider_txn_id <> '' AND f.source = g.account
-               AND (t.event_type = CONCAT('v1.', f.event_type) OR t.event_type LIKE '%.succeeded' AND f.effect_key IS NOT NULL))
-        """;
+               AND (t.event_type = CONCAT('v1.', f.event_type) OR t.event_type LIKE '%%.succeeded' AND f.effect_key IS NOT NULL)
+               AND (t.event_type NOT LIKE '%%.updated' OR ABS(TIMESTAMPDIFF(SECOND, t.occurred_at, f.occurred_at)) <= 2
+                    OR NOT EXISTS (%1$s))))
+        """.formatted(INQUIRY);
 
     private static final String DELETE_IF_EXPLAINED =
             "DELETE g FROM ledger_gap g WHERE g.account = ? AND g.event_id = ? AND " + HAS_FULL_EVENT;
@@ -133,7 +148,8 @@ public final class MySqlGapReports implements GapReports {
 
     @Override
     public boolean update() {
-        List<OpenGap> due = transactor.list("find gaps", MySqlGapReports::gap, DUE, GRACE.toSeconds(), BATCH);
+        List<OpenGap> due = transactor.list(
+                "find gaps", MySqlGapReports::gap, DUE, GRACE.toSeconds(), ThinEvents.PATIENCE.toSeconds(), BATCH);
         Map<List<String>, List<OpenGap>> groups =
                 due.stream().collect(Collectors.groupingBy(gap -> List.of(gap.account(), gap.group(), gap.type())));
         for (List<OpenGap> group : groups.values()) {

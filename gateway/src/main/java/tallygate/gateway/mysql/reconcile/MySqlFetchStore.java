@@ -63,6 +63,13 @@ public final class MySqlFetchStore implements FetchStore {
             "SELECT source, bill_day, report, status, tries, next_try_time, detail FROM statement_fetch WHERE bill_day"
                     + " = ? ORDER BY source, report";
 
+    private static final String WANTED = """
+        SELECT source, bill_day, report, status, tries, next_try_time, detail
+          FROM statement_fetch
+         WHERE status = {fetch.wanted} AND source = ?
+         ORDER BY bill_day, report
+        """;
+
     private final Transactor transactor;
 
     public MySqlFetchStore(Transactor transactor) {
@@ -136,6 +143,11 @@ public final class MySqlFetchStore implements FetchStore {
     @Override
     public List<View> ofDay(LocalDate day) {
         return transactor.list("fetches of a day", MySqlFetchStore::view, OF_DAY, day);
+    }
+
+    @Override
+    public List<View> wanted(String source) {
+        return transactor.list("wanted fetches", MySqlFetchStore::view, WANTED, IdColumns.text(source));
     }
 
     private static View view(Row row) throws SQLException {

@@ -14,6 +14,7 @@ import java.util.function.Function;
 import tallygate.gateway.mysql.jdbc.IdColumns;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
 import tallygate.gateway.mysql.jdbc.Transactor;
+import tallygate.gateway.task.InquiryTasks;
 import tallygate.gateway.task.RefusedType;
 import tallygate.gateway.task.TaskHealthStore;
 import tallygate.gateway.task.TaskRow;
@@ -29,7 +30,8 @@ public final class MySqlTaskHealthStore implements TaskHealthStore {
      * has just been reopened. A retry updates its task, so the time is that of the attempt.
      */
     private static final String LATEST_RETRIED = """
-        SELECT id, LEAST(COALESCE(a.ended_at, updated_at), UTC_TIMESTAMP(3) - INTERVAL ? SECOND) AS failing_since
+        SELECT id, LEAST(COALESCE(a.ended_at, updated_at), UTC_TIMESTAMP(3) - INTERVAL ? SECOND) AS failing_since,
+               created_at < UTC_TIMESTAMP(3) - INTERVAL ? SECOND AS is_old
           FROM ((SELECT id, last_outcome, wait_reason, created_at, updated_at
                    FROM async_task WHERE status = {task.pending} AND lane = ? ORDER BY next_retry_time LIMIT 200)
                 UNION ALL
@@ -37,7 +39,6 @@ public final class MySqlTaskHealthStore implements TaskHealthStore {
                    FROM async_task WHERE status = {task.processing} AND lane = ? ORDER BY next_retry_time LIMIT 200)) t
           LEFT JOIN task_attempt a ON a.task_id = t.id AND a.lease_epoch = (SELECT MAX(lease_epoch) FROM task_attempt WHERE task_id = t.id)
          WHERE t.last_outcome <> {outcome.none} AND t.wait_reason IN ({wait.none}, {wait.breaker}) AND NOT a.outcome <=> 'failed'
-           AND created_at < UTC_TIMESTAMP(3) - INTERVAL ? SECOND
          ORDER BY COALESCE(a.ended_at, updated_at) DESC
         """;
 
@@ -50,6 +51,18 @@ public final class MySqlTaskHealthStore implements TaskHealthStore {
          LIMIT 1
         """;
 
+    /** Inquiries that have failed are due last. */
+    private static final String REFUSED_INQUIRIES = """
+        SELECT id, endpoint
+          FROM ((SELECT id, endpoint, last_error
+                   FROM async_task WHERE status = {task.pending} AND lane = ? ORDER BY next_retry_time DESC LIMIT 1000)
+                UNION ALL
+                (SELECT id, endpoint, last_error
+                   FROM async_task WHERE status = {task.processing} AND lane = ? ORDER BY next_retry_time LIMIT 200)) t
+         WHERE last_error LIKE CONCAT(?, '%')
+         ORDER BY last_error LIKE CONCAT(?, '%'), id
+        """;
+
     private static final String OPEN_CONFLICTS =
             "SELECT endpoint, task_id FROM callback_conflict WHERE resolved_at IS NULL ORDER BY id DESC LIMIT 1000";
 
@@ -57,12 +70,15 @@ public final class MySqlTaskHealthStore implements TaskHealthStore {
             "SELECT 1 FROM discrepancy WHERE source = ? AND reference = ? AND kind = ? AND status ="
                     + " {discrepancy.resolved}";
 
-    private record Retried(long id, Instant failingSince) {}
+    private record Retried(long id, Instant failingSince, boolean isOld) {}
 
     private final Transactor transactor;
     private final KnownRefusals known;
     private final Function<JdbcSession, DispensableTasks> dispensable;
     private final Map<String, RouteRefusals> refusals = new ConcurrentHashMap<>();
+
+    /** Where inquiries have failed, for as long as some are refused. */
+    private final Set<LaneIds.Lane> troubledInquiryLanes = ConcurrentHashMap.newKeySet();
 
     public MySqlTaskHealthStore(
             Transactor transactor, KnownRefusals known, Function<JdbcSession, DispensableTasks> dispensable) {
@@ -96,8 +112,13 @@ public final class MySqlTaskHealthStore implements TaskHealthStore {
             List<TaskRow> tasks = new ArrayList<>();
             for (LaneIds.Lane lane : LaneIds.all(session)) {
                 long seconds = period.toSeconds();
-                List<Retried> retried = session.prepare(LATEST_RETRIED, seconds, lane.number(), lane.number(), seconds)
-                        .list(row -> new Retried(row.getLong("id"), row.instant("failing_since")));
+                List<Retried> all = session.prepare(LATEST_RETRIED, seconds, seconds, lane.number(), lane.number())
+                        .list(row -> new Retried(
+                                row.getLong("id"), row.instant("failing_since"), row.getLong("is_old") == 1));
+                if (!all.isEmpty() && lane.route().startsWith(InquiryTasks.ROUTE)) {
+                    troubledInquiryLanes.add(lane);
+                }
+                List<Retried> retried = all.stream().filter(Retried::isOld).toList();
                 Set<Long> harmless = refusals(session, lane, !retried.isEmpty())
                         .harmless(session, retried.stream().map(Retried::id).toList());
                 Optional<Retried> latest = retried.stream()
@@ -153,6 +174,34 @@ public final class MySqlTaskHealthStore implements TaskHealthStore {
     @Override
     public boolean hasSucceededSince(String route, Instant since) {
         return transactor.read("last success", session -> succeededSince(session, route, since));
+    }
+
+    @Override
+    public List<TaskRow> refusedInquiries() {
+        if (troubledInquiryLanes.isEmpty()) {
+            return List.of();
+        }
+        return transactor.read("refused inquiries", session -> {
+            Map<String, Long> byEndpoint = new HashMap<>();
+            for (LaneIds.Lane lane : List.copyOf(troubledInquiryLanes)) {
+                List<Map.Entry<String, Long>> refused = session.prepare(
+                                REFUSED_INQUIRIES,
+                                lane.number(),
+                                lane.number(),
+                                InquiryTasks.REFUSED,
+                                InquiryTasks.REFUSED_WITHOUT_MONEY)
+                        .list(row -> Map.entry(row.getString("endpoint"), row.getLong("id")));
+                refused.forEach(task -> byEndpoint.putIfAbsent(task.getKey(), task.getValue()));
+                if (refused.isEmpty()) {
+                    troubledInquiryLanes.remove(lane);
+                }
+            }
+            List<TaskRow> tasks = new ArrayList<>();
+            for (long id : byEndpoint.values()) {
+                find(session, id).ifPresent(tasks::add);
+            }
+            return tasks;
+        });
     }
 
     @Override

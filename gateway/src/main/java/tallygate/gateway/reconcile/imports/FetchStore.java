@@ -43,5 +43,8 @@ public interface FetchStore {
     /** @return false if another node has taken over the lease */
     boolean end(Leased leased, Outcome end, String detail);
 
+    /** The account's downloads that are still tried, oldest first. */
+    List<View> wanted(String source);
+
     List<View> ofDay(LocalDate day);
 }

@@ -7,19 +7,18 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import tallygate.callback.provider.QueryTools;
 import tallygate.callback.provider.StatementSource;
 import tallygate.callback.provider.StatementSource.Fetched;
-import tallygate.gateway.alert.Alert;
-import tallygate.gateway.alert.AlertKind;
 import tallygate.gateway.alert.Alerts;
 import tallygate.gateway.reconcile.Account;
 import tallygate.gateway.reconcile.Progress;
 import tallygate.gateway.reconcile.StatementStore;
+import tallygate.gateway.reconcile.imports.DownloadAlerts.Failure;
 import tallygate.gateway.reconcile.imports.FetchStore.Item;
 import tallygate.gateway.reconcile.imports.FetchStore.Leased;
 import tallygate.gateway.reconcile.imports.FetchStore.Outcome;
@@ -58,7 +57,7 @@ public final class StatementFetcher {
     private final StatementImport importer;
     private final Reconciliation reconciliation;
     private final QueryTools tools;
-    private final Alerts alerts;
+    private final DownloadAlerts downloadAlerts;
     private final Path folder;
 
     /** @param folder holds one subfolder of downloads per account */
@@ -75,7 +74,7 @@ public final class StatementFetcher {
         this.importer = importer;
         this.reconciliation = reconciliation;
         this.tools = tools;
-        this.alerts = alerts;
+        this.downloadAlerts = new DownloadAlerts(alerts);
         this.folder = folder;
     }
 
@@ -83,7 +82,20 @@ public final class StatementFetcher {
     public boolean round(List<Feed> feeds) throws InterruptedException {
         Instant now = tools.clock().instant();
         feeds.stream().filter(feed -> feed.source().isByDay()).forEach(feed -> enqueueMissing(feed, now));
-        return fetchDue(feeds);
+        boolean hasFetched = fetchDue(feeds);
+        downloadAlerts.update(feeds.stream().flatMap(this::missing).toList());
+        return hasFetched;
+    }
+
+    /** The downloads that are still tried, except for days whose statement an operator has imported. */
+    private Stream<FetchStore.View> missing(Feed feed) {
+        return queue.wanted(feed.account().source()).stream()
+                .filter(view -> !view.item().report().isEmpty()
+                        || !hasStatement(feed.account(), view.item().day()));
+    }
+
+    private boolean hasStatement(Account account, LocalDate day) {
+        return statements.files(account.source(), day).stream().anyMatch(StatementStore.StoredFile::isStatementOfDay);
     }
 
     /** Downloads one due statement. Returns false if there is none. */
@@ -109,9 +121,7 @@ public final class StatementFetcher {
         LocalDate last =
                 LocalDate.ofInstant(now.minus(feed.after()), account.zone()).minusDays(1);
         for (LocalDate day = last.minusDays(feed.days() - 1L); !day.isAfter(last); day = day.plusDays(1)) {
-            boolean exists = statements.files(account.source(), day).stream()
-                    .anyMatch(StatementStore.StoredFile::isStatementOfDay);
-            if (!exists && queue.enqueue(new Item(account.source(), day, ""))) {
+            if (!hasStatement(account, day) && queue.enqueue(new Item(account.source(), day, ""))) {
                 log.info("account={} day={} statement download queued", account.source(), day);
             }
         }
@@ -165,19 +175,11 @@ public final class StatementFetcher {
         try {
             StatementImport.Imported imported =
                     importer.importFile(account, new StatementImport.Request(file, item.day(), sha1, "fetch"), false);
-            alerts.resolve(AlertKind.STATEMENT_REFUSED, account.source());
-            alerts.resolve(AlertKind.STATEMENT_NOT_FETCHED, account.source());
             finish(feed, leased, imported.days(), Outcome.TAKEN, imported.rows() + " rows");
         } catch (BadStatementException e) {
             String why = String.valueOf(e.getMessage());
-            report(
-                    item,
-                    AlertKind.STATEMENT_REFUSED,
-                    Alert.Severity.WARNING,
-                    "A downloaded statement was refused; the download will be retried.",
-                    why);
             log.error("account={} day={} statement refused: {}", item.source(), item.day(), why);
-            reschedule(feed, leased, pause(leased), "", "refused: " + why);
+            reschedule(feed, leased, pause(leased), "", Failure.REFUSED.detail(why));
         }
     }
 
@@ -211,22 +213,12 @@ public final class StatementFetcher {
     private void failed(Feed feed, Leased leased, String why, boolean isOurs, Duration notBefore) {
         Item item = leased.item();
         log.warn("account={} day={} statement download failed and will be retried: {}", item.source(), item.day(), why);
+        String detail = why;
         if (isOurs || leased.attempts() >= ATTEMPTS_BEFORE_ALERT) {
-            Alert.Severity severity = isOurs ? Alert.Severity.CRITICAL : Alert.Severity.WARNING;
-            report(
-                    item,
-                    AlertKind.STATEMENT_NOT_FETCHED,
-                    severity,
-                    "A statement download failed and will be retried.",
-                    why);
+            detail = (isOurs ? Failure.MISCONFIGURED : Failure.REPEATED).detail(why);
         }
         Duration pause = pause(leased);
-        reschedule(feed, leased, pause.compareTo(notBefore) < 0 ? notBefore : pause, leased.resumeToken(), why);
-    }
-
-    private void report(Item item, AlertKind kind, Alert.Severity severity, String text, String why) {
-        Map<String, String> facts = Map.of("day", item.day().toString(), "error", why);
-        alerts.raise(new Alert(kind, item.source(), severity, text, facts));
+        reschedule(feed, leased, pause.compareTo(notBefore) < 0 ? notBefore : pause, leased.resumeToken(), detail);
     }
 
     private void reschedule(Feed feed, Leased leased, Duration delay, String resumeToken, String why) {

@@ -14,8 +14,9 @@ import tallygate.callback.provider.Webhooks;
  * @param types a trailing {@code *} matches any ending
  * @param own the account's webhooks that lead here, as far as the provider says
  * @param problem what an operator must correct at the provider; empty if nothing, or if the provider does not say
+ * @param isListed whether the provider has listed its webhooks, so that an empty problem means that there is none
  */
-public record Subscription(Set<String> types, List<Webhooks.Webhook> own, Optional<String> problem) {
+public record Subscription(Set<String> types, List<Webhooks.Webhook> own, Optional<String> problem, boolean isListed) {
 
     private static final String LIST_REFUSED =
             "The API credentials may not list the account's webhooks, so some lost events cannot be"
@@ -68,7 +69,8 @@ public record Subscription(Set<String> types, List<Webhooks.Webhook> own, Option
                     case Webhooks.Listed _ -> problem(own, enabled, missing);
                     case Webhooks.Unknown(String _, boolean isRefused) ->
                         Optional.of(LIST_REFUSED).filter(_ -> isRefused);
-                });
+                },
+                webhooks instanceof Webhooks.Listed);
     }
 
     private static Optional<String> problem(

@@ -388,7 +388,7 @@ final class ReconciliationRun {
     }
 
     private void notifyListener() {
-        listener.beyondLimit(account, period.last(), tracker.notOpened(_ -> true));
+        period.days().forEach(day -> listener.beyondLimit(account, day, tracker.notOpened(reportedWith(day))));
         String test = new MatchResult.Environment().code();
         long testRows = counts.values().stream()
                 .mapToLong(ofDay -> ofDay.getOrDefault(test, 0L))
@@ -397,9 +397,12 @@ final class ReconciliationRun {
     }
 
     /** What the run did for days outside its period is reported with the last day. */
+    private Predicate<LocalDate> reportedWith(LocalDate day) {
+        return other -> other.equals(day) || (day.equals(period.last()) && !period.contains(other));
+    }
+
     private RunReport report(LocalDate day, boolean dryRun, List<CompletenessCertificate> certificates) {
-        Predicate<LocalDate> reported =
-                other -> other.equals(day) || (day.equals(period.last()) && !period.contains(other));
+        Predicate<LocalDate> reported = reportedWith(day);
         Map<String, Long> rows = counts.getOrDefault(day, Map.of());
         return new RunReport(
                 source,

@@ -31,7 +31,9 @@ import tallygate.callback.provider.catalog.Providers;
 import tallygate.config.GatewayConfig;
 import tallygate.config.Loading;
 import tallygate.gateway.alert.Alert;
+import tallygate.gateway.alert.AlertManager;
 import tallygate.gateway.alert.Alerts;
+import tallygate.gateway.alert.LoggedAlerts;
 import tallygate.gateway.bootstrap.factory.ConfiguredAccounts;
 import tallygate.gateway.bootstrap.factory.EndpointBindings;
 import tallygate.gateway.bootstrap.factory.ReconciliationFactory;
@@ -40,6 +42,7 @@ import tallygate.gateway.cli.TestCommands;
 import tallygate.gateway.mysql.MySqlStores;
 import tallygate.gateway.mysql.TestDatabases;
 import tallygate.gateway.reconcile.recovery.ProviderApi;
+import tallygate.gateway.reconcile.run.ReconciliationNotifier;
 import tallygate.gateway.reconcile.statement.StatementFixtures;
 import tallygate.gateway.runtime.RuntimeContext;
 import tallygate.gateway.task.TaskIds;
@@ -64,6 +67,7 @@ class StatementFetcherTest {
     private final MySqlStores stores = database.open();
     private final List<String> alerts = new ArrayList<>();
     private String format = "stripe";
+    private String watched = "";
     private Instant now = Instant.parse("2026-05-03T13:00:00Z");
 
     @BeforeEach
@@ -132,8 +136,8 @@ class StatementFetcherTest {
                 api-url: "%s"
                 route: orders
             routes: { orders: { handler: { kind: http, url: "http://127.0.0.1:9/x" } } }
-            statements: { shop: { format: %s, fetch: "on", fetch-days: 1 } }
-            """.formatted(folder, stripe.url(), format);
+            statements: { shop: { format: %s, fetch: "on", fetch-days: 1%s } }
+            """.formatted(folder, stripe.url(), format, watched);
     }
 
     private GatewayConfig config() {
@@ -314,7 +318,8 @@ class StatementFetcherTest {
     void downloadsARefusedFileAgain() throws Exception {
         made("succeeded");
         stripe.knows("/v1/files/1/contents", 200, CSV.replace("19.15", "19.16"));
-        round();
+        StatementFetcher node = factory().fetcher();
+        node.round(accounts().feeds());
         assertThat(seen().state()).isEqualTo("wanted");
         assertThat(seen().detail()).contains("is not net 19.16");
         assertThat(alerts).anyMatch(alert -> alert.startsWith("statement-refused"));
@@ -323,7 +328,74 @@ class StatementFetcherTest {
         stripe.knows("/v1/files/1/contents", 200, CSV);
         round();
         assertThat(seen().state()).isEqualTo("taken");
+        node.round(accounts().feeds());
         assertThat(alerts).contains("resolved statement-refused");
+    }
+
+    @Test
+    void theAlertOutlastsARestartAndTheDownloadOfAnotherDay() throws Exception {
+        stores.fetches().enqueue(new FetchStore.Item("shop", DAY.minusDays(1), ""));
+        stripe.knows(RUNS, 401, "{}");
+        factory().fetcher().fetchDue(accounts().feeds());
+        alerts.clear();
+        made("succeeded");
+        stripe.knows("/v1/files/1/contents", 200, CSV);
+        round();
+
+        assertThat(seen().state()).isEqualTo("taken");
+        assertThat(alerts)
+                .filteredOn(alert -> alert.contains("statement-not-fetched"))
+                .singleElement()
+                .asString()
+                .contains("2026-05-01", "rejects these credentials");
+    }
+
+    @Test
+    void aRefusedFileIsReportedAfterARestartUntilItIsRemoved() throws Exception {
+        watched = ", folder: \"" + folder.resolve("in") + "\"";
+        Path refused = Files.createDirectories(folder.resolve("in/refused")).resolve("2026-04-01.csv");
+        Files.writeString(refused, "x");
+        Files.writeString(refused.resolveSibling("2026-04-01.csv.txt"), "no header\n");
+        var job = new StatementFolderJob(
+                this::config,
+                accounts()::account,
+                factory().importer(),
+                factory().reconciliation(),
+                stores,
+                related());
+        job.round();
+        assertThat(alerts)
+                .filteredOn(alert -> alert.startsWith("statement-refused"))
+                .singleElement()
+                .asString()
+                .contains("2026-04-01.csv", "no header");
+
+        Files.delete(refused);
+        alerts.clear();
+        job.round();
+        assertThat(alerts)
+                .noneMatch(alert -> alert.startsWith("statement-refused"))
+                .contains("resolved statement-refused");
+    }
+
+    @Test
+    void onlyARunOfItsOwnDayEndsTheAlertForTooManyDiscrepancies() {
+        var manager = new AlertManager(new LoggedAlerts(), () -> 0, new SimpleMeterRegistry());
+        var notifier = new ReconciliationNotifier(
+                stores.inquiries(),
+                stores.reconciliation().reports(),
+                manager,
+                () -> {
+                    throw new AssertionError("no inquiry is scheduled");
+                },
+                () -> true);
+        var account = accounts().account("shop").orElseThrow();
+        notifier.beyondLimit(account, DAY, 3);
+        notifier.beyondLimit(account, DAY.plusDays(1), 0);
+        assertThat(manager.open()).extracting(Alert::kind).containsExactly("discrepancies-capped");
+
+        notifier.beyondLimit(account, DAY, 0);
+        assertThat(manager.open()).isEmpty();
     }
 
     @Test

@@ -52,6 +52,6 @@ class SubscriptionTest {
     @Test
     void withoutAnyEvidenceTheBookingTypesCount() {
         assertThat(Subscription.of(new Webhooks.Unknown("403"), EXPECTED, Set.of("extra"), Set::of))
-                .isEqualTo(new Subscription(Set.of("paid", "refunded", "extra"), List.of(), Optional.empty()));
+                .isEqualTo(new Subscription(Set.of("paid", "refunded", "extra"), List.of(), Optional.empty(), false));
     }
 }

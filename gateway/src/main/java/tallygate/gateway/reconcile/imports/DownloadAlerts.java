@@ -1,0 +1,81 @@
+package tallygate.gateway.reconcile.imports;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import tallygate.gateway.alert.Alert;
+import tallygate.gateway.alert.AlertKind;
+import tallygate.gateway.alert.Alerts;
+
+/**
+ * Keeps the alerts about statement downloads in line with their queue. They therefore outlast a restart and the download
+ * of another day, and end whichever node succeeds.
+ */
+final class DownloadAlerts {
+    private static final String NOT_FETCHED = "A statement download failed and will be retried.";
+
+    /** A failure that is worth an alert, the most severe first. The download's stored detail begins with its prefix. */
+    enum Failure {
+        MISCONFIGURED("misconfigured: ", AlertKind.STATEMENT_NOT_FETCHED, Alert.Severity.CRITICAL, NOT_FETCHED),
+        REPEATED("failed repeatedly: ", AlertKind.STATEMENT_NOT_FETCHED, Alert.Severity.WARNING, NOT_FETCHED),
+        REFUSED(
+                "refused: ",
+                AlertKind.STATEMENT_REFUSED,
+                Alert.Severity.WARNING,
+                "A downloaded statement was refused; the download will be retried.");
+
+        private final String prefix;
+        private final AlertKind kind;
+        private final Alert.Severity severity;
+        private final String summary;
+
+        Failure(String prefix, AlertKind kind, Alert.Severity severity, String summary) {
+            this.prefix = prefix;
+            this.kind = kind;
+            this.severity = severity;
+            this.summary = summary;
+        }
+
+        String detail(String why) {
+            return prefix + why;
+        }
+
+        private Alert alert(FetchStore.View download) {
+            return new Alert(
+                    kind,
+                    download.item().source(),
+                    severity,
+                    summary,
+                    Map.of(
+                            "day",
+                            download.item().day().toString(),
+                            "error",
+                            download.detail().substring(prefix.length())));
+        }
+    }
+
+    private record Key(AlertKind kind, String account) {}
+
+    private final Alerts alerts;
+    private Map<Key, Alert> raised = Map.of();
+
+    DownloadAlerts(Alerts alerts) {
+        this.alerts = alerts.forCause("download");
+    }
+
+    /** @param missing the downloads of all accounts that are still tried */
+    void update(List<FetchStore.View> missing) {
+        Map<Key, Alert> current = new HashMap<>();
+        for (Failure failure : Failure.values()) {
+            missing.stream()
+                    .filter(download -> download.detail().startsWith(failure.prefix))
+                    .forEach(download -> current.putIfAbsent(
+                            new Key(failure.kind, download.item().source()), failure.alert(download)));
+        }
+        current.values().forEach(alerts::raise);
+        raised.keySet().stream()
+                .filter(key -> !current.containsKey(key))
+                .forEach(key -> alerts.resolve(key.kind(), key.account()));
+        raised = current;
+    }
+}
