@@ -3,8 +3,10 @@ package tallygate.gateway.admin.console;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.StringJoiner;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -67,7 +69,23 @@ public final class RejectedPages {
                                 ? "/rejected?endpoint=" + LocalUrls.encode(endpoint) + "&after="
                                         + found.get(ROWS - 1).id()
                                 : "");
+        String notKept = notKept(context, endpoint.isEmpty() ? keys.endpoints() : List.of(endpoint));
+        if (!notKept.isEmpty()) {
+            list.note(context.text("rejected.not-kept", notKept), "warn");
+        }
         return views.table(call, context.may("operate") ? withForm(context, list) : list);
+    }
+
+    /** For example "30 (shop), 2 (store)". Empty if these endpoints have kept every rejection. */
+    private String notKept(PageContext context, Collection<String> endpoints) {
+        StringJoiner counts = new StringJoiner(", ");
+        for (String endpoint : endpoints) {
+            long count = keys.rejected().notKept(endpoint, Optional.empty());
+            if (count > 0) {
+                counts.add(context.number(count) + " (" + endpoint + ")");
+            }
+        }
+        return counts.toString();
     }
 
     /** The configured endpoints and the requested one. */
@@ -233,8 +251,11 @@ public final class RejectedPages {
             long taken = results.values().stream()
                     .filter(ReverificationResult.Taken.class::isInstance)
                     .count();
-            return new Notice(taken > 0, Sentence.of("rejected.re-verified-now-valid", results.size(), taken))
-                    .showOn(call, "/rejected?endpoint=" + LocalUrls.encode(endpoint));
+            long older = keys.reverification().countOlder(endpoint, Optional.empty(), results);
+            Sentence text = older == 0
+                    ? Sentence.of("rejected.re-verified-now-valid", results.size(), taken)
+                    : Sentence.of("rejected.re-verified-some", results.size(), taken, older);
+            return new Notice(taken > 0, text).showOn(call, "/rejected?endpoint=" + LocalUrls.encode(endpoint));
         } catch (InterruptedException e) {
             throw RejectedApi.interrupted();
         }

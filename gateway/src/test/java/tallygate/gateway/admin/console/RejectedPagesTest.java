@@ -15,6 +15,7 @@ import org.junit.jupiter.api.TestInstance;
 import tallygate.gateway.admin.AdminRig;
 import tallygate.gateway.admin.Browser;
 import tallygate.gateway.identity.Role;
+import tallygate.signature.Reason;
 
 /** Diagnosis and audited re-verification of rejected webhooks in the console. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -100,5 +101,18 @@ class RejectedPagesTest {
                 .contains("POST /", "411111••••••1111", "&lt;b&gt;")
                 .doesNotContain("4111111111111111");
         assertThat(audited()).containsExactly("lin");
+    }
+
+    @Test
+    void countsTheRejectionsThatWereNotKeptInBothLanguages() {
+        rig.change("DELETE FROM rejected_tally");
+        Browser vera = rig.signIn("vera", Role.VIEWER);
+        assertThat(body(vera.get("/rejected"))).doesNotContain("not kept");
+        rig.refusing().keyService().rejected().addNotKept("shop", Reason.SIGNATURE_MISMATCH, 30);
+
+        assertThat(body(vera.get("/rejected"))).contains("not kept", "30 (shop)", "resend");
+        assertThat(body(vera.get("/rejected?endpoint=other"))).doesNotContain("not kept");
+        vera.post("/account", Map.of("language", "zh-Hans", "theme", "dark", "zone", "Asia/Shanghai", "keys", "off"));
+        assertThat(body(vera.get("/rejected?endpoint=shop"))).contains("未保存", "30 (shop)");
     }
 }
