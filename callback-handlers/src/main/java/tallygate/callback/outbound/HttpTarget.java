@@ -37,7 +37,7 @@ public record HttpTarget(boolean isTls, String host, int port, String resource) 
     }
 
     /** The value of the Host header. */
-    String authority() {
+    public String authority() {
         String name = host.contains(":") ? "[" + host + "]" : host;
         return port == (isTls ? 443 : 80) ? name : name + ":" + port;
     }

@@ -409,12 +409,13 @@ public final class AdminModule {
 
     private static ConfigSummary.RouteFact summarize(RouteConfig route) {
         String handler = route.handler().getClass().getSimpleName().replace("HandlerConfig", "");
-        String receiver = switch (route.handler()) {
-            case HttpHandlerConfig http -> HttpTarget.of(http.url()).shown();
-            case LocalHandlerConfig local -> local.className();
-            default -> "";
-        };
-        return new ConfigSummary.RouteFact(route.name(), handler, receiver, route.concurrency());
+        if (route.handler() instanceof HttpHandlerConfig http) {
+            HttpTarget target = HttpTarget.of(http.url());
+            return new ConfigSummary.RouteFact(
+                    route.name(), handler, target.shown(), target.authority(), route.concurrency());
+        }
+        String className = route.handler() instanceof LocalHandlerConfig local ? local.className() : "";
+        return new ConfigSummary.RouteFact(route.name(), handler, className, className, route.concurrency());
     }
 
     private OrderLedger orderLedger() {

@@ -100,7 +100,7 @@ final class AlertModule implements AutoCloseable {
         gateway.routes().forEach((name, route) -> {
             events.put(name, route.events());
             if (route.handler() instanceof HttpHandlerConfig http) {
-                receivers.put(name, HttpTarget.of(http.url()).shown().split("/", -1)[2]);
+                receivers.put(name, HttpTarget.of(http.url()).authority());
             }
         });
         alertManager.receivers(receivers);

@@ -189,6 +189,20 @@ class LocalHandlerFlowTest {
     }
 
     @Test
+    void theConsoleNamesAHandlerThatKeepsThrowing() throws Exception {
+        Mistake down = thenThrow(_ -> {});
+        for (String order : List.of("A", "B", "C")) {
+            pay(order, down, down, down, down, down);
+        }
+        gateway.advance(RETRY).advance(RETRY).advance(RETRY);
+
+        for (String page : List.of("/", "/tasks", "/payments", "/alerts", "/lanes", "/lanes/orders")) {
+            assertThat(gateway.get(page).status()).as(page).isEqualTo(200);
+        }
+        assertThat(gateway.get("/").body()).contains("Receiver " + ScriptedHandler.class.getName() + " is failing");
+    }
+
+    @Test
     void aHandlerCannotLeaveItsPooledConnectionInAnotherDatabase() throws Exception {
         gateway.reload(config.replace("pool-size: 3", "pool-size: 1"));
         pay("call", one -> one.setCatalog("information_schema"));

@@ -62,7 +62,7 @@ public final class RouteStatusReader {
                 .filter(route -> !route.startsWith(UnsignedNotifications.ROUTE)
                         || counts.counts().stream()
                                 .anyMatch(count -> count.route().equals(route) && count.rows() > 0))
-                .map(route -> new ConfigSummary.RouteFact(route, "", "", 0));
+                .map(route -> new ConfigSummary.RouteFact(route, "", "", "", 0));
         return Stream.concat(configured.stream(), others)
                 .map(route -> LaneView.of(route, snapshot))
                 .toList();

@@ -24,8 +24,13 @@ public record ConfigSummary(List<EndpointFact> endpoints, List<RouteFact> routes
         }
     }
 
-    /** @param receiver an HTTP handler's URL without credentials or query; empty for other handlers */
-    public record RouteFact(String name, String handler, String receiver, int concurrency) {}
+    /**
+     * A configured destination.
+     *
+     * @param receiver an HTTP handler's URL without credentials or query, or a local handler's class; otherwise empty
+     * @param receiverName that URL's host and port, or that class; otherwise empty
+     */
+    public record RouteFact(String name, String handler, String receiver, String receiverName, int concurrency) {}
 
     /**
      * One effective value.

@@ -27,6 +27,7 @@ public record LaneView(
         String route,
         String handler,
         String receiver,
+        String receiverName,
         int concurrencyMax,
         Optional<PauseReason> pauseReason,
         boolean isOrdered,
@@ -59,6 +60,7 @@ public record LaneView(
                 route.name(),
                 route.handler(),
                 route.receiver(),
+                route.receiverName(),
                 route.concurrency(),
                 row.flatMap(PauseReason::of),
                 row.map(LaneStore.LaneRow::isOrdered).orElse(false),
@@ -251,10 +253,9 @@ public record LaneView(
         if (pauseReason.isPresent()) {
             return context.text("route.paused", route);
         }
-
-        return receiver.isEmpty()
+        return receiverName.isEmpty()
                 ? context.text("route.is-failing", route)
-                : context.text("route.receiver-failing", receiver.split("/", -1)[2]);
+                : context.text("route.receiver-failing", receiverName);
     }
 
     private Optional<OverviewView.Verdict> verdict(String tone, String title, String text) {
