@@ -266,9 +266,10 @@
           <execution>
             <id>default-test</id>
             <configuration>
-              <!-- For NoBufferLeaks. -->
+              <!-- For NoBufferLeaks and KindRendering. -->
               <systemPropertyVariables>
                 <io.netty.customResourceLeakDetector>tallygate.gateway.http.RecordedLeaks</io.netty.customResourceLeakDetector>
+                <tallygate.test.tags>${tests.selected}</tallygate.test.tags>
               </systemPropertyVariables>
             </configuration>
           </execution>

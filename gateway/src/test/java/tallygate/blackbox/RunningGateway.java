@@ -21,6 +21,7 @@ import java.util.Properties;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import tallygate.gateway.embedded.TestServers;
+import tallygate.gateway.rendering.RenderingFaults;
 import tallygate.project.TestPorts;
 
 /**
@@ -279,5 +280,6 @@ public final class RunningGateway implements AutoCloseable {
             Thread.currentThread().interrupt();
         }
         client.close();
+        RenderingFaults.addFrom(errors);
     }
 }

@@ -6,6 +6,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import tallygate.config.text.Language;
 import tallygate.config.text.Messages;
 import tallygate.config.value.DurationText;
@@ -30,6 +33,8 @@ public record AlertWording(Language language) {
     /** Facts that programs get as ISO 8601 durations. */
     private static final Set<String> DURATIONS = Set.of("due_for", "p99", "ceiling");
 
+    private static final Logger log = LoggerFactory.getLogger(AlertWording.class);
+
     private Messages messages() {
         return Messages.of("alerts", language);
     }
@@ -41,6 +46,20 @@ public record AlertWording(Language language) {
 
     /** What has happened, and the money that waits. A wording quotes the summary where that is a diagnosis, and a newer node's kind has only that. */
     public String describe(String kind, String subject, String summary, Map<String, String> facts) {
+        return orPlain(kind, () -> description(kind, subject, summary, facts), summary);
+    }
+
+    /** A fault in one text must hide neither its own alert nor the others on the page or in the message. */
+    private static String orPlain(String name, Supplier<String> worded, String plain) {
+        try {
+            return worded.get();
+        } catch (RuntimeException e) {
+            log.error("text={} an alert's text could not be rendered", name, e);
+            return plain;
+        }
+    }
+
+    private String description(String kind, String subject, String summary, Map<String, String> facts) {
         Messages messages = messages();
         String text = messages.has("incident." + kind) ? messages.get("incident." + kind, subject, summary) : summary;
         String setting = facts.get(SETTING);
@@ -60,15 +79,14 @@ public record AlertWording(Language language) {
                         .filter(fact -> !fact.getValue().isEmpty()
                                 && !List.of(WAITING, RECEIVER, SETTING, MOVES_MONEY)
                                         .contains(fact.getKey()))
-                        .map(fact -> {
-                            String key = "fact." + fact.getKey().replace(' ', '_');
-                            return messages()
-                                    .get(
-                                            "fact",
-                                            messages().has(key) ? messages().get(key) : fact.getKey(),
-                                            readable(fact.getKey(), fact.getValue()));
-                        })
+                        .map(fact ->
+                                orPlain(fact.getKey(), () -> fact(fact.getKey(), fact.getValue()), fact.toString()))
                         .toList();
+    }
+
+    private String fact(String name, String value) {
+        String key = "fact." + name.replace(' ', '_');
+        return messages().get("fact", messages().has(key) ? messages().get(key) : name, readable(name, value));
     }
 
     private static String readable(String name, String value) {

@@ -110,6 +110,14 @@ class AlertRulesTest {
     }
 
     @Test
+    void alertsOnASingleSignOfABug() {
+        meters.counter("tallygate.provider.faults", "endpoint", "shop").increment();
+        meters.counter("tallygate.illegal.moves").increment();
+        pass(Duration.ofSeconds(15));
+        assertThat(alertManager.open()).extracting(Alert::kind).containsExactly("provider-fault", "illegal-move");
+    }
+
+    @Test
     void alertsOnClockSkew() {
         Gauge.builder("tallygate.clock.skew.seconds", () -> -2.5).register(meters);
         pass(Duration.ofSeconds(15));

@@ -29,6 +29,7 @@ import tallygate.callback.provider.CertificateSource;
 import tallygate.callback.provider.QueryTools;
 import tallygate.gateway.alert.Alert;
 import tallygate.gateway.alert.Alerts;
+import tallygate.gateway.rendering.Raised;
 import tallygate.signature.RawRequest;
 
 class CertificateRefresherTest {
@@ -76,6 +77,7 @@ class CertificateRefresherTest {
         Alerts told = new Alerts() {
             @Override
             public void raise(Alert alert) {
+                Raised.alert(alert);
                 alerts.add("+" + alert.subject());
             }
 

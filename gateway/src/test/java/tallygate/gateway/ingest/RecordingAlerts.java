@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import tallygate.gateway.alert.Alert;
 import tallygate.gateway.alert.Alerts;
+import tallygate.gateway.rendering.Raised;
 
 /** Records raised and resolved alerts. */
 public final class RecordingAlerts implements Alerts {
@@ -12,6 +13,7 @@ public final class RecordingAlerts implements Alerts {
 
     @Override
     public void raise(Alert alert) {
+        Raised.alert(alert);
         raised.add(alert);
     }
 

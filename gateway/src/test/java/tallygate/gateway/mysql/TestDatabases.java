@@ -206,6 +206,11 @@ public final class TestDatabases {
         return Optional.empty();
     }
 
+    /** The database that the running test or its class took last. */
+    public static synchronized Optional<TestDatabase> latest() {
+        return TAKEN.isEmpty() ? Optional.empty() : Optional.of(TAKEN.getLast());
+    }
+
     /** The number of databases in use. */
     static synchronized int taken() {
         return TAKEN.size();

@@ -8,6 +8,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import tallygate.gateway.alert.Alert;
 import tallygate.gateway.alert.Alerts;
+import tallygate.gateway.rendering.Raised;
 
 class ClockGuardTest {
     private static final Duration QUICK = Duration.ofMillis(5);
@@ -21,6 +22,7 @@ class ClockGuardTest {
         return new Alerts() {
             @Override
             public void raise(Alert alert) {
+                Raised.alert(alert);
                 alerts.add("raised " + alert.kind());
             }
 

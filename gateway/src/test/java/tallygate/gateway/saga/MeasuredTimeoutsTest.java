@@ -12,6 +12,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import tallygate.gateway.alert.Alert;
 import tallygate.gateway.alert.Alerts;
+import tallygate.gateway.ingest.RecordingAlerts;
 
 class MeasuredTimeoutsTest {
     private static final Duration TOOK = Duration.ofMillis(1_250);
@@ -84,6 +85,17 @@ class MeasuredTimeoutsTest {
         assertThat(timeouts.of("order", STEP, Direction.FORWARD)).isEqualTo(Duration.ofSeconds(1));
         measure(Duration.ofMillis(10));
         assertThat(timeouts.of("order", STEP, Direction.FORWARD)).isEqualTo(Duration.ofMillis(500));
+    }
+
+    @Test
+    void alertsWhenAStepTakesMoreThanAThirdOfItsCeiling() {
+        var alerts = new RecordingAlerts();
+        var slow = new MeasuredTimeouts(changes, alerts);
+        for (int i = 0; i < MeasuredTimeouts.SAMPLES_MIN; i++) {
+            slow.recordLatency("order", STEP, Direction.FORWARD, Duration.ofSeconds(7));
+        }
+        slow.adjust();
+        assertThat(alerts.raised()).extracting(Alert::kind).containsExactly("saga-step-slow");
     }
 
     @Test

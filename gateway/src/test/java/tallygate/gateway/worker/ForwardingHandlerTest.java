@@ -35,6 +35,7 @@ import tallygate.callback.provider.catalog.Providers;
 import tallygate.gateway.alert.LoggedAlerts;
 import tallygate.gateway.discrepancy.DiscrepancyFinding;
 import tallygate.gateway.discrepancy.DiscrepancyStore;
+import tallygate.gateway.rendering.Raised;
 import tallygate.gateway.task.StoreException;
 import tallygate.signature.RawRequest;
 import tallygate.signature.SigningKey;
@@ -79,9 +80,12 @@ class ForwardingHandlerTest {
                     if (isStoreDown) {
                         throw new StoreException(StoreException.Kind.values()[0], "down", new IOException());
                     }
-                    return method.getName().equals("open")
-                            ? new DiscrepancyStore.Opened.Fresh(opened.add((DiscrepancyFinding) arguments[0]) ? 1 : 0)
-                            : explained.add((String) arguments[1]);
+                    if (arguments[0] instanceof DiscrepancyFinding finding) {
+                        Raised.finding(finding);
+                        opened.add(finding);
+                        return new DiscrepancyStore.Opened.Fresh(1);
+                    }
+                    return explained.add((String) arguments[1]);
                 });
         var handler = new ForwardingHandler(
                 delivery -> {

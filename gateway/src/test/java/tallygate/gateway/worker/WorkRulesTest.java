@@ -17,6 +17,7 @@ import tallygate.config.value.Jitter;
 import tallygate.gateway.alert.Alert;
 import tallygate.gateway.alert.Alerts;
 import tallygate.gateway.audit.Actor;
+import tallygate.gateway.rendering.Raised;
 import tallygate.gateway.task.LastOutcome;
 import tallygate.gateway.task.LeasedTask;
 import tallygate.gateway.task.Ordering;
@@ -41,6 +42,7 @@ class WorkRulesTest {
     private final WorkerRig rig = new WorkerRig(new Alerts() {
         @Override
         public void raise(Alert alert) {
+            Raised.alert(alert);
             raised.add(alert);
         }
 

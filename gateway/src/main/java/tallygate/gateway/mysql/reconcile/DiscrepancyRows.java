@@ -1,17 +1,27 @@
 package tallygate.gateway.mysql.reconcile;
 
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
 import java.sql.SQLException;
 import java.time.LocalDate;
+import java.util.List;
 import java.util.Objects;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import tallygate.config.text.Language;
 import tallygate.gateway.discrepancy.DiscrepancyFinding;
 import tallygate.gateway.discrepancy.DiscrepancyMove;
 import tallygate.gateway.discrepancy.DiscrepancyRow;
 import tallygate.gateway.discrepancy.DiscrepancyStatus;
 import tallygate.gateway.discrepancy.Sentence;
+import tallygate.gateway.json.PlainJson;
 import tallygate.gateway.mysql.jdbc.Row;
 
 /** Maps {@code discrepancy} rows. */
 final class DiscrepancyRows {
+    private static final Logger log = LoggerFactory.getLogger(DiscrepancyRows.class);
+
     private DiscrepancyRows() {}
 
     static DiscrepancyRow row(Row row) throws SQLException {
@@ -46,7 +56,24 @@ final class DiscrepancyRows {
     /** A node of an older version updates only the English detail, which then prevails. */
     private static Sentence sentence(Row row) throws SQLException {
         String detail = row.getString("detail");
-        Sentence stored = Sentence.fromJson(Objects.requireNonNullElse(row.getString("sentence"), "{}"), detail);
-        return stored.english().startsWith(detail) ? stored : Sentence.verbatim(detail);
+        try {
+            Sentence stored = renderable(Objects.requireNonNullElse(row.getString("sentence"), "{}"));
+            return stored.english().startsWith(detail) ? stored : Sentence.verbatim(detail);
+        } catch (JsonProcessingException | RuntimeException e) {
+            log.error("discrepancy={} its text could not be rendered; showing the English one", row.getLong("id"), e);
+            return Sentence.verbatim(detail);
+        }
+    }
+
+    /** Tries every language here, so that no page has to. Empty if another version stored keys that this one lacks. */
+    private static Sentence renderable(String text) throws JsonProcessingException {
+        JsonNode json = PlainJson.MAPPER.readTree(text);
+        Sentence stored = Sentence.fromJson(json, "");
+        List<String> keys = json.findValuesAsText("key");
+        if (stored.english().isEmpty() && !keys.isEmpty() && keys.stream().allMatch(Sentence::isKnown)) {
+            throw new IllegalArgumentException("arguments are missing in " + keys);
+        }
+        Stream.of(Language.values()).forEach(stored::in);
+        return stored;
     }
 }

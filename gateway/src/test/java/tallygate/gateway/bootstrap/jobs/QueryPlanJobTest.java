@@ -10,6 +10,7 @@ import org.junit.jupiter.api.Test;
 import tallygate.gateway.alert.Alert;
 import tallygate.gateway.alert.Alerts;
 import tallygate.gateway.mysql.schema.Finding;
+import tallygate.gateway.rendering.Raised;
 
 class QueryPlanJobTest {
     private static final Finding GOOD = new Finding(Finding.Level.OK, "plan of claim", "range key=k_due", "");
@@ -28,6 +29,7 @@ class QueryPlanJobTest {
             new Alerts() {
                 @Override
                 public void raise(Alert alert) {
+                    Raised.alert(alert);
                     alerts.add(alert.severity() + " " + alert.subject());
                 }
 

@@ -29,6 +29,7 @@ import tallygate.gateway.bootstrap.factory.EndpointBindings;
 import tallygate.gateway.bootstrap.factory.ReconciliationFactory;
 import tallygate.gateway.mysql.MySqlStores;
 import tallygate.gateway.mysql.TestDatabases;
+import tallygate.gateway.rendering.Raised;
 import tallygate.gateway.runtime.RuntimeContext;
 import tallygate.gateway.task.TaskIds;
 
@@ -68,6 +69,7 @@ class StatementFolderJobTest {
                 .with(new Alerts() {
                     @Override
                     public void raise(Alert alert) {
+                        Raised.alert(alert);
                         alerts.add(alert.kind() + " " + alert.summary());
                     }
 

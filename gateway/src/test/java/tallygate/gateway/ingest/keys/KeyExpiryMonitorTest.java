@@ -22,6 +22,7 @@ import tallygate.gateway.ingest.TestClock;
 import tallygate.gateway.ingest.endpoint.Endpoint;
 import tallygate.gateway.ingest.endpoint.EndpointTable;
 import tallygate.gateway.ingest.endpoint.IpAllowList;
+import tallygate.gateway.rendering.Raised;
 import tallygate.gateway.task.EventRouting;
 import tallygate.signature.RawRequest;
 
@@ -34,6 +35,7 @@ class KeyExpiryMonitorTest {
             new Alerts() {
                 @Override
                 public void raise(Alert alert) {
+                    Raised.alert(alert);
                     open.put(alert.subject(), alert);
                 }
 

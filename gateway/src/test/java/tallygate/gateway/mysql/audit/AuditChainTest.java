@@ -14,10 +14,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 import tallygate.gateway.admin.AdminRig;
+import tallygate.gateway.alert.Alert;
 import tallygate.gateway.alert.LoggedAlerts;
 import tallygate.gateway.audit.Actor;
 import tallygate.gateway.audit.AuditAnchorWriter;
 import tallygate.gateway.audit.AuditChainStore;
+import tallygate.gateway.ingest.RecordingAlerts;
 import tallygate.gateway.task.StateChange;
 import tallygate.gateway.task.TaskId;
 import tallygate.gateway.task.TaskStatus;
@@ -81,6 +83,20 @@ class AuditChainTest {
         chain.seal(100);
         rig.change("DELETE FROM audit_log WHERE chain_seq >= 4");
         assertThat(chain.verify().firstBreak()).isPresent();
+    }
+
+    @Test
+    void alertsWhileTheDigestCannotBeWritten(@TempDir Path folder) throws IOException {
+        chain.seal(100);
+        var alerts = new RecordingAlerts();
+        Path file = folder.resolve("missing/heads.jsonl");
+        var heads = new AuditAnchorWriter(chain, file, Clock.systemUTC(), alerts);
+        heads.tick();
+        assertThat(alerts.raised()).extracting(Alert::kind).containsExactly("audit-heads");
+
+        Files.createDirectory(file.getParent());
+        heads.tick();
+        assertThat(alerts.resolved()).containsExactly("audit-heads audit");
     }
 
     @Test

@@ -31,6 +31,7 @@ import tallygate.callback.provider.EventList;
 import tallygate.callback.provider.QueryTools;
 import tallygate.callback.provider.StateQuery;
 import tallygate.gateway.discrepancy.DiscrepancyQuery;
+import tallygate.gateway.ingest.RecordingAlerts;
 import tallygate.gateway.ledger.Money;
 import tallygate.gateway.mysql.RealRig;
 import tallygate.gateway.mysql.TestDatabases;
@@ -44,6 +45,7 @@ import tallygate.gateway.reconcile.recovery.Inquiry;
 import tallygate.gateway.reconcile.recovery.ProviderClients;
 import tallygate.gateway.reconcile.recovery.Recovery;
 import tallygate.gateway.reconcile.run.Reconciliation;
+import tallygate.gateway.reconcile.run.ReconciliationNotifier;
 import tallygate.gateway.reconcile.run.RunReport;
 import tallygate.gateway.reconcile.statement.StatementFixtures;
 import tallygate.gateway.reconcile.statement.StatementFormat;
@@ -146,6 +148,10 @@ abstract class ReconcileRig {
     }
 
     private final class RecordingListener implements Reconciliation.Listener {
+        /** Raises the alerts of a gateway in production. That needs no store. */
+        private final ReconciliationNotifier notifier =
+                new ReconciliationNotifier(null, null, new RecordingAlerts(), null, () -> true);
+
         @Override
         public void scheduleInquiry(Inquiry inquiry) {
             opened.add(inquiry);
@@ -157,11 +163,13 @@ abstract class ReconcileRig {
                 // Not recorded.
                 return;
             }
+            notifier.beyondLimit(account, day, notOpened);
             capped.add(account.source() + " " + day + " " + notOpened);
         }
 
         @Override
         public void testRowsFound(Account account, LocalDate day, long rows) {
+            notifier.testRowsFound(account, day, rows);
             testRows = rows;
         }
     }

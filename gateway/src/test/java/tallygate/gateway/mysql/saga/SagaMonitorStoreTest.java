@@ -23,6 +23,7 @@ import tallygate.gateway.alert.Alerts;
 import tallygate.gateway.audit.Actor;
 import tallygate.gateway.mysql.MySqlStores;
 import tallygate.gateway.mysql.TestDatabases;
+import tallygate.gateway.rendering.Raised;
 import tallygate.gateway.saga.MeasuredTimeouts;
 import tallygate.gateway.saga.NewSaga;
 import tallygate.gateway.saga.RetryDelays;
@@ -71,6 +72,7 @@ class SagaMonitorStoreTest {
         Alerts alerts = new Alerts() {
             @Override
             public void raise(Alert alert) {
+                Raised.alert(alert);
                 orders.put(alert.kind(), alert.facts().getOrDefault("biz_id", ""));
                 told.add(owner + " " + alert.kind() + " " + alert.subject());
             }

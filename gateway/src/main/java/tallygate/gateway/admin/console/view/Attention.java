@@ -7,9 +7,12 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiPredicate;
 import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import tallygate.gateway.admin.api.AlertsApi.AlertView;
 import tallygate.gateway.alert.AlertKind;
 import tallygate.gateway.alert.AlertWording;
@@ -20,6 +23,7 @@ import tallygate.gateway.alert.Incidents;
  * is listed only if no other item says the same.
  */
 public final class Attention {
+    private static final Logger log = LoggerFactory.getLogger(Attention.class);
     private static final Set<String> URGENT = Set.of("failed", "dead");
 
     /**
@@ -96,7 +100,7 @@ public final class Attention {
         Set<String> held = new HashSet<>();
         for (LaneView route : now.routes()) {
             boolean mayRetry = context.may("operate") && route.isFailing();
-            route.obstacle(context).ifPresent(obstacle -> {
+            obstacle(route).ifPresent(obstacle -> {
                 held.add(route.route());
                 items.add(new Item(
                         obstacle.sign(),
@@ -123,6 +127,16 @@ public final class Attention {
                         AlertKind.BACKLOG_AGE.code(),
                         take((kind, alert) ->
                                 kind.delaysRoute() && alert.subject().equals(age.route()))));
+    }
+
+    /** A route whose obstacle cannot be worded gets no item, which leaves its alerts to be listed. */
+    private Optional<OverviewView.Verdict> obstacle(LaneView route) {
+        try {
+            return route.obstacle(context);
+        } catch (RuntimeException e) {
+            log.error("route={} its obstacle could not be rendered", route.route(), e);
+            return Optional.empty();
+        }
     }
 
     private void addQueues() {

@@ -11,6 +11,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.function.ToIntFunction;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import tallygate.gateway.admin.account.Cookies;
 import tallygate.gateway.admin.web.AdminRequest;
 import tallygate.gateway.admin.web.AdminResponse;
@@ -26,6 +28,8 @@ import tallygate.signature.RawRequest;
 
 /** Renders the console's templates for the current user. */
 public final class Views {
+    private static final Logger log = LoggerFactory.getLogger(Views.class);
+
     static final OperationsStore.Waiting NOTHING_KNOWN = new OperationsStore.Waiting(0, 0, 0, 0, 0, false);
 
     private final TemplateEngine engine = TemplateEngine.createPrecompiled(ContentType.Html);
@@ -78,7 +82,7 @@ public final class Views {
         return new PageContext(
                 wantsChinese(request, reader.preferences().language()),
                 reader,
-                waiting(),
+                menuCounts(store::waiting, NOTHING_KNOWN),
                 token,
                 request.path(),
                 address,
@@ -88,20 +92,19 @@ public final class Views {
                 this::attentionCount);
     }
 
-    /** The page still renders if the menu's counts are unavailable. */
-    private OperationsStore.Waiting waiting() {
-        try {
-            return store.waiting();
-        } catch (StoreException e) {
-            return NOTHING_KNOWN;
-        }
+    private int attentionCount(PageContext context) {
+        return menuCounts(() -> attention.applyAsInt(context), 0);
     }
 
-    private int attentionCount(PageContext context) {
+    /** Every page has the menu, so it renders without the counts if they fail. An outage is logged elsewhere. */
+    private static <T> T menuCounts(Supplier<T> counts, T none) {
         try {
-            return attention.applyAsInt(context);
+            return counts.get();
         } catch (StoreException _) {
-            return 0;
+            return none;
+        } catch (RuntimeException e) {
+            log.error("the menu's counts could not be rendered", e);
+            return none;
         }
     }
 
