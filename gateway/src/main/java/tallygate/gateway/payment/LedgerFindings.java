@@ -55,15 +55,14 @@ public final class LedgerFindings {
                             rival.reference().order()));
         }
         boolean isOrder = conflict.subject() == Conflict.Subject.ORDER;
-        String detail = isOrder
-                ? "Event %s names order %s, but event %s names order %s. The payment is booked on the first. Assign the right order if that is wrong."
-                        .formatted(
-                                chosen.eventId(),
-                                chosen.reference().order(),
-                                rival.eventId(),
-                                rival.reference().order())
-                : "Events %s and %s report different amounts for one movement. The amount of the first is booked. Void the event that is wrong."
-                        .formatted(chosen.eventId(), rival.eventId());
+        Sentence detail = isOrder
+                ? Sentence.of(
+                        "ledger.order-conflict",
+                        chosen.eventId(),
+                        chosen.reference().order(),
+                        rival.eventId(),
+                        rival.reference().order())
+                : Sentence.of("ledger.amount-conflict", chosen.eventId(), rival.eventId());
         return DiscrepancyFinding.of(
                         isOrder ? DiscrepancyKind.ORDER_CONFLICT.code() : DiscrepancyKind.AMOUNT_CONFLICT.code(),
                         chosen.account(),
@@ -234,8 +233,9 @@ public final class LedgerFindings {
                 DiscrepancyKind.ORDER_LATE.code(),
                 task.id().toString(),
                 order,
-                "The saga of this payment started before any event named order " + order
-                        + ", and cannot be started again. Book the payment by hand, and consider a longer order-wait.");
+                task.booking().amountMinor(),
+                task.booking().currency(),
+                Sentence.of("ledger.order-late", order));
     }
 
     /** The task stays in the booking lane and is tried again. */
@@ -245,7 +245,7 @@ public final class LedgerFindings {
                         account,
                         Long.toString(task),
                         FOUND_BY,
-                        "The event could not be entered into the ledger and is tried again every minute: " + cause)
+                        Sentence.of("ledger.booking-failed", cause))
                 .about(task, "");
     }
 

@@ -25,8 +25,10 @@ class RareKindsTest {
             gateway.stripe("shop", gateway.payment("A", 5000));
             gateway.stripe("shop", gateway.payment("A", 4000).replace("evt_A", "evt_B"));
 
-            assertThat(gateway.runUntilIdle().get("/api/v1/discrepancies").body())
-                    .contains("amount-conflict");
+            assertThat(gateway.runUntilIdle()
+                            .get("/api/v1/discrepancies?lang=zh")
+                            .body())
+                    .contains("amount-conflict", "不同的金额");
         }
     }
 
@@ -42,8 +44,10 @@ class RareKindsTest {
             gateway.advance(Duration.ofSeconds(2));
             gateway.stripe("shop", gateway.payment("A", 5000).replace("evt_A", "evt_B"));
 
-            assertThat(gateway.runUntilIdle().get("/api/v1/discrepancies").body())
-                    .contains("order-late");
+            assertThat(gateway.runUntilIdle()
+                            .get("/api/v1/discrepancies?lang=zh")
+                            .body())
+                    .contains("order-late", "订单 A 之前");
         }
     }
 
