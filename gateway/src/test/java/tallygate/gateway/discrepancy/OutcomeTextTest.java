@@ -2,6 +2,8 @@ package tallygate.gateway.discrepancy;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import tallygate.callback.Outcome;
+import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -20,7 +22,7 @@ class OutcomeTextTest {
 
     /** Their writers put them together from smaller pieces. The console's tests show them from real responses. */
     private static final Set<String> ASSEMBLED =
-            Set.of("outcome.empty-response", "outcome.response", "outcome.long-response", "saga-error.simulated");
+            Set.of("outcome.empty-response", "outcome.response", "outcome.long-response", "outcome.early", "saga-error.simulated");
 
     /** The main sources, with adjacent literals joined. */
     private static final List<String> SOURCES = Repository.files(".java").stream()
@@ -46,6 +48,13 @@ class OutcomeTextTest {
     void translatesOnlyTheGatewaysOwnWords(String stored, String chinese) {
         assertThat(OutcomeText.read(stored).in(Language.CHINESE)).isEqualTo(chinese);
         assertThat(OutcomeText.read(stored).english()).isEqualTo(stored.replace("PT1M30S", "90s"));
+    }
+
+    @Test
+    void translatesWhatAnEarlyOutcomeStores() {
+        String stored = Outcome.Park.early("HTTP 425 (empty)", Duration.ZERO).reason();
+
+        assertThat(OutcomeText.read(stored).in(Language.CHINESE)).isEqualTo("为时过早：HTTP 425（空响应）");
     }
 
     @Test
