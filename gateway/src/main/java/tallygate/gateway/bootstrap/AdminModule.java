@@ -1,5 +1,6 @@
 package tallygate.gateway.bootstrap;
 
+import tallygate.gateway.bootstrap.factory.SagaDefinitionFactory;
 import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.List;
@@ -322,7 +323,7 @@ public final class AdminModule {
         routes.addAll(new StatementPages(
                         views, stores.statements(), () -> configSummary().accounts())
                 .routes());
-        routes.addAll(new SagaPages(views, sagaAdmin(), approvals()).routes());
+        routes.addAll(new SagaPages(views, sagaAdmin(), approvals(), saga -> SagaDefinitionFactory.feed(config(), saga)).routes());
         routes.addAll(new LanePages(views, stores.lanes(), stores.backoff(), routeStatus).routes());
         routes.addAll(new SystemPages(
                         views, operations, stores.auditChain(), this::configSummary, stores.nodes(), runtime.meters())

@@ -43,14 +43,29 @@ public final class PaymentStep {
                 return new Reply.Failed(
                         invalid.orElse("bizId") + " is missing or invalid, so no payment can be awaited", "");
             }
-            var price = new Money(
-                    Long.parseLong(input(step, "amount", context)),
-                    input(step, "currency", context).toUpperCase(Locale.ROOT));
+            Money price = price(step, context);
             return reply(store.check(saga, step, price, feeds.apply(saga.type())), step, price);
         } catch (RuntimeException e) {
             log.warn("saga={} its payment could not be checked, retrying: {}", saga.id(), e.toString());
             return new Reply.Accepted("", RECHECK_MIN);
         }
+    }
+
+    /** The price that the saga is waiting for; empty unless its payment step has begun and is open. */
+    public static Optional<Money> awaited(SagaDefinition definition, SagaSnapshot saga) {
+        return definition
+                .paymentStep()
+                .filter(step -> saga.status() == SagaStatus.RUNNING
+                        && saga.hasStatus(Direction.FORWARD, step, StepStatus.SENT))
+                .flatMap(step -> Optional.of(StepInput.context(definition, saga))
+                        .filter(context -> invalidPointers(step, context).findAny().isEmpty())
+                        .map(context -> price(step, context)));
+    }
+
+    private static Money price(Step step, JsonValue context) {
+        return new Money(
+                Long.parseLong(input(step, "amount", context)),
+                input(step, "currency", context).toUpperCase(Locale.ROOT));
     }
 
     private static Reply reply(SagaPaymentStore.Wait wait, Step step, Money price) {

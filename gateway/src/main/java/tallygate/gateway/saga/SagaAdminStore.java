@@ -1,5 +1,6 @@
 package tallygate.gateway.saga;
 
+import tallygate.gateway.ledger.Money;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -77,7 +78,26 @@ public interface SagaAdminStore {
     /** The dead letters and held sagas that need an operator. */
     record Open(List<Letter> letters, List<Row> held) {}
 
+    /**
+     * What an unfinished saga still has before it.
+     *
+     * @param steps those that have not begun, by the definition that it started with; none once it rolls back
+     * @param payment present while it waits for one
+     */
+    record Outlook(List<Step> steps, Optional<AwaitedPayment> payment) {
+        public static final Outlook NOTHING = new Outlook(List.of(), Optional.empty());
+    }
+
+    /**
+     * @param received what counts towards the price: delivered, and neither refunded nor claimed by another saga
+     * @param otherCurrencies what has come in other currencies, and so does not count
+     */
+    record AwaitedPayment(Money price, Money received, List<Money> otherCurrencies) {}
+
     Optional<Row> find(SagaId id);
+
+    /** Takes no lock and claims no money. */
+    Outlook outlook(Row saga, PaymentFeed feed);
 
     /**
      * Newest first.

@@ -75,6 +75,13 @@ public record SagaDefinition(String name, int version, Duration timeLimit, Lock 
         return steps.get(seq - 1);
     }
 
+    /** The steps that the saga has not begun. */
+    public List<Step> stepsAhead(SagaSnapshot saga) {
+        return steps.stream()
+                .filter(step -> saga.entry(Direction.FORWARD, step.seq()).isEmpty())
+                .toList();
+    }
+
     Optional<Step> paymentStep() {
         return steps.stream().filter(Step::awaitsPayment).findFirst();
     }

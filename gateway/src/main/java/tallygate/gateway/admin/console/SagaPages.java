@@ -1,5 +1,7 @@
 package tallygate.gateway.admin.console;
 
+import tallygate.gateway.saga.PaymentFeed;
+import java.util.function.Function;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -38,8 +40,11 @@ public final class SagaPages {
     private final Views views;
     private final SagaAdminStore store;
     private final ApprovalStore approvals;
+    private final Function<String, PaymentFeed> feeds;
 
-    public SagaPages(Views views, SagaAdminStore store, ApprovalStore approvals) {
+    /** @param feeds by the name of a definition */
+    public SagaPages(Views views, SagaAdminStore store, ApprovalStore approvals, Function<String, PaymentFeed> feeds) {
+        this.feeds = feeds;
         this.views = views;
         this.store = store;
         this.approvals = approvals;
@@ -121,7 +126,8 @@ public final class SagaPages {
         SagaAdminStore.Row saga =
                 store.find(id(call)).orElseThrow(() -> ProblemException.notFound("error.saga-not-found"));
         List<SagaAdminStore.Line> lines = store.timeline(saga.id());
-        List<SagaSteps.Step> steps = SagaSteps.of(context, lines);
+        SagaAdminStore.Outlook outlook = store.outlook(saga, feeds.apply(saga.type()));
+        List<SagaSteps.Step> steps = SagaSteps.of(context, lines, outlook);
         List<Row> rows = lines.stream()
                 .map(line -> new Row(
                         "",
@@ -158,7 +164,7 @@ public final class SagaPages {
         } else if (context.may("operate")) {
             addActions(context, list, saga);
         }
-        return views.page(call, "saga", Map.of("list", list, "steps", steps));
+        return views.page(call, "saga", Map.of("list", list, "steps", steps, "payment", outlook.payment()));
     }
 
     private void addActions(PageContext context, Listing list, SagaAdminStore.Row saga) {

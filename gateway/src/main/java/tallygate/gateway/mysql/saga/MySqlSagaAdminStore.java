@@ -1,5 +1,10 @@
 package tallygate.gateway.mysql.saga;
 
+import tallygate.gateway.saga.PaymentStep;
+import tallygate.gateway.saga.PaymentFeed;
+import tallygate.gateway.saga.OrderMoney;
+import tallygate.gateway.ledger.Money;
+import java.nio.charset.StandardCharsets;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Optional;
@@ -70,6 +75,38 @@ public final class MySqlSagaAdminStore implements SagaAdminStore {
                     row.optionalInstant("waits_until").filter(_ -> status == SagaStatus.RUNNING),
                     row.optionalLong("task_id"));
         });
+    }
+
+    @Override
+    public Outlook outlook(Row row, PaymentFeed feed) {
+        if (row.status() != SagaStatus.CREATED && row.status() != SagaStatus.RUNNING) {
+            return Outlook.NOTHING;
+        }
+        return transactor.read("saga outlook", session -> {
+            Optional<SagaDefinition> definition =
+                    MySqlSagaDefinitionStore.of(session, new NewSaga.Kind(row.type(), row.version()));
+            if (definition.isEmpty()) {
+                return Outlook.NOTHING;
+            }
+            SagaSnapshot saga = SagaRows.snapshot(session, row.row());
+            Optional<Money> price = PaymentStep.awaited(definition.get(), saga);
+            return new Outlook(
+                    definition.get().stepsAhead(saga),
+                    price.isEmpty() ? Optional.empty() : Optional.of(payment(session, saga, price.get(), feed)));
+        });
+    }
+
+    private static AwaitedPayment payment(JdbcSession session, SagaSnapshot saga, Money price, PaymentFeed feed)
+            throws SQLException {
+        OrderMoney money = OrderSagas.money(session, saga.bizId().getBytes(StandardCharsets.UTF_8), feed);
+        List<Money> others = money.delivered().stream()
+                .map(entry -> entry.amount().currency())
+                .filter(currency -> !currency.equals(price.currency()))
+                .distinct()
+                .map(currency -> money.unclaimed(saga.type(), currency))
+                .filter(amount -> amount.minor() > 0)
+                .toList();
+        return new AwaitedPayment(price, money.unclaimed(saga.type(), price.currency()), others);
     }
 
     @Override

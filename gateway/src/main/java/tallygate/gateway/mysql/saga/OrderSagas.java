@@ -76,6 +76,11 @@ record OrderSagas(JdbcSession session, byte[] order, List<OrderSagas.Saga> sagas
     }
 
     OrderMoney money(PaymentFeed feed) throws SQLException {
+        return money(session, order, feed);
+    }
+
+    /** Without the lock, the result is good for display only. */
+    static OrderMoney money(JdbcSession session, byte[] order, PaymentFeed feed) throws SQLException {
         if (order.length == 0) {
             return new OrderMoney(List.of(), List.of(), List.of());
         }

@@ -90,7 +90,7 @@ class CheckoutBrowserTest {
         assertHeadline("", "payments.not-paid", "saga-state.awaiting-payment");
         assertThat(inspect("order-waiting")).contains(shown);
         page.click("main a[href^='/sagas/']");
-        assertThat(inspect("saga-waiting")).contains(shown);
+        assertThat(inspect("saga-waiting")).contains(shown, "USD 50.00", text("saga.not-started"));
         assertNoTrouble();
     }
 

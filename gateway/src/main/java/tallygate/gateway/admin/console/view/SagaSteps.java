@@ -25,7 +25,7 @@ public final class SagaSteps {
     public record Step(int number, Box forward, Box back) {}
 
     /** @param lines of the saga's timeline, oldest first */
-    public static List<Step> of(PageContext context, List<SagaAdminStore.Line> lines) {
+    public static List<Step> of(PageContext context, List<SagaAdminStore.Line> lines, SagaAdminStore.Outlook outlook) {
         Map<Integer, Box> forward = new TreeMap<>();
         Map<Integer, Box> back = new TreeMap<>();
         for (SagaAdminStore.Line line : lines) {
@@ -40,6 +40,9 @@ public final class SagaSteps {
                 }
             }
         }
+        outlook.steps()
+                .forEach(step ->
+                        forward.putIfAbsent(step.seq(), new Box("idle", step.name(), context.text("saga.not-started"))));
         List<Step> steps = new ArrayList<>();
         forward.forEach((number, box) -> steps.add(new Step(
                 number,
