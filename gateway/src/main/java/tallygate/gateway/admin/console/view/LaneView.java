@@ -1,5 +1,6 @@
 package tallygate.gateway.admin.console.view;
 
+import tallygate.gateway.discrepancy.OutcomeText;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -82,7 +83,7 @@ public record LaneView(
         String why(PageContext context) {
             return version.map(name -> context.text("route.handler-version", name))
                             .orElse("")
-                    + pause.why();
+                    + (version.isPresent() ? context.text(OutcomeText.read(pause.why())) : pause.why());
         }
     }
 
@@ -105,7 +106,7 @@ public record LaneView(
         }
         if (failure.isPresent()) {
             return Cell.withIcon(
-                    "failed", context.text("route.failing"), failure.get().error());
+                    "failed", context.text("route.failing"), context.text(OutcomeText.read(failure.get().error())));
         }
         if (nodes.isEmpty()) {
             return Cell.withIcon("idle", context.text("route.no-report"));
