@@ -1,6 +1,5 @@
 package tallygate.gateway.bootstrap;
 
-import tallygate.gateway.bootstrap.factory.SagaDefinitionFactory;
 import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.List;
@@ -99,6 +98,7 @@ import tallygate.gateway.bootstrap.factory.ConfiguredBookingContext;
 import tallygate.gateway.bootstrap.factory.EndpointBindings;
 import tallygate.gateway.bootstrap.factory.EndpointFactory;
 import tallygate.gateway.bootstrap.factory.ReconciliationFactory;
+import tallygate.gateway.bootstrap.factory.SagaDefinitionFactory;
 import tallygate.gateway.bootstrap.factory.SelectionFactory;
 import tallygate.gateway.identity.Passwords;
 import tallygate.gateway.identity.Secrets;
@@ -323,7 +323,8 @@ public final class AdminModule {
         routes.addAll(new StatementPages(
                         views, stores.statements(), () -> configSummary().accounts())
                 .routes());
-        routes.addAll(new SagaPages(views, sagaAdmin(), approvals(), saga -> SagaDefinitionFactory.feed(config(), saga)).routes());
+        routes.addAll(new SagaPages(views, sagaAdmin(), approvals(), saga -> SagaDefinitionFactory.feed(config(), saga))
+                .routes());
         routes.addAll(new LanePages(views, stores.lanes(), stores.backoff(), routeStatus).routes());
         routes.addAll(new SystemPages(
                         views, operations, stores.auditChain(), this::configSummary, stores.nodes(), runtime.meters())

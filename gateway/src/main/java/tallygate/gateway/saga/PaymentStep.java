@@ -55,10 +55,11 @@ public final class PaymentStep {
     public static Optional<Money> awaited(SagaDefinition definition, SagaSnapshot saga) {
         return definition
                 .paymentStep()
-                .filter(step -> saga.status() == SagaStatus.RUNNING
-                        && saga.hasStatus(Direction.FORWARD, step, StepStatus.SENT))
+                .filter(step ->
+                        saga.status() == SagaStatus.RUNNING && saga.hasStatus(Direction.FORWARD, step, StepStatus.SENT))
                 .flatMap(step -> Optional.of(StepInput.context(definition, saga))
-                        .filter(context -> invalidPointers(step, context).findAny().isEmpty())
+                        .filter(context ->
+                                invalidPointers(step, context).findAny().isEmpty())
                         .map(context -> price(step, context)));
     }
 

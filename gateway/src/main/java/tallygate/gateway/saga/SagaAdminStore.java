@@ -1,12 +1,12 @@
 package tallygate.gateway.saga;
 
-import tallygate.gateway.ledger.Money;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import tallygate.callback.provider.read.JsonValue;
 import tallygate.gateway.audit.Actor;
+import tallygate.gateway.ledger.Money;
 
 /** Saga queries and operator actions. Every action writes an audit entry in the same transaction. */
 public interface SagaAdminStore {

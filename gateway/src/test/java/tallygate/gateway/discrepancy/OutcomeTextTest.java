@@ -2,7 +2,6 @@ package tallygate.gateway.discrepancy;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import tallygate.callback.Outcome;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
@@ -12,7 +11,9 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import tallygate.callback.Outcome;
 import tallygate.config.text.Language;
+import tallygate.gateway.task.InquiryTasks;
 import tallygate.project.Repository;
 
 class OutcomeTextTest {
@@ -20,9 +21,15 @@ class OutcomeTextTest {
     private static final Pattern STORED_OUTCOME = Pattern.compile(
             "(?:new (?:Outcome|Reply|Called|TaskTransition)\\.(?!Done)\\w+|ErrorText\\.of(?=\\(\"))\\((?s:.*?);\\n");
 
-    /** Their writers put them together from smaller pieces. The console's tests show them from real responses. */
-    private static final Set<String> ASSEMBLED =
-            Set.of("outcome.empty-response", "outcome.response", "outcome.long-response", "outcome.early", "saga-error.simulated");
+    /** Their writers put them together from smaller pieces. Other tests translate what those writers produce. */
+    private static final Set<String> ASSEMBLED = Set.of(
+            "outcome.empty-response",
+            "outcome.response",
+            "outcome.long-response",
+            "outcome.early",
+            "outcome.not-queried",
+            "outcome.not-queried-no-money",
+            "saga-error.simulated");
 
     /** The main sources, with adjacent literals joined. */
     private static final List<String> SOURCES = Repository.files(".java").stream()
@@ -55,6 +62,14 @@ class OutcomeTextTest {
         String stored = Outcome.Park.early("HTTP 425 (empty)", Duration.ZERO).reason();
 
         assertThat(OutcomeText.read(stored).in(Language.CHINESE)).isEqualTo("为时过早：HTTP 425（空响应）");
+    }
+
+    @Test
+    void translatesWhatARefusedInquiryStores() {
+        assertThat(OutcomeText.read(InquiryTasks.refusal("HTTP 403", true)).in(Language.CHINESE))
+                .isEqualTo("无法查询渠道：HTTP 403");
+        assertThat(OutcomeText.read(InquiryTasks.refusal("HTTP 403", false)).in(Language.CHINESE))
+                .isEqualTo("无法向渠道查询一个不涉及资金的事件：HTTP 403");
     }
 
     @Test

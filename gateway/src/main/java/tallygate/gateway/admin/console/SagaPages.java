@@ -1,7 +1,5 @@
 package tallygate.gateway.admin.console;
 
-import tallygate.gateway.saga.PaymentFeed;
-import java.util.function.Function;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -9,6 +7,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.Function;
 import tallygate.gateway.admin.api.SagasApi;
 import tallygate.gateway.admin.console.view.Listing;
 import tallygate.gateway.admin.console.view.Listing.Cell;
@@ -27,6 +26,7 @@ import tallygate.gateway.admin.web.ProblemException;
 import tallygate.gateway.discrepancy.Sentence;
 import tallygate.gateway.identity.Permission;
 import tallygate.gateway.operations.ApprovalStore;
+import tallygate.gateway.saga.PaymentFeed;
 import tallygate.gateway.saga.SagaAdminStore;
 import tallygate.gateway.saga.SagaId;
 import tallygate.gateway.saga.SagaStatus;

@@ -1,9 +1,5 @@
 package tallygate.gateway.mysql.saga;
 
-import tallygate.gateway.saga.PaymentStep;
-import tallygate.gateway.saga.PaymentFeed;
-import tallygate.gateway.saga.OrderMoney;
-import tallygate.gateway.ledger.Money;
 import java.nio.charset.StandardCharsets;
 import java.sql.SQLException;
 import java.util.List;
@@ -11,6 +7,7 @@ import java.util.Optional;
 import tallygate.callback.provider.read.JsonReader;
 import tallygate.callback.provider.read.JsonValue;
 import tallygate.gateway.audit.Actor;
+import tallygate.gateway.ledger.Money;
 import tallygate.gateway.mysql.audit.AuditSql;
 import tallygate.gateway.mysql.jdbc.Codes;
 import tallygate.gateway.mysql.jdbc.IdColumns;
@@ -21,6 +18,9 @@ import tallygate.gateway.mysql.jdbc.TextColumns;
 import tallygate.gateway.mysql.jdbc.Transactor;
 import tallygate.gateway.privacy.Masking;
 import tallygate.gateway.saga.NewSaga;
+import tallygate.gateway.saga.OrderMoney;
+import tallygate.gateway.saga.PaymentFeed;
+import tallygate.gateway.saga.PaymentStep;
 import tallygate.gateway.saga.SagaAdminStore;
 import tallygate.gateway.saga.SagaDefinition;
 import tallygate.gateway.saga.SagaId;

@@ -58,7 +58,10 @@ class WaitingSagaPageTest {
     }
 
     private static String page(SteppedGateway gateway) {
-        String saga = gateway.get("/api/v1/sagas?bizId=A").json().at("/items/0/sagaId").asText();
+        String saga = gateway.get("/api/v1/sagas?bizId=A")
+                .json()
+                .at("/items/0/sagaId")
+                .asText();
         return gateway.get("/sagas/" + saga).body().replaceAll("(<[^>]*>|\\s)+", " ");
     }
 }

@@ -1,6 +1,5 @@
 package tallygate.gateway.admin.console.view;
 
-import tallygate.gateway.discrepancy.OutcomeText;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -12,6 +11,7 @@ import java.util.stream.Stream;
 import tallygate.gateway.admin.console.view.Listing.Cell;
 import tallygate.gateway.admin.web.LocalUrls;
 import tallygate.gateway.alert.AlertKind;
+import tallygate.gateway.discrepancy.OutcomeText;
 import tallygate.gateway.node.LaneReading;
 import tallygate.gateway.node.NodeStore;
 import tallygate.gateway.task.LaneStore;
@@ -106,7 +106,9 @@ public record LaneView(
         }
         if (failure.isPresent()) {
             return Cell.withIcon(
-                    "failed", context.text("route.failing"), context.text(OutcomeText.read(failure.get().error())));
+                    "failed",
+                    context.text("route.failing"),
+                    context.text(OutcomeText.read(failure.get().error())));
         }
         if (nodes.isEmpty()) {
             return Cell.withIcon("idle", context.text("route.no-report"));

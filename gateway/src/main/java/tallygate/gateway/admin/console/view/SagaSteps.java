@@ -41,8 +41,8 @@ public final class SagaSteps {
             }
         }
         outlook.steps()
-                .forEach(step ->
-                        forward.putIfAbsent(step.seq(), new Box("idle", step.name(), context.text("saga.not-started"))));
+                .forEach(step -> forward.putIfAbsent(
+                        step.seq(), new Box("idle", step.name(), context.text("saga.not-started"))));
         List<Step> steps = new ArrayList<>();
         forward.forEach((number, box) -> steps.add(new Step(
                 number,
