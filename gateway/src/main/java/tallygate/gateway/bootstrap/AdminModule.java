@@ -117,7 +117,6 @@ import tallygate.gateway.reconcile.books.PeriodReports;
 import tallygate.gateway.reconcile.imports.StatementService;
 import tallygate.gateway.runtime.RuntimeContext;
 import tallygate.gateway.saga.SagaAdminStore;
-import tallygate.gateway.saga.SagaStarter;
 import tallygate.gateway.task.TaskId;
 import tallygate.gateway.task.TaskSubmissionService;
 import tallygate.gateway.worker.DeliveryFactory;
@@ -131,6 +130,7 @@ public final class AdminModule {
     private final Supplier<EndpointBindings> bindings;
     private final Supplier<TaskId> ids;
     private final ToldResults results;
+    private final SagasApi.Starter sagas;
     private final EndpointService endpoints;
     private final KeyService keyService;
     private final Function<String, Binding> candidateKeys;
@@ -150,6 +150,7 @@ public final class AdminModule {
             Supplier<EndpointBindings> bindings,
             Supplier<TaskId> ids,
             ToldResults results,
+            SagasApi.Starter sagas,
             EndpointService endpoints,
             KeyService keyService,
             Function<String, Binding> candidateKeys,
@@ -161,6 +162,7 @@ public final class AdminModule {
         this.bindings = bindings;
         this.ids = ids;
         this.results = results;
+        this.sagas = sagas;
         this.endpoints = endpoints;
         this.keyService = keyService;
         this.candidateKeys = candidateKeys;
@@ -376,8 +378,7 @@ public final class AdminModule {
         routes.addAll(new EndpointPages(views, endpoints, operations).routes());
 
         routes.addAll(new ApiPage(views, () -> routes).routes());
-        var sagas = new SagaStarter(stores.sagas(), stores.definitions(), stores.arrivals());
-        routes.addAll(new SagasApi(sagaAdmin(), approvals(), sagas::begin).routes());
+        routes.addAll(new SagasApi(sagaAdmin(), approvals(), sagas).routes());
 
         return routes;
     }

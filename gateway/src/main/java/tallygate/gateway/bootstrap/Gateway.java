@@ -424,6 +424,7 @@ public final class Gateway {
                 this::bindings,
                 node::newId,
                 new ToldResults(this::applyLateResult, tools.tokens()),
+                sagas::begin,
                 intake.endpointService(stores.admin()),
                 new KeyService(intake, stores.admin(), stores.rejected(), keyExpiry),
                 candidateKeys,

@@ -4,12 +4,14 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import tallygate.callback.Outcome;
 import tallygate.callback.handler.Handler;
 import tallygate.callback.handler.ResultTokens;
+import tallygate.callback.provider.read.JsonValue;
 import tallygate.callback.saga.AmqpParticipant;
 import tallygate.callback.saga.Reply;
 import tallygate.callback.saga.StepResults;
@@ -33,7 +35,10 @@ import tallygate.gateway.saga.SagaMaintenance;
 import tallygate.gateway.saga.SagaMetrics;
 import tallygate.gateway.saga.SagaPaymentHandler;
 import tallygate.gateway.saga.SagaStartHandler;
+import tallygate.gateway.saga.SagaStarter;
 import tallygate.gateway.saga.SagaWorker;
+import tallygate.gateway.saga.StartResult;
+import tallygate.gateway.task.StoreException;
 
 /** Builds and runs the saga worker and its maintenance jobs. */
 public final class SagaModule {
@@ -134,6 +139,15 @@ public final class SagaModule {
                 : new SagaStartHandler(handler.saga(), current);
     }
 
+    /** See {@link SagaStarter#begin}. The worker exists once the database has been reached. */
+    StartResult begin(String type, String key, String bizId, JsonValue payload) {
+        SagaWorker current = worker;
+        if (current == null) {
+            throw new StoreException(StoreException.Kind.UNAVAILABLE, "the saga worker has not started");
+        }
+        return new SagaStarter(current, stores.arrivals()).begin(type, key, bizId, payload);
+    }
+
     private PaymentFeed feed(String saga) {
         return SagaDefinitionFactory.feed(Objects.requireNonNull(config), saga);
     }
@@ -171,6 +185,8 @@ public final class SagaModule {
         Map<NewSaga.Kind, SagaDefinition> definitions = definitionStore.all();
         return new SagaCatalog(
                 definitions,
+                config.sagas().definitions().values().stream()
+                        .collect(Collectors.toMap(SagaConfig::name, SagaConfig::version)),
                 participants.of(config.sagas().participants()),
                 Optional.of(new PaymentStep(stores.sagaPayments(), this::feed)));
     }

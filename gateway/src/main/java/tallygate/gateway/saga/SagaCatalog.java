@@ -1,7 +1,6 @@
 package tallygate.gateway.saga;
 
 import java.time.Duration;
-import java.util.Comparator;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -12,23 +11,31 @@ import tallygate.callback.saga.Participant;
  * The saga definitions and participants available on this node. Replaced atomically on reload.
  *
  * @param definitions also older versions, for sagas that began with them
+ * @param versions the configured version of each saga, by name; a higher one may have been taken back
  * @param participants by name
  * @param payments runs the steps that wait for a payment
  */
 public record SagaCatalog(
         Map<NewSaga.Kind, SagaDefinition> definitions,
+        Map<String, Integer> versions,
         Map<String, Participant> participants,
         Optional<PaymentStep> payments) {
     private static final Duration LEASE_MARGIN = Duration.ofSeconds(5);
 
     public SagaCatalog {
         definitions = Map.copyOf(definitions);
+        versions = Map.copyOf(versions);
         participants = Map.copyOf(participants);
     }
 
-    /** For definitions that wait for no payment. */
+    /** For definitions that wait for no payment. The highest version of each counts as configured. */
     public SagaCatalog(Map<NewSaga.Kind, SagaDefinition> definitions, Map<String, Participant> participants) {
-        this(definitions, participants, Optional.empty());
+        this(
+                definitions,
+                definitions.keySet().stream()
+                        .collect(Collectors.toMap(NewSaga.Kind::type, NewSaga.Kind::version, Math::max)),
+                participants,
+                Optional.empty());
     }
 
     /** The definitions whose participants are all configured. */
@@ -57,11 +64,9 @@ public record SagaCatalog(
         return participant == null ? ceiling : participant.longestCall(ceiling);
     }
 
-    /** The newest version of a saga. */
-    public Optional<SagaDefinition> newest(String type) {
-        return definitions.values().stream()
-                .filter(definition -> definition.name().equals(type))
-                .max(Comparator.comparingInt(SagaDefinition::version));
+    /** The definition that new sagas of this name run. */
+    public Optional<SagaDefinition> configured(String type) {
+        return Optional.ofNullable(versions.get(type)).map(version -> definitions.get(new NewSaga.Kind(type, version)));
     }
 
     /** Whether an accepted request of the step is known to be running. */

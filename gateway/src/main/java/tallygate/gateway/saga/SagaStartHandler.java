@@ -32,7 +32,7 @@ public final class SagaStartHandler implements LeasedHandler {
 
     @Override
     public Outcome handle(LeasedTask task) {
-        Optional<SagaDefinition> definition = worker.catalog().newest(type);
+        Optional<SagaDefinition> definition = worker.catalog().configured(type);
         if (definition.isEmpty()) {
             return new Outcome.Misconfigured("no saga is called " + type);
         }

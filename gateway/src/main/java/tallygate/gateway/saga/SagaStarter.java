@@ -3,13 +3,14 @@ package tallygate.gateway.saga;
 import java.nio.charset.StandardCharsets;
 import java.util.Comparator;
 import java.util.Optional;
+import java.util.function.Function;
 import tallygate.callback.provider.read.JsonValue;
 import tallygate.gateway.task.ArrivalStore;
 
-/** Creates sagas requested through the API, for any node to claim. */
+/** Checks and starts the sagas that a shop asks for. */
 public final class SagaStarter {
-    private final SagaStore store;
-    private final SagaDefinitionStore definitionStore;
+    private final Function<String, Optional<SagaDefinition>> definitions;
+    private final Function<NewSaga, StartResult> start;
     private final ArrivalStore arrivals;
 
     /** A saga that waits for a payment cannot do without this part of the request. */
@@ -22,10 +23,20 @@ public final class SagaStarter {
         }
     }
 
-    public SagaStarter(SagaStore store, SagaDefinitionStore definitionStore, ArrivalStore arrivals) {
+    /** Starts the configured version, which the worker runs at once if it has capacity. */
+    public SagaStarter(SagaWorker worker, ArrivalStore arrivals) {
+        this.definitions = type -> worker.catalog().configured(type);
+        this.start = saga -> worker.begin(saga, Optional.empty());
         this.arrivals = arrivals;
-        this.store = store;
-        this.definitionStore = definitionStore;
+    }
+
+    /** For a process without a worker, such as a drill: stores the highest stored version, for any node to claim. */
+    public SagaStarter(SagaStore store, SagaDefinitionStore definitionStore, ArrivalStore arrivals) {
+        this.definitions = type -> definitionStore.all().values().stream()
+                .filter(kept -> kept.name().equals(type))
+                .max(Comparator.comparingInt(SagaDefinition::version));
+        this.start = saga -> store.start(saga, Optional.empty());
+        this.arrivals = arrivals;
     }
 
     /**
@@ -36,21 +47,17 @@ public final class SagaStarter {
      * @throws tallygate.gateway.task.StoreException if the saga may not be stored; retrying is safe
      */
     public StartResult begin(String type, String key, String bizId, JsonValue payload) {
-        SagaDefinition definition = definitionStore.all().values().stream()
-                .filter(kept -> kept.name().equals(type))
-                .max(Comparator.comparingInt(SagaDefinition::version))
-                .orElseThrow(() -> new IllegalArgumentException("no saga is called " + type));
+        SagaDefinition definition =
+                definitions.apply(type).orElseThrow(() -> new IllegalArgumentException("no saga is called " + type));
         byte[] input = SagaStartHandler.payload(new JsonValue.Nothing(), payload);
         definition.paymentStep().ifPresent(step -> requireOrderAndPrice(step, bizId, input));
-        StartResult started = store.start(
-                new NewSaga(
-                        SagaId.derived(type, "api\n" + key),
-                        new NewSaga.Kind(type, definition.version()),
-                        bizId,
-                        definition.lock(),
-                        input,
-                        Optional.empty()),
-                Optional.empty());
+        StartResult started = start.apply(new NewSaga(
+                SagaId.derived(type, "api\n" + key),
+                new NewSaga.Kind(type, definition.version()),
+                bizId,
+                definition.lock(),
+                input,
+                Optional.empty()));
         if (definition.paymentStep().isPresent()) {
             // A payment that came first has been waiting for this saga.
             arrivals.arrived(bizId, Optional.empty());

@@ -34,6 +34,7 @@ import tallygate.gateway.mysql.DirectSql;
 import tallygate.gateway.mysql.MySqlStores;
 import tallygate.gateway.mysql.TestDatabases;
 import tallygate.gateway.runtime.RuntimeContext;
+import tallygate.gateway.saga.SagaStarter;
 import tallygate.gateway.task.IntakeStore;
 import tallygate.gateway.task.Samples;
 import tallygate.gateway.task.TaskId;
@@ -111,6 +112,7 @@ public final class AdminRig implements AutoCloseable {
                 endpoints::bindings,
                 ids::next,
                 new ToldResults(worker.results(), new ResultTokens(stores::resultKey)),
+                new SagaStarter(stores.sagas(), stores.definitions(), stores.arrivals())::begin,
                 refusing.endpoints(),
                 refusing.keyService(),
                 AdminRig::toCome,

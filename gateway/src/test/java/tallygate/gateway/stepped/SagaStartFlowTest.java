@@ -1,0 +1,70 @@
+package tallygate.gateway.stepped;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Path;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Which definition a new saga runs, and when. */
+@Tag("mysql")
+@Tag("slow")
+class SagaStartFlowTest {
+    private SteppedGateway gateway;
+
+    private static String config(int version, String action) {
+        return """
+            endpoints: [{ name: shop, provider: stripe, secrets: [SECRET], route: fulfil }]
+            routes:
+              fulfil: { handler: { kind: saga, saga: fulfil } }
+            sagas:
+              participants: { shop: { url: "RECEIVER" } }
+              definitions:
+                fulfil:
+                  version: %d
+                  steps: [{ name: ship, participant: shop, action: %s, pivot: true }]
+            """.formatted(version, action);
+    }
+
+    @BeforeEach
+    void open(@TempDir Path folder) throws Exception {
+        gateway = new SteppedGateway(folder, config(1, "/ship"));
+    }
+
+    @AfterEach
+    void close() throws Exception {
+        gateway.close();
+    }
+
+    private int start(String order) {
+        return gateway.post("/api/v1/sagas", """
+            {"saga": "fulfil", "key": "%1$s", "bizId": "%1$s"}
+            """.formatted(order)).status();
+    }
+
+    @Test
+    void aSagaRunsBeforeTheNextPollAndWithoutTheStoredDefinitions() throws Exception {
+        gateway.runUntilIdle().execute("DELETE FROM saga_definition");
+
+        assertThat(start("A")).isEqualTo(200);
+        gateway.runUntilIdle();
+
+        assertThat(gateway.receiver().requests("/ship")).hasSize(1);
+    }
+
+    @Test
+    void aVersionThatWasTakenBackStartsNoMoreSagas() throws Exception {
+        gateway.reload(config(2, "/broken")).reload(config(1, "/ship"));
+        start("A");
+        gateway.stripe("shop", gateway.payment("B", 5000));
+        gateway.runUntilIdle().restart();
+        start("C");
+        gateway.runUntilIdle();
+
+        assertThat(gateway.receiver().requests("/broken")).isEmpty();
+        assertThat(gateway.receiver().requests("/ship")).hasSize(3);
+    }
+}
