@@ -20,3 +20,8 @@ CREATE TABLE IF NOT EXISTS saga_guard (
   response       TEXT        NULL,
   created_at     TIMESTAMPTZ NOT NULL DEFAULT now()
 );
+
+-- Something to sell.
+INSERT INTO stock VALUES ('tea', 100) ON CONFLICT DO NOTHING;
+INSERT INTO coupon (code) VALUES ('NEW') ON CONFLICT DO NOTHING;
+INSERT INTO wallet VALUES ('alice', 10000) ON CONFLICT DO NOTHING;

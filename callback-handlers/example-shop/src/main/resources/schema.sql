@@ -21,3 +21,8 @@ CREATE TABLE IF NOT EXISTS saga_guard (
   created_at     DATETIME(3)   NOT NULL DEFAULT CURRENT_TIMESTAMP(3),
   KEY k_created (created_at)
 ) ENGINE = InnoDB;
+
+-- Something to sell.
+INSERT IGNORE INTO stock VALUES ('tea', 100);
+INSERT IGNORE INTO coupon (code) VALUES ('NEW');
+INSERT IGNORE INTO wallet VALUES ('alice', 10000);

@@ -15,7 +15,9 @@ record CouponStep(SagaMapper shop) implements SagaParticipant {
 
     @Override
     public @Nullable Object perform(SagaRequest request) {
-        if (!shop.useCoupon(request.input().path("code").asText(), request.bizId())) {
+        var code = request.input().path("code");
+        boolean hasCoupon = !code.isNull() && !code.asText().isEmpty();
+        if (hasCoupon && !shop.useCoupon(code.asText(), request.bizId())) {
             throw new StepRefusedException("the coupon is unknown or used");
         }
         return null;

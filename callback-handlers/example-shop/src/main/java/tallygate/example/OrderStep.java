@@ -4,6 +4,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 import tallygate.callback.spring.SagaParticipant;
 import tallygate.callback.spring.SagaRequest;
+import tallygate.callback.spring.StepRefusedException;
 
 @Component
 record OrderStep(SagaMapper shop) implements SagaParticipant {
@@ -15,9 +16,14 @@ record OrderStep(SagaMapper shop) implements SagaParticipant {
     @Override
     public @Nullable Object perform(SagaRequest request) {
         // A saga that is run again finds the order that its first run has cancelled.
-        if (!shop.reopenOrder(request.bizId())) {
-            shop.placeOrder(request.bizId(), request.input().path("currency").asText());
+        if (shop.reopenOrder(request.bizId())) {
+            return null;
         }
+        // Refuse: an exception would leave the outcome unknown, and its compensation would cancel a shipped order.
+        if (shop.hasOrder(request.bizId())) {
+            throw new StepRefusedException("the order has been placed already");
+        }
+        shop.placeOrder(request.bizId(), request.input().path("currency").asText());
         return null;
     }
 

@@ -2,6 +2,7 @@ package tallygate.example;
 
 import org.apache.ibatis.annotations.Insert;
 import org.apache.ibatis.annotations.Mapper;
+import org.apache.ibatis.annotations.Select;
 import org.apache.ibatis.annotations.Update;
 
 /** The writes of the order sagas. In a larger shop each step is a service with a database of its own. */
@@ -9,6 +10,9 @@ import org.apache.ibatis.annotations.Update;
 interface SagaMapper {
     @Insert("INSERT INTO orders (order_no, currency, state) VALUES (#{order}, #{currency}, 'placed')")
     void placeOrder(String order, String currency);
+
+    @Select("SELECT COUNT(*) > 0 FROM orders WHERE order_no = #{order}")
+    boolean hasOrder(String order);
 
     @Update("UPDATE orders SET state = 'cancelled' WHERE order_no = #{order}")
     void cancelOrder(String order);

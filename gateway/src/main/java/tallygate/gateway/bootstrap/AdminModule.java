@@ -253,6 +253,7 @@ public final class AdminModule {
                 stores.idempotency(),
                 views::problem,
                 pendingForms,
+                config().database().poolSize(),
                 runtime.nanos());
     }
 

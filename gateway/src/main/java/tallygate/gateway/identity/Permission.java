@@ -17,7 +17,12 @@ public enum Permission {
     /** Reload the configuration, change keys and settings. */
     CONFIGURE,
     /** Users, sessions of others and tokens. */
-    USERS;
+    USERS,
+    /**
+     * The shop's own calls: start and cancel sagas, read an order or a saga, submit tasks, and report results and
+     * arrivals. A token that has it has no other permission.
+     */
+    SHOP;
 
     /** As tokens and the API write it. */
     public String word() {

@@ -14,7 +14,7 @@ public enum Role {
     OPERATOR,
     /** Manages reconciliation. */
     FINANCE,
-    /** Has every permission, but is not exempt from approvals. */
+    /** Has every permission that a user can have, but is not exempt from approvals. */
     ADMIN;
 
     public Set<Permission> permissions() {
@@ -22,7 +22,7 @@ public enum Role {
             case VIEWER -> EnumSet.of(Permission.READ);
             case OPERATOR -> EnumSet.of(Permission.READ, Permission.PAYLOAD, Permission.OPERATE, Permission.AUDIT);
             case FINANCE -> EnumSet.of(Permission.READ, Permission.RECONCILE, Permission.AUDIT);
-            case ADMIN -> EnumSet.allOf(Permission.class);
+            case ADMIN -> EnumSet.complementOf(EnumSet.of(Permission.SHOP));
         };
     }
 

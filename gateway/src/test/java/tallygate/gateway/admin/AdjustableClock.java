@@ -17,7 +17,7 @@ final class AdjustableClock extends Clock {
         ahead = ahead.plus(time);
     }
 
-    /** Runs the action while only {@link #pass} changes {@link #instant}. */
+    /** Runs the action while only {@link #pass} changes the time. */
     void whileStopped(Runnable action) {
         base = InstantSource.fixed(Instant.now().truncatedTo(ChronoUnit.SECONDS));
         try {
@@ -43,6 +43,6 @@ final class AdjustableClock extends Clock {
     }
 
     long nanos() {
-        return System.nanoTime() + ahead.toNanos();
+        return Duration.between(Instant.EPOCH, instant()).toNanos();
     }
 }

@@ -359,6 +359,35 @@ class ExampleShopTest {
         }
     }
 
+    @Test
+    void takesTheManualsFirstOrderAndOneWithoutACouponButNoShippedOrderAgain(@TempDir Path folder) throws Exception {
+        String request = Pattern.compile("(?s)/api/v1/sagas -d '(.*?)'")
+                .matcher(Repository.text(Path.of("docs/en/sagas.md")))
+                .results()
+                .findFirst()
+                .orElseThrow()
+                .group(1)
+                .replace("A-1", "first-1")
+                .replace("CNY", "USD");
+        try (var checkout = new SteppedGateway(folder, shop.gatewayConfig())) {
+            checkout.post("/api/v1/sagas", request);
+            checkout.post("/api/v1/sagas", request.replace("first-1", "first-2").replace("\"coupon\": \"NEW\", ", ""));
+            checkout.advance(Duration.ofSeconds(2));
+            checkout.stripe("checkout", checkout.payment("first-1", 800));
+            checkout.stripe("checkout", checkout.payment("first-2", 800));
+            checkout.advance(Duration.ofSeconds(2));
+            checkout.post("/api/v1/sagas", request.replace("checkout-first-1", "again"));
+            checkout.advance(Duration.ofMinutes(1));
+
+            assertThat(gateway.column(
+                            "SELECT CONCAT(state, ' ', paid_minor) FROM orders WHERE order_no LIKE 'first-%'"))
+                    .containsExactly("shipped 800", "shipped 800");
+            assertThat(checkout.get("/api/v1/sagas").json().findValuesAsText("status"))
+                    .containsExactly("compensated", "completed", "completed");
+            assertThat(checkout.get("/api/v1/alerts").body()).doesNotContain("saga");
+        }
+    }
+
     private List<String> carts() throws Exception {
         return gateway.column("""
             SELECT CONCAT_WS(' ', o.state, o.paid_minor, k.available, IF(c.used_by IS NULL, 'unused', 'used'))

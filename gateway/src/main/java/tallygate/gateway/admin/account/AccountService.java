@@ -124,6 +124,9 @@ public final class AccountService {
         } catch (IllegalArgumentException e) {
             throw ProblemException.badRequest("permission", "error.invalid-name", String.valueOf(e.getMessage()));
         }
+        if (granted.contains(Permission.SHOP) && granted.size() > 1) {
+            throw ProblemException.badRequest("permission", "error.shop-token-alone");
+        }
         Optional<Duration> life =
                 days.isEmpty() ? Optional.empty() : Optional.of(Duration.ofDays(Long.parseLong(days)));
         String token = "tg_" + secrets.next();

@@ -117,6 +117,7 @@ public final class PaymentListApi {
                         .query("test", "true for test payments instead of live ones")
                         .lists(ListedPayment.class),
                 AdminRoute.get("/api/v1/order", Permission.READ, "orders.summary", this::summary)
+                        .forShop()
                         .query("orderId", "the merchant's order number")
                         .query("lang", StatementsApi.LANG)
                         .responseType(OrderSummary.class));

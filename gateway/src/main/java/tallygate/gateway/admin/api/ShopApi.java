@@ -87,13 +87,17 @@ public final class ShopApi {
     public List<AdminRoute> routes() {
         return List.of(
                 AdminRoute.post("/api/v1/tasks", Permission.OPERATE, "tasks.submit", this::submit)
+                        .forShop()
                         .body(NewTask.class)
                         .responseType(Stored.class),
                 AdminRoute.post("/api/v1/tasks/{id}/result", Permission.OPERATE, "tasks.result", this::result)
+                        .forShop()
                         .body(Result.class),
                 AdminRoute.open("POST", "/api/v1/results", "tasks.result-by-token", this::resultByToken)
+                        .forShop()
                         .body(TokenResult.class),
                 AdminRoute.post("/api/v1/arrivals", Permission.OPERATE, "orders.arrival", this::signalArrival)
+                        .forShop()
                         .body(Arrival.class)
                         .responseType(Woken.class));
     }

@@ -2,7 +2,6 @@ package tallygate.gateway.admin.console;
 
 import java.util.Comparator;
 import java.util.List;
-import java.util.Locale;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import tallygate.config.text.Language;
@@ -47,7 +46,7 @@ public final class ApiPage {
     private static Row row(PageContext context, AdminRoute route) {
         String permission = route.access()
                 .needs()
-                .map(needs -> needs.name().toLowerCase(Locale.ROOT))
+                .map(needs -> needs.word() + (route.isShopCall() ? ", " + Permission.SHOP.word() : ""))
                 .orElse(context.text("api.public"));
         String stepUp = route.access().requiresConfirmation() ? context.text("api.needs-password-confirmation") : "";
         String queries = route.doc().query().keySet().stream()

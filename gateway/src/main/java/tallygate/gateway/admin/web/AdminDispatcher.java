@@ -26,7 +26,8 @@ import tallygate.signature.RawRequest;
 
 /**
  * Routes management requests. Before a route runs, it checks authentication, the rate limit, permissions, the CSRF
- * token, password confirmation and the idempotency key, in that order.
+ * token, password confirmation and the idempotency key, in that order. The shop's calls are bounded by
+ * {@link ShopCallLimiter} instead of a rate.
  */
 public final class AdminDispatcher implements WebServer.Handler {
     private static final Logger log = LoggerFactory.getLogger(AdminDispatcher.class);
@@ -36,6 +37,7 @@ public final class AdminDispatcher implements WebServer.Handler {
     private final IdempotencyFilter idempotencyFilter;
     private final ErrorPages errorPages;
     private final CallerRateLimiter rateLimiter;
+    private final ShopCallLimiter shopCalls;
     private final PendingForms pendingForms;
 
     /** Renders a problem as an HTML page. */
@@ -43,13 +45,17 @@ public final class AdminDispatcher implements WebServer.Handler {
         AdminResponse page(Problem problem, Sentence detail, RawRequest request, Caller caller);
     }
 
-    /** @param nanos a monotonic clock */
+    /**
+     * @param poolSize of the database connection pool
+     * @param nanos a monotonic clock
+     */
     public AdminDispatcher(
             AdminRouter routes,
             Authenticator authenticator,
             IdempotencyStore idempotencyStore,
             ErrorPages errorPages,
             PendingForms pendingForms,
+            int poolSize,
             LongSupplier nanos) {
         this.pendingForms = pendingForms;
         this.routes = routes;
@@ -57,6 +63,7 @@ public final class AdminDispatcher implements WebServer.Handler {
         this.idempotencyFilter = new IdempotencyFilter(idempotencyStore);
         this.errorPages = errorPages;
         this.rateLimiter = new CallerRateLimiter(nanos);
+        this.shopCalls = new ShopCallLimiter(poolSize);
     }
 
     @Override
@@ -68,6 +75,29 @@ public final class AdminDispatcher implements WebServer.Handler {
     /** Never throws. May block. */
     @Override
     public AdminResponse handle(RawRequest request, InputStream body) {
+        // Before authentication, which needs a database connection too.
+        return isShopCall(request)
+                ? shopCalls.run(() -> dispatch(request, body)).orElseGet(AdminDispatcher::busy)
+                : dispatch(request, body);
+    }
+
+    private boolean isShopCall(RawRequest request) {
+        try {
+            return routes.match(request.method(), request.path()) instanceof AdminRouter.Match.Found found
+                    && found.route().isShopCall();
+        } catch (ProblemException _) {
+            return false; // a malformed path, which dispatch refuses
+        }
+    }
+
+    /** Closes the connection, so that an overloading client does not keep all that the listener has. */
+    private static AdminResponse busy() {
+        return new AdminResponse.Whole(
+                Problem.of(429, "busy", "Too many calls in progress", "Nothing was done; send the request again.")
+                        .reply(List.of(new Header("Retry-After", "1"), new Header("Connection", "close"))));
+    }
+
+    private AdminResponse dispatch(RawRequest request, InputStream body) {
         Authenticator.Authentication authentication = new Authenticator.Authentication(new Caller.Anonymous(), "");
         try {
             return switch (routes.match(request.method(), request.path())) {
@@ -168,16 +198,38 @@ public final class AdminDispatcher implements WebServer.Handler {
         }
     }
 
+    /** The shop's calls have no fixed rate, provided that their token is valid. */
     private AdminResponse invoke(AdminRequest call, AdminRoute route) {
+        if (route.isShopCall() && route.access().needs().isEmpty()) {
+            // The action checks a token in the body, so only its refusals count.
+            try {
+                return checkAndRun(call, route);
+            } catch (ProblemException e) {
+                boolean isInvalid = e.problem().status() == 400 || e.problem().status() == 403;
+                return (isInvalid ? limitRate(call) : Optional.<AdminResponse>empty()).orElseThrow(() -> e);
+            }
+        }
+        boolean hasNoRate = route.isShopCall()
+                && call.caller() instanceof Caller.ApiClient
+                && route.access().admits(call.caller()::may);
+        return hasNoRate ? checkAndRun(call, route) : limitRate(call).orElseGet(() -> checkAndRun(call, route));
+    }
+
+    /** Counts the call, and returns a refusal if its caller is over the rate. */
+    private Optional<AdminResponse> limitRate(AdminRequest call) {
         Duration wait = rateLimiter.acquire(
                 call.caller() instanceof Caller.Anonymous
                         ? call.request().remoteAddress()
                         : call.caller().name());
-        if (!wait.isZero()) {
-            var problem = new ProblemException(429, "too-often", Sentence.of("error.too-often"));
-            Header after = new Header("Retry-After", Long.toString(wait.toSeconds()));
-            return problem(problem, call.request(), call.caller(), List.of(after));
+        if (wait.isZero()) {
+            return Optional.empty();
         }
+        var problem = new ProblemException(429, "too-often", Sentence.of("error.too-often"));
+        Header after = new Header("Retry-After", Long.toString(wait.toSeconds()));
+        return Optional.of(problem(problem, call.request(), call.caller(), List.of(after)));
+    }
+
+    private AdminResponse checkAndRun(AdminRequest call, AdminRoute route) {
         Optional<AdminResponse> denied = checkAccess(call, route);
         if (denied.isPresent()) {
             return denied.get();

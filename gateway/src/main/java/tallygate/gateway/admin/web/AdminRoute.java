@@ -116,6 +116,15 @@ public record AdminRoute(String method, String pattern, Access access, Doc doc, 
         return new AdminRoute(method, pattern, wider, doc, action, isUpload);
     }
 
+    /** One of the shop's own calls: it admits {@link Permission#SHOP}, and has no fixed rate for a valid token. */
+    public AdminRoute forShop() {
+        return alsoFor(List.of(Permission.SHOP));
+    }
+
+    public boolean isShopCall() {
+        return access.alternatives().contains(Permission.SHOP);
+    }
+
     /** Requires a recent password confirmation from users. */
     public AdminRoute requiringConfirmation() {
         return new AdminRoute(

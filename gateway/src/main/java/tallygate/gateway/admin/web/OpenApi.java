@@ -174,6 +174,15 @@ public final class OpenApi {
                 .ifPresent(type ->
                         done.put("content", responseContent(type, route.doc().isList())));
         responses.put("2XX", done);
+        if (route.isShopCall()) {
+            responses.put(
+                    "429",
+                    Map.of(
+                            "description",
+                            "Too many calls are in progress, and nothing was done. Repeat after Retry-After seconds.",
+                            "content",
+                            content("application/problem+json", schemas.of(Problem.class))));
+        }
         Map<String, Object> problem = new LinkedHashMap<>();
         problem.put("description", "Error");
         problem.put("content", content("application/problem+json", schemas.of(Problem.class)));

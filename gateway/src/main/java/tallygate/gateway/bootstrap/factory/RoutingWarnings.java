@@ -5,6 +5,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import tallygate.callback.EffectKind;
@@ -32,6 +33,8 @@ public final class RoutingWarnings {
     /** Only for Stripe: Paystack signs its webhooks with a key of this form. */
     private static final Pattern STRIPE_API_KEY = Pattern.compile("^[spr]k_(test|live)_");
 
+    private static final Pattern REFUND_TYPE = Pattern.compile("(?i)\\*|refund|adjustment");
+
     private RoutingWarnings() {}
 
     public static List<Problem> of(GatewayConfig config, EndpointBindings bindings) {
@@ -49,6 +52,8 @@ public final class RoutingWarnings {
                                 "has a Stripe API key, which verifies no webhook. Use the webhook endpoint's"
                                         + " signing secret, which starts with whsec_"));
             }
+            unheardRefunds(endpoint, config)
+                    .ifPresent(text -> warnings.add(endpoint.credentials().problem("route", text)));
             for (RouteConfig route : config.routes().values()) {
                 if (endpoint.feeds(route.name())) {
                     about(route, endpoint.provider(), config.sagas())
@@ -82,6 +87,34 @@ public final class RoutingWarnings {
             }
         }
         return warnings;
+    }
+
+    /** A checkout's route hands money to the saga, which passes none of it on to the shop. */
+    private static Optional<String> unheardRefunds(EndpointConfig endpoint, GatewayConfig config) {
+        List<RouteConfig> routes = config.routes().values().stream()
+                .filter(route -> endpoint.feeds(route.name()))
+                .toList();
+        Predicate<RouteConfig> isCheckout = route -> config.sagas().isContinuedBy(route.handler());
+        if (routes.stream().filter(isCheckout.negate()).anyMatch(RoutingWarnings::mayTakeRefunds)) {
+            return Optional.empty();
+        }
+        return routes.stream()
+                .filter(isCheckout)
+                .findFirst()
+                .map(route -> "route " + route.name() + " only continues a saga, so no refund or dispute reaches the"
+                        + " shop; add a route that takes them to your receiver, as in additional-routes: [payments]");
+    }
+
+    /** Only a provider knows which of its event types refund, so a type counts if it has a wildcard or says so. */
+    private static boolean mayTakeRefunds(RouteConfig route) {
+        List<String> included = route.events().stream()
+                .filter(entry -> !entry.startsWith(EventSelector.EXCEPT_PREFIX))
+                .toList();
+        return included.isEmpty()
+                || new EventSelector(included).selectsKind(EffectKind.REFUNDED.code())
+                || included.stream()
+                        .filter(entry -> !entry.startsWith(EventSelector.EFFECT_PREFIX))
+                        .anyMatch(REFUND_TYPE.asPredicate());
     }
 
     /**

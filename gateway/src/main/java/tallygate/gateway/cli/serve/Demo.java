@@ -128,6 +128,7 @@ final class Demo implements AutoCloseable {
                 environment: test
                 opened: ${file:opened}
                 route: checkout
+                additional-routes: [demo]
             statements:
               %2$s: { format: stripe, recover: statement }
             routes:

@@ -59,7 +59,9 @@ public final class IdentityRows {
         return new AccessToken(
                 row.getLong("id"),
                 row.getString("name"),
-                permissions(row.getString("permissions")),
+                ShopTokens.isShop(row.getString("token_digest"))
+                        ? Set.of(Permission.SHOP)
+                        : permissions(row.getString("permissions")),
                 row.getString("owner"),
                 row.instant("created_at"),
                 row.optionalInstant("expires_at"),

@@ -82,11 +82,11 @@ final class IdentitySql {
     static final String PURGE_SESSIONS = "DELETE FROM user_session WHERE ends_at < UTC_TIMESTAMP(3) LIMIT 1000";
 
     private static final String TOKEN = """
-        SELECT id, name, permissions, owner, created_at, expires_at, last_used_at, revoked_at
+        SELECT id, name, token_digest, permissions, owner, created_at, expires_at, last_used_at, revoked_at
           FROM api_token
         """;
 
-    static final String TOKEN_BY_DIGEST = TOKEN + " WHERE token_digest = ?";
+    static final String TOKEN_BY_DIGEST = TOKEN + " WHERE token_digest IN (?, ?)";
     static final String TOKENS = TOKEN + " ORDER BY id DESC LIMIT 1000";
 
     static final String ADD_TOKEN = """

@@ -24,8 +24,11 @@ public final class MySqlTokenStore implements TokenStore {
             long life = token.life().map(time -> time.toNanos() / 1000).orElse(0L);
             String permissions =
                     token.permissions().stream().map(Permission::word).sorted().collect(Collectors.joining(","));
-            session.update(IdentitySql.ADD_TOKEN, token.name(), token.digest(), permissions, actor.name(), life, life);
-            long id = session.prepare(IdentitySql.TOKEN_ID, token.digest()).number();
+            boolean isShop = token.permissions().contains(Permission.SHOP);
+            String digest = isShop ? ShopTokens.digest(token.digest()) : token.digest();
+            String stored = isShop ? ShopTokens.PERMISSIONS : permissions;
+            session.update(IdentitySql.ADD_TOKEN, token.name(), digest, stored, actor.name(), life, life);
+            long id = session.prepare(IdentitySql.TOKEN_ID, digest).number();
             String after = "permissions=" + permissions;
             var entry = new AuditSql.Entry("token-add", "token", Long.toString(id), "", after, token.name());
             AuditSql.write(session, actor, entry);
@@ -35,7 +38,8 @@ public final class MySqlTokenStore implements TokenStore {
 
     @Override
     public Optional<AccessToken> token(String digest) {
-        return transactor.first("find token", IdentityRows::token, IdentitySql.TOKEN_BY_DIGEST, digest);
+        return transactor.first(
+                "find token", IdentityRows::token, IdentitySql.TOKEN_BY_DIGEST, digest, ShopTokens.digest(digest));
     }
 
     @Override

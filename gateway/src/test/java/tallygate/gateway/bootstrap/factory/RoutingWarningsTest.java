@@ -46,6 +46,36 @@ class RoutingWarningsTest {
         assertThat(warnings("handler: { kind: log }, events: ['effect:*']")).isEmpty();
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "stripe, '', '', true",
+        "alipay, '', '', true",
+        "stripe, payments, '', false",
+        "alipay, payments, effect:paid, true",
+        "alipay, payments, effect:*, false",
+        "stripe, payments, effect:refunded, false",
+        "stripe, payments, payment_intent.succeeded, true",
+        "stripe, payments, charge.refunded, false"
+    })
+    void warnsOfACheckoutWhoseRefundsReachNoShop(String provider, String second, String events, boolean isWarned) {
+        Loading loading = GatewayConfig.parse(
+                """
+                endpoints: [{ name: shop, provider: %s, route: checkout, additional-routes: [%s] }]
+                routes:
+                  checkout: { handler: { kind: saga, saga: checkout } }
+                  payments: { handler: { kind: http, url: "http://127.0.0.1/" }%s }
+                sagas:
+                  definitions: { checkout: { steps: [{ name: pay, await-payment: { within: 1h, amount: 1, currency: CNY } }] } }
+                """.formatted(provider, second, events.isEmpty() ? "" : ", events: ['" + events + "']"),
+                Path.of("/"),
+                Map.of());
+        GatewayConfig config = ((Loading.Loaded) loading).config();
+
+        assertThat(RoutingWarnings.of(config, EndpointBindings.of(config.endpoints(), Providers.builtIn())))
+                .filteredOn(warning -> warning.toString().contains("no refund or dispute reaches the shop"))
+                .hasSize(isWarned ? 1 : 0);
+    }
+
     private static List<String> typeWarnings(Providers providers, String entry, String... names) {
         String endpoints = Stream.of(names)
                 .map("{ name: %1$s, provider: %1$s, route: r }"::formatted)

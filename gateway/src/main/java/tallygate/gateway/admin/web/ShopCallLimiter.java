@@ -1,0 +1,49 @@
+package tallygate.gateway.admin.web;
+
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+
+/**
+ * Bounds the shop's calls by the work in progress. They may use half of the connection pool, which leaves the rest to
+ * the console and the sagas. A burst waits for its turn, in order of arrival.
+ */
+final class ShopCallLimiter {
+    /** Well below the listener's connection limit, so that waiting calls cannot lock out the console and the probes. */
+    static final int WAITING_MAX = 128;
+
+    private static final Duration WAIT_MAX = Duration.ofSeconds(3);
+
+    private final Semaphore running;
+    private final Semaphore runningOrWaiting;
+
+    ShopCallLimiter(int poolSize) {
+        int runningMax = Math.max(1, poolSize / 2);
+        this.running = new Semaphore(runningMax, true);
+        this.runningOrWaiting = new Semaphore(runningMax + WAITING_MAX);
+    }
+
+    /** @return empty if the call was not run: at once if too many wait, or else because its turn did not come in time */
+    Optional<AdminResponse> run(Supplier<AdminResponse> call) {
+        if (!runningOrWaiting.tryAcquire()) {
+            return Optional.empty();
+        }
+        try {
+            if (!running.tryAcquire(WAIT_MAX.toMillis(), TimeUnit.MILLISECONDS)) {
+                return Optional.empty();
+            }
+            try {
+                return Optional.of(call.get());
+            } finally {
+                running.release();
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return Optional.empty();
+        } finally {
+            runningOrWaiting.release();
+        }
+    }
+}
