@@ -41,7 +41,7 @@ public final class KafkaParticipant implements Participant {
         return switch (topic.send(call.request().sagaId(), headers, body)) {
             case Outcome.Done _ ->
                 new Reply.Accepted("", call.timeout().compareTo(resultWithin) > 0 ? call.timeout() : resultWithin);
-            case Outcome.Unknown(String error, var _) -> new Reply.Unknown(error);
+            case Outcome.Unknown(String error, var _) -> Reply.Unknown.unavailable(error);
             // The participant has seen nothing, so none of these is a refusal of the step.
             case Outcome.Retry(String error, var _) -> new Reply.Later(error, Duration.ZERO);
             case Outcome.Misconfigured(String error) -> new Reply.Later(error, Duration.ZERO);

@@ -49,6 +49,7 @@ final class ParticipantResponses {
         return switch (status) {
             case 202 -> new Reply.Accepted(answer.header("Location").orElse(""), atLeastDefault(retryAfter(answer)));
             case 408 -> new Reply.Unknown(description);
+            case 502, 504 -> Reply.Unknown.unavailable(description);
             case 425, 429, 503 -> new Reply.Later(description, retryAfter(answer));
             case 401, 403, 404 ->
                 new Reply.Later(description + ": check the participant's credentials and path", Duration.ZERO);
@@ -114,7 +115,7 @@ final class ParticipantResponses {
         if (!(called instanceof Called.Answered answer)) {
             // A status query that fails says nothing about the step, even if it was never sent.
             Reply failure = ofSend(called);
-            return failure instanceof Reply.Later later ? new Reply.Unknown(later.error()) : failure;
+            return failure instanceof Reply.Later later ? Reply.Unknown.unavailable(later.error()) : failure;
         }
         if (answer.status() == 404 || answer.status() == 410) {
             return new Reply.NotSeen();
@@ -123,7 +124,10 @@ final class ParticipantResponses {
             return new Reply.Accepted("", pollInterval);
         }
         if (answer.status() != 200) {
-            return new Reply.Unknown("HTTP " + answer.status() + " to a status query");
+            String error = "HTTP " + answer.status() + " to a status query";
+            return answer.status() >= 502 && answer.status() <= 504
+                    ? Reply.Unknown.unavailable(error)
+                    : new Reply.Unknown(error);
         }
         try {
             JsonValue body = JsonReader.read(new String(answer.body(), StandardCharsets.UTF_8));

@@ -18,7 +18,19 @@ public sealed interface Reply {
     record Later(String error, Duration notBefore) implements Reply {}
 
     /** The step may or may not have run. */
-    record Unknown(String error) implements Reply {}
+    record Unknown(String error) implements Reply {
+        private static final String UNAVAILABLE = "unavailable: ";
+
+        /** The participant is away, but may have got the call: a proxy's 502 or 504, or a broker that went silent. */
+        public static Unknown unavailable(String error) {
+            return new Unknown(UNAVAILABLE + error);
+        }
+
+        /** Whether the saga waits for the participant, as after {@link Later}, instead of using a retry. */
+        public boolean isUnavailable() {
+            return error.startsWith(UNAVAILABLE);
+        }
+    }
 
     /**
      * Accepted but not finished. The result arrives by message or must be polled.

@@ -66,4 +66,9 @@ final class MeteredSagaStore implements SagaTransitionStore {
     public Optional<SagaSnapshot> reread(SagaLease lease) {
         return store.reread(lease);
     }
+
+    @Override
+    public void giveBack(SagaLease lease) {
+        store.giveBack(lease);
+    }
 }

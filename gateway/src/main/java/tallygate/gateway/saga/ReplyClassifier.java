@@ -28,6 +28,8 @@ final class ReplyClassifier {
             case Reply.Done(String response) -> done(entry, response);
             case Reply.Failed(String reason, String response) -> failed(entry, reason, response, delays);
             case Reply.Later later -> unavailable(entry, later, delays, sagaAge, timeLimit);
+            case Reply.Unknown unknown when unknown.isUnavailable() ->
+                unanswered(entry, unknown.error(), delays, sagaAge, timeLimit);
             case Reply.Unknown(String error) ->
                 entry.unknown(delays.beforeRetry(entry.spentAttempts(), Duration.ZERO), error);
             case Reply.Accepted(String url, Duration retryAfter) -> entry.accepted(retryAfter, url);
@@ -66,17 +68,36 @@ final class ReplyClassifier {
         return Duration.ofMillis(Math.min(Math.max(backoff, atLeast.toMillis()), left.toMillis() + 1));
     }
 
-    /** A step that has certainly not run waits for its participant until the time limit, without spending attempts. */
+    /**
+     * A step that has met nothing but the outage waits for its participant until the time limit, without spending
+     * attempts. Other requests get {@link SagaLogEntry#FREE_MISSES}.
+     */
     private static SagaLogEntry unavailable(
             SagaLogEntry entry, Reply.Later reply, RetryDelays delays, Duration sagaAge, Duration timeLimit) {
         SagaLogEntry missed = entry.missed(Duration.ZERO, reply.error());
-        if (entry.direction() == Direction.FORWARD && !missed.mayHaveRun() && sagaAge.compareTo(timeLimit) < 0) {
+        if (entry.direction() == Direction.FORWARD && entry.isFirstAttempt() && sagaAge.compareTo(timeLimit) < 0) {
             return entry.parked(
                     backoff(sagaAge, delays.delay(1, reply.notBefore()), timeLimit.minus(sagaAge)), reply.error());
         }
         return delays.allows(missed.spentAttempts())
                 ? entry.missed(delays.delay(entry.attempts(), reply.notBefore()), reply.error())
                 : missed;
+    }
+
+    /** Like {@link #unavailable}, but the send may have taken effect, so a step is compensated if the saga rolls back. */
+    private static SagaLogEntry unanswered(
+            SagaLogEntry entry, String error, RetryDelays delays, Duration sagaAge, Duration timeLimit) {
+        if (entry.direction() == Direction.FORWARD && entry.isFirstAttempt()) {
+            Duration first = delays.delay(1, Duration.ZERO);
+            if (sagaAge.compareTo(timeLimit) < 0) {
+                return entry.uncounted().unknown(backoff(sagaAge, first, timeLimit.minus(sagaAge)), error);
+            }
+            if (!entry.missed(Duration.ZERO, error).mayHaveRun()) {
+                return entry.uncounted().unknown(first, error);
+            }
+        }
+        // From here on an earlier send already marks the step as one that may have run.
+        return unavailable(entry, new Reply.Later(error, Duration.ZERO), delays, sagaAge, timeLimit);
     }
 
     /** @param entry already counts this query */
@@ -91,6 +112,9 @@ final class ReplyClassifier {
                         Duration.ZERO, entry.error().isEmpty() ? "the participant has not seen it" : entry.error());
             case Reply.Later(String error, Duration retryAfter) ->
                 entry.unknown(delays.beforeRetry(entry.spentAttempts(), retryAfter), error);
+            // No send is left, so the request would be given up only because its participant is away.
+            case Reply.Unknown unknown when unknown.isUnavailable() && !delays.allows(entry.spentAttempts()) ->
+                entry.queryAgain(delays.delay(entry.queries(), Duration.ZERO), unknown.error());
             case Reply.Unknown(String error) ->
                 entry.unknown(delays.beforeRetry(entry.spentAttempts(), Duration.ZERO), error);
         };

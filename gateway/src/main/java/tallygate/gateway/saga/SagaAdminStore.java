@@ -114,7 +114,10 @@ public interface SagaAdminStore {
 
     List<Letter> openDeadLetters(SagaId id);
 
-    /** Retries all open dead letters of a saga. Retrying only one resumes the saga, which then refuses the next. */
+    /**
+     * Retries all open dead letters of a saga, or resumes a held saga that has none. Retrying only one resumes the saga,
+     * which then refuses the next.
+     */
     ActionResult retryDeadLetters(SagaId id, Actor actor, String reason);
 
     /** Retries the request from the start of its schedule. */

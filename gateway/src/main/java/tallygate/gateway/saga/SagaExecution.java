@@ -21,6 +21,7 @@ final class SagaExecution {
     private long plannedNanos;
     private long heldUntilNanos;
     private boolean mustReread;
+    private boolean isRefused;
     private boolean isFinished;
 
     /** Sends a call asynchronously and passes its reply to {@link #onReply}. */
@@ -88,7 +89,20 @@ final class SagaExecution {
                     "saga={} kind={} transition not written; retrying while the lease is valid",
                     executionState.saga().id(),
                     e.kind());
-            return isLeaseExpired() ? Next.FINISHED : Next.RETRY;
+            isRefused = e.kind() == StoreException.Kind.REFUSED;
+            return isLeaseExpired() ? giveBack() : Next.RETRY;
+        }
+    }
+
+    /** A slow database is no crash. A transition that it refuses does count as one, so that the saga is held in the end. */
+    private Next giveBack() {
+        try {
+            if (!isRefused) {
+                store.giveBack(executionState.saga().lease());
+            }
+            return Next.FINISHED;
+        } catch (StoreException _) {
+            return Next.RETRY;
         }
     }
 
@@ -102,7 +116,7 @@ final class SagaExecution {
             log.info(
                     "saga={} lease may have expired; stopping execution",
                     executionState.saga().id());
-            return Optional.of(Next.FINISHED);
+            return Optional.of(giveBack());
         }
         if (mustReread) {
             Optional<SagaSnapshot> current = store.reread(executionState.saga().lease());
@@ -130,7 +144,7 @@ final class SagaExecution {
                 log.info(
                         "saga={} was taken over by another node",
                         executionState.saga().id());
-                yield Optional.of(Next.FINISHED);
+                yield Optional.of(giveBack());
             }
         };
     }
@@ -142,7 +156,7 @@ final class SagaExecution {
         }
         heldUntilNanos = beforeNanos + lease.toNanos();
         if (isLeaseExpired()) {
-            return Optional.of(Next.FINISHED);
+            return Optional.of(giveBack());
         }
         List<PlannedCall> calls = plan.calls();
         calls.forEach(call -> sender.send(call, this));

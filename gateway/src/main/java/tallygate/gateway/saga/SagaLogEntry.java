@@ -6,8 +6,8 @@ import java.time.Duration;
  * The state of one request ({@code saga_log}).
  *
  * @param attempts committed sends since the last manual retry
- * @param misses sends that certainly had no effect; starts at -1 after a manual retry, since an earlier send may have
- *     run
+ * @param misses sends that found the participant unavailable. It stays below {@code attempts} if a send of the step
+ *     may have run, so it is -1 after a manual retry or an uncounted send
  * @param queries status queries since the last send
  * @param sequence position of the last send among all sends of the saga
  * @param due time until the next action; zero or negative means now
@@ -28,8 +28,9 @@ public record SagaLogEntry(
         String response,
         String error) {
     /**
-     * How many rejected sends of a compensation, or of a step that may have run, do not count as attempts: about five
-     * minutes on the default schedule. Money may be in limbo, so these do not wait for the saga's whole time limit.
+     * How many sends to an unavailable participant do not count as attempts, for a compensation or for a step that has
+     * used an attempt: about five minutes on the default schedule. Money may be in limbo, so these do not wait for the
+     * saga's whole time limit.
      */
     static final int FREE_MISSES = 20;
 
@@ -41,6 +42,11 @@ public record SagaLogEntry(
     /** The sends that count against the retry schedule. */
     int spentAttempts() {
         return attempts - Math.clamp(misses, 0, FREE_MISSES);
+    }
+
+    /** True if no send before the last one has used an attempt, or none can have taken effect. */
+    boolean isFirstAttempt() {
+        return attempts == 1 || attempts - misses == 1;
     }
 
     /** Takes back the last send, which had no effect. It counts as queried, since there is no outcome to ask for. */
@@ -88,6 +94,10 @@ public record SagaLogEntry(
 
     SagaLogEntry missed(Duration nextDue, String why) {
         return withCounts(attempts, misses + 1, queries, sequence).unknown(nextDue, why);
+    }
+
+    SagaLogEntry queryAgain(Duration nextDue, String why) {
+        return withState(StepStatus.SENT, nextDue, statusUrl, response, why);
     }
 
     SagaLogEntry accepted(Duration nextDue, String url) {

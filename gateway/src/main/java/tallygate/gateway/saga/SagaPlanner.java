@@ -101,7 +101,12 @@ final class SagaPlanner {
     }
 
     private static Plan beginRollback(PlanBuilder builder, String reason, Duration lease) {
-        if (builder.saga().entries().values().stream().noneMatch(entry -> entry.status() == StepStatus.FAILED)) {
+        // A checkout that has not taken its payment needs no review: paid-but-undone reports any money of its order.
+        boolean isUnpaid = builder.definition()
+                .paymentStep()
+                .filter(step -> !builder.saga().hasStatus(Direction.FORWARD, step, StepStatus.DONE))
+                .isPresent();
+        if (!isUnpaid && builder.saga().entries().values().stream().noneMatch(entry -> entry.status() == StepStatus.FAILED)) {
             builder.markAbandoned();
         }
         settleExhausted(builder);

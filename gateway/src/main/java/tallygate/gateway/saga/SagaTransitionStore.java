@@ -9,4 +9,10 @@ public interface SagaTransitionStore {
 
     /** Reloads the saga after an unknown commit or a stale transition. Empty if the lease is lost. */
     Optional<SagaSnapshot> reread(SagaLease lease);
+
+    /**
+     * Records that a node outlived its lease, so that the expiry does not count as a crash. Clears the saga's crash
+     * count, also if another node has taken it over, and otherwise ends the lease. Idempotent.
+     */
+    void giveBack(SagaLease lease);
 }

@@ -209,12 +209,13 @@ public final class SagaWorker implements AutoCloseable, StepResults {
             slots.release();
             return;
         }
-        running.add(saga.id());
+        // An execution that is still here is waiting for the database, and has not crashed.
+        boolean isStillRunning = !running.add(saga.id());
         inUse.acquire(now);
         var run = new Run(definition, now);
         run.proceed(new SagaExecution(
                 new SagaExecutionState(
-                        definition, saga, now.lease(definition, lease), crashesMax, now::reportsProgress),
+                        definition, saga, now.lease(definition, lease), isStillRunning ? Integer.MAX_VALUE : crashesMax, now::reportsProgress),
                 new MeteredSagaStore(store, alerts, metrics, definition.name(), saga.bizId()),
                 run::send,
                 nanos,

@@ -70,8 +70,14 @@ final class InFlightTasks {
         return isAccepting() ? routeQueues.capacitiesForDue() : List.of();
     }
 
+    /**
+     * None while this node holds a lease that it could neither renew nor end in time. The database is slow then, and
+     * each takeover would repeat a delivery and count a crash that has not happened.
+     */
     synchronized List<RouteQueues.Capacity> capacitiesForExpired() {
-        return isAccepting() ? routeQueues.capacitiesForExpired() : List.of();
+        long now = nanos.getAsLong();
+        boolean isBehind = held.values().stream().anyMatch(inFlight -> now - inFlight.deadlineNanos >= 0);
+        return isAccepting() && !isBehind ? routeQueues.capacitiesForExpired() : List.of();
     }
 
     /** Reads a route's state under the lock. */

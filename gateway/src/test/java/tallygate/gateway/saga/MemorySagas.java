@@ -167,6 +167,15 @@ public final class MemorySagas implements SagaStore {
     }
 
     @Override
+    public void giveBack(SagaLease lease) {
+        MemorySaga row = rows.get(lease.row());
+        if (row != null) {
+            row.crashes = 0;
+            row.owner = row.epoch == lease.epoch() ? 0 : row.owner;
+        }
+    }
+
+    @Override
     public TransitionResult apply(Transition transition) {
         MemorySaga row = rows.get(transition.lease().row());
         if (row == null) {

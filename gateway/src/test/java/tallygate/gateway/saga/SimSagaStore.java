@@ -67,6 +67,12 @@ final class SimSagaStore implements SagaStore {
     }
 
     @Override
+    public void giveBack(SagaLease lease) {
+        fail();
+        world.store().giveBack(lease);
+    }
+
+    @Override
     public DeliveryResult deliver(String requestId, int mark, Reply result) {
         fail();
         return world.store().deliver(requestId, mark, result);

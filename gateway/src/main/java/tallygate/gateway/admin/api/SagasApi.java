@@ -119,6 +119,7 @@ public final class SagasApi {
                 decisionRoute("/api/v1/sagas/{sagaId}/compensate", "sagas.compensate", this::compensate),
                 decisionRoute("/api/v1/sagas/{sagaId}/settle", "sagas.settle", this::settle)
                         .requiringConfirmation(),
+                decisionRoute("/api/v1/sagas/{sagaId}/retry", "sagas.retry", this::retrySaga),
                 decisionRoute("/api/v1/sagas/{sagaId}/rerun", "sagas.rerun", this::rerun),
                 decisionRoute("/api/v1/sagas/{sagaId}/accept-rollback", "sagas.accept-rollback", this::acceptRollback),
                 AdminRoute.get("/api/v1/saga-dead-letters", Permission.READ, "sagas.dead-letters", this::deadLetters)
@@ -225,6 +226,10 @@ public final class SagasApi {
 
     private AdminResponse compensate(AdminRequest call) {
         return toResponse(saga(call).value(), sagaAdmin.compensate(saga(call), call.actor(), reason(call)));
+    }
+
+    private AdminResponse retrySaga(AdminRequest call) {
+        return toResponse(saga(call).value(), sagaAdmin.retryDeadLetters(saga(call), call.actor(), reason(call)));
     }
 
     private AdminResponse rerun(AdminRequest call) {

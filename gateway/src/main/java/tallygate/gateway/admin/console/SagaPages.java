@@ -1,5 +1,6 @@
 package tallygate.gateway.admin.console;
 
+import java.util.stream.Stream;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -170,7 +171,7 @@ public final class SagaPages {
     private void addActions(PageContext context, Listing list, SagaAdminStore.Row saga) {
         String path = SagaWording.address(saga.id()) + "/";
         List<SagaAdminStore.Letter> letters = store.openDeadLetters(saga.id());
-        if (!letters.isEmpty()) {
+        if (!letters.isEmpty() || saga.isHeld()) {
             list.choice(context.text("saga.retry-now"), context.text("saga.retry-hint"), path + "retry");
         }
         for (SagaAdminStore.Letter letter : letters) {
@@ -290,8 +291,10 @@ public final class SagaPages {
     }
 
     private AdminResponse retryListed(AdminRequest call) {
-        List<SagaId> sagas = store.deadLetters(true, DEAD_LETTERS_MAX).stream()
-                .map(SagaAdminStore.Letter::saga)
+        SagaAdminStore.Open open = store.open(DEAD_LETTERS_MAX);
+        List<SagaId> sagas = Stream.concat(
+                        open.letters().stream().map(SagaAdminStore.Letter::saga),
+                        heldWithoutLetter(open).map(SagaAdminStore.Row::id))
                 .distinct()
                 .toList();
         int retried = 0;
@@ -325,9 +328,29 @@ public final class SagaPages {
                 : Cell.of("–");
     }
 
+    /** Sagas whose nodes crashed. They are listed with the dead letters, so that one action retries them all. */
+    private static Stream<SagaAdminStore.Row> heldWithoutLetter(SagaAdminStore.Open open) {
+        return open.held().stream()
+                .filter(saga -> open.letters().stream().noneMatch(letter -> letter.saga().equals(saga.id())));
+    }
+
+    private static Row heldRow(PageContext context, SagaAdminStore.Row saga) {
+        String address = SagaWording.address(saga.id());
+        return new Row(
+                saga.id().value(),
+                address,
+                Cell.of(saga.type(), saga.id().value()),
+                order(context, saga.bizId()),
+                Cell.of("–"),
+                SagaWording.state(context, saga),
+                Cell.of(context.ago(saga.updatedAt())),
+                context.may("operate") ? Cell.link(context.text("saga.retry-now"), address + "#actions") : Cell.of("–"));
+    }
+
     private AdminResponse deadLetters(AdminRequest call) {
         PageContext context = views.context(call);
-        List<Row> rows = store.deadLetters(true, DEAD_LETTERS_MAX).stream()
+        SagaAdminStore.Open open = store.open(DEAD_LETTERS_MAX);
+        Stream<Row> letters = open.letters().stream()
                 .map(letter -> new Row(
                         Long.toString(letter.id()),
                         SagaWording.address(letter.saga()),
@@ -337,8 +360,8 @@ public final class SagaPages {
                         Cell.withIcon(
                                 "dead", Integer.toString(letter.tries()), SagaWording.error(context, letter.error())),
                         Cell.of(context.ago(letter.createdAt()), letter.owner()),
-                        actions(context, letter)))
-                .toList();
+                        actions(context, letter)));
+        List<Row> rows = Stream.concat(letters, heldWithoutLetter(open).map(saga -> heldRow(context, saga))).toList();
         Listing list = new Listing(
                         context, context.text("saga.dead-letters"), context.text("saga.requests-ran-out-retries"), rows)
                 .columns(

@@ -257,7 +257,10 @@ public final class MySqlSagaAdminStore implements SagaAdminStore {
                 }
             }
             if (!isAnyRetried) {
-                return ActionResult.STALE;
+                if (!locked.isHeld()) {
+                    return ActionResult.STALE;
+                }
+                audit(session, actor, "saga-retry", id.value(), locked.status().name(), locked.resumed().name(), reason);
             }
             resume(session, locked, locked.resumed());
             return ActionResult.MADE;

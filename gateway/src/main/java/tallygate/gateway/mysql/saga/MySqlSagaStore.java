@@ -185,6 +185,11 @@ public final class MySqlSagaStore implements SagaStore {
     }
 
     @Override
+    public void giveBack(SagaLease lease) {
+        transactor.update("give saga back", SagaSql.GIVE_BACK, lease.epoch(), lease.row());
+    }
+
+    @Override
     public DeliveryResult deliver(String requestId, int sequence, Reply result) {
         return transactor.transaction(
                 "store step result", session -> SagaResult.store(session, requestId, sequence, result));

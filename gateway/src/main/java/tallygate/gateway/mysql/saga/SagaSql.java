@@ -55,6 +55,12 @@ public final class SagaSql {
          WHERE id = ?
         """;
 
+    static final String GIVE_BACK = """
+        UPDATE saga_instance
+           SET crashes = 0, lease_owner = IF(lease_epoch = ?, 0, lease_owner)
+         WHERE id = ?
+        """;
+
     /** A saga with a lock ages from its first request, which is written in the transaction that takes the lock. */
     static final String READ = """
         SELECT id, lease_epoch, saga_id, saga_type, version, biz_id, status, payload, crashes, marks,
