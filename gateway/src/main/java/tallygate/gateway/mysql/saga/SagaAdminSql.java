@@ -92,10 +92,11 @@ final class SagaAdminSql {
          WHERE request_id = ? AND action_status IN ({step.sent}, {step.failed}, {step.compensation_failed}, {step.unknown})
         """;
 
-    /** The new epoch fences the previous owner. */
+    /** The new epoch fences the previous owner. A saga that goes on waiting keeps the deadline, by which payments find it. */
     static final String RESUME = """
         UPDATE saga_instance
-           SET status = ?, held = 0, lease_owner = 0, lease_epoch = lease_epoch + 1, crashes = 0, ended_at = NULL, waits_until = NULL,
+           SET status = ?, held = 0, lease_owner = 0, lease_epoch = lease_epoch + 1, crashes = 0, ended_at = NULL,
+               waits_until = IF(status = {saga.running}, waits_until, NULL),
                next_retry_time = UTC_TIMESTAMP(3), moves = moves + 1, updated_at = UTC_TIMESTAMP(3)
          WHERE id = ? AND status = ?
         """;
