@@ -56,7 +56,8 @@ public final class AmqpParticipant implements Participant {
                 new Reply.Later("the broker cannot be reached: " + why, Duration.ZERO);
             case AmqpQueue.Sent.Misconfigured(String why) -> new Reply.Later(why, Duration.ZERO);
             case AmqpQueue.Sent.Refused _ -> new Reply.Unknown("the broker refused the message");
-            case AmqpQueue.Sent.Lost(String why) -> Reply.Unknown.unavailable("the broker did not confirm the message: " + why);
+            case AmqpQueue.Sent.Lost(String why) ->
+                Reply.Unknown.unavailable("the broker did not confirm the message: " + why);
         };
     }
 

@@ -28,8 +28,8 @@ final class ReplyClassifier {
             case Reply.Done(String response) -> done(entry, response);
             case Reply.Failed(String reason, String response) -> failed(entry, reason, response, delays);
             case Reply.Later later -> unavailable(entry, later, delays, sagaAge, timeLimit);
-            case Reply.Unknown unknown when unknown.isUnavailable() ->
-                unanswered(entry, unknown.error(), delays, sagaAge, timeLimit);
+            case Reply.Unknown unknown
+            when unknown.isUnavailable() -> unanswered(entry, unknown.error(), delays, sagaAge, timeLimit);
             case Reply.Unknown(String error) ->
                 entry.unknown(delays.beforeRetry(entry.spentAttempts(), Duration.ZERO), error);
             case Reply.Accepted(String url, Duration retryAfter) -> entry.accepted(retryAfter, url);
@@ -113,7 +113,8 @@ final class ReplyClassifier {
             case Reply.Later(String error, Duration retryAfter) ->
                 entry.unknown(delays.beforeRetry(entry.spentAttempts(), retryAfter), error);
             // No send is left, so the request would be given up only because its participant is away.
-            case Reply.Unknown unknown when unknown.isUnavailable() && !delays.allows(entry.spentAttempts()) ->
+            case Reply.Unknown unknown
+            when unknown.isUnavailable() && !delays.allows(entry.spentAttempts()) ->
                 entry.queryAgain(delays.delay(entry.queries(), Duration.ZERO), unknown.error());
             case Reply.Unknown(String error) ->
                 entry.unknown(delays.beforeRetry(entry.spentAttempts(), Duration.ZERO), error);

@@ -106,7 +106,8 @@ final class SagaPlanner {
                 .paymentStep()
                 .filter(step -> !builder.saga().hasStatus(Direction.FORWARD, step, StepStatus.DONE))
                 .isPresent();
-        if (!isUnpaid && builder.saga().entries().values().stream().noneMatch(entry -> entry.status() == StepStatus.FAILED)) {
+        if (!isUnpaid
+                && builder.saga().entries().values().stream().noneMatch(entry -> entry.status() == StepStatus.FAILED)) {
             builder.markAbandoned();
         }
         settleExhausted(builder);

@@ -215,7 +215,11 @@ public final class SagaWorker implements AutoCloseable, StepResults {
         var run = new Run(definition, now);
         run.proceed(new SagaExecution(
                 new SagaExecutionState(
-                        definition, saga, now.lease(definition, lease), isStillRunning ? Integer.MAX_VALUE : crashesMax, now::reportsProgress),
+                        definition,
+                        saga,
+                        now.lease(definition, lease),
+                        isStillRunning ? Integer.MAX_VALUE : crashesMax,
+                        now::reportsProgress),
                 new MeteredSagaStore(store, alerts, metrics, definition.name(), saga.bizId()),
                 run::send,
                 nanos,

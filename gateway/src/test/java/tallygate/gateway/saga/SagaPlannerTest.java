@@ -146,6 +146,46 @@ class SagaPlannerTest {
     }
 
     @Test
+    void aProxysErrorWaitsAsLongAsA503AndIsThenUndone() {
+        Reply proxy = Reply.Unknown.unavailable("HTTP 502");
+        Drive drive = new Drive(Sagas.of(SagaDefinition.Lock.NONE, "payment"));
+        for (int i = 0; i < 30; i++) {
+            assertThat(drive.reply(i == 0 ? proxy : UNAVAILABLE, Duration.ofSeconds(30))
+                            .calls())
+                    .containsExactly(i < 20 ? "SEND :s1" : "SEND :c:s1");
+        }
+        assertThat(drive.reply(DONE).status()).isEqualTo(SagaStatus.COMPENSATED);
+    }
+
+    @Test
+    void aStepAfterThePivotOutlastsADeploymentPastTheTimeLimit() {
+        List<Step> steps = List.of(Sagas.step(1, "charge", 1, true), Sagas.step(2, "ship", 2, false));
+        Drive drive = new Drive(new SagaDefinition("pay", 1, Duration.ofHours(1), SagaDefinition.Lock.NONE, steps));
+        drive.reply(DONE, Duration.ofHours(2));
+        for (int i = 0; i < SagaLogEntry.FREE_MISSES; i++) {
+            drive.reply(Reply.Unknown.unavailable("HTTP 504"), Duration.ofSeconds(15));
+            assertThat(drive.calls()).containsExactly("SEND :s2");
+        }
+        assertThat(drive.reply(DONE).status()).isEqualTo(SagaStatus.COMPLETED);
+    }
+
+    @Test
+    void theLastStatusQueryWaitsForItsParticipant() {
+        Step step = Sagas.withStatusQuery(Sagas.step(1, "pay", 1, false));
+        Drive drive =
+                new Drive(new SagaDefinition("pay", 1, Duration.ofHours(1), SagaDefinition.Lock.NONE, List.of(step)));
+        for (int i = 0; i < 3; i++) {
+            drive.reply(new Reply.Unknown("timed out"), Duration.ofSeconds(15)).reply(new Reply.NotSeen());
+        }
+        drive.reply(new Reply.Unknown("timed out"));
+        for (int i = 0; i < 10; i++) {
+            drive.reply(Reply.Unknown.unavailable("HTTP 502 to a status query"), Duration.ofSeconds(15));
+            assertThat(drive.calls()).containsExactly("ASK :s1");
+        }
+        assertThat(drive.reply(DONE).status()).isEqualTo(SagaStatus.COMPLETED);
+    }
+
+    @Test
     void needsNoReviewAfterARefusal() {
         Drive drive = new Drive(Sagas.order()).reply(DONE).reply(REFUSED);
         assertThat(drive.plan.transition().details().isAbandoned()).isFalse();

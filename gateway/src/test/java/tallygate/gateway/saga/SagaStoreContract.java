@@ -90,6 +90,19 @@ public interface SagaStoreContract {
     }
 
     @Test
+    default void aLeaseThatIsGivenBackIsNoCrashAndLeavesItsSuccessorAlone() {
+        SagaSnapshot first = start("slow", "");
+        rig().advance(Duration.ofMinutes(5));
+        SagaSnapshot second = claim().getFirst();
+        rig().sagas().giveBack(first.lease());
+        assertThat(rig().sagas().reread(second.lease()).orElseThrow().crashes()).isZero();
+
+        rig().advance(Duration.ofMinutes(5));
+        rig().sagas().giveBack(second.lease());
+        assertThat(claim().getFirst().crashes()).isZero();
+    }
+
+    @Test
     default void leasedSagaCannotBeClaimed() {
         start("held", "");
         assertThat(claim()).isEmpty();

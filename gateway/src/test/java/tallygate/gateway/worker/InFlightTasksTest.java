@@ -55,6 +55,21 @@ class InFlightTasksTest {
     }
 
     @Test
+    void takesNothingOverWhileItCannotWriteItsOwnOutcomes() {
+        admit("a", 0);
+        InFlightTask unwritten = begin();
+        inFlightTasks.finishCall(unwritten, ReceiverSignal.NONE);
+        tick(LEASE.minusMillis(1));
+        assertThat(inFlightTasks.capacitiesForExpired()).isNotEmpty();
+
+        tick(Duration.ofMillis(1));
+        assertThat(inFlightTasks.capacitiesForExpired()).isEmpty();
+
+        inFlightTasks.remove(unwritten);
+        assertThat(inFlightTasks.capacitiesForExpired()).isNotEmpty();
+    }
+
+    @Test
     void limitsConcurrencyPerRoute() {
         for (int n = 0; n < 4; n++) {
             admit("a", 0);

@@ -1,6 +1,5 @@
 package tallygate.gateway.admin.console;
 
-import java.util.stream.Stream;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -9,6 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import tallygate.gateway.admin.api.SagasApi;
 import tallygate.gateway.admin.console.view.Listing;
 import tallygate.gateway.admin.console.view.Listing.Cell;
@@ -331,7 +331,8 @@ public final class SagaPages {
     /** Sagas whose nodes crashed. They are listed with the dead letters, so that one action retries them all. */
     private static Stream<SagaAdminStore.Row> heldWithoutLetter(SagaAdminStore.Open open) {
         return open.held().stream()
-                .filter(saga -> open.letters().stream().noneMatch(letter -> letter.saga().equals(saga.id())));
+                .filter(saga -> open.letters().stream()
+                        .noneMatch(letter -> letter.saga().equals(saga.id())));
     }
 
     private static Row heldRow(PageContext context, SagaAdminStore.Row saga) {
@@ -344,7 +345,9 @@ public final class SagaPages {
                 Cell.of("–"),
                 SagaWording.state(context, saga),
                 Cell.of(context.ago(saga.updatedAt())),
-                context.may("operate") ? Cell.link(context.text("saga.retry-now"), address + "#actions") : Cell.of("–"));
+                context.may("operate")
+                        ? Cell.link(context.text("saga.retry-now"), address + "#actions")
+                        : Cell.of("–"));
     }
 
     private AdminResponse deadLetters(AdminRequest call) {
@@ -361,7 +364,8 @@ public final class SagaPages {
                                 "dead", Integer.toString(letter.tries()), SagaWording.error(context, letter.error())),
                         Cell.of(context.ago(letter.createdAt()), letter.owner()),
                         actions(context, letter)));
-        List<Row> rows = Stream.concat(letters, heldWithoutLetter(open).map(saga -> heldRow(context, saga))).toList();
+        List<Row> rows = Stream.concat(letters, heldWithoutLetter(open).map(saga -> heldRow(context, saga)))
+                .toList();
         Listing list = new Listing(
                         context, context.text("saga.dead-letters"), context.text("saga.requests-ran-out-retries"), rows)
                 .columns(

@@ -260,7 +260,14 @@ public final class MySqlSagaAdminStore implements SagaAdminStore {
                 if (!locked.isHeld()) {
                     return ActionResult.STALE;
                 }
-                audit(session, actor, "saga-retry", id.value(), locked.status().name(), locked.resumed().name(), reason);
+                audit(
+                        session,
+                        actor,
+                        "saga-retry",
+                        id.value(),
+                        locked.status().name(),
+                        locked.resumed().name(),
+                        reason);
             }
             resume(session, locked, locked.resumed());
             return ActionResult.MADE;
