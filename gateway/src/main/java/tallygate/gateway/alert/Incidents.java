@@ -15,11 +15,16 @@ public final class Incidents {
     /** The fact that marks a symptom. It names the kind of the alert that explains it. */
     public static final String CAUSE = "cause";
 
+    /** Set by {@link #explainedBy}, and gone before anyone sees the alert. */
+    private static final String POSSIBLE_CAUSE = "possible_cause";
+
     /** For how long a symptom may {@link AlertKind#outlastsItsCause outlast its cause}. */
     private static final Duration AFTERMATH = Duration.ofMinutes(15);
 
     /** An open breaker usually precedes {@code route-failing}, which takes a minute and says more. It may also close that much later. */
     private static final Duration BREAKER_WAIT = Duration.ofSeconds(75);
+
+    private static final String ANY_SUBJECT = "";
 
     /** When each alert was last open. */
     private final Map<String, Long> lastOpenNanos = new HashMap<>();
@@ -28,6 +33,15 @@ public final class Incidents {
 
     public static boolean isSymptom(Map<String, String> facts) {
         return facts.containsKey(CAUSE);
+    }
+
+    /**
+     * Makes the alert a symptom while an alert of the other kind is open, whatever its subject. This is for causes that
+     * only the alert's source can tell. Example: a stale gap check may be a symptom of a failing provider, whereas
+     * other stale jobs are not.
+     */
+    public static Alert explainedBy(AlertKind cause, Alert alert) {
+        return alert.withFact(POSSIBLE_CAUSE, cause.code());
     }
 
     static boolean isWorthSending(ActiveAlert active, long nowNanos) {
@@ -42,15 +56,20 @@ public final class Incidents {
         lastOpenNanos.values().removeIf(at -> nowNanos - at > AFTERMATH.toNanos());
         for (ActiveAlert active : open.values()) {
             lastOpenNanos.put(key(active.alert().kind(), active.alert().subject()), nowNanos);
+            lastOpenNanos.put(key(active.alert().kind(), ANY_SUBJECT), nowNanos);
         }
         Map<String, ActiveAlert> marked = new LinkedHashMap<>();
-        open.forEach((key, active) -> marked.put(
-                key,
-                AlertKind.of(active.alert().kind())
-                        .flatMap(kind -> cause(kind, active.alert().subject(), nowNanos))
-                        .map(cause -> new ActiveAlert(active.alert().withFact(CAUSE, cause), active.sinceNanos()))
-                        .orElse(active)));
+        open.forEach((key, active) -> marked.put(key, new ActiveAlert(mark(active.alert(), nowNanos), active.sinceNanos())));
         return marked;
+    }
+
+    private Alert mark(Alert alert, long nowNanos) {
+        Map<String, String> facts = new HashMap<>(alert.facts());
+        Optional.ofNullable(facts.remove(POSSIBLE_CAUSE))
+                .filter(cause -> lastOpenNanos.containsKey(key(cause, ANY_SUBJECT)))
+                .or(() -> AlertKind.of(alert.kind()).flatMap(kind -> cause(kind, alert.subject(), nowNanos)))
+                .ifPresent(cause -> facts.put(CAUSE, cause));
+        return new Alert(alert.kind(), alert.subject(), alert.severity(), alert.summary(), facts);
     }
 
     private Optional<String> cause(AlertKind symptom, String subject, long nowNanos) {
@@ -66,6 +85,6 @@ public final class Incidents {
 
     /** A database outage explains the symptoms of every subject. */
     private static String key(String kind, String subject) {
-        return Alert.key(kind, kind.equals(AlertKind.DATABASE_DOWN.code()) ? "" : subject);
+        return Alert.key(kind, kind.equals(AlertKind.DATABASE_DOWN.code()) ? ANY_SUBJECT : subject);
     }
 }

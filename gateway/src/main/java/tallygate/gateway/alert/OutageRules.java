@@ -15,6 +15,9 @@ import java.util.stream.Collectors;
 public final class OutageRules {
     public static final Duration INTERVAL = Duration.ofSeconds(5);
 
+    /** The name of the job that fails when a provider's API does. */
+    public static final String GAP_CHECK = "gap-check";
+
     /** Long enough for a consumer to be redeployed. */
     private static final Duration CONSUMER_GRACE = Duration.ofMinutes(1);
 
@@ -69,6 +72,9 @@ public final class OutageRules {
                                 Alert.Severity.WARNING,
                                 "A background job keeps failing or hangs. The node's log has the error.",
                                 Map.of("node", node)))
+                        .map(alert -> alert.subject().equals(GAP_CHECK)
+                                ? Incidents.explainedBy(AlertKind.PROVIDER_NOT_ASKED, alert)
+                                : alert)
                         .toList());
     }
 

@@ -74,6 +74,9 @@ public interface DiscrepancyStore {
     /** Counts unresolved discrepancies by source and kind. */
     List<Count> counts();
 
+    /** Counts the unresolved discrepancies about thin events whose full form is being fetched. */
+    long countUnfetchedEvents();
+
     /** Reads every page of the selection as the stream advances. */
     default Stream<DiscrepancyRow> stream(DiscrepancyQuery query) {
         return Stream.iterate(

@@ -1,5 +1,7 @@
 package tallygate.gateway.worker;
 
+import java.util.ArrayList;
+import tallygate.gateway.alert.Incidents;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -35,7 +37,7 @@ public final class TaskAlerts {
     /** By route, the task that last showed it to be failing. */
     private final Map<String, TaskRow> failingRoutes = new HashMap<>();
 
-    private Set<String> refusedEndpoints = Set.of();
+    private Set<String> failingEndpoints = Set.of();
 
     public TaskAlerts(TaskHealthStore health, AdminStore tasks, AlertManager alerts) {
         this.health = health;
@@ -48,7 +50,7 @@ public final class TaskAlerts {
                 AlertKind.TASK_FAILED,
                 health.latestFailed().stream().map(TaskAlerts::taskFailed).toList());
         updateFailingRoutes();
-        updateRefusedInquiries();
+        updateFailingInquiries();
         alerts.replace(
                 AlertKind.EVENT_CONFLICT,
                 health.latestConflicts().entrySet().stream()
@@ -98,13 +100,19 @@ public final class TaskAlerts {
                                 "For over a minute no attempt on this route has succeeded. Check the receiver"
                                         + " or the queue's consumer.",
                                 facts(task)))
+                        .map(alert -> InquiryTasks.isRoute(alert.subject())
+                                ? Incidents.explainedBy(AlertKind.PROVIDER_NOT_ASKED, alert)
+                                : alert)
                         .toList());
     }
 
-    private void updateRefusedInquiries() {
+    /** Inquiries that the provider refuses, or of which none has succeeded for a minute. */
+    private void updateFailingInquiries() {
         Alerts ofInquiries = alerts.forCause("inquiries");
         Set<String> endpoints = new HashSet<>();
-        for (TaskRow task : health.refusedInquiries()) {
+        List<TaskRow> failing = new ArrayList<>(health.refusedInquiries());
+        failingRoutes.values().stream().filter(task -> InquiryTasks.isRoute(task.route())).forEach(failing::add);
+        for (TaskRow task : failing) {
             endpoints.add(task.endpoint());
             ofInquiries.raise(new Alert(
                     AlertKind.PROVIDER_NOT_ASKED,
@@ -114,10 +122,10 @@ public final class TaskAlerts {
                             + " retried.",
                     facts(task)));
         }
-        refusedEndpoints.stream()
+        failingEndpoints.stream()
                 .filter(endpoint -> !endpoints.contains(endpoint))
                 .forEach(endpoint -> ofInquiries.resolve(AlertKind.PROVIDER_NOT_ASKED, endpoint));
-        refusedEndpoints = endpoints;
+        failingEndpoints = endpoints;
     }
 
     /** For alerts that the worker raises once, with the task id as their subject. */

@@ -156,10 +156,10 @@ class ThinEventFlowTest {
         assertShopsHave(5000, thin);
     }
 
-    /** Leaves out what the rig causes: its clock jumps, and its Stripe lacks the event list and some event types. */
+    /** Leaves out what the rig causes: its clock jumps, and its Stripe lacks some event types. */
     private List<String> alerts() throws Exception {
         return gateway.column("SELECT DISTINCT CONCAT(kind, ' ', severity) FROM alert_open"
-                + " WHERE seen_at >= UTC_TIMESTAMP(3) - INTERVAL 20 SECOND AND subject <> 'shop event list'"
+                + " WHERE seen_at >= UTC_TIMESTAMP(3) - INTERVAL 20 SECOND"
                 + " AND kind NOT IN ('webhook-misconfigured', 'database-down')");
     }
 

@@ -50,6 +50,11 @@ final class MemoryDiscrepancies implements DiscrepancyStore {
     }
 
     @Override
+    public long countUnfetchedEvents() {
+        return 0;
+    }
+
+    @Override
     public List<Count> counts() {
         return List.of();
     }

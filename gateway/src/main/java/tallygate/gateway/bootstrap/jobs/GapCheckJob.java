@@ -1,5 +1,7 @@
 package tallygate.gateway.bootstrap.jobs;
 
+import java.util.HashSet;
+import java.util.Set;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Duration;
@@ -38,6 +40,9 @@ final class GapCheckJob {
     /** By account, the failovers that a complete comparison has covered. */
     private final Map<String, Long> coveredFailovers = new HashMap<>();
 
+    /** The accounts whose last comparison failed. */
+    private final Set<String> failing = new HashSet<>();
+
     GapCheckJob(
             GapCheck gaps,
             GapStore marks,
@@ -68,8 +73,8 @@ final class GapCheckJob {
         boolean hasFailed = false;
         for (Map.Entry<String, Account.Target> list : eventLists.get().entrySet()) {
             try {
-                checkWebhook(list.getKey(), list.getValue());
                 hasFailed |= !compare(list.getKey(), list.getValue());
+                checkWebhook(list.getKey(), list.getValue());
             } catch (StoreException e) {
                 throw e;
             } catch (RuntimeException e) {
@@ -88,6 +93,10 @@ final class GapCheckJob {
             // A list that has failed says nothing about the webhook.
             return;
         }
+        if (failing.contains(account) && subscription.filter(found -> !found.isListed()).isPresent()) {
+            // The provider refuses the event list too, which is already reported.
+            return;
+        }
         subscription
                 .flatMap(Subscription::problem)
                 .ifPresentOrElse(
@@ -102,10 +111,12 @@ final class GapCheckJob {
 
     private boolean compare(String account, Account.Target target) throws InterruptedException {
         long failover = failovers.get();
+        Alerts ofEventList = alerts.forCause("event list");
         switch (gaps.check(account, target, failover > coveredFailovers.getOrDefault(account, 0L))) {
             case GapCheck.Checked.Complete complete -> {
                 coveredFailovers.put(account, failover);
-                alerts.resolve(AlertKind.PROVIDER_NOT_ASKED, account + " event list");
+                failing.remove(account);
+                ofEventList.resolve(AlertKind.PROVIDER_NOT_ASKED, target.endpoint());
                 recovered.increment((double) complete.recovered());
                 if (complete.isTooLate()) {
                     log.error(
@@ -117,13 +128,14 @@ final class GapCheckJob {
             }
             case GapCheck.Checked.Failed failure -> {
                 log.warn("account={} gap check failed; retrying in 10 min: {}", account, failure.why());
-                if (failure.credentialsRefused()) {
-                    alerts.raise(new Alert(
+                boolean hasFailedBefore = !failing.add(account);
+                if (hasFailedBefore || failure.credentialsRefused()) {
+                    ofEventList.raise(new Alert(
                             AlertKind.PROVIDER_NOT_ASKED,
-                            account + " event list",
+                            target.endpoint(),
                             Alert.Severity.CRITICAL,
-                            "The provider refuses the request for its event list, so missed webhooks are not"
-                                    + " recovered. Check the API credentials.",
+                            "The provider's event list cannot be read, so missed webhooks are not recovered."
+                                    + (failure.credentialsRefused() ? " Check the API credentials." : ""),
                             Map.of("account", account, "error", failure.why())));
                 }
                 return false;

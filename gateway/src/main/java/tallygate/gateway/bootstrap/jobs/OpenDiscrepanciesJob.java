@@ -1,5 +1,6 @@
 package tallygate.gateway.bootstrap.jobs;
 
+import tallygate.gateway.alert.Incidents;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Duration;
@@ -15,6 +16,9 @@ import tallygate.gateway.discrepancy.DiscrepancyStore;
 /** Exports the number of unsettled discrepancies and alerts while there are any. */
 final class OpenDiscrepanciesJob {
     static final Duration INTERVAL = Duration.ofMinutes(1);
+
+    /** A provider whose API fails is reported after a minute. That alert says more than a discrepancy about one event. */
+    private static final Duration PROVIDER_ALERT_WAIT = Duration.ofSeconds(75);
 
     private final DiscrepancyStore store;
     private final Alerts alerts;
@@ -32,16 +36,20 @@ final class OpenDiscrepanciesJob {
         List<DiscrepancyStore.Count> counts = store.counts();
         long open = counts.stream().mapToLong(DiscrepancyStore.Count::unsettled).sum();
         unsettled.set(open);
-        if (counts.stream().noneMatch(OpenDiscrepanciesJob::isDue)) {
+        List<DiscrepancyStore.Count> due = counts.stream().filter(OpenDiscrepanciesJob::isDue).toList();
+        boolean awaitsProvider = !due.isEmpty()
+                && due.stream().mapToLong(DiscrepancyStore.Count::unsettled).sum() == store.countUnfetchedEvents();
+        if (due.isEmpty() || (awaitsProvider && due.stream().allMatch(count -> count.oldestSeconds() < PROVIDER_ALERT_WAIT.toSeconds()))) {
             alerts.resolve(AlertKind.DISCREPANCIES_OPEN, "reconcile");
-        } else {
-            alerts.raise(new Alert(
-                    AlertKind.DISCREPANCIES_OPEN,
-                    "reconcile",
-                    Alert.Severity.WARNING,
-                    "Open discrepancies: " + open,
-                    Map.of("open", Long.toString(open))));
+            return;
         }
+        var alert = new Alert(
+                AlertKind.DISCREPANCIES_OPEN,
+                "reconcile",
+                Alert.Severity.WARNING,
+                "Open discrepancies: " + open,
+                Map.of("open", Long.toString(open)));
+        alerts.raise(awaitsProvider ? Incidents.explainedBy(AlertKind.PROVIDER_NOT_ASKED, alert) : alert);
     }
 
     private static boolean isDue(DiscrepancyStore.Count count) {

@@ -17,9 +17,13 @@ final class PayloadKeyJob {
     static final Duration INTERVAL = Duration.ofSeconds(30);
     private static final Logger log = LoggerFactory.getLogger(PayloadKeyJob.class);
 
+    /** A parked task is read again only once a minute, so one check without a failure proves nothing. */
+    private static final int QUIET_CHECKS_TO_RESOLVE = 4;
+
     private final PayloadVault vault;
     private final Alerts alerts;
     private long unreadableBefore;
+    private long quietChecks;
 
     PayloadKeyJob(PayloadVault vault, Alerts alerts) {
         this.vault = vault;
@@ -31,6 +35,7 @@ final class PayloadKeyJob {
         fault.ifPresent(message -> log.error("payload keys: {}", message));
         long unreadable = vault.unreadable();
         if (unreadable > unreadableBefore || fault.isPresent()) {
+            quietChecks = 0;
             alerts.raise(new Alert(
                     AlertKind.PAYLOAD_UNREADABLE,
                     "privacy",
@@ -38,7 +43,7 @@ final class PayloadKeyJob {
                     "Payloads cannot be decrypted: a key is missing from privacy.keys, or rows were changed. Their"
                             + " tasks are parked.",
                     Map.of("refused", Long.toString(unreadable - unreadableBefore))));
-        } else {
+        } else if (++quietChecks >= QUIET_CHECKS_TO_RESOLVE) {
             alerts.resolve(AlertKind.PAYLOAD_UNREADABLE, "privacy");
         }
         unreadableBefore = unreadable;

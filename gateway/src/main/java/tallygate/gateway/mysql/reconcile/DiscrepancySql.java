@@ -1,5 +1,7 @@
 package tallygate.gateway.mysql.reconcile;
 
+import tallygate.gateway.task.InquiryTasks;
+
 /** SQL for the {@code discrepancy} table. */
 final class DiscrepancySql {
     static final String COLUMNS = """
@@ -67,6 +69,15 @@ final class DiscrepancySql {
          GROUP BY source, kind
          ORDER BY source, kind
         """;
+
+    /** A discrepancy stays open for a moment after its inquiry has succeeded. */
+    static final String UNFETCHED_EVENTS = """
+        SELECT COUNT(*)
+          FROM discrepancy d
+         WHERE d.status IN ({discrepancy.open}, {discrepancy.in_work}) AND EXISTS (
+               SELECT 1 FROM ledger_gap g JOIN async_task i ON i.source = g.account AND i.event_id = CONCAT('%s', g.event_id)
+                WHERE g.discrepancy_id = d.id AND g.exact_cause = 'THIN_EVENT' AND i.status <> {task.failed})
+        """.formatted(InquiryTasks.ID_PREFIX);
 
     private DiscrepancySql() {}
 

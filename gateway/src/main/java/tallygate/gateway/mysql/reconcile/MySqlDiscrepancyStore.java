@@ -246,4 +246,9 @@ public final class MySqlDiscrepancyStore implements DiscrepancyStore {
                         row.text("source"), row.getString("kind"), row.getLong("total"), row.getLong("oldest_seconds")),
                 DiscrepancySql.COUNTS);
     }
+
+    @Override
+    public long countUnfetchedEvents() {
+        return transactor.read("count unfetched events", session -> session.prepare(DiscrepancySql.UNFETCHED_EVENTS).number());
+    }
 }
