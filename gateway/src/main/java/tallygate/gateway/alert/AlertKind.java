@@ -15,9 +15,17 @@ public enum AlertKind {
     LANE_PAUSED(Runbook.DELIVERIES),
     ROUTE_FAILING(Runbook.DELIVERIES, CONSUMERS_GONE),
     RECEIVER_AWAY(Runbook.DELIVERIES, ROUTE_FAILING),
+    DELIVERY_FAILING(Runbook.DELIVERIES, ROUTE_FAILING),
     FAILED_TASK_RATIO(Runbook.DELIVERIES, ROUTE_FAILING),
     BACKLOG_AGE(Runbook.BACKLOG, DATABASE_DOWN, CONSUMERS_GONE, ROUTE_FAILING, LANE_PAUSED),
-    WORK_DELAY(Runbook.BACKLOG, DATABASE_DOWN, CONSUMERS_GONE, ROUTE_FAILING, LANE_PAUSED, RECEIVER_AWAY),
+    WORK_DELAY(
+            Runbook.BACKLOG,
+            DATABASE_DOWN,
+            CONSUMERS_GONE,
+            ROUTE_FAILING,
+            LANE_PAUSED,
+            RECEIVER_AWAY,
+            DELIVERY_FAILING),
     TASK_FAILED(Runbook.DELIVERIES),
     EVENT_TYPE_REFUSED(Runbook.DELIVERIES),
     HANDLER_STUCK(Runbook.DELIVERIES),
@@ -128,6 +136,7 @@ public enum AlertKind {
     public static String pageOf(String code, String subject, Map<String, String> facts) {
         return switch (of(code).orElse(null)) {
             case TASK_FAILED, FAILED_TASK_RATIO -> "/tasks?status=failed&route=" + encode(subject);
+            case DELIVERY_FAILING -> pageNamedBy(facts, "task").orElse("/alerts");
             case DISCREPANCIES_OPEN, DISCREPANCIES_CAPPED -> "/discrepancies";
             case NOT_RECONCILED -> "/books";
             case EVENT_CONFLICT -> "/conflicts";

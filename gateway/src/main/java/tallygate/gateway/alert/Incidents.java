@@ -15,6 +15,9 @@ public final class Incidents {
     /** The fact that marks a symptom. It names the kind of the alert that explains it. */
     public static final String CAUSE = "cause";
 
+    /** How the routes begin whose tasks query a provider. */
+    public static final String INQUIRY_ROUTES = "tallygate:confirm";
+
     /** Set by {@link #explainedBy}, and gone before anyone sees the alert. */
     private static final String POSSIBLE_CAUSE = "possible_cause";
 
@@ -59,17 +62,26 @@ public final class Incidents {
             lastOpenNanos.put(key(active.alert().kind(), ANY_SUBJECT), nowNanos);
         }
         Map<String, ActiveAlert> marked = new LinkedHashMap<>();
-        open.forEach((key, active) -> marked.put(key, new ActiveAlert(mark(active.alert(), nowNanos), active.sinceNanos())));
+        open.forEach((key, active) ->
+                marked.put(key, new ActiveAlert(mark(active.alert(), nowNanos), active.sinceNanos())));
         return marked;
     }
 
     private Alert mark(Alert alert, long nowNanos) {
         Map<String, String> facts = new HashMap<>(alert.facts());
         Optional.ofNullable(facts.remove(POSSIBLE_CAUSE))
+                .or(() -> Optional.of(AlertKind.PROVIDER_NOT_ASKED.code()).filter(_ -> delaysInquiries(alert)))
                 .filter(cause -> lastOpenNanos.containsKey(key(cause, ANY_SUBJECT)))
                 .or(() -> AlertKind.of(alert.kind()).flatMap(kind -> cause(kind, alert.subject(), nowNanos)))
                 .ifPresent(cause -> facts.put(CAUSE, cause));
         return new Alert(alert.kind(), alert.subject(), alert.severity(), alert.summary(), facts);
+    }
+
+    private static boolean delaysInquiries(Alert alert) {
+        return alert.subject().startsWith(INQUIRY_ROUTES)
+                && AlertKind.of(alert.kind())
+                        .filter(kind -> kind == AlertKind.ROUTE_FAILING || kind == AlertKind.WORK_DELAY)
+                        .isPresent();
     }
 
     private Optional<String> cause(AlertKind symptom, String subject, long nowNanos) {

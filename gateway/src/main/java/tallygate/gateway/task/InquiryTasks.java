@@ -24,10 +24,6 @@ public final class InquiryTasks {
         return (mayMoveMoney ? REFUSED : REFUSED_WITHOUT_MONEY) + ": " + why;
     }
 
-    public static boolean isRoute(String route) {
-        return route.startsWith(ROUTE);
-    }
-
     public static boolean isRefused(TaskRow task) {
         return task.lastError().startsWith(REFUSED);
     }

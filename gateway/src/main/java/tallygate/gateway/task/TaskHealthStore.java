@@ -13,8 +13,21 @@ public interface TaskHealthStore {
     /** For each route with failed tasks, the one that failed last. */
     List<TaskRow> latestFailed();
 
+    /**
+     * At most one task of each route in each list.
+     *
+     * @param routes tasks that show their route to be failing: no attempt on it has succeeded since they failed
+     * @param deliveries tasks that fail alone. Example: A-1 is refused, A-2 is accepted, and A-1 is refused again
+     */
+    record Failing(List<TaskRow> routes, List<TaskRow> deliveries) {}
+
+    /** Considers the tasks that are older than the period. A route must have had no success for that long. */
+    Failing failing(Duration period);
+
     /** For each route whose attempts have only failed for at least the period, a task that is still being retried. */
-    List<TaskRow> failingFor(Duration period);
+    default List<TaskRow> failingFor(Duration period) {
+        return failing(period).routes();
+    }
 
     /** As found by the last calls of {@link #latestFailed} and {@link #failingFor}, so that a healthy route costs no query. */
     List<RefusedType> refusedTypes();

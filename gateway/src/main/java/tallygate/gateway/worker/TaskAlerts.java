@@ -1,8 +1,7 @@
 package tallygate.gateway.worker;
 
-import java.util.ArrayList;
-import tallygate.gateway.alert.Incidents;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -13,6 +12,7 @@ import tallygate.gateway.alert.Alert;
 import tallygate.gateway.alert.AlertKind;
 import tallygate.gateway.alert.AlertManager;
 import tallygate.gateway.alert.Alerts;
+import tallygate.gateway.alert.Incidents;
 import tallygate.gateway.task.AdminStore;
 import tallygate.gateway.task.InquiryTasks;
 import tallygate.gateway.task.TaskHealthStore;
@@ -49,7 +49,9 @@ public final class TaskAlerts {
         alerts.replace(
                 AlertKind.TASK_FAILED,
                 health.latestFailed().stream().map(TaskAlerts::taskFailed).toList());
-        updateFailingRoutes();
+        TaskHealthStore.Failing failing = health.failing(FAILING_PERIOD);
+        updateFailingRoutes(failing.routes());
+        updateFailingDeliveries(failing.deliveries());
         updateFailingInquiries();
         alerts.replace(
                 AlertKind.EVENT_CONFLICT,
@@ -81,13 +83,13 @@ public final class TaskAlerts {
     }
 
     /** A route whose tasks have run out of retries is still failing: only a success or an operator ends the alert. */
-    private void updateFailingRoutes() {
+    private void updateFailingRoutes(List<TaskRow> found) {
         failingRoutes
                 .values()
                 .removeIf(task -> health.hasSucceededSince(task.route(), task.updatedAt())
                         || health.isHarmless(task)
                         || tasks.find(task.id()).filter(TaskAlerts::isUnsettled).isEmpty());
-        health.failingFor(FAILING_PERIOD).forEach(task -> failingRoutes.put(task.route(), task));
+        found.forEach(task -> failingRoutes.put(task.route(), task));
         // These have an alert of their own, which names the cause.
         failingRoutes.values().removeIf(InquiryTasks::isRefused);
         alerts.replace(
@@ -100,9 +102,20 @@ public final class TaskAlerts {
                                 "For over a minute no attempt on this route has succeeded. Check the receiver"
                                         + " or the queue's consumer.",
                                 facts(task)))
-                        .map(alert -> InquiryTasks.isRoute(alert.subject())
-                                ? Incidents.explainedBy(AlertKind.PROVIDER_NOT_ASKED, alert)
-                                : alert)
+                        .toList());
+    }
+
+    /** The route's other successes do not end this alert, and it does not hide a later outage of the route. */
+    private void updateFailingDeliveries(List<TaskRow> found) {
+        alerts.replace(
+                AlertKind.DELIVERY_FAILING,
+                found.stream()
+                        .map(task -> new Alert(
+                                AlertKind.DELIVERY_FAILING,
+                                task.route(),
+                                Alert.Severity.WARNING,
+                                "The receiver accepts other deliveries, but keeps failing this one.",
+                                facts(task)))
                         .toList());
     }
 
@@ -111,7 +124,9 @@ public final class TaskAlerts {
         Alerts ofInquiries = alerts.forCause("inquiries");
         Set<String> endpoints = new HashSet<>();
         List<TaskRow> failing = new ArrayList<>(health.refusedInquiries());
-        failingRoutes.values().stream().filter(task -> InquiryTasks.isRoute(task.route())).forEach(failing::add);
+        failingRoutes.values().stream()
+                .filter(task -> task.route().startsWith(Incidents.INQUIRY_ROUTES))
+                .forEach(failing::add);
         for (TaskRow task : failing) {
             endpoints.add(task.endpoint());
             ofInquiries.raise(new Alert(

@@ -110,6 +110,32 @@ class IncidentFlowTest {
     }
 
     @Test
+    void oneFailingOrderNotifiesOnceAndHidesNoOutage() throws Exception {
+        gateway.reload(
+                CONFIG.replace("breaker: { calls: 3, open: 30m, open-most: 30m }", "retry: { schedule: four-days }"));
+        gateway.receiver()
+                .respond(
+                        "/orders",
+                        request -> StubReceiver.Reply.of(request.body().contains("pi_A") ? 500 : 204));
+        pay("A");
+        for (String order : List.of("B", "C", "D")) {
+            pay(order);
+            pass(3);
+        }
+        assertThat(sent("alerts"))
+                .extracting(alert -> alert.path("kind").asText())
+                .containsExactly("delivery-failing");
+        assertThat(sent("resolved")).isEmpty();
+
+        gateway.receiver().respond("/orders", 500);
+        pay("E");
+        pass(2);
+        assertThat(sent("alerts"))
+                .extracting(alert -> alert.path("kind").asText())
+                .containsExactly("delivery-failing", "route-failing");
+    }
+
+    @Test
     void rejectionsNeedAttentionUntilTheyHaveStoppedForAnHour() throws Exception {
         for (int count = 1; count <= 2; count++) {
             gateway.stripe(gateway.node(), "shop", gateway.payment("A", 100), "whsec_other");

@@ -157,7 +157,7 @@ class RefusedTypeAlertTest {
         refuse(TRIAL, 400);
         gateway.restart();
         send(TRIAL, PAID);
-        assertThat(open()).contains("route-failing").doesNotContain("event-type-refused");
+        assertThat(open()).contains("delivery-failing").doesNotContain("event-type-refused");
     }
 
     @Test

@@ -45,7 +45,8 @@ class ThinEventFlowTest {
             {'data':[{'event_payload':'thin','status':'enabled','enabled_events':['v1.payment_intent.succeeded'],
                       'webhook_endpoint':{'url':'https://pay.example.test/callbacks/shop'}}]}
             """);
-        gateway.advance(Duration.ofSeconds(5));
+        // The first gap check ran before Stripe knew anything.
+        gateway.skip(Duration.ofMinutes(11)).advance(Duration.ofSeconds(5));
         snapshot = """
             {"id":"evt_1","type":"payment_intent.succeeded","api_version":"2025-12-15.clover","created":%s,"livemode":true,
              "data":{"object":{"id":"pi_1","amount_received":5000,"currency":"eur","metadata":{"order_id":"A-1"}}}}
@@ -180,7 +181,9 @@ class ThinEventFlowTest {
         send(thin);
         for (int starts = 0; starts < 2; starts++) {
             assertThat(open()).singleElement().asString().contains("v1.refund.created", "fetch");
-            assertThat(alerts().contains("provider-not-asked CRITICAL")).isEqualTo(status == 403);
+            assertThat(alerts().contains("provider-not-asked CRITICAL"))
+                    .as("%s", alerts())
+                    .isEqualTo(status == 403);
             gateway.crashAndRestart().advance(Duration.ofSeconds(30));
         }
 

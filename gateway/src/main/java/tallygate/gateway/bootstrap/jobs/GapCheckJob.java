@@ -1,13 +1,13 @@
 package tallygate.gateway.bootstrap.jobs;
 
-import java.util.HashSet;
-import java.util.Set;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
@@ -93,7 +93,8 @@ final class GapCheckJob {
             // A list that has failed says nothing about the webhook.
             return;
         }
-        if (failing.contains(account) && subscription.filter(found -> !found.isListed()).isPresent()) {
+        if (failing.contains(account)
+                && subscription.filter(found -> !found.isListed()).isPresent()) {
             // The provider refuses the event list too, which is already reported.
             return;
         }

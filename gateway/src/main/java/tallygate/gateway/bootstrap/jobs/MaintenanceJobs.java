@@ -9,6 +9,7 @@ import tallygate.config.GatewayConfig;
 import tallygate.config.HttpHandlerConfig;
 import tallygate.config.LocalHandlerConfig;
 import tallygate.config.RouteConfig;
+import tallygate.gateway.alert.OutageRules;
 import tallygate.gateway.audit.AuditAnchorWriter;
 import tallygate.gateway.audit.AuditChainStore;
 import tallygate.gateway.bootstrap.factory.ConfiguredAccounts;
@@ -66,7 +67,7 @@ public final class MaintenanceJobs implements AutoCloseable {
         this.jobs = runtime.newScheduler();
         this.gapCheck = new GapCheckJob(
                 factory.gapCheck(), stores.gaps(), config, accounts::eventLists, runtime.alerts(), runtime.meters());
-        this.scheduledGapCheck = jobs.definePaced("gap-check", POLL_INTERVAL, LONG_RUN, gapCheck::run);
+        this.scheduledGapCheck = jobs.definePaced(OutageRules.GAP_CHECK, POLL_INTERVAL, LONG_RUN, gapCheck::run);
     }
 
     /**

@@ -1,6 +1,5 @@
 package tallygate.gateway.bootstrap.jobs;
 
-import tallygate.gateway.alert.Incidents;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Duration;
@@ -10,6 +9,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import tallygate.gateway.alert.Alert;
 import tallygate.gateway.alert.AlertKind;
 import tallygate.gateway.alert.Alerts;
+import tallygate.gateway.alert.Incidents;
 import tallygate.gateway.discrepancy.DiscrepancyKind;
 import tallygate.gateway.discrepancy.DiscrepancyStore;
 
@@ -36,10 +36,13 @@ final class OpenDiscrepanciesJob {
         List<DiscrepancyStore.Count> counts = store.counts();
         long open = counts.stream().mapToLong(DiscrepancyStore.Count::unsettled).sum();
         unsettled.set(open);
-        List<DiscrepancyStore.Count> due = counts.stream().filter(OpenDiscrepanciesJob::isDue).toList();
+        List<DiscrepancyStore.Count> due =
+                counts.stream().filter(OpenDiscrepanciesJob::isDue).toList();
         boolean awaitsProvider = !due.isEmpty()
                 && due.stream().mapToLong(DiscrepancyStore.Count::unsettled).sum() == store.countUnfetchedEvents();
-        if (due.isEmpty() || (awaitsProvider && due.stream().allMatch(count -> count.oldestSeconds() < PROVIDER_ALERT_WAIT.toSeconds()))) {
+        if (due.isEmpty()
+                || (awaitsProvider
+                        && due.stream().allMatch(count -> count.oldestSeconds() < PROVIDER_ALERT_WAIT.toSeconds()))) {
             alerts.resolve(AlertKind.DISCREPANCIES_OPEN, "reconcile");
             return;
         }

@@ -249,6 +249,8 @@ public final class MySqlDiscrepancyStore implements DiscrepancyStore {
 
     @Override
     public long countUnfetchedEvents() {
-        return transactor.read("count unfetched events", session -> session.prepare(DiscrepancySql.UNFETCHED_EVENTS).number());
+        return transactor.read(
+                "count unfetched events",
+                session -> session.prepare(DiscrepancySql.UNFETCHED_EVENTS).number());
     }
 }

@@ -51,6 +51,21 @@ public final class MySqlTaskHealthStore implements TaskHealthStore {
          LIMIT 1
         """;
 
+    /** From a task's first failure to its latest. */
+    private static final String FAILURE_SPAN = """
+        SELECT MIN(a.ended_at) AS first_at, MAX(a.ended_at) AS last_at
+          FROM task_attempt a
+         WHERE a.task_id = ? AND a.outcome = 'retry'
+        HAVING COUNT(*) > 1
+        """;
+
+    private static final String SUCCESS_BETWEEN = """
+        SELECT 1
+          FROM async_task FORCE INDEX (k_due)
+         WHERE status = {task.success} AND lane = ? AND next_retry_time > ? AND next_retry_time < ? AND attempts > 0
+         LIMIT 1
+        """;
+
     /** Inquiries that have failed are due last. */
     private static final String REFUSED_INQUIRIES = """
         SELECT id, endpoint
@@ -71,6 +86,11 @@ public final class MySqlTaskHealthStore implements TaskHealthStore {
                     + " {discrepancy.resolved}";
 
     private record Retried(long id, Instant failingSince, boolean isOld) {}
+
+    private record FailureSpan(Instant first, Instant last) {}
+
+    /** Of a route's failing tasks, at most this many are examined. If all of them fail alone, the rest is left. */
+    private static final int EXAMINED_MAX = 20;
 
     private final Transactor transactor;
     private final KnownRefusals known;
@@ -107,9 +127,9 @@ public final class MySqlTaskHealthStore implements TaskHealthStore {
     }
 
     @Override
-    public List<TaskRow> failingFor(Duration period) {
+    public Failing failing(Duration period) {
         return transactor.read("failing routes", session -> {
-            List<TaskRow> tasks = new ArrayList<>();
+            var failing = new Failing(new ArrayList<>(), new ArrayList<>());
             for (LaneIds.Lane lane : LaneIds.all(session)) {
                 long seconds = period.toSeconds();
                 List<Retried> all = session.prepare(LATEST_RETRIED, seconds, seconds, lane.number(), lane.number())
@@ -121,16 +141,47 @@ public final class MySqlTaskHealthStore implements TaskHealthStore {
                 List<Retried> retried = all.stream().filter(Retried::isOld).toList();
                 Set<Long> harmless = refusals(session, lane, !retried.isEmpty())
                         .harmless(session, retried.stream().map(Retried::id).toList());
-                Optional<Retried> latest = retried.stream()
-                        .filter(task -> !harmless.contains(task.id()))
-                        .findFirst();
-                if (latest.isPresent()
-                        && !succeededSince(session, lane.route(), latest.get().failingSince())) {
-                    find(session, latest.get().id()).ifPresent(tasks::add);
-                }
+                classify(
+                        session,
+                        lane,
+                        retried.stream()
+                                .filter(task -> !harmless.contains(task.id()))
+                                .limit(EXAMINED_MAX)
+                                .toList(),
+                        failing);
             }
-            return tasks;
+            return failing;
         });
+    }
+
+    /** @param retried the latest failure first */
+    private static void classify(JdbcSession session, LaneIds.Lane lane, List<Retried> retried, Failing into)
+            throws SQLException {
+        Optional<Retried> ofRoute = Optional.empty();
+        Optional<Retried> alone = Optional.empty();
+        for (Retried task : retried) {
+            Optional<FailureSpan> span = session.prepare(FAILURE_SPAN, task.id())
+                    .first(row -> new FailureSpan(row.instant("first_at"), row.instant("last_at")));
+            boolean failsAlone = span.isPresent()
+                    && session.prepare(
+                                    SUCCESS_BETWEEN,
+                                    lane.number(),
+                                    span.get().first(),
+                                    span.get().last())
+                            .exists();
+            if (!failsAlone && ofRoute.isEmpty()) {
+                ofRoute = Optional.of(task);
+            } else if (failsAlone && alone.isEmpty()) {
+                alone = Optional.of(task);
+            }
+        }
+        if (ofRoute.isPresent()
+                && !succeededSince(session, lane.route(), ofRoute.get().failingSince())) {
+            find(session, ofRoute.get().id()).ifPresent(into.routes()::add);
+        }
+        if (alone.isPresent()) {
+            find(session, alone.get().id()).ifPresent(into.deliveries()::add);
+        }
     }
 
     private RouteRefusals refusals(JdbcSession session, LaneIds.Lane lane, boolean hasFailures) throws SQLException {

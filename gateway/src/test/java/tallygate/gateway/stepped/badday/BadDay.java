@@ -35,7 +35,7 @@ final class BadDay {
     static final Duration AN_HOUR = Duration.ofHours(1);
 
     /** The seconds since the fault began at which the gateway's jobs run, and those at which customers pay. */
-    private static final List<Integer> STEPS = List.of(0, 6, 20, 30, 70, 90, 700, 720, 1800, 3580, 3600);
+    private static final List<Integer> STEPS = List.of(0, 6, 20, 30, 70, 90, 700, 720, 1800, 1820, 3580, 3600);
 
     private static final List<Integer> SALES = List.of(0, 20, 1800);
 
@@ -133,6 +133,7 @@ final class BadDay {
     }
 
     private void meetFault(Duration duration) throws Exception {
+        console.signIn();
         setFault(true);
         int previous = 0;
         for (int second :
@@ -245,7 +246,7 @@ final class BadDay {
         if (fault == Fault.DATABASE_RESTARTS) {
             softly.assertThat(console.get("/livez").status()).isEqualTo(200);
             softly.assertThat(console.get("/readyz").body()).contains("down");
-            softly.assertThat(console.get("/").body()).contains("database");
+            softly.assertThat(console.get("/").status()).isEqualTo(503);
             return;
         }
         softly.assertThat(console.brokenPages()).as("broken pages").isEmpty();

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.InputStream;
 import java.net.URLEncoder;
+import java.security.SecureRandom;
 import java.sql.SQLException;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
@@ -20,13 +21,17 @@ import java.util.stream.Collectors;
 import tallygate.gateway.admin.web.AdminDispatcher;
 import tallygate.gateway.admin.web.AdminResponse;
 import tallygate.gateway.admin.web.AdminRoute;
+import tallygate.gateway.audit.Actor;
 import tallygate.gateway.http.codec.HttpReply;
+import tallygate.gateway.identity.IdentityStore;
+import tallygate.gateway.identity.Passwords;
+import tallygate.gateway.identity.Role;
 import tallygate.gateway.stepped.SteppedGateway;
 import tallygate.gateway.stepped.SteppedGateway.Response;
 import tallygate.signature.Header;
 import tallygate.signature.RawRequest;
 
-/** Opens pages and API calls as an operator, without a socket. */
+/** Opens pages and API calls without a socket: pages as a signed-in administrator, and the API with a token. */
 final class Console {
     private static final Pattern LINK = Pattern.compile("<a [^>]*?href=\"(/[^\"#]*)");
     private static final Pattern FORM =
@@ -34,8 +39,8 @@ final class Console {
     private static final Pattern HIDDEN = Pattern.compile("type=\"hidden\" name=\"(\\w+)\" value=\"(.*?)\"");
     private static final Pattern UNFILLED = Pattern.compile("(\\{\\d}|Optional[\\[.])[^<>]*<");
 
-    /** The operator has a token here, and so no account. */
-    private static final String OWN_ACCOUNT = "/account";
+    private static final String PASSWORD = "correct-horse-battery";
+    private static final Passwords.Cost CHEAP = new Passwords.Cost(8, 1, 1);
 
     /** The clock stands still, so a dispatcher's rate limit would never admit more than its first burst. */
     private static final int CALLS_PER_DISPATCHER = 90;
@@ -43,9 +48,24 @@ final class Console {
     private final SteppedGateway gateway;
     private AdminDispatcher dispatcher;
     private int calls;
+    private String cookie = "";
 
     Console(SteppedGateway gateway) {
         this.gateway = gateway;
+        gateway.stores()
+                .identity()
+                .add(
+                        new IdentityStore.NewUser(
+                                "on-call", Role.ADMIN, new Passwords(new SecureRandom(), CHEAP).hash(PASSWORD), false),
+                        new Actor("test", "test"));
+    }
+
+    /** Also after the session has expired. */
+    void signIn() {
+        if (get("/account").status() != 200) {
+            send("POST", "/login", "name=on-call&password=" + PASSWORD, "en");
+            assertThat(get("/account").status()).as("signed in").isEqualTo(200);
+        }
     }
 
     Response get(String target) {
@@ -57,14 +77,21 @@ final class Console {
             dispatcher = gateway.node().admin().dispatcher(SteppedGateway.TOKEN);
         }
         var headers = List.of(
-                new Header("Authorization", "Bearer " + SteppedGateway.TOKEN),
+                target.startsWith("/api/")
+                        ? new Header("Authorization", "Bearer " + SteppedGateway.TOKEN)
+                        : new Header("Cookie", cookie),
                 new Header("Accept", "text/html"),
                 new Header("Accept-Language", language),
                 new Header("Content-Type", "application/x-www-form-urlencoded"));
         var request =
                 new RawRequest(method, "http", "127.0.0.1:8081", target, headers, body.getBytes(UTF_8), "127.0.0.1");
         return switch (dispatcher.handle(request, InputStream.nullInputStream())) {
-            case AdminResponse.Whole(HttpReply reply) -> new Response(reply.status(), new String(reply.body(), UTF_8));
+            case AdminResponse.Whole(HttpReply reply) -> {
+                reply.headers().stream()
+                        .filter(header -> header.isNamed("Set-Cookie"))
+                        .forEach(header -> cookie = header.value().split(";")[0]);
+                yield new Response(reply.status(), new String(reply.body(), UTF_8));
+            }
             case AdminResponse.Chunked file -> {
                 file.chunks().forEachRemaining(_ -> {});
                 yield new Response(200, "");
@@ -76,6 +103,7 @@ final class Console {
 
     /** Submits the page's first form with this button, and gives a reason. */
     void press(String page, String button) {
+        signIn();
         MatchResult form = FORM.matcher(get(page).body().replace("&amp;", "&"))
                 .results()
                 .filter(found -> found.group(2).contains(">" + button + "</button>"))
@@ -93,8 +121,9 @@ final class Console {
 
     /** Follows every link from the overview, and returns what is broken. Lists are opened for one date only. */
     List<String> brokenPages() {
+        signIn();
         List<String> broken = new ArrayList<>();
-        Set<String> seen = new HashSet<>(Set.of("/", OWN_ACCOUNT));
+        Set<String> seen = new HashSet<>(Set.of("/"));
         var next = new ArrayDeque<>(List.of("/"));
         while (!next.isEmpty()) {
             String target = next.removeFirst();

@@ -24,6 +24,14 @@ final class Operator {
                 quote(kind, "tallygate routes retry-now");
                 run("routes", "retry-now", subject);
             }
+            case "provider-not-asked" -> {
+                quote(kind, "tallygate routes retry-now tallygate:confirm:PROVIDER");
+                run("routes", "retry-now", "tallygate:confirm:stripe");
+            }
+            case "delivery-failing" -> {
+                quote(kind, "Retry now");
+                pressOnEach("/api/v1/tasks?status=pending&route=" + subject, "id", "/tasks/", "Retry now");
+            }
             case "task-failed" -> {
                 quote(kind, "fix it and retry");
                 pressOnEach("/api/v1/tasks?status=failed&route=" + subject, "id", "/tasks/", "Retry now");
@@ -51,6 +59,7 @@ final class Operator {
     }
 
     private void quote(String runbook, String words) {
+        console.signIn();
         assertThat(console.get("/alerts/runbooks/" + runbook)
                         .body()
                         .replaceAll("\\s+", " ")
