@@ -19,6 +19,7 @@ import tallygate.config.Loading;
 import tallygate.config.LocalHandlerConfig;
 import tallygate.config.OidcConfig;
 import tallygate.config.RouteConfig;
+import tallygate.config.SagaConfig;
 import tallygate.gateway.admin.Management;
 import tallygate.gateway.admin.account.AccountAuthenticator;
 import tallygate.gateway.admin.account.AccountService;
@@ -203,7 +204,10 @@ public final class AdminModule {
     }
 
     private SagaAdminStore sagaAdmin() {
-        return stores.sagaAdmin();
+        return stores.sagaAdmin()
+                .withConfiguredVersions(name -> Optional.ofNullable(
+                                config().sagas().definitions().get(name))
+                        .map(SagaConfig::version));
     }
 
     private boolean requiresApproval() {

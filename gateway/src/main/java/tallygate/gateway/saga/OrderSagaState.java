@@ -31,8 +31,9 @@ public enum OrderSagaState {
     }
 
     /**
-     * A rollback no longer counts once the saga was run again, or another checkout of the order has completed. Each
-     * payment that starts a saga is a purchase of its own: June's renewal does not make up for May's.
+     * A rollback no longer counts once the saga was run again, or another checkout of the order goes on or has
+     * completed. Each payment that starts a saga is a purchase of its own: June's renewal does not make up for
+     * May's.
      */
     private static boolean replaces(SagaAdminStore.Row other, SagaAdminStore.Row saga) {
         if (saga.status() != SagaStatus.COMPENSATED || !other.type().equals(saga.type())) {
@@ -41,7 +42,7 @@ public enum OrderSagaState {
         boolean isLater = other.row() > saga.row();
         boolean isCompleted = other.status() == SagaStatus.COMPLETED;
         return other.task().equals(saga.task())
-                ? isLater || isCompleted
+                ? isLater || !other.status().isRolledBack()
                 : other.task().isEmpty() && isLater && isCompleted;
     }
 

@@ -4,6 +4,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.Function;
 import tallygate.callback.provider.read.JsonValue;
 import tallygate.gateway.audit.Actor;
 import tallygate.gateway.ledger.Money;
@@ -51,7 +52,11 @@ public interface SagaAdminStore {
             String outcome,
             String detail,
             String who,
-            String response) {}
+            String response) {
+        public Line withoutResponse() {
+            return new Line(at, what, request, step, number, outcome, detail, who, "");
+        }
+    }
 
     /** A dead letter: a request that could not be completed. */
     record Letter(
@@ -126,7 +131,7 @@ public interface SagaAdminStore {
     /** Marks the request as done or compensated, after an operator has handled it manually. */
     ActionResult skip(String requestId, Actor actor, String reason);
 
-    /** Rolls back a running saga. STALE if its pivot is done, or may have run and has no compensation. */
+    /** Rolls back a new or running saga. STALE if its pivot is done, or may have run and has no compensation. */
     ActionResult compensate(SagaId id, Actor actor, String reason);
 
     /** Rolls back a held saga, once a person has checked that its pivot did not take effect. STALE if the pivot is done. */
@@ -139,6 +144,13 @@ public interface SagaAdminStore {
      * @return STALE unless the saga is compensated and has not been run again
      */
     ActionResult rerun(SagaId id, Actor actor, String reason);
+
+    /**
+     * A store whose reruns take the configured version, since a higher one may have been taken back.
+     *
+     * @param versions by a saga's name; where it is empty, the highest stored version runs
+     */
+    SagaAdminStore withConfiguredVersions(Function<String, Optional<Integer>> versions);
 
     /** Closes the review of a compensated saga without running it again. */
     ActionResult acceptRollback(SagaId id, Actor actor, String reason);

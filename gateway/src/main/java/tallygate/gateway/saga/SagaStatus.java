@@ -38,7 +38,7 @@ public enum SagaStatus {
     /** The automatic transitions. Operators have others; see {@link SagaAdminStore}. */
     public Set<SagaStatus> next() {
         return switch (this) {
-            case CREATED -> EnumSet.of(RUNNING);
+            case CREATED -> EnumSet.of(RUNNING, COMPENSATING);
             case RUNNING -> EnumSet.of(COMPLETED, COMPENSATING);
             case COMPENSATING -> EnumSet.of(COMPENSATED, COMPENSATION_FAILED);
             case COMPLETED, COMPENSATED, COMPENSATION_FAILED -> EnumSet.noneOf(SagaStatus.class);

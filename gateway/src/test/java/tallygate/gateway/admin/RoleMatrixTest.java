@@ -139,6 +139,22 @@ class RoleMatrixTest {
     }
 
     @Test
+    @Tag("T-32")
+    void listsEveryRouteOfTheRoleShop() {
+        assertThat(routes)
+                .filteredOn(route -> route.access().admits(Permission.SHOP::equals))
+                .map(route -> route.method() + " " + route.pattern())
+                .containsExactlyInAnyOrder(
+                        "POST /api/v1/sagas",
+                        "POST /api/v1/sagas/{sagaId}/compensate",
+                        "GET /api/v1/sagas/{sagaId}",
+                        "GET /api/v1/order",
+                        "POST /api/v1/tasks",
+                        "POST /api/v1/tasks/{id}/result",
+                        "POST /api/v1/arrivals");
+    }
+
+    @Test
     void rejectsAnonymousCallers() {
         List<String> wrong = new ArrayList<>();
         for (AdminRoute route : routes) {

@@ -2,6 +2,7 @@ package tallygate.gateway.admin;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -41,6 +42,20 @@ class SagasApiTest {
                 .isEqualTo(200);
         assertThat(start("k1", "o-2", "{\"a\":10.10,\"b\":2}").status()).isEqualTo(409);
         assertThat(start("k1", "o-1", "{\"a\":99}").status()).isEqualTo(409);
+    }
+
+    @Test
+    void theConsoleCancelsANewSaga() {
+        String id = ApiTest.json(start("k3", "o-4", "null")).path("saga").asText();
+        Browser operator = rig.signIn("canceller", Role.OPERATOR);
+        assertThat(AdminRig.body(operator.get("/sagas/" + id))).contains("/sagas/" + id + "/compensate");
+
+        operator.post("/sagas/" + id + "/compensate", Map.of("reason", "cancelled"));
+
+        assertThat(ApiTest.json(rig.get("/api/v1/sagas/" + id))
+                        .at("/saga/status")
+                        .asText())
+                .isEqualTo("compensating");
     }
 
     @Test

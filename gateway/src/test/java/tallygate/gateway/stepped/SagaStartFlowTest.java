@@ -3,6 +3,7 @@ package tallygate.gateway.stepped;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
+import java.time.Duration;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -66,5 +67,19 @@ class SagaStartFlowTest {
 
         assertThat(gateway.receiver().requests("/broken")).isEmpty();
         assertThat(gateway.receiver().requests("/ship")).hasSize(3);
+    }
+
+    @Test
+    void runAgainTakesTheConfiguredVersionToo() throws Exception {
+        gateway.reload(config(2, "/broken"));
+        gateway.receiver().respond("/broken", 409);
+        start("A");
+        gateway.runUntilIdle().reload(config(1, "/ship"));
+
+        String saga = gateway.get("/api/v1/sagas").json().at("/items/0/sagaId").asText();
+        gateway.post("/api/v1/sagas/" + saga + "/rerun", "{\"reason\": \"version 2 is taken back\"}");
+        gateway.advance(Duration.ofSeconds(1));
+
+        assertThat(gateway.receiver().requests("/ship")).hasSize(1);
     }
 }

@@ -112,11 +112,14 @@ public final class SagasApi {
                         .query("bizId", "order number, exactly")
                         .lists(View.class),
                 AdminRoute.post("/api/v1/sagas", Permission.OPERATE, "sagas.start", this::start)
+                        .forShop()
                         .body(Start.class)
                         .responseType(Answer.class),
                 AdminRoute.get("/api/v1/sagas/{sagaId}", Permission.READ, "sagas.get", this::show)
+                        .forShop()
                         .responseType(Story.class),
-                decisionRoute("/api/v1/sagas/{sagaId}/compensate", "sagas.compensate", this::compensate),
+                decisionRoute("/api/v1/sagas/{sagaId}/compensate", "sagas.compensate", this::compensate)
+                        .forShop(),
                 decisionRoute("/api/v1/sagas/{sagaId}/settle", "sagas.settle", this::settle)
                         .requiringConfirmation(),
                 decisionRoute("/api/v1/sagas/{sagaId}/retry", "sagas.retry", this::retrySaga),
@@ -158,7 +161,13 @@ public final class SagasApi {
     private AdminResponse show(AdminRequest call) {
         SagaId id = saga(call);
         SagaAdminStore.Row row = sagaAdmin.find(id).orElseThrow(() -> ProblemException.notFound("error.no-saga", id));
-        return AdminResponse.ok(new Story(View.of(row), sagaAdmin.timeline(id)));
+        // A step's response may repeat the payload, which the role shop must not see.
+        boolean showsResponses = call.caller().may(Permission.READ);
+        return AdminResponse.ok(new Story(
+                View.of(row),
+                sagaAdmin.timeline(id).stream()
+                        .map(line -> showsResponses ? line : line.withoutResponse())
+                        .toList()));
     }
 
     private static SagaId saga(AdminRequest call) {

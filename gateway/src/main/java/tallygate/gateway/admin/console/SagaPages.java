@@ -182,7 +182,7 @@ public final class SagaPages {
                     Listing.Field.text(context.text("common.reason"), "reason"));
         }
         switch (saga.status()) {
-            case RUNNING -> {
+            case CREATED, RUNNING -> {
                 if (saga.isHeld()) {
                     list.choice(
                             context.text("saga.compensate"),
@@ -202,7 +202,7 @@ public final class SagaPages {
                     addAction(context, list, context.text("saga.accept-rollback"), path + "accept-rollback");
                 }
             }
-            case CREATED, COMPLETED, COMPENSATING -> {}
+            case COMPLETED, COMPENSATING -> {}
         }
     }
 

@@ -4,6 +4,7 @@ import java.nio.charset.StandardCharsets;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import tallygate.callback.provider.read.JsonReader;
 import tallygate.callback.provider.read.JsonValue;
 import tallygate.gateway.audit.Actor;
@@ -31,9 +32,20 @@ import tallygate.gateway.saga.StepStatus;
 /** Saga queries and operator actions. Each action locks the saga's row first and writes an audit entry. */
 public final class MySqlSagaAdminStore implements SagaAdminStore {
     private final Transactor transactor;
+    private final Function<String, Optional<Integer>> configuredVersions;
 
     public MySqlSagaAdminStore(Transactor transactor) {
+        this(transactor, _ -> Optional.empty());
+    }
+
+    private MySqlSagaAdminStore(Transactor transactor, Function<String, Optional<Integer>> configuredVersions) {
         this.transactor = transactor;
+        this.configuredVersions = configuredVersions;
+    }
+
+    @Override
+    public SagaAdminStore withConfiguredVersions(Function<String, Optional<Integer>> versions) {
+        return new MySqlSagaAdminStore(transactor, versions);
     }
 
     @Override
@@ -304,12 +316,12 @@ public final class MySqlSagaAdminStore implements SagaAdminStore {
             boolean isAllowed = began.filter(definition ->
                             isChecked ? locked.isHeld() && !definition.isPivotDone(saga) : definition.mayRollBack(saga))
                     .isPresent();
-            if (locked.status() != SagaStatus.RUNNING || !isAllowed) {
+            if (!locked.status().next().contains(SagaStatus.COMPENSATING) || !isAllowed) {
                 return ActionResult.STALE;
             }
             resume(session, locked, SagaStatus.COMPENSATING);
             resolveDeadLetters(session, id.value(), actor, "saga-compensate: " + reason);
-            audit(session, actor, "saga-compensate", id.value(), "RUNNING", "COMPENSATING", reason);
+            audit(session, actor, "saga-compensate", id.value(), locked.status().name(), "COMPENSATING", reason);
             return ActionResult.MADE;
         });
     }
@@ -326,25 +338,28 @@ public final class MySqlSagaAdminStore implements SagaAdminStore {
             String rerun = id.rerun().value();
             long row = locked.row();
             SagaSnapshot saga = SagaRows.snapshot(session, row);
-            Optional<SagaDefinition> newest = newestDefinition(session, saga.type());
+            Optional<SagaDefinition> current = currentDefinition(session, saga.type());
             if (saga.status() != SagaStatus.COMPENSATED
                     || saga.payload().length == 0 // expired
-                    || newest.isEmpty()
+                    || current.isEmpty()
                     || lock(session, rerun).isPresent()) {
                 return ActionResult.STALE;
             }
-            boolean takesLock = newest.get().lock() != SagaDefinition.Lock.NONE
+            boolean takesLock = current.get().lock() != SagaDefinition.Lock.NONE
                     && !saga.bizId().isEmpty();
             byte[] lockKey = takesLock ? MySqlSagaStore.lockKey(saga.bizId()) : null;
-            session.update(SagaAdminSql.RERUN, rerun, newest.get().version(), lockKey, row);
+            session.update(SagaAdminSql.RERUN, rerun, current.get().version(), lockKey, row);
             session.update(SagaAdminSql.CLOSE_REVIEW, row);
             audit(session, actor, "saga-rerun", id.value(), "COMPENSATED", rerun, reason);
             return ActionResult.MADE;
         });
     }
 
-    private static Optional<SagaDefinition> newestDefinition(JdbcSession session, String type) throws SQLException {
-        int version = (int) session.prepare(SagaAdminSql.NEWEST_VERSION, type).number();
+    private Optional<SagaDefinition> currentDefinition(JdbcSession session, String type) throws SQLException {
+        Optional<Integer> configured = configuredVersions.apply(type);
+        int version = configured.isPresent()
+                ? configured.get()
+                : (int) session.prepare(SagaAdminSql.NEWEST_VERSION, type).number();
         return MySqlSagaDefinitionStore.of(session, new NewSaga.Kind(type, version));
     }
 
