@@ -43,7 +43,11 @@ public record Alert(String kind, String subject, Severity severity, String summa
     public Alert withFact(String name, String value) {
         Map<String, String> more = new HashMap<>(facts);
         more.put(name, value);
-        return new Alert(kind, subject, severity, summary, more);
+        return withFacts(more);
+    }
+
+    Alert withFacts(Map<String, String> others) {
+        return new Alert(kind, subject, severity, summary, others);
     }
 
     String key() {

@@ -74,7 +74,7 @@ public final class Incidents {
                 .filter(cause -> lastOpenNanos.containsKey(key(cause, ANY_SUBJECT)))
                 .or(() -> AlertKind.of(alert.kind()).flatMap(kind -> cause(kind, alert.subject(), nowNanos)))
                 .ifPresent(cause -> facts.put(CAUSE, cause));
-        return new Alert(alert.kind(), alert.subject(), alert.severity(), alert.summary(), facts);
+        return alert.withFacts(facts);
     }
 
     private static boolean delaysInquiries(Alert alert) {
