@@ -191,8 +191,15 @@ public interface StatementStore {
     /** The account's bookings, and its tasks without an effect, by order number. */
     Map<String, List<LocalPayment>> byOrders(String source, Collection<String> orders);
 
-    /** One result per row, in the same order. */
-    List<RelatedMovements> relatedMovements(String source, List<StoredStatementRow> rows);
+    /** The rows of the payments of those orders that the ledger has several payments on, each with that order. */
+    List<StoredStatementRow> repeatedPayments(String source, Collection<String> orders);
+
+    /**
+     * One result per row, in the same order.
+     *
+     * @param repeated see {@link #repeatedPayments}
+     */
+    List<RelatedMovements> relatedMovements(String source, List<StoredStatementRow> rows, List<StoredStatementRow> repeated);
 
     /** Stores the results that have changed, in one transaction. */
     void saveResults(List<RowResult> results);

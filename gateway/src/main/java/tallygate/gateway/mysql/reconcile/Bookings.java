@@ -199,7 +199,7 @@ final class Bookings {
     }
 
     /** A damaged payment counts as voided, so that its rows are reported and not recovered. */
-    private Map<String, Payment> payments(Collection<String> keys) throws SQLException {
+    Map<String, Payment> payments(Collection<String> keys) throws SQLException {
         List<String> distinct =
                 keys.stream().filter(key -> !key.isEmpty()).distinct().toList();
         try {

@@ -207,8 +207,13 @@ public final class MySqlStatementStore implements StatementStore {
     }
 
     @Override
-    public List<RelatedMovements> relatedMovements(String source, List<StoredStatementRow> rows) {
-        return transactor.read("related statement rows", session -> RelatedMovementQueries.of(session, source, rows));
+    public List<StoredStatementRow> repeatedPayments(String source, Collection<String> orders) {
+        return transactor.read("rows of repeated payments", session -> RepeatedPayments.rows(session, source, orders));
+    }
+
+    @Override
+    public List<RelatedMovements> relatedMovements(String source, List<StoredStatementRow> rows, List<StoredStatementRow> repeated) {
+        return transactor.read("related statement rows", session -> RelatedMovementQueries.of(session, source, rows, repeated));
     }
 
     @Override

@@ -50,14 +50,14 @@ final class RelatedMovementQueries {
 
     private RelatedMovementQueries() {}
 
-    static List<RelatedMovements> of(JdbcSession session, String source, List<StoredStatementRow> rows)
+    static List<RelatedMovements> of(JdbcSession session, String source, List<StoredStatementRow> rows, List<StoredStatementRow> repeated)
             throws SQLException {
         RelatedMovementQueries queries = new RelatedMovementQueries();
-        queries.load(session, source, rows);
+        queries.load(session, source, rows, repeated);
         return rows.stream().map(stored -> queries.related(stored)).toList();
     }
 
-    private void load(JdbcSession session, String source, List<StoredStatementRow> rows) throws SQLException {
+    private void load(JdbcSession session, String source, List<StoredStatementRow> rows, List<StoredStatementRow> repeated) throws SQLException {
         Set<String> ids = new HashSet<>();
         Map<String, StoredStatementRow> byTransaction = new HashMap<>();
         Map<String, StoredStatementRow> byOrder = new HashMap<>();
@@ -73,6 +73,7 @@ final class RelatedMovementQueries {
         }
         loadListings(session, source, ids, unique(session, StatementSql.REPEATED_TRANSACTIONS, source, byTransaction));
         loadPayments(session, source, byOrder.keySet(), unique(session, StatementSql.REPEATED_ORDERS, source, byOrder));
+        repeated.forEach(stored -> addPayment(stored.row()));
         paymentsByOrder.values().stream()
                 .flatMap(List::stream)
                 .forEach(payment -> Collections.addAll(ids, payment.transaction(), payment.original()));
@@ -126,13 +127,7 @@ final class RelatedMovementQueries {
     private void loadPayments(
             JdbcSession session, String source, Set<String> orders, Map<String, StoredStatementRow> unique)
             throws SQLException {
-        unique.forEach((order, stored) -> {
-            StatementRow row = stored.row();
-            RowIds ids = row.ids();
-            addPayment(
-                    order,
-                    new Payment(ids.transaction(), ids.original(), row.occurredAt(), row.grossMinor(), row.currency()));
-        });
+        unique.values().forEach(stored -> addPayment(stored.row()));
         List<String> others =
                 orders.stream().filter(order -> !unique.containsKey(order)).toList();
         AccountKeys.forEach(session, StatementSql.PAYMENTS, source, others, row -> {
@@ -144,6 +139,14 @@ final class RelatedMovementQueries {
                     row.getString("currency"));
             addPayment(row.text("order_no"), payment);
         });
+    }
+
+    private void addPayment(StatementRow row) {
+        RowIds ids = row.ids();
+        var payment = new Payment(ids.transaction(), ids.original(), row.occurredAt(), row.grossMinor(), row.currency());
+        if (!paymentsByOrder.getOrDefault(ids.order(), List.of()).contains(payment)) {
+            addPayment(ids.order(), payment);
+        }
     }
 
     private void addPayment(String order, Payment payment) {

@@ -68,6 +68,7 @@ final class BatchMatcher {
     private final BiPredicate<String, String> isAccepted;
     private final Account account;
     private final List<StoredStatementRow> read;
+    private final List<StoredStatementRow> repeated;
     private final Map<String, LocalPayment> byEffect;
     private final Map<String, LocalPayment> voided;
     private final Map<String, ShopOrder> reported;
@@ -90,17 +91,19 @@ final class BatchMatcher {
         this.store = store;
         this.shop = shop;
         this.account = account;
-        this.read = read;
         Set<String> effects = new HashSet<>();
-        Set<String> orders = new HashSet<>();
         for (StoredStatementRow stored : read) {
             RowIds ids = stored.row().ids();
             effects.addAll(ids.effects());
             effects.addAll(RowMatcher.originalEffects(ids));
-            orders.add(ids.order());
         }
-        orders.remove("");
         byEffect = bookings(effects);
+        repeated = store.repeatedPayments(account.source(), bookedOrders(read));
+        this.read = withBookedOrders(read);
+        Set<String> orders = this.read.stream()
+                .map(stored -> stored.row().ids().order())
+                .filter(order -> !order.isEmpty())
+                .collect(Collectors.toSet());
         List<String> formerNames = account.formerNames();
         voided = new HashMap<>(byEffect);
         voided.values().removeIf(local -> !local.isVoided());
@@ -113,6 +116,24 @@ final class BatchMatcher {
         }
         reported = shop.find(account, orders);
         divideTotals(openedAt);
+    }
+
+    private Set<String> bookedOrders(List<StoredStatementRow> rows) {
+        return rows.stream()
+                .filter(stored -> stored.row().kind() == RowKind.PAY)
+                .flatMap(stored -> stored.row().ids().firstIn(byEffect).stream())
+                .map(LocalPayment::bizId)
+                .collect(Collectors.toSet());
+    }
+
+    /** Where an order has several payments, their rows take it from the ledger. The stored rows do not change. */
+    private List<StoredStatementRow> withBookedOrders(List<StoredStatementRow> rows) {
+        record Place(long file, long line) {}
+        Map<Place, StatementRow> named = new HashMap<>();
+        repeated.forEach(stored -> named.put(new Place(stored.file(), stored.row().line()), stored.row()));
+        return rows.stream()
+                .map(stored -> stored.with(named.getOrDefault(new Place(stored.file(), stored.row().line()), stored.row())))
+                .toList();
     }
 
     private Map<String, LocalPayment> bookings(Collection<String> effects) {
@@ -152,7 +173,7 @@ final class BatchMatcher {
     List<Match> match(Instant now) {
         List<StoredStatementRow> batch = read.stream().map(this::identified).toList();
         Map<String, List<LocalPayment>> byOrder = tasksByOrder(batch);
-        List<RelatedMovements> related = store.relatedMovements(account.source(), batch);
+        List<RelatedMovements> related = store.relatedMovements(account.source(), batch, repeated);
         PaymentLinks links = new PaymentLinks(store, account.source(), batch, byEffect, byOrder, this::paysUnpaidOrder);
         OrderRefunds refunds = refunds(batch, related);
         Map<String, Map<String, Long>> sagaTotals = sagaTotals(batch, related);

@@ -155,7 +155,10 @@ final class ReconciliationRun {
 
     /** A refund, a newer order list or the removal of one can explain a payment of another day. Returns the changed days. */
     private List<LocalDate> rematchOrders(List<String> orders) {
-        Stream<StoredStatementRow> disagreeing = store.rowsNaming(source, orders).stream()
+        Set<List<Long>> seen = new HashSet<>();
+        Stream<StoredStatementRow> disagreeing = Stream.concat(
+                        store.rowsNaming(source, orders).stream(), store.repeatedPayments(source, orders).stream())
+                .filter(row -> seen.add(List.of(row.file(), row.row().line())))
                 .filter(row -> !period.contains(row.day()) && REMATCHED.contains(row.result()));
         List<RowResult> results = new ArrayList<>();
         for (BatchMatcher.Match found : load(disagreeing).match(now)) {

@@ -99,6 +99,16 @@ public record StatementRow(
                 line, otherKind, ids, minor, otherCurrency, fee, status, occurredAt, settlement, details);
     }
 
+    /** With the order that the ledger has. A row that names it already stays as it is. */
+    public StatementRow onOrder(String order, boolean isRecurring) {
+        if (order.equals(ids.order())) {
+            return this;
+        }
+        var named = new RowIds(ids.transaction(), ids.original(), order, ids.refund(), ids.effects());
+        var known = new Details(details.movement(), details.refundedMinor(), details.disputedMinor(), details.isRecurring() || isRecurring, details.isOfSubMerchant());
+        return new StatementRow(line, kind, named, grossMinor, currency, fee, status, occurredAt, settlement, known);
+    }
+
     public StatementRow with(Details other) {
         return new StatementRow(line, kind, ids, grossMinor, currency, fee, status, occurredAt, settlement, other);
     }
