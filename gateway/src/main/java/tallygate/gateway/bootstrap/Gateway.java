@@ -115,7 +115,7 @@ public final class Gateway {
         var tokens = new ResultTokens(stores::resultKey);
         GatewayGauges.register(tokens, "task", runtime.meters());
         this.tools = runtime.tools(this::applyLateResult, tokens, config.tracing());
-        this.sagas = new SagaModule(stores, runtime);
+        this.sagas = new SagaModule(stores, runtime, bookingContext);
         this.localHandlers = new LocalHandlers(
                 runtime, database -> DatabaseSource.withEmbeddedSchema(database, config, stores.settings()));
         this.clock =

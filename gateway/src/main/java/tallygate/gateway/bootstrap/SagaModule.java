@@ -20,10 +20,13 @@ import tallygate.config.SagaConfig;
 import tallygate.config.SagaHandlerConfig;
 import tallygate.gateway.bootstrap.factory.ParticipantFactory;
 import tallygate.gateway.bootstrap.factory.SagaDefinitionFactory;
+import tallygate.gateway.bootstrap.factory.SagaFeeds;
 import tallygate.gateway.mysql.MySqlStores;
+import tallygate.gateway.payment.BookingContext;
 import tallygate.gateway.runtime.JobScheduler;
 import tallygate.gateway.runtime.NextRun;
 import tallygate.gateway.runtime.RuntimeContext;
+import tallygate.gateway.saga.EarlierCartsHandler;
 import tallygate.gateway.saga.MeasuredTimeouts;
 import tallygate.gateway.saga.NewSaga;
 import tallygate.gateway.saga.PaymentFeed;
@@ -34,6 +37,7 @@ import tallygate.gateway.saga.SagaDefinitionStore;
 import tallygate.gateway.saga.SagaMaintenance;
 import tallygate.gateway.saga.SagaMetrics;
 import tallygate.gateway.saga.SagaPaymentHandler;
+import tallygate.gateway.saga.SagaPaymentStore;
 import tallygate.gateway.saga.SagaStartHandler;
 import tallygate.gateway.saga.SagaStarter;
 import tallygate.gateway.saga.SagaWorker;
@@ -48,15 +52,18 @@ public final class SagaModule {
 
     private final MySqlStores stores;
     private final RuntimeContext runtime;
+    private final BookingContext booking;
     private final JobScheduler jobs;
     private final ParticipantFactory participants;
 
     private volatile @Nullable SagaWorker worker;
     private volatile @Nullable GatewayConfig config;
+    private volatile @Nullable SagaFeeds feeds;
     private volatile @Nullable SagaMaintenance maintenance;
 
-    public SagaModule(MySqlStores stores, RuntimeContext runtime) {
+    public SagaModule(MySqlStores stores, RuntimeContext runtime, BookingContext booking) {
         this.stores = stores;
+        this.booking = booking;
         this.runtime = runtime;
         this.jobs = runtime.newScheduler();
         var tokens = new ResultTokens(stores::resultKey);
@@ -104,8 +111,7 @@ public final class SagaModule {
         jobs.schedulePaced(
                 "undone-sagas",
                 UNDONE_INTERVAL,
-                () -> NextRun.after(
-                        stores.sagaPayments().checkUndone(this::feed) ? Duration.ofMillis(200) : UNDONE_INTERVAL));
+                () -> NextRun.after(payments().checkUndone(this::feed) ? Duration.ofMillis(200) : UNDONE_INTERVAL));
     }
 
     /** Running sagas keep their definitions and participants. */
@@ -134,9 +140,16 @@ public final class SagaModule {
         if (current == null) {
             return _ -> new Outcome.Misconfigured("the saga worker has not started");
         }
+        SagaFeeds links = Objects.requireNonNull(feeds);
+        String saga = handler.saga();
         return Objects.requireNonNull(config).sagas().isContinuedBy(handler)
-                ? new SagaPaymentHandler(handler.saga(), feed(handler.saga()), stores.sagaPayments(), current::wake)
-                : new SagaStartHandler(handler.saga(), current);
+                ? new SagaPaymentHandler(
+                        new SagaPaymentStore.Recipient(saga, feed(saga), Optional.empty()),
+                        links::recipients,
+                        payments(),
+                        current::wake)
+                : new EarlierCartsHandler(
+                        new SagaStartHandler(saga, current), links::former, payments(), current::wake);
     }
 
     /** See {@link SagaStarter#begin}. The worker exists once the database has been reached. */
@@ -148,8 +161,12 @@ public final class SagaModule {
         return new SagaStarter(current, stores.arrivals()).begin(type, key, bizId, payload);
     }
 
+    private SagaPaymentStore payments() {
+        return stores.sagaPayments(booking);
+    }
+
     private PaymentFeed feed(String saga) {
-        return SagaDefinitionFactory.feed(Objects.requireNonNull(config), saga);
+        return Objects.requireNonNull(feeds).feed(saga);
     }
 
     /** Sagas executing on this node, excluding those waiting for a message or a delay. */
@@ -183,11 +200,12 @@ public final class SagaModule {
             }
         }
         Map<NewSaga.Kind, SagaDefinition> definitions = definitionStore.all();
+        feeds = new SagaFeeds(config, payments());
         return new SagaCatalog(
                 definitions,
                 config.sagas().definitions().values().stream()
                         .collect(Collectors.toMap(SagaConfig::name, SagaConfig::version)),
                 participants.of(config.sagas().participants()),
-                Optional.of(new PaymentStep(stores.sagaPayments(), this::feed)));
+                Optional.of(new PaymentStep(payments(), this::feed)));
     }
 }

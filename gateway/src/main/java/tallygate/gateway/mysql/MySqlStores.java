@@ -69,6 +69,7 @@ import tallygate.gateway.mysql.saga.MySqlSagaMonitorStore;
 import tallygate.gateway.mysql.saga.MySqlSagaPaymentStore;
 import tallygate.gateway.mysql.saga.MySqlSagaStore;
 import tallygate.gateway.mysql.saga.MySqlTimeoutChanges;
+import tallygate.gateway.mysql.saga.PendingRefunds;
 import tallygate.gateway.mysql.schema.CommitProbe;
 import tallygate.gateway.mysql.schema.DatabaseChecks;
 import tallygate.gateway.mysql.schema.Evidence;
@@ -297,8 +298,8 @@ public final class MySqlStores implements AutoCloseable {
         return new MySqlSagaStore(pool);
     }
 
-    public SagaPaymentStore sagaPayments() {
-        return new MySqlSagaPaymentStore(pool, DISCREPANCIES);
+    public SagaPaymentStore sagaPayments(BookingContext context) {
+        return new MySqlSagaPaymentStore(pool, DISCREPANCIES, new PendingRefunds(cipher, context));
     }
 
     public SagaDefinitionStore definitions() {

@@ -199,7 +199,8 @@ public interface StatementStore {
      *
      * @param repeated see {@link #repeatedPayments}
      */
-    List<RelatedMovements> relatedMovements(String source, List<StoredStatementRow> rows, List<StoredStatementRow> repeated);
+    List<RelatedMovements> relatedMovements(
+            String source, List<StoredStatementRow> rows, List<StoredStatementRow> repeated);
 
     /** Stores the results that have changed, in one transaction. */
     void saveResults(List<RowResult> results);

@@ -36,6 +36,10 @@ final class ParticipantInvoker {
     record Result(Reply reply, Duration took) {}
 
     Result call(SagaDefinition definition, SagaCatalog catalog, SagaSnapshot saga, PlannedCall call) {
+        Optional<Reply> veto = catalog.payments().flatMap(payments -> payments.veto(definition, saga, call));
+        if (veto.isPresent()) {
+            return new Result(veto.get(), Duration.ZERO);
+        }
         long before = nanos.getAsLong();
         Optional<TraceContext> trace = spans.isOn() ? Optional.of(StepSpans.trace(saga)) : Optional.empty();
         SagaLogEntry entry = call.entry();

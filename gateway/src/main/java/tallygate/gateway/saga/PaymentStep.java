@@ -14,6 +14,7 @@ import tallygate.callback.saga.Reply;
 import tallygate.config.value.DurationText;
 import tallygate.gateway.json.PlainJson;
 import tallygate.gateway.ledger.Money;
+import tallygate.gateway.task.EffectKeys;
 
 /**
  * The step {@code await-payment}. The planner sees a participant that is still working and wants to be asked again at the
@@ -49,6 +50,53 @@ public final class PaymentStep {
             log.warn("saga={} its payment could not be checked, retrying: {}", saga.id(), e.toString());
             return new Reply.Accepted("", RECHECK_MIN);
         }
+    }
+
+    /**
+     * Stops a step whose money has gone back, as the last thing before it is sent. The send is committed by then, so a
+     * refund that is booked later finds a pivot that may have taken effect.
+     *
+     * @return the reply in place of the participant's; empty if the call is to be made
+     */
+    Optional<Reply> veto(SagaDefinition definition, SagaSnapshot saga, PlannedCall call) {
+        if (!isCheckedBefore(definition, call)) {
+            return Optional.empty();
+        }
+        try {
+            return hasMoneyGoneBack(definition, saga)
+                    ? Optional.of(new Reply.Failed("the payment was refunded or disputed", ""))
+                    : Optional.empty();
+        } catch (RuntimeException e) {
+            log.warn("saga={} its payment could not be checked, retrying: {}", saga.id(), e.toString());
+            return Optional.of(new Reply.Later("its payment could not be checked", RECHECK_MIN));
+        }
+    }
+
+    /**
+     * The pivot is checked while no earlier send can have taken effect; without a pivot, the last stage is. A step before
+     * it is checked only when it is repeated, so a saga that runs smoothly is checked once.
+     */
+    private static boolean isCheckedBefore(SagaDefinition definition, PlannedCall call) {
+        SagaLogEntry entry = call.entry();
+        if (call.kind() != PlannedCall.Kind.SEND || entry.direction() != Direction.FORWARD) {
+            return false;
+        }
+        int last = definition.pivot().orElse(definition.steps().getLast()).stage();
+        return call.step().stage() == last
+                ? entry.attempts() - entry.misses() == 1
+                : call.step().stage() < last
+                        && (entry.attempts() > 1 || !entry.error().isEmpty());
+    }
+
+    private boolean hasMoneyGoneBack(SagaDefinition definition, SagaSnapshot saga) {
+        Optional<Step> wait = definition.paymentStep();
+        if (wait.isPresent()) {
+            return saga.hasStatus(Direction.FORWARD, wait.get(), StepStatus.DONE)
+                    && store.hasLostClaim(saga, feeds.apply(saga.type()));
+        }
+        return StartingPayment.of(saga)
+                .filter(payment -> EffectKeys.collects(payment.effectKey()) && store.hasLost(saga, payment))
+                .isPresent();
     }
 
     /** The price that the saga is waiting for; empty unless its payment step has begun and is open. */

@@ -1,10 +1,8 @@
 package tallygate.gateway.saga;
 
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
-import tallygate.callback.provider.read.JsonValue;
 import tallygate.gateway.discrepancy.DiscrepancyFinding;
 import tallygate.gateway.discrepancy.DiscrepancyKind;
 import tallygate.gateway.discrepancy.OutcomeText;
@@ -14,7 +12,7 @@ import tallygate.gateway.ledger.Money;
 /**
  * Decides whether a saga that has rolled back leaves its customer with nothing for their money. Has no side effects.
  *
- * @param others the order's other sagas of this type
+ * @param others the order's other sagas of this type, and of the types that were given the same money
  * @param step the step that did not succeed
  */
 public record UndoneSaga(
@@ -66,31 +64,26 @@ public record UndoneSaga(
     }
 
     private Optional<Held> startingPayment() {
-        JsonValue input = StepInput.read(new String(saga.payload(), StandardCharsets.UTF_8));
-        String delta = input.scalarAt("/event/effect/deltaMinor");
-        if (task.isEmpty() || delta.isEmpty() || Long.parseLong(delta) <= 0) {
-            return Optional.empty();
-        }
-        var paid = new Money(Long.parseLong(delta), input.scalarAt("/event/effect/currency"));
-        // Without an order no refund can be found, so only a rerun or an acceptance ends the report.
-        Money left = saga.bizId().isEmpty() ? paid : money.leftOf(input.scalarAt("/event/effectKey"), paid);
-        return Optional.of(new Held(
-                        input.scalarAt("/event/source"),
-                        task.getAsLong(),
-                        saga.id().value(),
-                        List.of(left)))
-                .filter(_ -> left.minor() > 0);
+        return StartingPayment.of(saga).filter(_ -> task.isPresent()).flatMap(paid -> {
+            // Without an order no refund can be found, so only a rerun or an acceptance ends the report.
+            Money left = saga.bizId().isEmpty() ? paid.amount() : money.leftOf(paid.effectKey(), paid.amount());
+            return Optional.of(
+                            new Held(paid.source(), task.getAsLong(), saga.id().value(), List.of(left)))
+                    .filter(_ -> left.minor() > 0);
+        });
     }
 
     private Optional<Held> awaitedPayments() {
         List<OrderMoney.Delivered> payments = money.deliveredTo(saga.type())
                 .filter(entry -> entry.amount().minor() > 0)
                 .toList();
+        // Accepted money alone is not reported again, but a report gives all that the order holds.
+        var withAccepted = new OrderMoney(money.delivered(), money.booked(), money.claims(), List.of());
         List<Money> amounts = payments.stream()
                 .map(entry -> entry.amount().currency())
                 .distinct()
-                .map(currency -> money.unclaimed(saga.type(), currency))
-                .filter(amount -> amount.minor() > 0)
+                .filter(currency -> money.unclaimed(saga.type(), currency).minor() > 0)
+                .map(currency -> withAccepted.unclaimed(saga.type(), currency))
                 .toList();
         return amounts.isEmpty()
                 ? Optional.empty()

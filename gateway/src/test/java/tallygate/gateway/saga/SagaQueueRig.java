@@ -38,6 +38,7 @@ import tallygate.gateway.alert.LoggedAlerts;
 import tallygate.gateway.bootstrap.SagaModule;
 import tallygate.gateway.mysql.MySqlStores;
 import tallygate.gateway.mysql.TestDatabases;
+import tallygate.gateway.payment.BookingContext;
 import tallygate.gateway.runtime.RuntimeContext;
 
 /** A broker, a database, saga nodes, and consumers with their own schemas and guards. */
@@ -98,7 +99,8 @@ abstract class SagaQueueRig {
         SagaModule node = new SagaModule(
                 stores,
                 new RuntimeContext(Clock.systemUTC(), System::nanoTime, new Random(number), new SimpleMeterRegistry())
-                        .with(new LoggedAlerts()));
+                        .with(new LoggedAlerts()),
+                BookingContext.NONE);
         node.open(((Loading.Loaded) loading).config(), number);
         nodes.add(node);
     }

@@ -19,6 +19,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import tallygate.gateway.audit.Actor;
 import tallygate.gateway.discrepancy.DiscrepancyMove;
 import tallygate.gateway.saga.SagaStatus;
@@ -270,6 +272,125 @@ class CheckoutSagaFlowTest {
         assertThat(gateway.command("check-config").out()).doesNotContain("await-payment", "every event");
         gateway.writeConfig(CONFIG.replace("route: checkout", "route: fulfil"));
         assertThat(gateway.command("check-config").out()).contains("no route feeds");
+    }
+
+    @Test
+    void aRefundThatTheRouteLeavesOutStopsTheShipmentUnlessItIsPartialOrOfASecondPayment() throws Exception {
+        gateway.reload(CONFIG.replace("checkout: { handler", "checkout: { events: [\"effect:paid\"], handler")
+                .replace("fulfil: { events", "fulfil: { order-wait: 0s, events"));
+        gateway.receiver().respond("/ship", 503);
+        checkOut("full", "part", "twice");
+        List<String> payments = List.of(pay("full", 5000), pay("part", 5000), pay("twice", 5000));
+        String started = pay("direct", "started", 700, json -> json);
+        String orderless = pay("direct", "", 700, json -> json);
+        pay("direct", "kept", 700, json -> json);
+        gateway.advance(MINUTE);
+        pay("twice", 5000);
+        gateway.runUntilIdle();
+        refund("shop", payments.get(0), 5000);
+        refund("shop", payments.get(1), 4999);
+        refund("shop", payments.get(2), 5000);
+        refund("direct", started, 700);
+        refund("direct", orderless, 700);
+        gateway.runUntilIdle().receiver().respond("/ship", 200);
+        gateway.advance(MINUTE);
+        checkOut("twice");
+
+        assertThat(sagas("full")).containsExactly(COMPENSATED);
+        assertThat(sagas("started")).containsExactly(COMPENSATED);
+        assertThat(gateway.column("SELECT status FROM saga_instance WHERE payload LIKE '%pi_" + orderless + "\"%'"))
+                .containsExactly(Integer.toString(COMPENSATED.code()));
+        assertThat(sagas("part")).containsExactly(COMPLETED);
+        assertThat(sagas("kept")).containsExactly(COMPLETED);
+        assertThat(sagas("twice")).containsExactly(COMPLETED, RUNNING);
+        assertThat(gateway.receiver().requests("/unfreeze")).hasSize(1);
+    }
+
+    @Test
+    void aRefundDoesNotRollBackAShipmentWhoseOutcomeIsUnknown() throws Exception {
+        gateway.receiver().respond("/ship", 500);
+        checkOut("A");
+        String payment = pay("A", 5000);
+        gateway.runUntilIdle();
+        refund("shop", payment, 5000);
+        gateway.runUntilIdle().receiver().respond("/ship", 200);
+        gateway.advance(MINUTE);
+        assertThat(sagas("A")).containsExactly(COMPLETED);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "events: [\"effect:paid\"], "})
+    void moneyPaysAgainOnlyOnceItsPendingRefundHasFailed(String events) throws Exception {
+        gateway.reload(CONFIG.replace("checkout: { handler", "checkout: { " + events + "handler"));
+        gateway.receiver().respond("/ship", 409);
+        checkOut("A");
+        String event = """
+            {"id":"evt_STATUS","type":"refund.updated","created":%d,"data":{"object":{"id":"re_1","object":"refund",
+            "amount":5000,"currency":"usd","status":"STATUS","payment_intent":"pi_%s"}}}
+            """.formatted(gateway.now().getEpochSecond(), pay("A", 5000));
+        gateway.advance(MINUTE).stripe("shop", event.replace("STATUS", "pending"));
+        gateway.advance(MINUTE).receiver().respond("/ship", 200);
+        act("A", "rerun");
+        assertThat(sagas("A")).containsExactly(COMPENSATED, RUNNING);
+
+        gateway.stripe("shop", event.replace("STATUS", "failed"));
+        gateway.advance(MINUTE);
+        assertThat(sagas("A")).containsExactly(COMPENSATED, COMPLETED);
+    }
+
+    @Test
+    void aCartGetsItsPaymentAfterItsRouteHasComeToStartSagas() throws Exception {
+        checkOut("A", "B");
+        gateway.reload(CONFIG.replace("saga: checkout }", "saga: orderFulfil }"))
+                .restart();
+        pay("A", 5000);
+        pay("direct", "B", 5000, json -> json);
+        pay("C", 5000);
+        gateway.advance(MINUTE);
+        assertThat(sagas("A")).containsExactly(COMPLETED);
+        assertThat(sagas("B")).as("paid at another account").containsExactly(RUNNING, COMPLETED);
+        assertThat(sagas("C")).containsExactly(COMPLETED);
+    }
+
+    @Test
+    void aRefundWithoutASagaDoesNotWait() throws Exception {
+        gateway.stripe("shop", """
+            {"id":"evt_r","type":"refund.created","created":%d,"data":{"object":{"id":"re_1","object":"refund","amount":5000,
+            "currency":"usd","status":"succeeded","payment_intent":"pi_old","metadata":{"order_id":"old"}}}}
+            """.formatted(gateway.now().getEpochSecond()));
+        gateway.advance(MINUTE);
+        assertThat(gateway.column("SELECT last_error FROM async_task WHERE status <> 2"))
+                .isEmpty();
+    }
+
+    @Test
+    void aSecondPaymentIsReportedAlthoughTheStatementNamesNoOrderAndOnceAcceptedPaysNoCheckout() throws Exception {
+        gateway.skip(Duration.ofDays(1));
+        Instant paidAt = gateway.now().truncatedTo(ChronoUnit.SECONDS);
+        checkOut("parts", "twice", "half");
+        var statement =
+                new StringBuilder("balance_transaction_id,created_utc,currency,gross,fee,net,reporting_category,"
+                        + "source_id,payment_intent_id,payment_metadata[order_id]\n");
+        for (String order : List.of("parts", "parts", "twice", "twice", "half", "half")) {
+            long dollars = order.equals("parts") ? 25 : 50;
+            String named = order.equals("half") && count % 2 == 0 ? order : "";
+            statement.append("txn_%1$s,%2$tF %2$tT,usd,%3$d.00,0.00,%3$d.00,charge,ch_%1$s,pi_%1$s,%4$s\n"
+                    .formatted(pay(order, dollars * 100), paidAt.atOffset(ZoneOffset.UTC), dollars, named));
+        }
+        gateway.advance(MINUTE).skip(Duration.ofDays(2));
+        String day = "/api/v1/statements/shop/" + LocalDate.ofInstant(paidAt, ZoneOffset.UTC);
+        gateway.post(day, statement.toString());
+        gateway.post(day + "/run", "{}");
+        assertThat(gateway.column("SELECT CONCAT(kind, ' ', biz_id) FROM discrepancy"))
+                .containsExactlyInAnyOrder("paid-twice twice", "paid-twice half");
+
+        var store = gateway.stores().discrepancies();
+        var open = store.find(gateway.number("SELECT id FROM discrepancy WHERE biz_id = 'twice'"))
+                .orElseThrow();
+        store.move(open.id(), open.version(), new DiscrepancyMove.Resolve("kept as credit"), new Actor("li", "test"));
+        checkOut("twice", "half");
+        assertThat(sagas("twice")).containsExactly(COMPLETED, RUNNING);
+        assertThat(sagas("half")).containsExactly(COMPLETED, COMPLETED);
     }
 
     @Test

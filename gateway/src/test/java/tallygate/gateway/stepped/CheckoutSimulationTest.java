@@ -19,7 +19,9 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Collectors;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -27,12 +29,14 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.slf4j.LoggerFactory;
 import tallygate.callback.provider.read.JsonReader;
 import tallygate.gateway.audit.Actor;
+import tallygate.gateway.discrepancy.DiscrepancyMove;
 import tallygate.gateway.operations.OperatorAction;
 import tallygate.gateway.saga.SagaAdminStore;
 import tallygate.gateway.saga.SagaId;
 import tallygate.gateway.saga.SagaStarter;
 import tallygate.gateway.saga.UndoneSaga;
 import tallygate.gateway.stepped.SimulatedCheckout.Payment;
+import tallygate.gateway.stepped.SimulatedCheckout.Twist;
 import tallygate.gateway.stepped.SimulatedCheckout.Webhook;
 import tallygate.gateway.stepped.StubReceiver.Reply;
 import tallygate.gateway.task.TaskId;
@@ -52,19 +56,30 @@ class CheckoutSimulationTest {
     private static final Duration TICK = Duration.ofMinutes(1);
     private static final int TICKS = 32;
     private static final String CONFIG = """
-        endpoints: [{ name: shop, provider: stripe, secrets: [SECRET], api-key: rk_live_1, api-url: RECEIVER, route: checkout,
-                      public-url: "https://pay.example/callbacks/shop" }]
-        routes: { checkout: { handler: { kind: saga, saga: checkout } } }
-        statements: { shop: { format: stripe } }
-        sagas:
-          participants: { shop: { url: "RECEIVER/shop" } }
-          definitions:
-            checkout:
-              steps:
-                - { name: stock, participant: shop, action: /freeze, compensation: /unfreeze, timeout: 20s, timeout-floor: 20s }
-                - { name: pay, await-payment: { within: 8m, amount: /payload/amountMinor, currency: USD } }
-                - { name: ship, participant: shop, action: /ship, pivot: true, timeout: 20s, timeout-floor: 20s }
-        """;
+            endpoints: [{ name: shop, provider: stripe, secrets: [SECRET], api-key: rk_live_1, api-url: RECEIVER, route: checkout,
+                          public-url: "https://pay.example/callbacks/shop", additional-routes: [gift] },
+                        { name: other, provider: stripe, secrets: [SECRET], route: other }]
+            routes:
+              checkout: { handler: { kind: saga, saga: checkout } }
+              gift: { handler: { kind: saga, saga: gift } }
+              other: { handler: { kind: saga, saga: other } }
+            statements: { shop: { format: stripe } }
+            sagas:
+              participants: { shop: { url: "RECEIVER/shop" } }
+              definitions:
+            """
+            + Stream.of("checkout", "checkout-new", "gift", "other")
+                    .map(name -> """
+                        %s:
+                          steps:
+                            - { name: stock, participant: shop, action: /freeze, compensation: /unfreeze, timeout: 20s, timeout-floor: 20s }
+                            - { name: pay, await-payment: { within: 8m, amount: /payload/amountMinor, currency: USD } }
+                            - { name: ship, participant: shop, action: /ship, pivot: true, timeout: 20s, timeout-floor: 20s }
+                        """.formatted(name).indent(4))
+                    .collect(Collectors.joining());
+    /** From this tick on, while most carts wait, the route names the definition {@code checkout-new}. */
+    private static final int REPOINT_TICK = 7;
+
     private static final Actor OPERATOR = new Actor("operator", "test");
 
     private record Lost(long created, String json) {}
@@ -75,6 +90,8 @@ class CheckoutSimulationTest {
     private final List<String> repeats = new ArrayList<>();
     private final Map<Payment, String> toAssign = new LinkedHashMap<>();
     private SteppedGateway gateway;
+    private String checkout = "checkout";
+    private int lagTicks;
 
     static LongStream runs() {
         return LongStream.iterate(FIRST_SEED, seed -> seed < FIRST_SEED + SEEDS, seed -> seed + ORDERS_PER_RUN);
@@ -123,6 +140,11 @@ class CheckoutSimulationTest {
                     .isEmpty();
             assertThat(gateway.number("SELECT COUNT(*) FROM saga_rollback_review"))
                     .isZero();
+            assertThat(gateway.column(
+                            "SELECT CONCAT_WS(' ', biz_id, route, last_error) FROM async_task WHERE status <> 2"
+                                    + " AND biz_id LIKE 'o%' AND route IN ('checkout', 'gift')"))
+                    .as("parked or failed deliveries")
+                    .isEmpty();
             assertThat(gateway.command("ledger", "verify").exit()).isZero();
         }
     }
@@ -157,7 +179,13 @@ class CheckoutSimulationTest {
 
     private void play(int tick, SplittableRandom faults) throws Exception {
         Instant end = gateway.now().plus(TICK);
-        lagBooking(faults.nextInt(3) == 0);
+        // A refund stops a shipment once it is booked, so booking catches up before a warehouse reopens.
+        lagTicks = faults.nextInt(3) == 0 && lagTicks < 2 ? lagTicks + 1 : 0;
+        lagBooking(lagTicks > 0);
+        if (tick == REPOINT_TICK) {
+            checkout = "checkout-new";
+            gateway.reload(CONFIG.replace("saga: checkout }", "saga: checkout-new }"));
+        }
         for (String event : repeats) {
             send(event);
         }
@@ -193,8 +221,9 @@ class CheckoutSimulationTest {
 
     private void act(SimulatedCheckout order, int tick) throws Exception {
         if (tick == order.startTick) {
-            checkOut(order.order, SimulatedCheckout.PRICE);
+            checkOut(firstKind(order), order.order, order.order, SimulatedCheckout.PRICE);
         }
+        twist(order, tick);
         for (Payment payment : order.payments) {
             // A saga that never got to wait has no last millisecond.
             if (tick == payment.tick() || tick == payment.laterTick()) {
@@ -204,28 +233,69 @@ class CheckoutSimulationTest {
                 toAssign.put(payment, order.order);
             }
             if (tick == payment.laterTick() && payment.refund() > 0) {
-                send("""
-                    {"id":"evt_r%1$s","type":"refund.created","created":%4$d,"data":{"object":{"id":"re_%1$s","object":"refund",
-                    "amount":%2$d,"currency":"%3$s","status":"succeeded","payment_intent":"pi_%1$s"}}}
-                    """.formatted(
-                                payment.id(),
-                                payment.refund(),
-                                payment.currency(),
-                                gateway.now().getEpochSecond()));
+                if (order.twist == Twist.DISPUTED_BEFORE_SHIPPING) {
+                    sendBack(payment, "charge.dispute.funds_withdrawn", "dispute", "needs_response");
+                } else {
+                    sendBack(payment, "refund.created", "refund", "succeeded");
+                }
             }
         }
         if (tick == order.cancelTick) {
             gateway.stores()
                     .sagaAdmin()
-                    .compensate(SagaId.derived("checkout", "api\n" + order.order), OPERATOR, "cancelled");
+                    .compensate(SagaId.derived(firstKind(order), "api\n" + order.order), OPERATOR, "cancelled");
         }
     }
 
+    private static String firstKind(SimulatedCheckout order) {
+        return order.isGift ? "gift" : "checkout";
+    }
+
+    private void twist(SimulatedCheckout order, int tick) throws Exception {
+        if (order.twist == Twist.PAID_AT_OTHER_ACCOUNT && tick == order.startTick + 3) {
+            String event = gateway.payment(order.order, SimulatedCheckout.PRICE);
+            assertThat(gateway.stripe("other", event)).isEqualTo(200);
+        }
+        int since = order.sincePayment(tick);
+        if (order.twist == Twist.AGAIN_WHILE_REFUND_IS_PENDING && since == 3) {
+            sendBack(order.payments.getFirst(), "refund.created", "refund", "pending");
+        }
+        if (since != SimulatedCheckout.TWIST_TICKS) {
+            return;
+        }
+        order.isWarehouseClosed = false;
+        if (order.twist == Twist.AGAIN_AFTER_ACCEPTANCE) {
+            var store = gateway.stores().discrepancies();
+            var open = store.find(gateway.number("SELECT id FROM discrepancy WHERE biz_id = '" + order.order + "'"))
+                    .orElseThrow();
+            store.move(open.id(), open.version(), new DiscrepancyMove.Resolve("kept as credit"), OPERATOR);
+            order.isAccepted = true;
+        }
+        if (order.twist.checksOutAgain()) {
+            order.isRepaired = true;
+            checkOut(checkout, order.order + "-again", order.order, SimulatedCheckout.PRICE);
+        }
+    }
+
+    private void sendBack(Payment payment, String type, String object, String status) throws Exception {
+        send("""
+            {"id":"evt_%7$s%1$s","type":"%5$s","created":%4$d,"data":{"object":{"id":"%6$.2s_%1$s","object":"%6$s",
+            "amount":%2$d,"currency":"%3$s","status":"%7$s","payment_intent":"pi_%1$s"}}}
+            """.formatted(
+                        payment.id(),
+                        payment.refund(),
+                        payment.currency(),
+                        gateway.now().getEpochSecond(),
+                        type,
+                        object,
+                        status));
+    }
+
     /** Not through the API, whose rate limit does not refill while the clock stands still. */
-    private void checkOut(String order, long price) {
+    private void checkOut(String kind, String key, String order, long price) {
         var stores = gateway.stores();
         new SagaStarter(stores.sagas(), stores.definitions(), stores.arrivals())
-                .begin("checkout", order, order, JsonReader.readOrNothing("{\"amountMinor\": " + price + "}"));
+                .begin(kind, key, order, JsonReader.readOrNothing("{\"amountMinor\": " + price + "}"));
     }
 
     private static String namedOrder(SimulatedCheckout order, Payment payment) {
@@ -245,7 +315,8 @@ class CheckoutSimulationTest {
         switch (payment.webhook()) {
             case LOST -> lost.add(new Lost(gateway.now().getEpochSecond(), event));
             case REPEATED -> repeats.add(event);
-            case FOR_OTHER_CART -> checkOut(namedOrder(order, payment), 2 * SimulatedCheckout.PRICE);
+            case FOR_OTHER_CART ->
+                checkOut(checkout, namedOrder(order, payment), namedOrder(order, payment), 2 * SimulatedCheckout.PRICE);
             case ONCE, FOR_UNKNOWN_ORDER -> {}
         }
         if (payment.webhook() != Webhook.LOST) {

@@ -18,6 +18,7 @@ import java.util.concurrent.atomic.AtomicLong;
 final class SimulatedCheckout {
     static final long PRICE = 5000;
     static final int WAIT_TICKS = 8;
+    static final int TWIST_TICKS = 6;
 
     enum Customer {
         EARLY,
@@ -39,11 +40,39 @@ final class SimulatedCheckout {
         FOR_OTHER_CART
     }
 
+    /** What else happens to an order whose customer pays the price once, in time. */
+    enum Twist {
+        NONE,
+        /** The warehouse responds 503 until {@link #TWIST_TICKS} after the payment, and the money goes back meanwhile. */
+        REFUNDED_BEFORE_SHIPPING,
+        DISPUTED_BEFORE_SHIPPING,
+        PARTLY_REFUNDED_BEFORE_SHIPPING,
+        /** The shop refuses to ship, and the customer checks out again without paying again. */
+        AGAIN_WHILE_REFUND_IS_PENDING,
+        AGAIN_AFTER_ACCEPTANCE,
+        /** The customer of another shop, with another account, pays an order with the same number. This one never pays. */
+        PAID_AT_OTHER_ACCOUNT;
+
+        boolean closesWarehouse() {
+            return this == REFUNDED_BEFORE_SHIPPING
+                    || this == DISPUTED_BEFORE_SHIPPING
+                    || this == PARTLY_REFUNDED_BEFORE_SHIPPING;
+        }
+
+        boolean checksOutAgain() {
+            return this == AGAIN_WHILE_REFUND_IS_PENDING || this == AGAIN_AFTER_ACCEPTANCE;
+        }
+    }
+
     /** @param tick -1 for the last millisecond */
     record Payment(String id, int tick, long amount, String currency, Webhook webhook, long refund, int laterTick) {}
 
     final String order;
     final Customer customer;
+    final Twist twist;
+    /** Whether it is the account's second kind of checkout. */
+    final boolean isGift;
+
     final int startTick;
     final List<Payment> payments = new ArrayList<>();
     final String refusedStep;
@@ -58,13 +87,26 @@ final class SimulatedCheckout {
     final AtomicLong paidSoFar = new AtomicLong();
     volatile boolean wasShippedUnpaid;
     volatile boolean isRepaired;
+    volatile boolean isWarehouseClosed;
+    volatile boolean isAccepted;
     private final AtomicBoolean losesShipResponse = new AtomicBoolean();
 
     SimulatedCheckout(long seed) {
         random = new SplittableRandom(seed);
         order = "o" + seed;
-        customer = Customer.values()[random.nextInt(Customer.values().length)];
+        twist = random.nextInt(4) > 0 ? Twist.NONE : Twist.values()[random.nextInt(Twist.values().length)];
+        isGift = random.nextInt(4) == 0;
         startTick = random.nextInt(2, 6);
+        if (twist != Twist.NONE) {
+            customer = twist == Twist.PAID_AT_OTHER_ACCOUNT ? Customer.NEVER : Customer.IN_TIME;
+            refusedStep = twist.checksOutAgain() ? "/ship" : "";
+            cancelTick = -1;
+            isRerun = false;
+            isWarehouseClosed = twist.closesWarehouse();
+            paysForTwist();
+            return;
+        }
+        customer = Customer.values()[random.nextInt(Customer.values().length)];
         refusedStep = random.nextInt(6) > 0 ? "" : random.nextBoolean() ? "/freeze" : "/ship";
         cancelTick = random.nextInt(15) == 0 ? inTime() : -1;
         isRerun = random.nextBoolean();
@@ -89,6 +131,26 @@ final class SimulatedCheckout {
         losesShipResponse.set(random.nextInt(3) == 0);
     }
 
+    private void paysForTwist() {
+        long back = switch (twist) {
+            case REFUNDED_BEFORE_SHIPPING, DISPUTED_BEFORE_SHIPPING, AGAIN_WHILE_REFUND_IS_PENDING -> PRICE;
+            case PARTLY_REFUNDED_BEFORE_SHIPPING -> random.nextLong(1, PRICE);
+            case NONE, AGAIN_AFTER_ACCEPTANCE, PAID_AT_OTHER_ACCOUNT -> 0;
+        };
+        if (customer == Customer.IN_TIME) {
+            int tick = inTime();
+            int later = tick + (twist.checksOutAgain() ? TWIST_TICKS + 4 : 3);
+            payments.add(new Payment(order + "x0", tick, PRICE, "usd", Webhook.ONCE, back, later));
+        }
+    }
+
+    /** The ticks since the payment of an order with a twist. */
+    int sincePayment(int tick) {
+        return twist == Twist.NONE || payments.isEmpty()
+                ? -1
+                : tick - payments.getFirst().tick();
+    }
+
     private int inTime() {
         return startTick + random.nextInt(WAIT_TICKS - 1);
     }
@@ -101,6 +163,9 @@ final class SimulatedCheckout {
     }
 
     int respond(String path, String saga) {
+        if (path.equals("/ship") && isWarehouseClosed) {
+            return 503;
+        }
         int status = execute(path, saga);
         return path.equals("/ship") && losesShipResponse.getAndSet(false) ? 502 : status;
     }
@@ -141,20 +206,27 @@ final class SimulatedCheckout {
      * @return how it has ended
      */
     String verify(List<String> reported, boolean wasEverReported, List<String> deliveries) {
-        String story = "seed %s: %s, start %d, refused '%s', cancel %d, %s, %s"
-                .formatted(order.substring(1), customer, startTick, refusedStep, cancelTick, payments, deliveries);
+        String story = "seed %s: %s, %s, start %d, refused '%s', cancel %d, %s, %s"
+                .formatted(
+                        order.substring(1), customer, twist, startTick, refusedStep, cancelTick, payments, deliveries);
         assertThat(wasShippedUnpaid).as(story).isFalse();
         assertThat(shipped).as(story).hasSizeLessThan(2);
         assertThat(frozen.stream().filter(saga -> !released.contains(saga)))
                 .as(story)
                 .containsExactlyElementsOf(shipped);
+        if (twist != Twist.NONE) {
+            assertThat(shipped).as(story).hasSize(twist == Twist.PARTLY_REFUNDED_BEFORE_SHIPPING ? 1 : 0);
+        }
         assertThat(reported)
                 .as(story)
-                .isEqualTo(shipped.isEmpty() && held() > 0 ? List.of("paid-but-undone " + held()) : List.of());
+                .isEqualTo(
+                        shipped.isEmpty() && held() > 0 && !isAccepted
+                                ? List.of("paid-but-undone " + held())
+                                : List.of());
         if (isGoodOrder() || customer == Customer.NEVER) {
             assertThat(wasEverReported).as(story).isFalse();
         }
-        if (isGoodOrder() || (isRepaired && held() >= PRICE && customer != Customer.OTHER_CURRENCY)) {
+        if (isGoodOrder() || (isRerun && isRepaired && held() >= PRICE && customer != Customer.OTHER_CURRENCY)) {
             assertThat(shipped).as(story).hasSize(1);
         }
         return !shipped.isEmpty() ? "fulfilled" : held() > 0 ? "reported" : "undone";

@@ -51,11 +51,14 @@ public final class SagaDefinitionFactory {
     }
 
     public static PaymentFeed feed(GatewayConfig config, String saga) {
-        List<EndpointConfig> endpoints = config.endpointsOfSaga(saga);
+        return feed(config.routesOfSaga(saga), config.endpointsOfSaga(saga));
+    }
+
+    static PaymentFeed feed(List<String> routes, List<EndpointConfig> endpoints) {
         Predicate<EndpointConfig> declares =
                 endpoint -> endpoint.credentials().value("environment").isPresent();
         return new PaymentFeed(
-                config.routesOfSaga(saga),
+                routes,
                 endpoints.stream()
                         .map(endpoint -> UnsignedNotifications.route(endpoint.provider()))
                         .distinct()

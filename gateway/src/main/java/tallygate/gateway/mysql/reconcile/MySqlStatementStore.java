@@ -212,8 +212,10 @@ public final class MySqlStatementStore implements StatementStore {
     }
 
     @Override
-    public List<RelatedMovements> relatedMovements(String source, List<StoredStatementRow> rows, List<StoredStatementRow> repeated) {
-        return transactor.read("related statement rows", session -> RelatedMovementQueries.of(session, source, rows, repeated));
+    public List<RelatedMovements> relatedMovements(
+            String source, List<StoredStatementRow> rows, List<StoredStatementRow> repeated) {
+        return transactor.read(
+                "related statement rows", session -> RelatedMovementQueries.of(session, source, rows, repeated));
     }
 
     @Override

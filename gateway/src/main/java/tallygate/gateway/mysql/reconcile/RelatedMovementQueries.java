@@ -50,14 +50,17 @@ final class RelatedMovementQueries {
 
     private RelatedMovementQueries() {}
 
-    static List<RelatedMovements> of(JdbcSession session, String source, List<StoredStatementRow> rows, List<StoredStatementRow> repeated)
+    static List<RelatedMovements> of(
+            JdbcSession session, String source, List<StoredStatementRow> rows, List<StoredStatementRow> repeated)
             throws SQLException {
         RelatedMovementQueries queries = new RelatedMovementQueries();
         queries.load(session, source, rows, repeated);
         return rows.stream().map(stored -> queries.related(stored)).toList();
     }
 
-    private void load(JdbcSession session, String source, List<StoredStatementRow> rows, List<StoredStatementRow> repeated) throws SQLException {
+    private void load(
+            JdbcSession session, String source, List<StoredStatementRow> rows, List<StoredStatementRow> repeated)
+            throws SQLException {
         Set<String> ids = new HashSet<>();
         Map<String, StoredStatementRow> byTransaction = new HashMap<>();
         Map<String, StoredStatementRow> byOrder = new HashMap<>();
@@ -143,7 +146,8 @@ final class RelatedMovementQueries {
 
     private void addPayment(StatementRow row) {
         RowIds ids = row.ids();
-        var payment = new Payment(ids.transaction(), ids.original(), row.occurredAt(), row.grossMinor(), row.currency());
+        var payment =
+                new Payment(ids.transaction(), ids.original(), row.occurredAt(), row.grossMinor(), row.currency());
         if (!paymentsByOrder.getOrDefault(ids.order(), List.of()).contains(payment)) {
             addPayment(ids.order(), payment);
         }

@@ -1,22 +1,22 @@
 package tallygate.gateway.mysql.reconcile;
 
+import java.sql.SQLException;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.HashMap;
-import java.util.Collection;
-import java.sql.SQLException;
 import tallygate.gateway.ledger.EffectKey;
+import tallygate.gateway.ledger.Fact;
 import tallygate.gateway.ledger.Subscriptions;
+import tallygate.gateway.mysql.jdbc.Batches;
+import tallygate.gateway.mysql.jdbc.IdColumns;
+import tallygate.gateway.mysql.jdbc.JdbcSession;
+import tallygate.gateway.mysql.jdbc.MultiRowSql;
 import tallygate.gateway.reconcile.StoredStatementRow;
 import tallygate.gateway.reconcile.statement.RowIds;
 import tallygate.gateway.reconcile.statement.RowKind;
-import tallygate.gateway.mysql.jdbc.IdColumns;
-import tallygate.gateway.mysql.jdbc.Batches;
-import tallygate.gateway.mysql.jdbc.JdbcSession;
-import tallygate.gateway.mysql.jdbc.MultiRowSql;
-import java.util.LinkedHashSet;
-import tallygate.gateway.ledger.Fact;
 
 /**
  * Finds the statement rows of orders on which the ledger has several payments. A statement need not name the order: Stripe's
@@ -41,7 +41,8 @@ final class RepeatedPayments {
     private RepeatedPayments() {}
 
     /** Each row has the order of its booked payment. */
-    static List<StoredStatementRow> rows(JdbcSession session, String source, Collection<String> orders) throws SQLException {
+    static List<StoredStatementRow> rows(JdbcSession session, String source, Collection<String> orders)
+            throws SQLException {
         Map<String, Booked> byId = booked(session, source, repeated(session, source, orders));
         Set<StoredStatementRow> found = new LinkedHashSet<>();
         for (MultiRowSql query : StatementSql.ROWS_NAMING) {
@@ -49,7 +50,9 @@ final class RepeatedPayments {
                 StoredStatementRow stored = StatementRows.stored(row);
                 RowIds ids = stored.row().ids();
                 Booked booked = byId.getOrDefault(ids.transaction(), byId.get(ids.original()));
-                if (stored.row().kind() == RowKind.PAY && booked != null && (!booked.isByHand() || ids.order().isEmpty())) {
+                if (stored.row().kind() == RowKind.PAY
+                        && booked != null
+                        && (!booked.isByHand() || ids.order().isEmpty())) {
                     found.add(stored.with(stored.row().onOrder(booked.order(), booked.isRecurring())));
                 }
             });
@@ -58,16 +61,22 @@ final class RepeatedPayments {
     }
 
     /** The order of each standing payment, by the key that finds the payment. */
-    private static Map<String, String> repeated(JdbcSession session, String source, Collection<String> orders) throws SQLException {
+    private static Map<String, String> repeated(JdbcSession session, String source, Collection<String> orders)
+            throws SQLException {
         Map<String, String> byColumn = new HashMap<>();
         orders.stream().filter(order -> !order.isEmpty()).forEach(order -> byColumn.put(IdColumns.text(order), order));
         List<String> candidates = Batches.list(
-                session, CANDIDATES, IdColumns.columns(byColumn.values()), row -> row.text("order_id"), IdColumns.column(source + ":"));
+                session,
+                CANDIDATES,
+                IdColumns.columns(byColumn.values()),
+                row -> row.text("order_id"),
+                IdColumns.column(source + ":"));
         Map<String, Map<String, Long>> collected = new HashMap<>();
         AccountKeys.forEach(session, ENTRIES, source, candidates, row -> {
             EffectKey effect = EffectKey.parse(Bookings.correctedEffectOf(row));
             if (effect.collects()) {
-                collected.computeIfAbsent(row.text("order_id"), _ -> new HashMap<>())
+                collected
+                        .computeIfAbsent(row.text("order_id"), _ -> new HashMap<>())
                         .merge(effect.lookupKey(), row.getLong("delta_minor"), Long::sum);
             }
         });
@@ -82,17 +91,25 @@ final class RepeatedPayments {
     }
 
     /** By every id that a statement may list the payment under. */
-    private static Map<String, Booked> booked(JdbcSession session, String source, Map<String, String> orderByKey) throws SQLException {
+    private static Map<String, Booked> booked(JdbcSession session, String source, Map<String, String> orderByKey)
+            throws SQLException {
         Map<String, Booked> byId = new HashMap<>();
         if (orderByKey.isEmpty()) {
             return byId;
         }
         new Bookings(session, source).payments(orderByKey.keySet()).forEach((key, payment) -> {
             List<Fact> facts = payment.periodOf(key).facts();
-            List<String> ids = facts.stream().flatMap(fact -> fact.keys().stream()).distinct().toList();
+            List<String> ids = facts.stream()
+                    .flatMap(fact -> fact.keys().stream())
+                    .distinct()
+                    .toList();
             // A subscription's renewals share its order. At Stripe, each has an invoice.
-            boolean isRecurring = !Subscriptions.idsAmong(ids).isEmpty() || ids.stream().anyMatch(id -> id.startsWith("in_"));
-            var booked = new Booked(orderByKey.getOrDefault(key, ""), isRecurring, facts.stream().anyMatch(Fact::isAdjustment));
+            boolean isRecurring =
+                    !Subscriptions.idsAmong(ids).isEmpty() || ids.stream().anyMatch(id -> id.startsWith("in_"));
+            var booked = new Booked(
+                    orderByKey.getOrDefault(key, ""),
+                    isRecurring,
+                    facts.stream().anyMatch(Fact::isAdjustment));
             ids.forEach(id -> byId.put(id, booked));
         });
         return byId;

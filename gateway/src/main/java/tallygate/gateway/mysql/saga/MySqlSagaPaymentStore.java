@@ -3,21 +3,30 @@ package tallygate.gateway.mysql.saga;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import tallygate.callback.LedgerEffect;
+import tallygate.gateway.ledger.EffectKey;
 import tallygate.gateway.ledger.Money;
 import tallygate.gateway.mysql.jdbc.IdColumns;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
 import tallygate.gateway.mysql.jdbc.Transactor;
 import tallygate.gateway.mysql.payment.DiscrepancyWriter;
+import tallygate.gateway.mysql.payment.MySqlLedgerStore;
 import tallygate.gateway.saga.Direction;
 import tallygate.gateway.saga.OrderMoney;
 import tallygate.gateway.saga.PaymentFeed;
 import tallygate.gateway.saga.SagaPaymentStore;
 import tallygate.gateway.saga.SagaSnapshot;
+import tallygate.gateway.saga.SagaStatus;
+import tallygate.gateway.saga.StartingPayment;
 import tallygate.gateway.saga.Step;
+import tallygate.gateway.task.EffectKeys;
 import tallygate.gateway.task.LeasedTask;
 
 /** The tables {@code saga_payment} and {@code saga_claim}. */
@@ -42,47 +51,153 @@ public final class MySqlSagaPaymentStore implements SagaPaymentStore {
     private static final String WAIT_UNTIL =
             "UPDATE saga_instance SET waits_until = ? WHERE id = ? AND status = {saga.running}";
 
+    private static final String RENEW_CLAIM =
+            "UPDATE saga_claim SET last_payment = ? WHERE saga_row = ? AND last_payment = ?";
+    private static final String RECEIVED =
+            "SELECT effect_key FROM saga_payment FORCE INDEX (uk_entry) WHERE biz_id = ? AND SUBSTRING_INDEX(account,"
+                    + " '@', 1) = ?";
+    private static final String ANY_OUTFLOW =
+            "SELECT 1 FROM ledger_entry FORCE INDEX (k_order) WHERE order_id = ? AND delta_minor < 0 LIMIT 1";
+
+    private static final String LINKS = "SELECT saga_type, account, ended_at FROM saga_feed";
+    private static final String LINK =
+            "INSERT INTO saga_feed (saga_type, account) VALUES (?, ?) ON DUPLICATE KEY UPDATE ended_at = NULL";
+    private static final String END_LINK =
+            "UPDATE saga_feed SET ended_at = UTC_TIMESTAMP(3) WHERE saga_type = ? AND account = ? AND ended_at IS NULL";
+
+    /** Nothing wakes a saga when a pending refund fails. */
+    private static final Duration REFUND_RECHECK = Duration.ofSeconds(30);
+
     private record Times(Instant started, Instant waitsSince, Instant now) {}
 
     private final Transactor transactor;
     private final UndoneSagas undone;
+    private final PendingRefunds pendingRefunds;
 
-    public MySqlSagaPaymentStore(Transactor transactor, DiscrepancyWriter discrepancies) {
+    public MySqlSagaPaymentStore(
+            Transactor transactor, DiscrepancyWriter discrepancies, PendingRefunds pendingRefunds) {
         this.transactor = transactor;
         this.undone = new UndoneSagas(transactor, discrepancies);
+        this.pendingRefunds = pendingRefunds;
     }
 
     @Override
-    public SagaPaymentStore.Receipt receive(String sagaType, PaymentFeed feed, LeasedTask task, LedgerEffect effect) {
-        return transactor.transaction("give payment to saga", session -> {
-            if (task.payment().isTest() && !OrderSagas.countsTestMoney(session, feed)) {
-                return SagaPaymentStore.Receipt.IGNORED;
+    public Map<Link, Instant> link(Set<Link> configured) {
+        return transactor.autocommit("link accounts to sagas", session -> {
+            for (Link link : configured) {
+                session.update(LINK, link.sagaType(), IdColumns.column(link.account()));
             }
-            byte[] order = IdColumns.column(task.bizId());
-            List<OrderSagas.Saga> sagas = order.length == 0
-                    ? List.of()
-                    : OrderSagas.lock(session, order).ofType(sagaType);
-            if (sagas.isEmpty()) {
-                return SagaPaymentStore.Receipt.NO_SAGA;
-            }
-            session.update(
-                    RECEIVE,
-                    order,
-                    sagaType,
-                    IdColumns.column(task.effectKey()),
-                    IdColumns.column(task.source()),
-                    IdColumns.column(effect.paymentId()),
-                    task.lease().id(),
-                    effect.deltaMinor(),
-                    effect.currency(),
-                    task.payment().isTest());
-            if (effect.deltaMinor() > 0) {
-                for (OrderSagas.Saga saga : sagas) {
-                    wake(session, saga);
+            for (var stored : links(session).entrySet()) {
+                Link link = stored.getKey();
+                if (stored.getValue().isEmpty() && !configured.contains(link)) {
+                    session.update(END_LINK, link.sagaType(), IdColumns.column(link.account()));
                 }
             }
-            return SagaPaymentStore.Receipt.STORED;
+            Map<Link, Instant> ended = new HashMap<>();
+            links(session).forEach((link, end) -> end.ifPresent(time -> ended.put(link, time)));
+            ended.keySet().removeAll(configured);
+            return ended;
         });
+    }
+
+    private static Map<Link, Optional<Instant>> links(JdbcSession session) throws SQLException {
+        return session.prepare(LINKS)
+                .map(
+                        row -> new Link(row.getString("saga_type"), row.text("account")),
+                        row -> row.optionalInstant("ended_at"));
+    }
+
+    @Override
+    public Receipt receive(Recipient named, List<Recipient> others, LeasedTask task, LedgerEffect effect) {
+        return transactor.transaction("give payment to saga", session -> {
+            if (!counts(session, task, named)) {
+                return Receipt.IGNORED;
+            }
+            if (task.bizId().isEmpty()) {
+                return Receipt.NO_SAGA;
+            }
+            OrderSagas order = OrderSagas.lock(session, IdColumns.column(task.bizId()));
+            boolean isTaken = giveToEach(order, others, _ -> true, task, effect);
+            List<OrderSagas.Saga> sagas = order.ofType(named.sagaType());
+            if (sagas.isEmpty() && !isTaken && !wasReceived(order, task)) {
+                return Receipt.NO_SAGA;
+            }
+            // Also without a saga of its own: the order may yet get one, and the route delivers only once.
+            give(order, named, sagas, task, effect);
+            return Receipt.STORED;
+        });
+    }
+
+    @Override
+    public boolean divert(List<Recipient> former, LeasedTask task, LedgerEffect effect) {
+        return transactor.transaction("give payment to earlier saga", session -> {
+            OrderSagas order = OrderSagas.lock(session, IdColumns.column(task.bizId()));
+            Predicate<OrderSagas.Saga> isOpenCart = saga -> saga.task().isEmpty()
+                    && (saga.status() == SagaStatus.CREATED || saga.status() == SagaStatus.RUNNING);
+            return giveToEach(order, former, isOpenCart, task, effect)
+                    || (former.stream()
+                                    .anyMatch(
+                                            one -> !order.ofType(one.sagaType()).isEmpty())
+                            && wasReceived(order, task));
+        });
+    }
+
+    private static boolean counts(JdbcSession session, LeasedTask task, Recipient recipient) throws SQLException {
+        return !task.payment().isTest() || OrderSagas.countsTestMoney(session, recipient.feed());
+    }
+
+    /** Whether this route, or another one of the account, has already given the entry to a saga. */
+    private static boolean wasReceived(OrderSagas order, LeasedTask task) throws SQLException {
+        return !order.sagas().isEmpty()
+                && order.session()
+                        .prepare(RECEIVED, order.order(), IdColumns.column(EffectKeys.account(task.source())))
+                        .list(row -> EffectKeys.effect(row.text("effect_key")))
+                        .contains(EffectKeys.effect(IdColumns.text(task.effectKey())));
+    }
+
+    /** @return whether any recipient has such a saga */
+    private static boolean giveToEach(
+            OrderSagas order,
+            List<Recipient> recipients,
+            Predicate<OrderSagas.Saga> wanted,
+            LeasedTask task,
+            LedgerEffect effect)
+            throws SQLException {
+        boolean isTaken = false;
+        for (Recipient recipient : recipients) {
+            List<OrderSagas.Saga> sagas = order.ofType(recipient.sagaType()).stream()
+                    .filter(wanted)
+                    .filter(saga ->
+                            !saga.started().isAfter(recipient.startedBy().orElse(Instant.MAX)))
+                    .toList();
+            if (!sagas.isEmpty() && counts(order.session(), task, recipient)) {
+                give(order, recipient, sagas, task, effect);
+                isTaken = true;
+            }
+        }
+        return isTaken;
+    }
+
+    private static void give(
+            OrderSagas order, Recipient recipient, List<OrderSagas.Saga> sagas, LeasedTask task, LedgerEffect effect)
+            throws SQLException {
+        order.session()
+                .update(
+                        RECEIVE,
+                        order.order(),
+                        recipient.sagaType(),
+                        IdColumns.column(task.effectKey()),
+                        IdColumns.column(task.source()),
+                        IdColumns.column(effect.paymentId()),
+                        task.lease().id(),
+                        effect.deltaMinor(),
+                        effect.currency(),
+                        task.payment().isTest());
+        if (effect.deltaMinor() > 0) {
+            for (OrderSagas.Saga saga : sagas) {
+                wake(order.session(), saga);
+            }
+        }
     }
 
     private static void wake(JdbcSession session, OrderSagas.Saga saga) throws SQLException {
@@ -104,26 +219,76 @@ public final class MySqlSagaPaymentStore implements SagaPaymentStore {
                             new Times(found.instant("started"), found.instant("waits_since"), found.instant("now")));
             OrderMoney money = order.money(feed);
             Money received = money.unclaimed(saga.type(), price.currency());
-            if (received.minor() >= price.minor()
-                    || money.claims().stream().anyMatch(claim -> claim.sagaRow() == row)) {
-                session.update(
-                        CLAIM,
-                        row,
-                        price.minor(),
-                        price.currency(),
-                        money.delivered().isEmpty()
-                                ? 0
-                                : money.delivered().getLast().id());
+            boolean isCovered = received.minor() >= price.minor();
+            if (isCovered && price.minor() > 0) {
+                received = pendingRefunds.deduct(money, order, feed, price).unclaimed(saga.type(), price.currency());
+            }
+            if (received.minor() >= price.minor() || money.claimOf(row).isPresent()) {
+                session.update(CLAIM, row, price.minor(), price.currency(), money.lastDelivered());
                 session.update(WAIT_UNTIL, Optional.empty(), row);
                 return new Wait.Paid(Duration.between(times.waitsSince(), times.now()));
             }
             Instant deadline = times.waitsSince().plus(step.paymentWait().orElseThrow());
             session.update(WAIT_UNTIL, deadline, row);
+            Duration left = Duration.between(times.now(), deadline);
             return times.now().isBefore(deadline)
                             || PaymentsUnderWay.exist(order, feed, times.started(), deadline, times.now())
-                    ? new Wait.Open(Duration.between(times.now(), deadline))
+                    ? new Wait.Open(isCovered && left.compareTo(REFUND_RECHECK) > 0 ? REFUND_RECHECK : left)
                     : new Wait.Expired(received);
         });
+    }
+
+    @Override
+    public boolean hasLostClaim(SagaSnapshot saga, PaymentFeed feed) {
+        long row = saga.lease().row();
+        return hasOutflow(saga)
+                && transactor.transaction("check saga's claim", session -> {
+                    OrderMoney money = OrderSagas.lock(session, saga).money(feed);
+                    Optional<OrderMoney.Claim> lost = money.claimOf(row).filter(money::hasGoneBack);
+                    if (lost.isEmpty()) {
+                        return false;
+                    }
+                    Optional<OrderMoney.Claim> renewed = money.renewed(lost.get());
+                    return renewed.isEmpty()
+                            || session.update(
+                                            RENEW_CLAIM,
+                                            renewed.get().lastDelivered(),
+                                            row,
+                                            lost.get().lastDelivered())
+                                    != 1;
+                });
+    }
+
+    @Override
+    public boolean hasLost(SagaSnapshot saga, StartingPayment payment) {
+        if (saga.bizId().isEmpty()) {
+            return payment.hasGoneBack(transactor.read("read saga's payment", session -> entriesOf(session, payment)));
+        }
+        return hasOutflow(saga)
+                && payment.hasGoneBack(transactor.read(
+                        "read saga's order", session -> OrderSagas.booked(session, orderOf(saga), true)));
+    }
+
+    private boolean hasOutflow(SagaSnapshot saga) {
+        return transactor.exists("find money that went back", ANY_OUTFLOW, orderOf(saga));
+    }
+
+    private static byte[] orderOf(SagaSnapshot saga) {
+        return IdColumns.column(saga.bizId());
+    }
+
+    private static List<OrderMoney.Booked> entriesOf(JdbcSession session, StartingPayment payment) throws SQLException {
+        String key = EffectKey.parse(EffectKeys.effect(payment.effectKey())).lookupKey();
+        return MySqlLedgerStore.payments(session, EffectKeys.account(payment.source()), List.of(key)).values().stream()
+                .flatMap(found -> found.periodOf(key).entries().stream())
+                .map(entry -> new OrderMoney.Booked(
+                        entry.account(),
+                        entry.publicKey(),
+                        entry.paymentId(),
+                        entry.amount(),
+                        entry.time(),
+                        OrderSagas.isDispute(entry.effect().kind())))
+                .toList();
     }
 
     @Override

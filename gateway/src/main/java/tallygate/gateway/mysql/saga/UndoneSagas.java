@@ -13,6 +13,7 @@ import tallygate.gateway.mysql.jdbc.JdbcSession;
 import tallygate.gateway.mysql.jdbc.TextColumns;
 import tallygate.gateway.mysql.jdbc.Transactor;
 import tallygate.gateway.mysql.payment.DiscrepancyWriter;
+import tallygate.gateway.saga.OrderMoney;
 import tallygate.gateway.saga.PaymentFeed;
 import tallygate.gateway.saga.SagaSnapshot;
 import tallygate.gateway.saga.UndoneSaga;
@@ -111,16 +112,15 @@ final class UndoneSagas {
         LastStep step = session.prepare(LAST_STEP, saga.id().value())
                 .first(one -> new LastStep(one.getString("step_name"), one.getString("error")))
                 .orElse(new LastStep("–", ""));
-        List<UndoneSaga.Other> others = order.ofType(saga.type()).stream()
+        OrderMoney money = order.money(feeds.apply(saga.type()));
+        List<UndoneSaga.Other> others = order.sagas().stream()
+                .filter(other -> other.type().equals(saga.type()) || money.isShared(saga.type(), other.type()))
                 .filter(other -> other.row() != row)
                 .map(other -> new UndoneSaga.Other(other.row(), other.id(), other.status(), other.task()))
                 .toList();
         String reason = TextColumns.truncate(step.error().isEmpty() ? watched.why() : step.error(), REASON_CHARS_MAX);
         return apply(
-                session,
-                watched,
-                new UndoneSaga(saga, watched.task(), others, step.name(), reason, order.money(feeds.apply(saga.type())))
-                        .verdict());
+                session, watched, new UndoneSaga(saga, watched.task(), others, step.name(), reason, money).verdict());
     }
 
     private int apply(JdbcSession session, Watched watched, UndoneSaga.Verdict verdict) throws SQLException {

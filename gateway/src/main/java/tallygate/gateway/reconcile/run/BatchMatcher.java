@@ -130,9 +130,11 @@ final class BatchMatcher {
     private List<StoredStatementRow> withBookedOrders(List<StoredStatementRow> rows) {
         record Place(long file, long line) {}
         Map<Place, StatementRow> named = new HashMap<>();
-        repeated.forEach(stored -> named.put(new Place(stored.file(), stored.row().line()), stored.row()));
+        repeated.forEach(
+                stored -> named.put(new Place(stored.file(), stored.row().line()), stored.row()));
         return rows.stream()
-                .map(stored -> stored.with(named.getOrDefault(new Place(stored.file(), stored.row().line()), stored.row())))
+                .map(stored -> stored.with(
+                        named.getOrDefault(new Place(stored.file(), stored.row().line()), stored.row())))
                 .toList();
     }
 

@@ -105,7 +105,12 @@ public record StatementRow(
             return this;
         }
         var named = new RowIds(ids.transaction(), ids.original(), order, ids.refund(), ids.effects());
-        var known = new Details(details.movement(), details.refundedMinor(), details.disputedMinor(), details.isRecurring() || isRecurring, details.isOfSubMerchant());
+        var known = new Details(
+                details.movement(),
+                details.refundedMinor(),
+                details.disputedMinor(),
+                details.isRecurring() || isRecurring,
+                details.isOfSubMerchant());
         return new StatementRow(line, kind, named, grossMinor, currency, fee, status, occurredAt, settlement, known);
     }
 
