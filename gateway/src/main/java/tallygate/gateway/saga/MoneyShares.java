@@ -29,6 +29,7 @@ final class MoneyShares {
     /** Those that have delivered to the saga type. Another account's equal order number is another order. */
     private final Set<String> accounts;
 
+    private final Map<String, String> paymentByKey = new HashMap<>();
     private final List<Booked> entries;
     /** By payment id. */
     private final Map<String, Long> left = new HashMap<>();
@@ -43,6 +44,7 @@ final class MoneyShares {
         this.accounts = money.deliveredTo(sagaType)
                 .map(entry -> EffectKeys.account(entry.account()))
                 .collect(Collectors.toSet());
+        money.booked().forEach(entry -> paymentByKey.put(entry.effectKey(), entry.paymentId()));
         this.entries = ownEntries();
         entries.forEach(entry -> left.merge(entry.paymentId(), entry.amount().minor(), Long::sum));
         deductUnlinkedRefunds();
@@ -200,10 +202,6 @@ final class MoneyShares {
 
     /** An event may know its payment by another id than the ledger does. */
     private String paymentOf(Delivered delivered) {
-        return money.booked().stream()
-                .filter(entry -> entry.effectKey().equals(delivered.ledgerKey()))
-                .map(Booked::paymentId)
-                .findFirst()
-                .orElse(delivered.paymentId());
+        return paymentByKey.getOrDefault(delivered.ledgerKey(), delivered.paymentId());
     }
 }

@@ -54,7 +54,7 @@ public final class PaymentStep {
 
     /**
      * Stops a step whose money has gone back, as the last thing before it is sent. The send is committed by then, so a
-     * refund that is booked later finds a pivot that may have taken effect.
+     * refund that arrives later finds a pivot that may have taken effect.
      *
      * @return the reply in place of the participant's; empty if the call is to be made
      */
@@ -63,9 +63,11 @@ public final class PaymentStep {
             return Optional.empty();
         }
         try {
-            return hasMoneyGoneBack(definition, saga)
-                    ? Optional.of(new Reply.Failed("the payment was refunded or disputed", ""))
-                    : Optional.empty();
+            return switch (standing(definition, saga)) {
+                case KEPT -> Optional.empty();
+                case GONE_BACK -> Optional.of(new Reply.Failed("the payment was refunded or disputed", ""));
+                case BEING_BOOKED -> Optional.of(new Reply.Later("a refund or dispute is being booked", RECHECK_MIN));
+            };
         } catch (RuntimeException e) {
             log.warn("saga={} its payment could not be checked, retrying: {}", saga.id(), e.toString());
             return Optional.of(new Reply.Later("its payment could not be checked", RECHECK_MIN));
@@ -88,15 +90,17 @@ public final class PaymentStep {
                         && (entry.attempts() > 1 || !entry.error().isEmpty());
     }
 
-    private boolean hasMoneyGoneBack(SagaDefinition definition, SagaSnapshot saga) {
+    private SagaPaymentStore.Standing standing(SagaDefinition definition, SagaSnapshot saga) {
         Optional<Step> wait = definition.paymentStep();
         if (wait.isPresent()) {
             return saga.hasStatus(Direction.FORWARD, wait.get(), StepStatus.DONE)
-                    && store.hasLostClaim(saga, feeds.apply(saga.type()));
+                    ? store.standing(saga, feeds.apply(saga.type()))
+                    : SagaPaymentStore.Standing.KEPT;
         }
         return StartingPayment.of(saga)
-                .filter(payment -> EffectKeys.collects(payment.effectKey()) && store.hasLost(saga, payment))
-                .isPresent();
+                .filter(payment -> EffectKeys.collects(payment.effectKey()))
+                .map(payment -> store.standing(saga, payment))
+                .orElse(SagaPaymentStore.Standing.KEPT);
     }
 
     /** The price that the saga is waiting for; empty unless its payment step has begun and is open. */

@@ -54,11 +54,20 @@ public interface SagaPaymentStore {
      */
     boolean divert(List<Recipient> former, LeasedTask task, LedgerEffect effect);
 
-    /** Whether the money that the saga has claimed has gone back. Reads one statement if the order has lost no money. */
-    boolean hasLostClaim(SagaSnapshot saga, PaymentFeed feed);
+    /** What has become of a saga's money. */
+    enum Standing {
+        KEPT,
+        /** Refunded in full, or disputed. */
+        GONE_BACK,
+        /** A refund or dispute is acknowledged, and not yet booked. */
+        BEING_BOOKED
+    }
+
+    /** Of the money that the saga has claimed. Takes one statement if the order has lost no money. */
+    Standing standing(SagaSnapshot saga, PaymentFeed feed);
 
     /** The same for the payment that has started the saga. */
-    boolean hasLost(SagaSnapshot saga, StartingPayment payment);
+    Standing standing(SagaSnapshot saga, StartingPayment payment);
 
     sealed interface Wait {
         record Paid(Duration waited) implements Wait {}

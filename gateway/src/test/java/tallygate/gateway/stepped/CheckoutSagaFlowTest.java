@@ -307,6 +307,24 @@ class CheckoutSagaFlowTest {
     }
 
     @Test
+    void aShipmentWaitsForTheBookingOfAnAcknowledgedRefund() throws Exception {
+        gateway.receiver().respond("/ship", 503);
+        checkOut("full", "part");
+        List<String> payments = List.of(pay("full", 5000), pay("part", 5000));
+        gateway.runUntilIdle();
+        List<String> booking = List.of("ledger-booking", "payment-linking");
+        booking.forEach(gateway.node().scheduler()::suspend);
+        refund("shop", payments.get(0), 5000);
+        refund("shop", payments.get(1), 1000);
+        gateway.receiver().respond("/ship", 200);
+        gateway.advance(Duration.ofSeconds(20));
+        booking.forEach(gateway.node().scheduler()::resume);
+        gateway.advance(MINUTE);
+        assertThat(sagas("full")).containsExactly(COMPENSATED);
+        assertThat(sagas("part")).containsExactly(COMPLETED);
+    }
+
+    @Test
     void aRefundDoesNotRollBackAShipmentWhoseOutcomeIsUnknown() throws Exception {
         gateway.receiver().respond("/ship", 500);
         checkOut("A");

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import tallygate.callback.LedgerEffect;
@@ -18,6 +19,7 @@ import tallygate.gateway.mysql.jdbc.JdbcSession;
 import tallygate.gateway.mysql.jdbc.Transactor;
 import tallygate.gateway.mysql.payment.DiscrepancyWriter;
 import tallygate.gateway.mysql.payment.MySqlLedgerStore;
+import tallygate.gateway.mysql.task.LaneIds;
 import tallygate.gateway.saga.Direction;
 import tallygate.gateway.saga.OrderMoney;
 import tallygate.gateway.saga.PaymentFeed;
@@ -56,14 +58,24 @@ public final class MySqlSagaPaymentStore implements SagaPaymentStore {
     private static final String RECEIVED =
             "SELECT effect_key FROM saga_payment FORCE INDEX (uk_entry) WHERE biz_id = ? AND SUBSTRING_INDEX(account,"
                     + " '@', 1) = ?";
-    private static final String ANY_OUTFLOW =
-            "SELECT 1 FROM ledger_entry FORCE INDEX (k_order) WHERE order_id = ? AND delta_minor < 0 LIMIT 1";
+    /** One statement, so that a refund cannot slip from the tasks to the ledger unseen. It may name only its payment. */
+    private static final String OUTFLOWS = """
+        SELECT 0 AS is_booked FROM async_task t FORCE INDEX (k_biz) WHERE t.biz_id = ? AND %1$s
+         UNION
+        SELECT 0 FROM ledger_entry e FORCE INDEX (k_order) STRAIGHT_JOIN async_task t FORCE INDEX (k_payment) ON t.payment_ref = e.payment_id
+         WHERE e.order_id = ? AND %1$s
+         UNION
+        SELECT 1 FROM ledger_entry FORCE INDEX (k_order) WHERE order_id = ? AND delta_minor < 0
+        """.formatted(
+                    "t.biz_type IN ('refund', 'dispute') AND t.status = {task.pending} AND t.wait_reason <>"
+                            + " {wait.held} AND t.lane = "
+                            + LaneIds.BOOKING);
 
     private static final String LINKS = "SELECT saga_type, account, ended_at FROM saga_feed";
     private static final String LINK =
             "INSERT INTO saga_feed (saga_type, account) VALUES (?, ?) ON DUPLICATE KEY UPDATE ended_at = NULL";
     private static final String END_LINK =
-            "UPDATE saga_feed SET ended_at = UTC_TIMESTAMP(3) WHERE saga_type = ? AND account = ? AND ended_at IS NULL";
+            "UPDATE saga_feed SET ended_at = ? WHERE saga_type = ? AND account = ? AND ended_at IS NULL";
 
     /** Nothing wakes a saga when a pending refund fails. */
     private static final Duration REFUND_RECHECK = Duration.ofSeconds(30);
@@ -87,10 +99,11 @@ public final class MySqlSagaPaymentStore implements SagaPaymentStore {
             for (Link link : configured) {
                 session.update(LINK, link.sagaType(), IdColumns.column(link.account()));
             }
+            Instant now = session.prepare("SELECT UTC_TIMESTAMP(3) AS now").one(row -> row.instant("now"));
             for (var stored : links(session).entrySet()) {
                 Link link = stored.getKey();
                 if (stored.getValue().isEmpty() && !configured.contains(link)) {
-                    session.update(END_LINK, link.sagaType(), IdColumns.column(link.account()));
+                    session.update(END_LINK, now, link.sagaType(), IdColumns.column(link.account()));
                 }
             }
             Map<Link, Instant> ended = new HashMap<>();
@@ -239,38 +252,49 @@ public final class MySqlSagaPaymentStore implements SagaPaymentStore {
     }
 
     @Override
-    public boolean hasLostClaim(SagaSnapshot saga, PaymentFeed feed) {
+    public Standing standing(SagaSnapshot saga, PaymentFeed feed) {
+        return standing(
+                saga, () -> transactor.transaction("check saga's claim", session -> hasLostClaim(session, saga, feed)));
+    }
+
+    private static boolean hasLostClaim(JdbcSession session, SagaSnapshot saga, PaymentFeed feed) throws SQLException {
         long row = saga.lease().row();
-        return hasOutflow(saga)
-                && transactor.transaction("check saga's claim", session -> {
-                    OrderMoney money = OrderSagas.lock(session, saga).money(feed);
-                    Optional<OrderMoney.Claim> lost = money.claimOf(row).filter(money::hasGoneBack);
-                    if (lost.isEmpty()) {
-                        return false;
-                    }
-                    Optional<OrderMoney.Claim> renewed = money.renewed(lost.get());
-                    return renewed.isEmpty()
-                            || session.update(
-                                            RENEW_CLAIM,
-                                            renewed.get().lastDelivered(),
-                                            row,
-                                            lost.get().lastDelivered())
-                                    != 1;
-                });
+        OrderMoney money = OrderSagas.lock(session, saga).money(feed);
+        Optional<OrderMoney.Claim> lost = money.claimOf(row).filter(money::hasGoneBack);
+        if (lost.isEmpty()) {
+            return false;
+        }
+        Optional<OrderMoney.Claim> renewed = money.renewed(lost.get());
+        return renewed.isEmpty()
+                || session.update(
+                                RENEW_CLAIM,
+                                renewed.get().lastDelivered(),
+                                row,
+                                lost.get().lastDelivered())
+                        != 1;
     }
 
     @Override
-    public boolean hasLost(SagaSnapshot saga, StartingPayment payment) {
+    public Standing standing(SagaSnapshot saga, StartingPayment payment) {
         if (saga.bizId().isEmpty()) {
-            return payment.hasGoneBack(transactor.read("read saga's payment", session -> entriesOf(session, payment)));
+            return payment.hasGoneBack(transactor.read("read saga's payment", session -> entriesOf(session, payment)))
+                    ? Standing.GONE_BACK
+                    : Standing.KEPT;
         }
-        return hasOutflow(saga)
-                && payment.hasGoneBack(transactor.read(
-                        "read saga's order", session -> OrderSagas.booked(session, orderOf(saga), true)));
+        return standing(
+                saga,
+                () -> payment.hasGoneBack(transactor.read(
+                        "read saga's order", session -> OrderSagas.booked(session, orderOf(saga), true))));
     }
 
-    private boolean hasOutflow(SagaSnapshot saga) {
-        return transactor.exists("find money that went back", ANY_OUTFLOW, orderOf(saga));
+    private Standing standing(SagaSnapshot saga, BooleanSupplier hasGoneBack) {
+        byte[] order = orderOf(saga);
+        List<Boolean> isBooked = transactor.list(
+                "find money that went back", row -> row.getBoolean("is_booked"), OUTFLOWS, order, order, order);
+        if (isBooked.contains(false)) {
+            return Standing.BEING_BOOKED;
+        }
+        return isBooked.contains(true) && hasGoneBack.getAsBoolean() ? Standing.GONE_BACK : Standing.KEPT;
     }
 
     private static byte[] orderOf(SagaSnapshot saga) {
