@@ -96,6 +96,18 @@ class CheckoutCancellationFlowTest {
     }
 
     @Test
+    void moneyIsReportedOnTheCartThatWaitedForItAndNotOnOneThatNeverBegan() throws Exception {
+        String first = start(5000);
+        cancel(start(3000));
+        gateway.stripe("shop", gateway.payment("A", 4000));
+        gateway.advance(A_WHILE);
+        cancel(first);
+        gateway.advance(Duration.ofMinutes(2));
+
+        assertThat(order().path("discrepancies").findValuesAsText("sagaId")).containsExactly(first);
+    }
+
+    @Test
     void aChangedCartWaitsForItsNewAmount() throws Exception {
         String old = start(5000);
         cancel(old);

@@ -90,11 +90,10 @@ public final class AdminDispatcher implements WebServer.Handler {
         }
     }
 
-    /** Closes the connection, so that an overloading client does not keep all that the listener has. */
     private static AdminResponse busy() {
         return new AdminResponse.Whole(
                 Problem.of(429, "busy", "Too many calls in progress", "Nothing was done; send the request again.")
-                        .reply(List.of(new Header("Retry-After", "1"), new Header("Connection", "close"))));
+                        .reply(List.of(new Header("Retry-After", "1"))));
     }
 
     private AdminResponse dispatch(RawRequest request, InputStream body) {

@@ -11,10 +11,10 @@ import java.util.function.Supplier;
  * the console and the sagas. A burst waits for its turn, in order of arrival.
  */
 final class ShopCallLimiter {
-    /** Well below the listener's connection limit, so that waiting calls cannot lock out the console and the probes. */
+    /** About a second of work for a healthy node. */
     static final int WAITING_MAX = 128;
 
-    private static final Duration WAIT_MAX = Duration.ofSeconds(3);
+    private static final Duration WAIT_MAX = Duration.ofSeconds(5);
 
     private final Semaphore running;
     private final Semaphore runningOrWaiting;

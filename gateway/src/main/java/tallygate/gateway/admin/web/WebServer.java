@@ -38,7 +38,8 @@ public final class WebServer implements AutoCloseable {
     /** Enough for a large shop's compressed monthly statement. */
     private static final long UPLOAD_MAX = 512L << 20;
 
-    private static final int CONNECTIONS_MAX = 512;
+    /** A shop in a sale keeps a connection for each of its threads, and must leave some to the console and probes. */
+    private static final int CONNECTIONS_MAX = 4096;
     /** HTTP/2 streams per connection: a page, its assets and a few event streams. */
     private static final int STREAMS_MAX = 64;
 

@@ -60,7 +60,12 @@ record OrderSagas(JdbcSession session, byte[] order, List<OrderSagas.Saga> sagas
             OptionalLong task,
             int step,
             boolean isWaiting,
-            Instant started) {}
+            Instant started) {
+        /** A cart that was cancelled before its first step, usually while it queued behind another. */
+        boolean wasCancelledUnbegun() {
+            return status.isRolledBack() && step == 0 && task.isEmpty();
+        }
+    }
 
     /** @param order the value of the column {@code biz_id}; not empty */
     static OrderSagas lock(JdbcSession session, byte[] order) throws SQLException {

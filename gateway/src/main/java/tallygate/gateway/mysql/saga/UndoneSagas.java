@@ -115,9 +115,18 @@ final class UndoneSagas {
         OrderMoney money = order.money(feeds.apply(saga.type()));
         List<UndoneSaga.Other> others = order.sagas().stream()
                 .filter(other -> other.type().equals(saga.type()) || money.isShared(saga.type(), other.type()))
-                .filter(other -> other.row() != row)
+                .filter(other -> other.row() != row && !other.wasCancelledUnbegun())
                 .map(other -> new UndoneSaga.Other(other.row(), other.id(), other.status(), other.task()))
                 .toList();
+        // The money belongs to the cart that waited for it. Run again must not ship one that never began.
+        Optional<UndoneSaga.Other> begun = others.reversed().stream()
+                .filter(other -> other.task().isEmpty())
+                .findFirst()
+                .filter(other -> other.status().isRolledBack());
+        if (begun.isPresent()
+                && order.sagas().stream().anyMatch(own -> own.row() == row && own.wasCancelledUnbegun())) {
+            return apply(session, watched, new UndoneSaga.Verdict.Superseded(begun.get()));
+        }
         String reason = TextColumns.truncate(step.error().isEmpty() ? watched.why() : step.error(), REASON_CHARS_MAX);
         return apply(
                 session, watched, new UndoneSaga(saga, watched.task(), others, step.name(), reason, money).verdict());
