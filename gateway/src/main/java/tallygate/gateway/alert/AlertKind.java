@@ -61,6 +61,7 @@ public enum AlertKind {
     STATEMENT_TEST_ROWS(Runbook.RECONCILIATION),
     DISCREPANCIES_OPEN(Runbook.RECONCILIATION),
     DISCREPANCIES_CAPPED(Runbook.RECONCILIATION),
+    PARTICIPANT_FAILING(Runbook.SAGAS),
     SAGA_WAITING(Runbook.SAGAS),
     SAGA_COMPENSATION_STUCK(Runbook.SAGAS),
     SAGA_DEAD_LETTER(Runbook.SAGAS),
@@ -142,6 +143,7 @@ public enum AlertKind {
             case EVENT_CONFLICT -> "/conflicts";
             case ENDPOINT_REFUSES_EVERYTHING, OWN_MERCHANT_REJECTED -> "/rejected";
             case SAGA_DEAD_LETTER, SAGA_PATROL -> "/dead-letters";
+            case PARTICIPANT_FAILING -> facts.getOrDefault("dead_letters", "").isEmpty() ? "/sagas" : "/dead-letters";
             case SAGA_ROLLED_BACK -> "/sagas/" + encode(subject);
             case SAGA_HELD, SAGA_WAITING, SAGA_COMPENSATION_STUCK, SAGA_STEP_SLOW, SAGA_UNKNOWN_KIND -> {
                 String order = facts.getOrDefault("biz_id", "");

@@ -1,5 +1,6 @@
 package tallygate.gateway.saga;
 
+import tallygate.gateway.alert.Incidents;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -29,7 +30,6 @@ public final class SagaMaintenance {
     private static final Duration ALERTS_INTERVAL = Duration.ofSeconds(10);
     private static final Duration DUTY_LEASE = Duration.ofSeconds(90);
     private static final Duration OVERDUE_MIN = Duration.ofMinutes(1);
-    private static final Duration STALLED_AFTER = Duration.ofSeconds(30);
     private static final int MAX_ROLLBACK_ALERTS = 100;
 
     private final SagaAdminStore sagaAdmin;
@@ -42,6 +42,9 @@ public final class SagaMaintenance {
     private final Set<AlertKey> raised = new HashSet<>();
     private final Set<AlertKey> raisedByWorker = ConcurrentHashMap.newKeySet();
 
+    private final Set<AlertKey> raisedHere = new HashSet<>();
+    private final ParticipantIncidents incidents = new ParticipantIncidents();
+    private volatile Runnable updateSoon = () -> {};
     private volatile List<LocalTime> reminderTimes;
     private Instant last;
 
@@ -74,7 +77,7 @@ public final class SagaMaintenance {
 
     public void start(JobScheduler jobs) {
         jobs.schedule("saga-timeouts", TIMEOUTS_INTERVAL, timeouts::adjust);
-        jobs.schedule("saga-alerts", ALERTS_INTERVAL, this::updateAlerts);
+        updateSoon = jobs.schedule("saga-alerts", ALERTS_INTERVAL, this::updateAlerts)::wake;
     }
 
     public void reminderTimes(List<LocalTime> times) {
@@ -85,6 +88,8 @@ public final class SagaMaintenance {
     public void raise(Alert alert) {
         alerts.raise(alert);
         raisedByWorker.add(new AlertKey(alert.kind(), alert.subject()));
+        // The update tells whether it is a symptom, before the channels have finished gathering.
+        updateSoon.run();
     }
 
     /** Raises and resolves the alerts that follow from the stored sagas. */
@@ -104,9 +109,11 @@ public final class SagaMaintenance {
         List<Alert> current = new ArrayList<>();
         open.letters().forEach(letter -> current.add(deadLetter(letter)));
         unknown.forEach(overdue -> current.add(unclaimed(overdue)));
-        open.held().forEach(saga -> current.add(SagaAlerts.held(saga.row(), saga.type(), saga.bizId(), saga.error())));
+        open.held().forEach(saga -> current.add(held(saga, open.letters())));
         sagaAdmin.unreviewedRollbacks(MAX_ROLLBACK_ALERTS).forEach(saga -> current.add(SagaAlerts.rolledBack(saga)));
-        monitor.stalled(STALLED_AFTER).forEach(sagas -> current.add(SagaAlerts.stalled(sagas)));
+        monitor.stalled(ParticipantIncidents.STALLED_AFTER).forEach(sagas -> current.add(SagaAlerts.stalled(sagas)));
+        List<Alert> causes = incidents.update(monitor.failures(OPEN_MAX));
+        current.addAll(0, causes);
         Set<AlertKey> active = new HashSet<>();
         current.forEach(alert -> active.add(new AlertKey(alert.kind(), alert.subject())));
 
@@ -116,10 +123,24 @@ public final class SagaMaintenance {
         raised.clear();
         // Track alerts even when another node has the duty: this node may have raised them originally.
         raised.addAll(active);
+        // Every node raises the causes, which explain its other alerts too, and keeps its own alerts up to date.
+        raisedHere.addAll(committed);
+        causes.forEach(cause -> raisedHere.add(new AlertKey(cause.kind(), cause.subject())));
         if (monitor.tryLease("saga-upkeep", owner, DUTY_LEASE)) {
-
-            current.forEach(alerts::raise);
+            raisedHere.addAll(active);
         }
+        raisedHere.retainAll(active);
+        incidents.withCauses(current).stream()
+                .filter(alert -> raisedHere.contains(new AlertKey(alert.kind(), alert.subject())))
+                .forEach(alerts::raise);
+    }
+
+    /** If the saga has a dead letter, that alert says more, and is the one that is sent. */
+    private static Alert held(SagaAdminStore.Row saga, List<SagaAdminStore.Letter> letters) {
+        Alert held = SagaAlerts.held(saga.row(), saga.type(), saga.bizId(), saga.error());
+        return letters.stream().anyMatch(letter -> letter.saga().equals(saga.id()))
+                ? held.withFact(Incidents.CAUSE, AlertKind.SAGA_DEAD_LETTER.code())
+                : held;
     }
 
     /** The latest reminder time since the previous run, if any. */

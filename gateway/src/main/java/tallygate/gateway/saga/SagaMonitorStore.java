@@ -1,5 +1,6 @@
 package tallygate.gateway.saga;
 
+import tallygate.gateway.alert.AlertKind;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -36,4 +37,23 @@ public interface SagaMonitorStore {
 
     /** Requests first sent longer ago than this that have failed at least once and are not settled. */
     List<Stalled> stalled(Duration minAge);
+
+    /**
+     * Requests that a participant has failed to carry out: those of a step that are still retried, or one that was
+     * given up and awaits an operator. A step's refusal is no failure.
+     *
+     * @param alert the kind of alert that reports them under {@code subject}
+     * @param age since the oldest was first sent while they are retried, otherwise since the last attempt
+     * @param bizId of one of them
+     * @param error the last error of one of them
+     */
+    record Failure(
+            String participant, AlertKind alert, String subject, long count, Duration age, String bizId, String error) {
+        boolean isRetried() {
+            return alert == AlertKind.SAGA_WAITING || alert == AlertKind.SAGA_COMPENSATION_STUCK;
+        }
+    }
+
+    /** @param limit for the dead letters, and for the rollbacks that await a review; the oldest are returned */
+    List<Failure> failures(int limit);
 }

@@ -76,8 +76,7 @@ class ConsoleApiParityTest {
             Map.entry("GET /statements/certificates/{}/{}", List.of("GET /api/v1/certificates")),
             Map.entry("POST /dead-letters/{}/retry", List.of("POST /api/v1/saga-requests/{}/retry")),
             Map.entry("POST /dead-letters/{}/skip", List.of("POST /api/v1/saga-requests/{}/skip")),
-            Map.entry("POST /dead-letters/retry", List.of("POST /api/v1/saga-requests/{}/retry")),
-            Map.entry("POST /sagas/{}/retry", List.of("POST /api/v1/saga-requests/{}/retry")),
+            Map.entry("POST /dead-letters/retry", List.of("POST /api/v1/sagas/{}/retry")),
             Map.entry("GET /dead-letters", List.of("GET /api/v1/saga-dead-letters")));
 
     private final AdminRig rig = new AdminRig();

@@ -1,5 +1,7 @@
 package tallygate.gateway.bootstrap.jobs;
 
+import tallygate.gateway.discrepancy.DiscrepancyQuery;
+import java.util.Optional;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Duration;
@@ -19,6 +21,8 @@ final class OpenDiscrepanciesJob {
 
     /** A provider whose API fails is reported after a minute. That alert says more than a discrepancy about one event. */
     private static final Duration PROVIDER_ALERT_WAIT = Duration.ofSeconds(75);
+
+    private static final String UNDONE = DiscrepancyKind.PAID_BUT_UNDONE.code();
 
     private final DiscrepancyStore store;
     private final Alerts alerts;
@@ -52,7 +56,23 @@ final class OpenDiscrepanciesJob {
                 Alert.Severity.WARNING,
                 "Open discrepancies: " + open,
                 Map.of("open", Long.toString(open)));
-        alerts.raise(awaitsProvider ? Incidents.explainedBy(AlertKind.PROVIDER_NOT_ASKED, alert) : alert);
+        if (awaitsProvider) {
+            alerts.raise(Incidents.explainedBy(AlertKind.PROVIDER_NOT_ASKED, alert));
+        } else if (due.stream().allMatch(count -> count.kind().equals(UNDONE))) {
+            alerts.raise(Incidents.explainedBy(AlertKind.PARTICIPANT_FAILING, withUndoneOrder(alert)));
+        } else {
+            alerts.raise(alert);
+        }
+    }
+
+    /** Names the newest paid order whose saga has rolled back. */
+    private Alert withUndoneOrder(Alert alert) {
+        var newest = new DiscrepancyQuery(
+                DiscrepancyQuery.unsettled(1).statuses(), Optional.empty(), Optional.of(UNDONE), Long.MAX_VALUE, 1);
+        return store.list(newest).stream()
+                .findFirst()
+                .map(row -> alert.withFact("biz_id", row.finding().bizId()).withFact("reason", UNDONE))
+                .orElse(alert);
     }
 
     private static boolean isDue(DiscrepancyStore.Count count) {

@@ -1,5 +1,14 @@
 package tallygate.gateway.mysql.saga;
 
+import tallygate.gateway.saga.Step;
+import tallygate.gateway.saga.SagaDefinition;
+import tallygate.gateway.saga.NewSaga;
+import tallygate.gateway.mysql.jdbc.JdbcSession;
+import tallygate.gateway.alert.AlertKind;
+import java.util.Optional;
+import java.util.Map;
+import java.util.HashMap;
+import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -20,14 +29,48 @@ public final class MySqlSagaMonitorStore implements SagaMonitorStore {
          GROUP BY saga_type, version
         """;
 
-    private static final String STALLED = """
-        SELECT s.saga_type, l.step_name, s.status, COUNT(*) AS total, MAX(s.biz_id) AS sample_order, COALESCE(MAX(l.last_error), '') AS sample_error
+    private static final String FAILING_REQUESTS = """
         FROM saga_instance s FORCE INDEX (k_active)
         STRAIGHT_JOIN saga_log l ON l.saga_id = s.saga_id
         WHERE s.status IN ({saga.running}, {saga.compensating}) AND s.held = 0 AND s.waits_until IS NULL AND l.action_status IN ({step.sent}, {step.unknown})
           AND (l.request_id LIKE '%:c:%') = (s.status = {saga.compensating}) AND (l.last_error <> '' OR l.tries > 1)
+        """;
+
+    private static final String STALLED = """
+        SELECT s.saga_type, l.step_name, s.status, COUNT(*) AS total, MAX(s.biz_id) AS sample_order, COALESCE(MAX(l.last_error), '') AS sample_error
+        """ + FAILING_REQUESTS + """
           AND l.created_at <= UTC_TIMESTAMP(3) - INTERVAL ? MICROSECOND
         GROUP BY s.saga_type, l.step_name, s.status
+        """;
+
+    private static final String RETRIED = """
+        SELECT s.saga_type, s.version, l.step_seq, CONCAT(s.saga_type, '/', l.step_name) AS subject, COUNT(*) AS total,
+               TIMESTAMPDIFF(MICROSECOND, MIN(l.created_at), UTC_TIMESTAMP(3)) AS age_micros, MAX(s.biz_id) AS sample_order,
+               COALESCE(MAX(l.last_error), '') AS sample_error
+        """ + FAILING_REQUESTS + """
+          AND s.status = ?
+        GROUP BY s.saga_type, s.version, l.step_seq, l.step_name
+        """;
+
+    private static final String DEAD_LETTERS = """
+        SELECT s.saga_type, s.version, l.step_seq, l.request_id AS subject, 1 AS total,
+               TIMESTAMPDIFF(MICROSECOND, l.updated_at, UTC_TIMESTAMP(3)) AS age_micros, s.biz_id AS sample_order,
+               COALESCE(l.last_error, '') AS sample_error
+          FROM (SELECT request_id FROM compensation_dead_letter WHERE status = {letter.open} ORDER BY id LIMIT ?) d
+          STRAIGHT_JOIN saga_log l ON l.request_id = d.request_id
+          STRAIGHT_JOIN saga_instance s ON s.saga_id = l.saga_id
+         WHERE l.action_status <> {step.failed}
+        """;
+
+    /** A saga with a review had no refusal, so each of its steps that is not done was given up. */
+    private static final String ROLLED_BACK = """
+        SELECT s.saga_type, s.version, l.step_seq, s.saga_id AS subject, 1 AS total,
+               TIMESTAMPDIFF(MICROSECOND, l.updated_at, UTC_TIMESTAMP(3)) AS age_micros, s.biz_id AS sample_order,
+               COALESCE(l.last_error, '') AS sample_error
+          FROM (SELECT saga_row FROM saga_rollback_review ORDER BY saga_row LIMIT ?) r
+          STRAIGHT_JOIN saga_instance s ON s.id = r.saga_row
+          STRAIGHT_JOIN saga_log l ON l.saga_id = s.saga_id
+         WHERE l.action_status IN ({step.sent}, {step.unknown}, {step.failed}) AND l.request_id NOT LIKE '%:c:%'
         """;
 
     /** Creates the duty with an expired lease. */
@@ -87,6 +130,47 @@ public final class MySqlSagaMonitorStore implements SagaMonitorStore {
             session.update(CREATE_DUTY, duty);
             return session.update(CLAIM_RUN, second, duty, second) == 1;
         });
+    }
+
+    @Override
+    public List<Failure> failures(int limit) {
+        return transactor.read("failing participants", session -> {
+            List<Failure> found = new ArrayList<>();
+            found.addAll(failures(session, AlertKind.SAGA_WAITING, RETRIED, SagaStatus.RUNNING.code()));
+            found.addAll(failures(session, AlertKind.SAGA_COMPENSATION_STUCK, RETRIED, SagaStatus.COMPENSATING.code()));
+            found.addAll(failures(session, AlertKind.SAGA_DEAD_LETTER, DEAD_LETTERS, limit));
+            found.addAll(failures(session, AlertKind.SAGA_ROLLED_BACK, ROLLED_BACK, limit));
+            return found;
+        });
+    }
+
+    private static List<Failure> failures(JdbcSession session, AlertKind alert, String sql, int value)
+            throws SQLException {
+        Map<NewSaga.Kind, Optional<SagaDefinition>> definitions = new HashMap<>();
+        List<Failure> found = new ArrayList<>();
+        session.prepare(sql, value).forEach(row -> {
+            NewSaga.Kind kind = SagaRows.kind(row);
+            if (!definitions.containsKey(kind)) {
+                definitions.put(kind, MySqlSagaDefinitionStore.of(session, kind));
+            }
+            int seq = row.getInt("step_seq");
+            Optional<Step> step = definitions
+                    .getOrDefault(kind, Optional.empty())
+                    .flatMap(definition -> definition.steps().stream()
+                            .filter(one -> one.seq() == seq && !one.awaitsPayment())
+                            .findFirst());
+            if (step.isPresent()) {
+                found.add(new Failure(
+                        step.get().operations().participant(),
+                        alert,
+                        row.getString("subject"),
+                        row.getLong("total"),
+                        Duration.ofMillis(row.getLong("age_micros") / 1000),
+                        row.text("sample_order"),
+                        row.getString("sample_error")));
+            }
+        });
+        return found;
     }
 
     @Override

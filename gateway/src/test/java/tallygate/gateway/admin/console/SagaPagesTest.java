@@ -133,6 +133,20 @@ class SagaPagesTest {
     }
 
     @Test
+    void sagasThatWereHeldWithoutADeadLetterAreResumedSinglyOrTogether() throws Exception {
+        gateway.receiver().respond("/stock", 503);
+        pay("A", "B", "C");
+        gateway.execute("UPDATE saga_instance SET held = 1");
+        gateway.receiver().respond("/stock", 200);
+
+        press(sagaPage("A"), "Retry now");
+        assertThat(press("/dead-letters", "Retry these 2")).contains("2 of 2");
+        gateway.advance(MINUTE);
+
+        assertThat(gateway.receiver().requests("/mail")).hasSize(3);
+    }
+
+    @Test
     void aRollbackAlertsWithinSeconds() throws Exception {
         gateway.reload(
                 CONFIG.replace("action: /stock,", "action: /stock, retry: [],").replace("fulfil", "once"));
@@ -148,7 +162,7 @@ class SagaPagesTest {
     @ParameterizedTest
     @ValueSource(ints = {409, 500, 503})
     void anOperatorRollsBackAPivotThatFailedAfterAnUnknownOutcome(int status) throws Exception {
-        gateway.receiver().respond("/ship", 502);
+        gateway.receiver().respond("/ship", 500);
         pay("A");
         Browser.Form outdated = operator.form(sagaPage("A"), "Compensate");
 

@@ -40,13 +40,19 @@ final class Operator {
                 quote(kind, "tallygate rejected verify");
                 run("rejected", "verify", "--endpoint", subject);
             }
+            case "participant-failing" -> {
+                quote(kind, "Retry now");
+                pressOnSagas("Retry now", "Retry now");
+                quote(kind, "Run again");
+                pressOnSagas("Accept the rollback", "Run again");
+            }
             case "saga-rolled-back" -> {
                 quote(kind, "Run again");
-                pressOnEach("/api/v1/sagas?status=4", "sagaId", "/sagas/", "Run again");
+                pressOnSagas("Accept the rollback", "Run again");
             }
             case "saga-dead-letter", "saga-held" -> {
                 quote(kind, "etry");
-                pressOnEach("/api/v1/saga-dead-letters", "saga/value", "/sagas/", "Retry now");
+                pressOnSagas("Retry now", "Retry now");
             }
             case "discrepancies-open" -> {
                 quote("discrepancies/paid-but-undone", "Run again");
@@ -71,6 +77,16 @@ final class Operator {
     private void run(String... command) throws IOException {
         var result = gateway.command(command);
         assertThat(result.exit()).as("%s: %s", List.of(command), result).isZero();
+    }
+
+    /** @param offered a button by which a saga's page shows that it waits for this decision */
+    private void pressOnSagas(String offered, String button) {
+        for (JsonNode saga : console.get("/api/v1/sagas").json().required("items")) {
+            String page = "/sagas/" + saga.required("sagaId").asText();
+            if (console.get(page).body().contains(">" + offered + "</button>")) {
+                console.press(page, button);
+            }
+        }
     }
 
     private void pressOnEach(String list, String idField, String page, String button) {

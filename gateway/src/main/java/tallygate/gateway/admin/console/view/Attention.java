@@ -26,6 +26,9 @@ public final class Attention {
     private static final Logger log = LoggerFactory.getLogger(Attention.class);
     private static final Set<String> URGENT = Set.of("failed", "dead");
 
+    /** Listed also as symptoms: each waits for a decision of its own, and no other item leads to it. */
+    private static final Set<String> DECISIONS = Set.of(AlertKind.SAGA_HELD.code(), AlertKind.SAGA_ROLLED_BACK.code());
+
     /**
      * @param runbook the kind of alert whose runbook applies; may be empty
      * @param retryAction where to post to retry a route's deliveries; empty for other items
@@ -49,7 +52,7 @@ public final class Attention {
         this.context = context;
         this.now = now;
         this.unsaid = new ArrayList<>(now.alerts());
-        unsaid.removeIf(alert -> Incidents.isSymptom(alert.facts()));
+        unsaid.removeIf(alert -> Incidents.isSymptom(alert.facts()) && !DECISIONS.contains(alert.kind()));
         addRoutes();
         addQueues();
         addRejections();
