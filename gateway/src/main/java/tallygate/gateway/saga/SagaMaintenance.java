@@ -1,6 +1,5 @@
 package tallygate.gateway.saga;
 
-import tallygate.gateway.alert.Incidents;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -20,6 +19,7 @@ import org.slf4j.LoggerFactory;
 import tallygate.gateway.alert.Alert;
 import tallygate.gateway.alert.AlertKind;
 import tallygate.gateway.alert.Alerts;
+import tallygate.gateway.alert.Incidents;
 import tallygate.gateway.runtime.JobScheduler;
 
 /** Saga housekeeping. Every node adapts step timeouts; one node alerts on sagas that need an operator or stay unclaimed. */

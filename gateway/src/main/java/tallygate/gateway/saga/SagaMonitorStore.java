@@ -1,9 +1,9 @@
 package tallygate.gateway.saga;
 
-import tallygate.gateway.alert.AlertKind;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import tallygate.gateway.alert.AlertKind;
 
 /** Queries and leases for cluster-wide saga monitoring. */
 public interface SagaMonitorStore {

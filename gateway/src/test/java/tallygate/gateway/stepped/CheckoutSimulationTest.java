@@ -34,6 +34,7 @@ import tallygate.gateway.operations.OperatorAction;
 import tallygate.gateway.saga.SagaAdminStore;
 import tallygate.gateway.saga.SagaId;
 import tallygate.gateway.saga.SagaStarter;
+import tallygate.gateway.saga.SagaStatus;
 import tallygate.gateway.saga.UndoneSaga;
 import tallygate.gateway.stepped.SimulatedCheckout.Payment;
 import tallygate.gateway.stepped.SimulatedCheckout.Twist;
@@ -89,6 +90,7 @@ class CheckoutSimulationTest {
     private final Set<String> paid = new HashSet<>();
     private final List<String> repeats = new ArrayList<>();
     private final Map<Payment, String> toAssign = new LinkedHashMap<>();
+    private volatile boolean isDeploying;
     private SteppedGateway gateway;
     private String checkout = "checkout";
     private int lagTicks;
@@ -113,6 +115,7 @@ class CheckoutSimulationTest {
                 play(tick, faults);
             }
             lagBooking(false);
+            meetDeploymentAndLock();
             gateway.advance(Duration.ofMinutes(40));
             assign();
             gateway.advance(Duration.ofMinutes(3));
@@ -153,12 +156,14 @@ class CheckoutSimulationTest {
         gateway.receiver()
                 .respond(
                         "/shop",
-                        call -> Reply.of(Optional.ofNullable(
-                                        orders.get(call.json().path("bizId").asText()))
-                                .map(order -> order.respond(
-                                        call.target().substring("/shop".length()),
-                                        call.json().path("sagaId").asText()))
-                                .orElse(200)));
+                        call -> isDeploying
+                                ? Reply.of(502)
+                                : Reply.of(Optional.ofNullable(orders.get(
+                                                call.json().path("bizId").asText()))
+                                        .map(order -> order.respond(
+                                                call.target().substring("/shop".length()),
+                                                call.json().path("sagaId").asText()))
+                                        .orElse(200)));
         gateway.receiver().respond("/v1", 404);
         gateway.receiver().respond("/v1/webhook_endpoints", _ -> Reply.json("""
             {"data":[{"url":"https://pay.example/callbacks/shop","status":"enabled","enabled_events":["*"]}]}
@@ -204,6 +209,20 @@ class CheckoutSimulationTest {
             gateway.pass(Duration.between(gateway.now(), end));
         }
         gateway.runDueJobs();
+    }
+
+    /** Abandoned carts expire while the shop's proxy responds 502, and then their compensations meet a locked database. */
+    private void meetDeploymentAndLock() throws SQLException {
+        List.of("cart-1", "cart-2", "cart-3").forEach(cart -> checkOut(checkout, cart, cart, SimulatedCheckout.PRICE));
+        gateway.runUntilIdle().skip(Duration.ofMinutes(7));
+        isDeploying = true;
+        gateway.pass(Duration.ofMinutes(1));
+        gateway.advance(Duration.ofSeconds(30));
+        isDeploying = false;
+        assertThat(gateway.column("SELECT status FROM saga_instance WHERE biz_id LIKE 'cart-%'"))
+                .containsOnly(Integer.toString(SagaStatus.COMPENSATING.code()));
+        gateway.pass(Duration.ofSeconds(15));
+        SagaLogLock.holdForTwoMinutes(gateway);
     }
 
     /** The node dies while the steps and deliveries that it has just claimed are under way. */

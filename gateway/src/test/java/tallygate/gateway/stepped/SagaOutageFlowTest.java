@@ -54,7 +54,9 @@ class SagaOutageFlowTest {
     }
 
     private List<String> statuses(String... orders) {
-        return Stream.of(orders).map(order -> saga(order).path("status").asText()).toList();
+        return Stream.of(orders)
+                .map(order -> saga(order).path("status").asText())
+                .toList();
     }
 
     private int act(String order, String action) {
@@ -69,7 +71,8 @@ class SagaOutageFlowTest {
     /** The open alerts that are no symptom of another. */
     private List<String> causes() {
         return alerts().filter(alert -> !alert.path("facts").has("cause"))
-                .map(alert -> alert.path("kind").asText() + " " + alert.path("subject").asText())
+                .map(alert -> alert.path("kind").asText() + " "
+                        + alert.path("subject").asText())
                 .toList();
     }
 
@@ -122,7 +125,7 @@ class SagaOutageFlowTest {
         }
         assertThat(gateway.receiver().requests("/unfreeze")).hasSize(8);
 
-        gateway.skip(Duration.ofMinutes(61));
+        gateway.skip(Duration.ofMinutes(61)).advance(Duration.ofSeconds(30));
         assertThat(causes()).hasSize(2).allMatch(alert -> alert.startsWith("saga-dead-letter"));
     }
 
@@ -146,7 +149,8 @@ class SagaOutageFlowTest {
         checkOut("running");
         gateway.execute("""
             INSERT INTO saga_instance (saga_id, saga_type, version, biz_id, payload)
-            SELECT 'sgnew', saga_type, version, 'created', payload FROM saga_instance LIMIT 1""");
+            SELECT 'sgnew', saga_type, version, 'created', payload FROM saga_instance LIMIT 1\
+            """);
         gateway.receiver().respond("/", 200);
         gateway.pass(Duration.ofSeconds(5));
         SagaLogLock.holdForTwoMinutes(gateway);
@@ -165,10 +169,12 @@ class SagaOutageFlowTest {
         checkOut("compensating");
         gateway.execute("""
             INSERT INTO saga_instance (saga_id, saga_type, version, biz_id, payload)
-            SELECT 'sgnew', saga_type, version, 'created', payload FROM saga_instance LIMIT 1""");
+            SELECT 'sgnew', saga_type, version, 'created', payload FROM saga_instance LIMIT 1\
+            """);
         gateway.execute("""
             UPDATE saga_instance SET status = IF(biz_id = 'compensating', 3, status), crashes = 2, lease_owner = 7,
-                                     next_retry_time = UTC_TIMESTAMP(3)""");
+                                     next_retry_time = UTC_TIMESTAMP(3)\
+            """);
         gateway.advance(Duration.ofSeconds(2));
         assertThat(causes()).hasSize(3).allMatch(alert -> alert.startsWith("saga-held"));
         gateway.stripe("shop", gateway.payment("running", 5000));

@@ -1,18 +1,18 @@
 package tallygate.gateway.bootstrap.jobs;
 
-import tallygate.gateway.discrepancy.DiscrepancyQuery;
-import java.util.Optional;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import tallygate.gateway.alert.Alert;
 import tallygate.gateway.alert.AlertKind;
 import tallygate.gateway.alert.Alerts;
 import tallygate.gateway.alert.Incidents;
 import tallygate.gateway.discrepancy.DiscrepancyKind;
+import tallygate.gateway.discrepancy.DiscrepancyQuery;
 import tallygate.gateway.discrepancy.DiscrepancyStore;
 
 /** Exports the number of unsettled discrepancies and alerts while there are any. */

@@ -1,22 +1,22 @@
 package tallygate.gateway.mysql.saga;
 
-import tallygate.gateway.saga.Step;
-import tallygate.gateway.saga.SagaDefinition;
-import tallygate.gateway.saga.NewSaga;
-import tallygate.gateway.mysql.jdbc.JdbcSession;
-import tallygate.gateway.alert.AlertKind;
-import java.util.Optional;
-import java.util.Map;
-import java.util.HashMap;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import tallygate.gateway.alert.AlertKind;
+import tallygate.gateway.mysql.jdbc.JdbcSession;
 import tallygate.gateway.mysql.jdbc.Transactor;
+import tallygate.gateway.saga.NewSaga;
+import tallygate.gateway.saga.SagaDefinition;
 import tallygate.gateway.saga.SagaMonitorStore;
 import tallygate.gateway.saga.SagaStatus;
+import tallygate.gateway.saga.Step;
 
 /** Leases monitoring duties to one node and finds unclaimed sagas. */
 public final class MySqlSagaMonitorStore implements SagaMonitorStore {

@@ -166,6 +166,7 @@ class SagaPagesTest {
         pay("A");
         Browser.Form outdated = operator.form(sagaPage("A"), "Compensate");
 
+        gateway.skip(Duration.ofHours(1)); // until the time limit, a 503 would be waited out
         gateway.receiver().respond("/ship", status);
         press(sagaPage("A"), "Retry now");
         for (int i = 0; i < 3; i++) {

@@ -63,7 +63,7 @@ final class HttpSite extends Site {
         return switch (fault) {
             case AWAY -> "connect";
             case RESPONDS_502 -> "502";
-            case HANGS -> "no response";
+            case HANGS -> destination == Destination.SAGA ? "no complete answer" : "no response";
             case THROWS -> "500";
             default -> REFUSED_ORDER;
         };

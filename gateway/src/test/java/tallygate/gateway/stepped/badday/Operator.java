@@ -56,8 +56,7 @@ final class Operator {
             }
             case "discrepancies-open" -> {
                 quote("discrepancies/paid-but-undone", "Run again");
-                pressOnEach(
-                        "/api/v1/discrepancies?status=open&kind=paid-but-undone", "id", "/discrepancies/", "Run again");
+                rerunUndoneOrders();
             }
             // The other runbooks only ask to remove the cause.
             default -> {}
@@ -77,6 +76,22 @@ final class Operator {
     private void run(String... command) throws IOException {
         var result = gateway.command(command);
         assertThat(result.exit()).as("%s: %s", List.of(command), result).isZero();
+    }
+
+    /** Through the API, since the console asks for the password again this long after the sign-in. */
+    private void rerunUndoneOrders() {
+        for (JsonNode undone : console.get("/api/v1/discrepancies?status=open&kind=paid-but-undone")
+                .json()
+                .required("items")) {
+            console.signIn();
+            if (console.get("/discrepancies/" + undone.required("id").asText())
+                    .body()
+                    .contains(">Run again</button>")) {
+                String rerun = "/api/v1/sagas/" + undone.required("sagaId").asText() + "/rerun";
+                assertThat(gateway.post(rerun, "{\"reason\": \"repaired\"}").status())
+                        .isEqualTo(200);
+            }
+        }
     }
 
     /** @param offered a button by which a saga's page shows that it waits for this decision */
