@@ -26,6 +26,11 @@ public record SagaId(String value) {
         return derived("", "rerun\n" + value);
     }
 
+    /** The saga that a result of {@link #request} belongs to. */
+    public static SagaId ofRequest(String requestId) {
+        return new SagaId(requestId.substring(0, requestId.indexOf(':')));
+    }
+
     /** The request id of a step or of its compensation. */
     public String request(Direction direction, int seq) {
         return switch (direction) {

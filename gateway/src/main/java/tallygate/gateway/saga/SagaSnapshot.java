@@ -2,7 +2,9 @@ package tallygate.gateway.saga;
 
 import java.time.Duration;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -56,6 +58,15 @@ public record SagaSnapshot(
                 crashes,
                 Math.max(sequence, entry.sequence()),
                 all);
+    }
+
+    /** With these requests instead of its own, in the order of their last sends. */
+    public SagaSnapshot withEntries(List<SagaLogEntry> stored) {
+        Map<String, SagaLogEntry> all = new LinkedHashMap<>();
+        stored.stream()
+                .sorted(Comparator.comparingInt(SagaLogEntry::sequence))
+                .forEach(entry -> all.put(entry.requestId(), entry));
+        return new SagaSnapshot(lease, id, type, version, bizId, status, payload, age, crashes, sequence, all);
     }
 
     SagaSnapshot withStatus(SagaStatus next) {

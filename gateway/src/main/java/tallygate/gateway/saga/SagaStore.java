@@ -7,7 +7,7 @@ import java.util.Set;
 import tallygate.callback.saga.Reply;
 import tallygate.gateway.task.Lease;
 
-/** Stores sagas. Each method is one transaction; due times and leases use the database's clock. */
+/** Stores sagas. Each method is atomic; due times and leases use the database's clock. */
 public interface SagaStore extends SagaTransitionStore {
     /**
      * Stores a saga as CREATED, or returns the existing one.
@@ -15,6 +15,9 @@ public interface SagaStore extends SagaTransitionStore {
      * @param task completed in the same transaction, provided its lease is still valid
      */
     StartResult start(NewSaga saga, Optional<Lease> task);
+
+    /** The listener is called when the end of a saga has made another one due, which was queued for the same order. */
+    default void onDue(Runnable listener) {}
 
     /**
      * Leases due sagas, oldest first within a kind, and increments their epoch. An expired lease counts as a crash.

@@ -82,6 +82,7 @@ public final class SagaWorker implements AutoCloseable, StepResults {
     }
 
     public void start() {
+        store.onDue(this::wake);
         poller.start();
     }
 
@@ -262,16 +263,12 @@ public final class SagaWorker implements AutoCloseable, StepResults {
                     running.remove(execution.saga().id());
                     inUse.release(runCatalog);
                     slots.release();
-                    if (hasBacklog || mayUnblockOthers(execution.saga())) {
+                    // A released saga may be due again already.
+                    if (hasBacklog || !execution.saga().status().isEnded()) {
                         wake();
                     }
                 }
             }
-        }
-
-        /** A released saga may be due again already, and a finished one may have freed its business id. */
-        private boolean mayUnblockOthers(SagaSnapshot saga) {
-            return !saga.status().isEnded() || definition.lock() != SagaDefinition.Lock.NONE;
         }
 
         void send(PlannedCall call, SagaExecution execution) {

@@ -32,6 +32,8 @@ import tallygate.signature.RawRequest;
 public final class AdminDispatcher implements WebServer.Handler {
     private static final Logger log = LoggerFactory.getLogger(AdminDispatcher.class);
 
+    private static final String START_SAGA = "/api/v1/sagas";
+
     private final AdminRouter routes;
     private final Authenticator authenticator;
     private final IdempotencyFilter idempotencyFilter;
@@ -76,9 +78,13 @@ public final class AdminDispatcher implements WebServer.Handler {
     @Override
     public AdminResponse handle(RawRequest request, InputStream body) {
         // Before authentication, which needs a database connection too.
-        return isShopCall(request)
-                ? shopCalls.run(() -> dispatch(request, body)).orElseGet(AdminDispatcher::busy)
-                : dispatch(request, body);
+        if (!isShopCall(request)) {
+            return dispatch(request, body);
+        }
+        Supplier<AdminResponse> call = () -> dispatch(request, body);
+        boolean sharesCommit = request.path().equals(START_SAGA)
+                && request.headerValues("Idempotency-Key").isEmpty();
+        return (sharesCommit ? shopCalls.runWithoutTurn(call) : shopCalls.run(call)).orElseGet(AdminDispatcher::busy);
     }
 
     private boolean isShopCall(RawRequest request) {

@@ -25,6 +25,23 @@ final class ShopCallLimiter {
         this.runningOrWaiting = new Semaphore(runningMax + WAITING_MAX);
     }
 
+    /**
+     * For a call that spends its time waiting for a shared commit, without a connection. The more of them run at once,
+     * the fewer commits they need.
+     *
+     * @return empty if the call was not run
+     */
+    Optional<AdminResponse> runWithoutTurn(Supplier<AdminResponse> call) {
+        if (!runningOrWaiting.tryAcquire()) {
+            return Optional.empty();
+        }
+        try {
+            return Optional.of(call.get());
+        } finally {
+            runningOrWaiting.release();
+        }
+    }
+
     /** @return empty if the call was not run: at once if too many wait, or else because its turn did not come in time */
     Optional<AdminResponse> run(Supplier<AdminResponse> call) {
         if (!runningOrWaiting.tryAcquire()) {

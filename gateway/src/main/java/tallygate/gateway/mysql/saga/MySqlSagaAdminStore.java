@@ -347,7 +347,7 @@ public final class MySqlSagaAdminStore implements SagaAdminStore {
             }
             boolean takesLock = current.get().lock() != SagaDefinition.Lock.NONE
                     && !saga.bizId().isEmpty();
-            byte[] lockKey = takesLock ? MySqlSagaStore.lockKey(saga.bizId()) : null;
+            byte[] lockKey = takesLock ? SagaStarts.lockKey(saga.bizId()) : null;
             session.update(SagaAdminSql.RERUN, rerun, current.get().version(), lockKey, row);
             session.update(SagaAdminSql.CLOSE_REVIEW, row);
             audit(session, actor, "saga-rerun", id.value(), "COMPENSATED", rerun, reason);

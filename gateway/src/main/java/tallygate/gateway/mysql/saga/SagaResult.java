@@ -31,7 +31,7 @@ final class SagaResult {
         session.update(SagaSql.WAKE, request.row());
         String outcome = result instanceof Reply.Done ? "done" : "failed";
         var note = new Transition.Note(requestId, "result", request.tries(), outcome, "", request.waited());
-        SagaTransition.note(session, request.row(), note);
+        SagaTransitions.note(session, request.row(), note);
         return new DeliveryResult.Stored(request.kind(), request.seq(), request.tries(), request.waited());
     }
 

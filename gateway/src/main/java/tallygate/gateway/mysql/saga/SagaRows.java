@@ -3,7 +3,12 @@ package tallygate.gateway.mysql.saga;
 import java.nio.charset.StandardCharsets;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import tallygate.gateway.mysql.jdbc.Batches;
 import tallygate.gateway.mysql.jdbc.IdColumns;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
 import tallygate.gateway.mysql.jdbc.Row;
@@ -26,23 +31,38 @@ final class SagaRows {
 
     /** The saga with all of its requests, seen under its lease. */
     static SagaSnapshot snapshot(JdbcSession session, long row) throws SQLException {
-        try (Row rows = session.prepare(SagaSql.READ, row).rows()) {
-            rows.next();
-            SagaId id = new SagaId(rows.getString("saga_id"));
-            return new SagaSnapshot(
-                    new SagaLease(rows.getLong("id"), rows.getInt("lease_epoch")),
-                    id,
-                    rows.getString("saga_type"),
-                    rows.getInt("version"),
-                    rows.text("biz_id"),
-                    SagaStatus.of(rows.getInt("status")),
-                    rows.getBytes("payload"),
-                    micros(rows.getLong("age_micros")),
-                    rows.getInt("crashes"),
-                    rows.getInt("marks"),
-                    session.prepare(SagaSql.ENTRIES, id.value())
-                            .map(entry -> entry.getString("request_id"), SagaRows::entry));
-        }
+        return snapshots(session, List.of(row)).getFirst();
+    }
+
+    /** In the order of the rows. */
+    static List<SagaSnapshot> snapshots(JdbcSession session, List<Long> rows) throws SQLException {
+        List<SagaSnapshot> sagas = Batches.list(session, SagaSql.READ, rows, SagaRows::withoutRequests);
+        sagas.sort(Comparator.comparingInt(saga -> rows.indexOf(saga.lease().row())));
+        Map<String, List<SagaLogEntry>> entries = new HashMap<>();
+        Batches.forEach(
+                session,
+                SagaSql.ENTRIES,
+                sagas.stream().map(saga -> saga.id().value()).toList(),
+                row -> entries.computeIfAbsent(row.getString("saga_id"), _ -> new ArrayList<>())
+                        .add(entry(row)));
+        return sagas.stream()
+                .map(saga -> saga.withEntries(entries.getOrDefault(saga.id().value(), List.of())))
+                .toList();
+    }
+
+    private static SagaSnapshot withoutRequests(Row row) throws SQLException {
+        return new SagaSnapshot(
+                new SagaLease(row.getLong("id"), row.getInt("lease_epoch")),
+                new SagaId(row.getString("saga_id")),
+                row.getString("saga_type"),
+                row.getInt("version"),
+                row.text("biz_id"),
+                SagaStatus.of(row.getInt("status")),
+                row.getBytes("payload"),
+                micros(row.getLong("age_micros")),
+                row.getInt("crashes"),
+                row.getInt("marks"),
+                Map.of());
     }
 
     /** The snapshot of a saga just inserted, built without a query. */

@@ -1,6 +1,7 @@
 package tallygate.gateway.mysql.saga;
 
 import tallygate.gateway.mysql.jdbc.JdbcSession;
+import tallygate.gateway.mysql.jdbc.MultiRowSql;
 
 /** Statements on the saga tables. Scans go along k_kind_due in its order; the instance's row is locked before its requests'. */
 public final class SagaSql {
@@ -10,24 +11,23 @@ public final class SagaSql {
          WHERE saga_id = ?
         """;
 
-    static final String CREATE = """
-        INSERT INTO saga_instance (saga_id, saga_type, version, task_id, biz_id, status, payload, lock_key, held_lock,
-                                   lease_owner, lease_epoch, attempts, next_retry_time)
-        VALUES (?, ?, ?, ?, ?, {saga.created}, ?, ?, ?, ?, ?, ?, UTC_TIMESTAMP(3) + INTERVAL ? MICROSECOND)
-        """;
+    static final MultiRowSql CREATE = MultiRowSql.fineGrained(
+            """
+            INSERT INTO saga_instance (saga_id, saga_type, version, task_id, biz_id, status, payload, lock_key, held_lock,
+                                       lease_owner, lease_epoch, attempts, next_retry_time)
+            VALUES (…)
+            """, "(?, ?, ?, ?, ?, {saga.created}, ?, ?, ?, ?, ?, ?, UTC_TIMESTAMP(3) + INTERVAL ? MICROSECOND)");
 
-    static final String END_TASK = """
-        UPDATE async_task
-           SET status = {task.success}, lease_owner = 0, crashes = 0, last_outcome = {outcome.none}, next_retry_time = UTC_TIMESTAMP(3),
-               updated_at = UTC_TIMESTAMP(3)
-         WHERE id = ? AND status = {task.processing} AND lease_epoch = ?
-        """;
+    static final String CREATE_ONE = CREATE.exactly(1);
+
+    static final MultiRowSql ROWS =
+            MultiRowSql.of("SELECT id, saga_id FROM saga_instance FORCE INDEX (uk_saga) WHERE saga_id IN ((…))", "?");
 
     /** The holder of the business id's lock, or else the oldest saga waiting for it. */
     static final String OLDEST_OF_LOCK = """
         SELECT id, saga_id
           FROM saga_instance
-         WHERE lock_key = ? AND (held_lock IS NOT NULL OR status = {saga.created}) AND id <> ?
+         WHERE lock_key = ? AND (held_lock IS NOT NULL OR status = {saga.created})
          ORDER BY held_lock IS NULL, id
          LIMIT 1
         """;
@@ -48,12 +48,12 @@ public final class SagaSql {
            FOR UPDATE SKIP LOCKED
         """;
 
-    static final String LEASE = """
-        UPDATE saga_instance
+    static final MultiRowSql LEASE = MultiRowSql.of("""
+        UPDATE saga_instance FORCE INDEX (PRIMARY)
            SET crashes = crashes + IF(lease_owner = 0, 0, 1), lease_owner = ?, lease_epoch = lease_epoch + 1,
                attempts = attempts + 1, nudged = 0, next_retry_time = UTC_TIMESTAMP(3) + INTERVAL ? MICROSECOND
-         WHERE id = ?
-        """;
+         WHERE id IN ((…))
+        """, "?");
 
     static final String GIVE_BACK = """
         UPDATE saga_instance
@@ -62,15 +62,15 @@ public final class SagaSql {
         """;
 
     /** A saga with a lock ages from its first request, which is written in the transaction that takes the lock. */
-    static final String READ = """
+    static final MultiRowSql READ = MultiRowSql.of("""
         SELECT id, lease_epoch, saga_id, saga_type, version, biz_id, status, payload, crashes, marks,
                COALESCE(TIMESTAMPDIFF(MICROSECOND,
                                       IF(lock_key IS NULL, created_at,
                                          (SELECT MIN(l.created_at) FROM saga_log l WHERE l.saga_id = s.saga_id)),
                                       UTC_TIMESTAMP(3)), 0) AS age_micros
-          FROM saga_instance s
-         WHERE id = ?
-        """;
+          FROM saga_instance s FORCE INDEX (PRIMARY)
+         WHERE id IN ((…))
+        """, "?");
 
     static final String IS_HELD = """
         SELECT id
@@ -78,21 +78,21 @@ public final class SagaSql {
          WHERE id = ? AND lease_epoch = ? AND lease_owner <> 0
         """;
 
-    static final String ENTRIES = """
-        SELECT request_id, step_seq, action_status, tries, misses, asks, mark,
+    static final MultiRowSql ENTRIES = MultiRowSql.of("""
+        SELECT saga_id, request_id, step_seq, action_status, tries, misses, asks, mark,
                TIMESTAMPDIFF(MICROSECOND, UTC_TIMESTAMP(3), next_try_time) AS due_micros, status_url, COALESCE(response, '') AS response,
                COALESCE(last_error, '') AS last_error
-          FROM saga_log
-         WHERE saga_id = ?
-         ORDER BY mark
-        """;
+          FROM saga_log FORCE INDEX (k_saga)
+         WHERE saga_id IN ((…))
+        """, "?");
 
-    /** Fails with a duplicate key when another saga has the lock. */
-    static final String TAKE_LOCK = """
-        UPDATE saga_instance
-           SET held_lock = lock_key
-         WHERE id = ? AND lease_epoch = ? AND status = {saga.created} AND held_lock IS NULL AND lock_key IS NOT NULL
-        """;
+    /** Those that cannot begin: another saga has their lock, or an older one waits for it. */
+    static final MultiRowSql BLOCKED = MultiRowSql.of("""
+        SELECT s.id
+          FROM saga_instance s FORCE INDEX (PRIMARY)
+               STRAIGHT_JOIN saga_instance o FORCE INDEX (k_lock) ON o.lock_key = s.lock_key AND o.id <> s.id
+         WHERE s.id IN ((…)) AND s.held_lock IS NULL AND (o.held_lock IS NOT NULL OR o.status = {saga.created} AND o.id < s.id)
+        """, "?");
 
     static final String WAIT_FOR_LOCK = """
         UPDATE saga_instance
@@ -101,47 +101,55 @@ public final class SagaSql {
          WHERE id = ? AND lease_epoch = ? AND status = {saga.created}
         """;
 
-    /** Updates the saga. The row count shows whether the lease is still valid. */
-    static final String TRANSITION = """
-        UPDATE saga_instance
-           SET next_retry_time = UTC_TIMESTAMP(3) + INTERVAL IF(? = 1 AND nudged = 1, 0, ?) MICROSECOND,
-               nudged = 0, status = ?, current_step = GREATEST(current_step, ?), marks = GREATEST(marks, ?), held = ?,
-               lease_owner = IF(? = 1, 0, lease_owner), held_lock = IF(? = 1, NULL, held_lock),
-               ended_at = IF(? = 1, UTC_TIMESTAMP(3), NULL), waits_until = IF(status = {saga.running}, waits_until, NULL),
-               last_error = COALESCE(?, last_error), crashes = 0,
-               moves = moves + 1, updated_at = UTC_TIMESTAMP(3)
-         WHERE id = ? AND lease_epoch = ? AND status = ?
-        """;
+    /**
+     * The row count shows whether the leases are still valid. It fails with a duplicate key when a saga begins whose
+     * lock another one has.
+     */
+    static final MultiRowSql TRANSITION = new MultiRowSql(
+            rows -> """
+                UPDATE saga_instance FORCE INDEX (PRIMARY)
+                   SET next_retry_time = UTC_TIMESTAMP(3) + INTERVAL IF(? = 1 AND nudged = 1, 0, CASE id %s END) MICROSECOND,
+                       nudged = 0, status = ?, current_step = GREATEST(current_step, ?), marks = GREATEST(marks, ?), held = ?,
+                       lease_owner = IF(? = 1, 0, lease_owner), held_lock = IF(? = 1, NULL, IF(? = 1, lock_key, held_lock)),
+                       ended_at = IF(? = 1, UTC_TIMESTAMP(3), NULL), waits_until = IF(status = {saga.running}, waits_until, NULL),
+                       last_error = COALESCE(?, last_error), crashes = 0,
+                       moves = moves + 1, updated_at = UTC_TIMESTAMP(3)
+                 WHERE status = ? AND (id, lease_epoch) IN (%s(0, 0))
+                """.formatted("WHEN ? THEN CAST(? AS SIGNED) ".repeat(rows), "(?, ?), ".repeat(rows)));
 
-    static final String WAKE_NEXT = """
-        UPDATE saga_instance
+    static final MultiRowSql NEXT_IN_QUEUE = MultiRowSql.of("""
+        SELECT MIN(o.id) AS id
+          FROM saga_instance s FORCE INDEX (PRIMARY)
+               STRAIGHT_JOIN saga_instance o FORCE INDEX (k_lock) ON o.lock_key = s.lock_key AND o.status = {saga.created}
+         WHERE s.id IN ((…)) AND o.lease_owner = 0
+         GROUP BY s.id
+        """, "?");
+
+    static final MultiRowSql WAKE_QUEUED = MultiRowSql.of("""
+        UPDATE saga_instance FORCE INDEX (PRIMARY)
            SET next_retry_time = UTC_TIMESTAMP(3)
-         WHERE lock_key = ? AND status = {saga.created} AND lease_owner = 0
-         ORDER BY id
-         LIMIT 1
-        """;
+         WHERE status = {saga.created} AND lease_owner = 0 AND id IN ((…))
+        """, "?");
 
-    static final String LOCK_KEY = """
-        SELECT lock_key, held_lock IS NOT NULL AS is_held
-          FROM saga_instance
-         WHERE id = ?
-        """;
+    static final MultiRowSql INSERT_ENTRIES = MultiRowSql.fineGrained(
+            """
+            INSERT INTO saga_log (action_status, tries, misses, asks, mark, next_try_time, status_url, response, last_error,
+                                  request_id, saga_id, step_seq, step_name)
+            VALUES (…)
+            """, "(?, ?, ?, ?, ?, UTC_TIMESTAMP(3) + INTERVAL ? MICROSECOND, ?, ?, ?, ?, ?, ?, ?)");
 
-    static final String INSERT_ENTRY = """
-        INSERT INTO saga_log (action_status, tries, misses, asks, mark, next_try_time, status_url, response, last_error,
-                              request_id, saga_id, step_seq, step_name)
-        SELECT ?, ?, ?, ?, ?, UTC_TIMESTAMP(3) + INTERVAL ? MICROSECOND, ?, ?, ?, ?, saga_id, ?, ?
-          FROM saga_instance
-         WHERE id = ?
-        """;
-
-    static final String UPDATE_ENTRY = """
-        UPDATE saga_log
-           SET action_status = ?, tries = ?, misses = ?, asks = ?, mark = ?,
-               next_try_time = UTC_TIMESTAMP(3) + INTERVAL ? MICROSECOND, status_url = ?, response = ?, last_error = ?,
+    static final MultiRowSql UPDATE_ENTRIES = new MultiRowSql(rows -> """
+        UPDATE saga_log FORCE INDEX (PRIMARY)
+           SET action_status = ?, tries = ?, misses = ?, asks = ?, mark = ?, status_url = ?, last_error = ?,
+               next_try_time = UTC_TIMESTAMP(3) + INTERVAL CASE request_id %s END MICROSECOND,
+               response = CASE request_id %s END,
                %s
-         WHERE request_id = ? AND action_status = ? AND tries = ? AND misses = ? AND asks = ?
-        """.formatted(JdbcSession.TOUCH);
+         WHERE action_status = ? AND tries = ? AND misses = ? AND asks = ? AND request_id IN (?%s)
+        """.formatted(
+                    "WHEN ? THEN CAST(? AS SIGNED) ".repeat(rows),
+                    "WHEN ? THEN ? ".repeat(rows),
+                    JdbcSession.TOUCH,
+                    ", ?".repeat(rows - 1)));
 
     static final String DEAD_LETTER = """
         INSERT INTO compensation_dead_letter (saga_id, step_seq, step_name, request_id, tries, last_error)

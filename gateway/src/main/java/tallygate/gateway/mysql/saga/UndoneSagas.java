@@ -9,7 +9,9 @@ import java.util.function.Function;
 import tallygate.gateway.discrepancy.DiscrepancyFinding;
 import tallygate.gateway.discrepancy.DiscrepancyKind;
 import tallygate.gateway.discrepancy.DiscrepancyStore;
+import tallygate.gateway.mysql.jdbc.Batches;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
+import tallygate.gateway.mysql.jdbc.MultiRowSql;
 import tallygate.gateway.mysql.jdbc.TextColumns;
 import tallygate.gateway.mysql.jdbc.Transactor;
 import tallygate.gateway.mysql.payment.DiscrepancyWriter;
@@ -32,12 +34,12 @@ final class UndoneSagas {
     private static final Duration WATCH_REFUNDED = Duration.ofDays(30);
 
     /** An abandoned cart has neither a task nor a payment, and gets no row. */
-    private static final String WATCH = """
+    private static final MultiRowSql WATCH = MultiRowSql.of("""
         INSERT INTO saga_undone (saga_row)
         SELECT s.id FROM saga_instance s
-         WHERE s.id = ? AND (s.task_id IS NOT NULL OR EXISTS (SELECT 1 FROM saga_payment p WHERE p.biz_id = s.biz_id))
+         WHERE s.id IN ((…)) AND (s.task_id IS NOT NULL OR EXISTS (SELECT 1 FROM saga_payment p WHERE p.biz_id = s.biz_id))
         ON DUPLICATE KEY UPDATE check_at = NULL
-        """;
+        """, "?");
 
     private static final String DUE =
             "SELECT saga_row FROM saga_undone WHERE check_at IS NULL OR check_at <= UTC_TIMESTAMP(3) ORDER BY check_at"
@@ -80,7 +82,11 @@ final class UndoneSagas {
 
     /** Has the saga checked at once. The caller has locked its row. */
     static void watch(JdbcSession session, long row) throws SQLException {
-        session.update(WATCH, row);
+        watch(session, List.of(row));
+    }
+
+    static void watch(JdbcSession session, List<Long> rows) throws SQLException {
+        Batches.updateAll(session, WATCH, rows);
     }
 
     /** @return whether more are due */

@@ -1,0 +1,228 @@
+package tallygate.gateway.mysql.saga;
+
+import java.sql.SQLException;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
+import tallygate.gateway.mysql.jdbc.JdbcSession;
+import tallygate.gateway.mysql.jdbc.Transactor;
+import tallygate.gateway.saga.NewSaga;
+import tallygate.gateway.saga.StartResult;
+import tallygate.gateway.saga.Transition;
+import tallygate.gateway.saga.TransitionResult;
+import tallygate.gateway.task.Lease;
+import tallygate.gateway.task.StoreException;
+
+/**
+ * Group-commits the starts and transitions of a node's sagas. A batch is whatever arrived during the previous commit,
+ * so a lone saga waits for nothing. Each caller blocks until its own write has a result. Thread-safe.
+ *
+ * <p>A failed batch is rolled back, and no saga gets the result of another:
+ *
+ * <ul>
+ *   <li>After a failed guard or a refused row, the batch is halved until the write at fault is alone.
+ *   <li>After a lock wait, each write gets a transaction of its own, so that only one keeps waiting.
+ *   <li>After an outage or an unknown commit, every caller gets that error, and resolves it for its own saga.
+ * </ul>
+ */
+final class SagaCommitter {
+    private static final int BATCH_MAX = 128;
+
+    /** Well below the smallest packet limit that a supported server has by default. */
+    private static final long BATCH_BYTES_MAX = 1 << 20;
+
+    private static final int CONTENDED_MAX = 10_000;
+
+    private final Transactor transactor;
+    private final Executor threads;
+    private final Deque<Write> queue = new ArrayDeque<>();
+
+    /** The writes, by {@link Write#key}, whose last attempt met a lock. Their next one must not hold up a batch. */
+    private final Set<Object> contended = ConcurrentHashMap.newKeySet();
+
+    private boolean isWriting;
+    private volatile Runnable onDue = () -> {};
+
+    private sealed interface Write {
+        Object key();
+
+        long bytes();
+
+        CompletableFuture<?> result();
+    }
+
+    private record StartWrite(SagaStarts.Start start, CompletableFuture<StartResult> result) implements Write {
+        @Override
+        public Object key() {
+            return start.saga().id();
+        }
+
+        @Override
+        public long bytes() {
+            return start.saga().payload().length;
+        }
+    }
+
+    private record TransitionWrite(Transition transition, CompletableFuture<TransitionResult> result) implements Write {
+        @Override
+        public Object key() {
+            return transition.lease().row();
+        }
+
+        @Override
+        public long bytes() {
+            long characters = 0;
+            for (Transition.Write write : transition.writes()) {
+                characters += write.after().response().length();
+            }
+            return 3 * characters;
+        }
+    }
+
+    private record Written(List<StartResult> starts, SagaTransitions.Result transitions) {}
+
+    /** @param threads runs the writer, and the writes that go alone */
+    SagaCommitter(Transactor transactor, Executor threads) {
+        this.transactor = transactor;
+        this.threads = threads;
+    }
+
+    void onDue(Runnable listener) {
+        onDue = listener;
+    }
+
+    CompletableFuture<StartResult> start(NewSaga saga, Optional<Lease> task) {
+        var write = new StartWrite(new SagaStarts.Start(saga, task), new CompletableFuture<>());
+        add(write);
+        return write.result();
+    }
+
+    CompletableFuture<TransitionResult> apply(Transition transition) {
+        var write = new TransitionWrite(transition, new CompletableFuture<>());
+        add(write);
+        return write.result();
+    }
+
+    /** Not interruptible, since the write would go on regardless. The database's timeouts end the wait. */
+    static <T> T await(CompletableFuture<T> result) {
+        try {
+            return result.join();
+        } catch (CompletionException e) {
+            throw e.getCause() instanceof RuntimeException cause ? cause : e;
+        }
+    }
+
+    private void add(Write write) {
+        if (contended.remove(write.key())) {
+            commitAlone(write);
+            return;
+        }
+        synchronized (queue) {
+            queue.add(write);
+            if (!isWriting) {
+                threads.execute(this::writeAll);
+                isWriting = true;
+            }
+        }
+    }
+
+    private void writeAll() {
+        for (List<Write> batch = nextBatch(); !batch.isEmpty(); batch = nextBatch()) {
+            commit(batch);
+        }
+    }
+
+    private List<Write> nextBatch() {
+        List<Write> batch = new ArrayList<>();
+        synchronized (queue) {
+            for (long bytes = 0; !queue.isEmpty() && batch.size() < BATCH_MAX; ) {
+                bytes += queue.element().bytes();
+                if (bytes > BATCH_BYTES_MAX && !batch.isEmpty()) {
+                    break;
+                }
+                batch.add(queue.remove());
+            }
+            isWriting = !batch.isEmpty();
+        }
+        return batch;
+    }
+
+    private void commitAlone(Write write) {
+        threads.execute(() -> commit(List.of(write)));
+    }
+
+    /** Never throws. */
+    private void commit(List<Write> batch) {
+        List<StartWrite> starts = only(StartWrite.class, batch);
+        List<TransitionWrite> transitions = only(TransitionWrite.class, batch);
+        Written written;
+        try {
+            written = transactor.transaction("write sagas", session -> write(session, starts, transitions));
+        } catch (RuntimeException | Error e) {
+            failed(batch, e);
+            return;
+        }
+        for (int i = 0; i < starts.size(); i++) {
+            starts.get(i).result().complete(written.starts().get(i));
+        }
+        for (int i = 0; i < transitions.size(); i++) {
+            transitions.get(i).result().complete(written.transitions().results().get(i));
+        }
+        if (written.transitions().hasWokenOthers()) {
+            onDue.run();
+        }
+    }
+
+    private static <T> List<T> only(Class<T> kind, List<Write> batch) {
+        return batch.stream().filter(kind::isInstance).map(kind::cast).toList();
+    }
+
+    /** Transitions go first, since a saga that ends may free the order of one that starts. */
+    private static Written write(JdbcSession session, List<StartWrite> starts, List<TransitionWrite> transitions)
+            throws SQLException {
+        SagaTransitions.Result moved = SagaTransitions.write(
+                session, transitions.stream().map(TransitionWrite::transition).toList());
+        return new Written(
+                SagaStarts.write(session, starts.stream().map(StartWrite::start).toList()), moved);
+    }
+
+    private void failed(List<Write> batch, Throwable error) {
+        StoreException.Kind kind = error instanceof StoreException store ? store.kind() : StoreException.Kind.REFUSED;
+        if (batch.size() == 1) {
+            failedAlone(batch.getFirst(), error, kind);
+            return;
+        }
+        switch (kind) {
+            case REFUSED -> {
+                commit(batch.subList(0, batch.size() / 2));
+                commit(batch.subList(batch.size() / 2, batch.size()));
+            }
+            case TRANSIENT -> batch.forEach(this::commitAlone);
+            case UNAVAILABLE, UNKNOWN -> batch.forEach(write -> write.result().completeExceptionally(error));
+        }
+    }
+
+    private void failedAlone(Write write, Throwable error, StoreException.Kind kind) {
+        if (error instanceof GuardFailed guard) {
+            switch (write) {
+                case StartWrite start -> start.result().complete(new StartResult.TaskLost());
+                case TransitionWrite transition -> transition.result().complete(guard.result);
+            }
+            return;
+        }
+        if (kind == StoreException.Kind.TRANSIENT) {
+            if (contended.size() >= CONTENDED_MAX) {
+                contended.clear();
+            }
+            contended.add(write.key());
+        }
+        write.result().completeExceptionally(error);
+    }
+}

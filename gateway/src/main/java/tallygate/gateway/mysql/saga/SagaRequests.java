@@ -1,0 +1,115 @@
+package tallygate.gateway.mysql.saga;
+
+import java.nio.charset.StandardCharsets;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import tallygate.gateway.mysql.jdbc.Batches;
+import tallygate.gateway.mysql.jdbc.JdbcSession;
+import tallygate.gateway.mysql.jdbc.MultiRowSql;
+import tallygate.gateway.mysql.jdbc.Params;
+import tallygate.gateway.mysql.jdbc.SqlErrorClassifier;
+import tallygate.gateway.mysql.jdbc.TextColumns;
+import tallygate.gateway.saga.SagaId;
+import tallygate.gateway.saga.SagaLogEntry;
+import tallygate.gateway.saga.StepStatus;
+import tallygate.gateway.saga.Transition;
+import tallygate.gateway.saga.TransitionResult;
+
+/** Writes rows of {@code saga_log}, each guarded by its expected state. The caller has locked their sagas. */
+final class SagaRequests {
+    /** The columns by which a request's state is recognised. */
+    private record State(StepStatus status, int attempts, int misses, int queries) {
+        static State of(SagaLogEntry entry) {
+            return new State(entry.status(), entry.attempts(), entry.misses(), entry.queries());
+        }
+
+        void bind(Params params) throws SQLException {
+            params.add(status.code()).add(attempts).add(misses).add(queries);
+        }
+    }
+
+    /** The values that the requests of one statement have in common. */
+    private record Change(State before, State after, int mark, String statusUrl, String error) {}
+
+    private SagaRequests() {}
+
+    /** @throws GuardFailed if a request is not in its expected state */
+    static void write(JdbcSession session, List<Transition.Write> writes) throws SQLException {
+        List<Transition.Write> added = new ArrayList<>();
+        Map<Change, List<SagaLogEntry>> changes = new LinkedHashMap<>();
+        for (Transition.Write write : writes) {
+            SagaLogEntry after = write.after();
+            write.before()
+                    .map(before -> new Change(
+                            State.of(before), State.of(after), after.sequence(), after.statusUrl(), after.error()))
+                    .ifPresentOrElse(
+                            change -> changes.computeIfAbsent(change, _ -> new ArrayList<>())
+                                    .add(after),
+                            () -> added.add(write));
+        }
+        for (var change : changes.entrySet()) {
+            List<SagaLogEntry> entries = change.getValue();
+            for (int from = 0; from < entries.size(); from += MultiRowSql.MAX) {
+                update(
+                        session,
+                        change.getKey(),
+                        entries.subList(from, Math.min(entries.size(), from + MultiRowSql.MAX)));
+            }
+        }
+        insert(session, added);
+    }
+
+    private static void update(JdbcSession session, Change change, List<SagaLogEntry> entries) throws SQLException {
+        List<SagaLogEntry> padded = Batches.parts(entries).getFirst();
+        Params params = session.prepare(SagaSql.UPDATE_ENTRIES.exactly(padded.size()));
+        change.after().bind(params);
+        params.addAll(change.mark(), change.statusUrl(), TextColumns.error(change.error()));
+        for (SagaLogEntry entry : padded) {
+            params.addAll(entry.requestId(), due(entry));
+        }
+        for (int i = 0; i < padded.size(); i++) {
+            // The first match counts, so the padding need not repeat a response.
+            params.add(padded.get(i).requestId())
+                    .addBytes(i < entries.size() ? padded.get(i).response() : "");
+        }
+        change.before().bind(params);
+        for (SagaLogEntry entry : padded) {
+            params.add(entry.requestId());
+        }
+        if (params.update() != entries.size()) {
+            throw new GuardFailed(TransitionResult.STALE);
+        }
+    }
+
+    private static void insert(JdbcSession session, List<Transition.Write> writes) throws SQLException {
+        try {
+            Batches.update(session, SagaSql.INSERT_ENTRIES, writes, (params, write) -> {
+                SagaLogEntry entry = write.after();
+                State.of(entry).bind(params);
+                params.addAll(
+                        entry.sequence(),
+                        due(entry),
+                        entry.statusUrl(),
+                        entry.response().getBytes(StandardCharsets.UTF_8),
+                        TextColumns.error(entry.error()),
+                        entry.requestId(),
+                        SagaId.ofRequest(entry.requestId()).value(),
+                        entry.seq(),
+                        write.stepName());
+            });
+        } catch (SQLException e) {
+            if (SqlErrorClassifier.isDuplicateKey(e)) {
+                throw new GuardFailed(TransitionResult.STALE);
+            }
+            throw e;
+        }
+    }
+
+    private static Duration due(SagaLogEntry entry) {
+        return entry.due().isNegative() ? Duration.ZERO : entry.due();
+    }
+}
