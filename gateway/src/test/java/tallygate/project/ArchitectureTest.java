@@ -52,7 +52,7 @@ class ArchitectureTest {
                             "saga",
                             "selection",
                             "task")),
-            Map.entry("alert", Set.of("ledger")),
+            Map.entry("alert", Set.of("ledger", "text")),
             Map.entry("audit", Set.of("alert")),
             Map.entry(
                     "bootstrap",
@@ -83,7 +83,7 @@ class ArchitectureTest {
                             "worker")),
             Map.entry("confirm", Set.of("alert", "discrepancy", "ingest", "ledger", "provider", "runtime", "task")),
             Map.entry("provider", Set.of("alert", "runtime")),
-            Map.entry("discrepancy", Set.of("audit", "task")),
+            Map.entry("discrepancy", Set.of("audit", "task", "text")),
             Map.entry("embedded", Set.of()),
             Map.entry("http", Set.of()),
             Map.entry("identity", Set.of("audit")),
@@ -117,6 +117,7 @@ class ArchitectureTest {
             Map.entry("saga", Set.of("alert", "audit", "discrepancy", "ledger", "runtime", "task", "trace")),
             Map.entry("selection", Set.of("discrepancy", "ledger", "payment", "task")),
             Map.entry("task", Set.of("audit", "privacy")),
+            Map.entry("text", Set.of()),
             Map.entry("trace", Set.of()),
             Map.entry(
                     "worker",

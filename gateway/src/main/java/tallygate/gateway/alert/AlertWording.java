@@ -13,6 +13,7 @@ import tallygate.config.text.Language;
 import tallygate.config.text.Messages;
 import tallygate.config.value.DurationText;
 import tallygate.gateway.ledger.Money;
+import tallygate.gateway.text.OutcomeWordings;
 
 /** Words an alert for people, the same way for channels and the console. The log and the API keep its English summary. */
 public record AlertWording(Language language) {
@@ -32,6 +33,9 @@ public record AlertWording(Language language) {
 
     /** Facts that programs get as ISO 8601 durations. */
     private static final Set<String> DURATIONS = Set.of("due_for", "p99", "ceiling");
+
+    /** Facts that quote a stored error. */
+    private static final Set<String> OUTCOMES = Set.of("error", "why");
 
     private static final Logger log = LoggerFactory.getLogger(AlertWording.class);
 
@@ -61,7 +65,10 @@ public record AlertWording(Language language) {
 
     private String description(String kind, String subject, String summary, Map<String, String> facts) {
         Messages messages = messages();
-        String text = messages.has("incident." + kind) ? messages.get("incident." + kind, subject, summary) : summary;
+        // An inquiry's route has no receiver to blame.
+        boolean isOfInquiries = subject.startsWith(Incidents.INQUIRY_ROUTES) && messages.has("inquiry." + kind);
+        String key = (isOfInquiries ? "inquiry." : "incident.") + kind;
+        String text = messages.has(key) ? messages.get(key, subject, summary) : summary;
         String setting = facts.get(SETTING);
         text = setting == null
                 ? text
@@ -89,7 +96,10 @@ public record AlertWording(Language language) {
         return messages().get("fact", messages().has(key) ? messages().get(key) : name, readable(name, value));
     }
 
-    private static String readable(String name, String value) {
+    private String readable(String name, String value) {
+        if (OUTCOMES.contains(name)) {
+            return OutcomeWordings.translate(value, language);
+        }
         try {
             return DURATIONS.contains(name) ? DurationText.format(Duration.parse(value)) : value;
         } catch (DateTimeParseException _) {

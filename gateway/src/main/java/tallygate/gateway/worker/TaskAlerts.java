@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import tallygate.gateway.alert.Alert;
 import tallygate.gateway.alert.AlertKind;
 import tallygate.gateway.alert.AlertManager;
@@ -52,7 +53,7 @@ public final class TaskAlerts {
         TaskHealthStore.Failing failing = health.failing(FAILING_PERIOD);
         updateFailingRoutes(failing.routes());
         updateFailingDeliveries(failing.deliveries());
-        updateFailingInquiries();
+        updateFailingInquiries(failing.deliveries());
         alerts.replace(
                 AlertKind.EVENT_CONFLICT,
                 health.latestConflicts().entrySet().stream()
@@ -110,6 +111,7 @@ public final class TaskAlerts {
         alerts.replace(
                 AlertKind.DELIVERY_FAILING,
                 found.stream()
+                        .filter(task -> !isInquiry(task))
                         .map(task -> new Alert(
                                 AlertKind.DELIVERY_FAILING,
                                 task.route(),
@@ -119,13 +121,13 @@ public final class TaskAlerts {
                         .toList());
     }
 
-    /** Inquiries that the provider refuses, or of which none has succeeded for a minute. */
-    private void updateFailingInquiries() {
+    /** Inquiries that the provider refuses, or that have failed for a minute, whether or not others succeed. */
+    private void updateFailingInquiries(List<TaskRow> failingAlone) {
         Alerts ofInquiries = alerts.forCause("inquiries");
         Set<String> endpoints = new HashSet<>();
         List<TaskRow> failing = new ArrayList<>(health.refusedInquiries());
-        failingRoutes.values().stream()
-                .filter(task -> task.route().startsWith(Incidents.INQUIRY_ROUTES))
+        Stream.concat(failingRoutes.values().stream(), failingAlone.stream())
+                .filter(task -> isInquiry(task) && !InquiryTasks.isRefused(task))
                 .forEach(failing::add);
         for (TaskRow task : failing) {
             endpoints.add(task.endpoint());
@@ -157,6 +159,10 @@ public final class TaskAlerts {
 
     private boolean isEffectInDoubt(TaskRow task) {
         return task.status() != TaskStatus.COMPENSATED && !health.hasResolvedDiscrepancy(task, OutcomeProbeJob.KIND);
+    }
+
+    private static boolean isInquiry(TaskRow task) {
+        return task.route().startsWith(Incidents.INQUIRY_ROUTES);
     }
 
     private static boolean isUnsettled(TaskRow task) {

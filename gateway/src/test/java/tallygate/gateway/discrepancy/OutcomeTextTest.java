@@ -14,6 +14,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import tallygate.callback.Outcome;
 import tallygate.config.text.Language;
 import tallygate.gateway.task.InquiryTasks;
+import tallygate.gateway.text.OutcomeWordings;
 import tallygate.project.Repository;
 
 class OutcomeTextTest {
@@ -50,6 +51,12 @@ class OutcomeTextTest {
         the broker did not confirm the message: timed out after 5s                | 消息代理没有确认消息：5s 后超时
         the handler refused: the call was cancelled                               | 处理器拒绝：the call was cancelled
         tries used up (8): Redis did not answer: Read timed out                   | 重试已用尽（8 次）：Redis 没有响应：Read timed out
+        its order or ledger entry has changed                                     | 其订单或账本分录已变更
+        retries exhausted (9): the provider returned HTTP 500                     | 重试已用尽（9 次）：渠道返回 HTTP 500
+        api.stripe.com: the call was cancelled                                    | api.stripe.com: 调用已取消
+        Alipay returned 40004 ACQ.SYSTEM_ERROR                                    | 支付宝返回 40004 ACQ.SYSTEM_ERROR
+        Square returned HTTP 404 without the payment; check api-url, the proxy and the API key | Square 返回 HTTP 404，但缺少支付信息；请检查 api-url、代理和 API 密钥
+        The task succeeded, but its receiver reports that it was not applied.     | 投递已成功，但接收方报告未生效。
         out of stock (3 bytes)                                                    | out of stock (3 bytes)
         """)
     void translatesOnlyTheGatewaysOwnWords(String stored, String chinese) {
@@ -74,7 +81,7 @@ class OutcomeTextTest {
 
     @Test
     void noWordingHidesAnother() {
-        assertThat(OutcomeText.WORDINGS)
+        assertThat(OutcomeWordings.WORDINGS)
                 .allSatisfy(wording -> assertThat(
                                 OutcomeText.read(wording.english().replace("{}", "503"))
                                         .key())
@@ -86,11 +93,13 @@ class OutcomeTextTest {
         Set<String> literals =
                 SOURCES.stream().flatMap(OutcomeTextTest::literals).collect(Collectors.toSet());
 
-        assertThat(OutcomeText.WORDINGS)
+        assertThat(OutcomeWordings.WORDINGS)
                 .filteredOn(
                         wording -> !wording.key().startsWith("outcome.former.") && !ASSEMBLED.contains(wording.key()))
-                .filteredOn(wording -> !fixedParts(wording).allMatch(literals::contains))
-                .map(OutcomeText.Wording::key)
+                .filteredOn(wording -> !wording.key().startsWith("outcome.joined."))
+                .filteredOn(wording -> !fixedParts(wording)
+                        .allMatch(wording.key().matches("outcome\\.(query|detail)\\..*") ? OutcomeTextTest::isInSources : literals::contains))
+                .map(OutcomeWordings.Wording::key)
                 .as("reworded: keep the old wording as outcome.former.NAME in the outcomes bundles, and add the"
                         + " new one")
                 .isEmpty();
@@ -98,7 +107,7 @@ class OutcomeTextTest {
 
     @Test
     void everySentenceOfAnOutcomeHasAWording() {
-        Set<String> known = OutcomeText.WORDINGS.stream()
+        Set<String> known = OutcomeWordings.WORDINGS.stream()
                 .flatMap(OutcomeTextTest::fixedParts)
                 .collect(Collectors.toSet());
 
@@ -112,7 +121,13 @@ class OutcomeTextTest {
                 .isEmpty();
     }
 
-    private static Stream<String> fixedParts(OutcomeText.Wording wording) {
+    /** For wordings that several writers share, or that a writer formats. */
+    private static boolean isInSources(String part) {
+        String escaped = part.replace("\"", "\\\"");
+        return SOURCES.stream().anyMatch(source -> source.contains(escaped));
+    }
+
+    private static Stream<String> fixedParts(OutcomeWordings.Wording wording) {
         return Stream.of(wording.english().split("\\{}")).filter(part -> !part.isEmpty());
     }
 

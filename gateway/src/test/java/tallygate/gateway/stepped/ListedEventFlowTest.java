@@ -226,6 +226,17 @@ class ListedEventFlowTest {
         assertThat(skipped()).containsExactly("10000");
     }
 
+    @Test
+    void aFailedListingDoesNotCloseTheAlertAboutTheWebhook() throws Exception {
+        webhookLeadsTo("other.example", "null");
+        gateway.receiver().respond("/v1/webhook_endpoints", 500);
+        gateway.advance(NEXT_CHECK);
+        assertThat(gateway.get("/api/v1/alerts").body()).contains("has no webhook for this endpoint");
+
+        webhookLeadsTo("pay.example", "null");
+        assertThat(gateway.get("/api/v1/alerts").body()).doesNotContain("webhook-misconfigured");
+    }
+
     private List<String> skipped() throws Exception {
         return gateway.column(
                 "SELECT theirs_minor FROM discrepancy WHERE kind = 'before-switch' AND resolved_at IS NULL");

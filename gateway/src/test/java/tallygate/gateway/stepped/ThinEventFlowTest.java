@@ -181,9 +181,7 @@ class ThinEventFlowTest {
         send(thin);
         for (int starts = 0; starts < 2; starts++) {
             assertThat(open()).singleElement().asString().contains("v1.refund.created", "fetch");
-            assertThat(alerts().contains("provider-not-asked CRITICAL"))
-                    .as("%s", alerts())
-                    .isEqualTo(status == 403);
+            assertThat(alerts()).contains("provider-not-asked CRITICAL").noneMatch(alert -> alert.startsWith("delivery-failing"));
             gateway.crashAndRestart().advance(Duration.ofSeconds(30));
         }
 

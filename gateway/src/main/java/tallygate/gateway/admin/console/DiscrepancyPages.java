@@ -30,6 +30,7 @@ import tallygate.gateway.discrepancy.DiscrepancyMove;
 import tallygate.gateway.discrepancy.DiscrepancyRow;
 import tallygate.gateway.discrepancy.DiscrepancyStatus;
 import tallygate.gateway.discrepancy.DiscrepancyStore;
+import tallygate.gateway.discrepancy.OutcomeText;
 import tallygate.gateway.identity.Permission;
 import tallygate.gateway.payment.HandQuestion;
 import tallygate.gateway.payment.LedgerFindings;
@@ -111,6 +112,13 @@ public final class DiscrepancyPages {
                                 ? call.nextPageUrl(found.get(ROWS - 1).id(), FILTERS)
                                 : "");
         return views.table(call, list);
+    }
+
+    /** A person's words stay as they wrote them. */
+    private static String resolution(PageContext context, DiscrepancyRow discrepancy) {
+        return discrepancy.resolvedBy().equals(DiscrepancyStore.RECONCILE.name())
+                ? context.text(OutcomeText.read(discrepancy.resolution()))
+                : discrepancy.resolution();
     }
 
     static Set<DiscrepancyStatus> statuses(AdminRequest call) {
@@ -201,7 +209,7 @@ public final class DiscrepancyPages {
                                         ""),
                                 new Row("", "", Cell.of(context.text("common.status")), state(context, discrepancy)),
                                 Row.field(context.text("common.note"), discrepancy.note(), ""),
-                                Row.field(context.text("discrepancy.resolution"), discrepancy.resolution(), "")))
+                                Row.field(context.text("discrepancy.resolution"), resolution(context, discrepancy), "")))
                 .columns("common.field", "common.value")
                 .parent(context.text("common.discrepancies"), "/discrepancies");
         if (!finding.bizId().isEmpty()) {

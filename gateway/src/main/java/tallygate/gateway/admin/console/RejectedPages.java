@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.StringJoiner;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import tallygate.gateway.admin.api.RejectedApi;
 import tallygate.gateway.admin.console.view.Listing;
@@ -123,8 +124,23 @@ public final class RejectedPages {
                         request.rejection().request().remoteAddress(),
                         context.number(request.rejection().request().body().length) + " B"),
                 request.isIntact()
-                        ? Cell.of(request.result())
+                        ? Cell.of(result(context, request))
                         : Cell.withIcon("warn", context.text("rejected.stored-data-damaged-encryption")));
+    }
+
+    /** The stored result is {@code genuine} and its tasks, or the code of a reason. */
+    private static String result(PageContext context, RejectedRequest request) {
+        String stored = request.result();
+        if (stored.isEmpty()) {
+            return "";
+        }
+        if (!stored.startsWith("genuine")) {
+            return context.text("rejected.still-rejected", context.label("rejection", stored));
+        }
+        return Stream.concat(
+                        Stream.of(context.text("rejected.re-verified-accepted")),
+                        TASK.matcher(stored).results().map(task -> context.text("common.task-named", task.group(1))))
+                .collect(Collectors.joining(" "));
     }
 
     private RejectedRequest find(AdminRequest call) {
@@ -188,7 +204,7 @@ public final class RejectedPages {
                                 ? context.text("rejected.intact")
                                 : context.text("rejected.stored-data-damaged-encryption"),
                         ""),
-                Row.field(context.text("rejected.re-verification"), request.result(), ""));
+                Row.field(context.text("rejected.re-verification"), result(context, request), ""));
     }
 
     /** The result with the current keys, from the same report as {@code tallygate verify --json}. */

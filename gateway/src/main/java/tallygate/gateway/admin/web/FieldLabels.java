@@ -1,5 +1,6 @@
 package tallygate.gateway.admin.web;
 
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import tallygate.config.text.Language;
@@ -11,11 +12,22 @@ import tallygate.gateway.discrepancy.Sentence;
  * path has its own: {@code from} is "From", but on {@code /privacy/revoke} it is {@code field.privacy.from}.
  */
 final class FieldLabels {
+    /** By the pattern of their action, the forms that have their own label for {@code reason}. */
+    private static final Map<String, String> REASONS = Map.of(
+            "/tasks/[^/]+/void", "ledger.void-reason",
+            "/tasks/[^/]+/assign-order", "ledger.assign-reason",
+            "/(conflicts|discrepancies)/[^/]+/resolve", "common.resolution-note",
+            "/discrepancies/[^/]+/take|/approvals/[^/]+/agree", "common.note",
+            "/jobs/[^/]+/start|/users/[^/]+/role|/lanes/[^/]+/(pause|resume)", "common.reason-audit-log");
+
     private FieldLabels() {}
 
     static Optional<Sentence> of(String path, String name) {
         String section = path.replaceFirst("^/([a-z-]*).*", "$1");
-        return Stream.of("field." + section + "." + name, "field." + name)
+        Stream<String> ofForm = REASONS.entrySet().stream()
+                .filter(form -> name.equals("reason") && path.matches(form.getKey()))
+                .map(Map.Entry::getValue);
+        return Stream.concat(ofForm, Stream.of("field." + section + "." + name, "field." + name))
                 .filter(Messages.of("console", Language.ENGLISH)::has)
                 .findFirst()
                 .map(Sentence::of);

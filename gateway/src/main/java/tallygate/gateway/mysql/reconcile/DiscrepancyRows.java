@@ -14,6 +14,7 @@ import tallygate.gateway.discrepancy.DiscrepancyFinding;
 import tallygate.gateway.discrepancy.DiscrepancyMove;
 import tallygate.gateway.discrepancy.DiscrepancyRow;
 import tallygate.gateway.discrepancy.DiscrepancyStatus;
+import tallygate.gateway.discrepancy.OutcomeText;
 import tallygate.gateway.discrepancy.Sentence;
 import tallygate.gateway.json.PlainJson;
 import tallygate.gateway.mysql.jdbc.Row;
@@ -58,7 +59,7 @@ final class DiscrepancyRows {
         String detail = row.getString("detail");
         try {
             Sentence stored = renderable(Objects.requireNonNullElse(row.getString("sentence"), "{}"));
-            return stored.english().startsWith(detail) ? stored : Sentence.verbatim(detail);
+            return stored.english().startsWith(detail) ? stored : OutcomeText.read(detail);
         } catch (JsonProcessingException | RuntimeException e) {
             log.error("discrepancy={} its text could not be rendered; showing the English one", row.getLong("id"), e);
             return Sentence.verbatim(detail);

@@ -169,6 +169,10 @@ public final class MySqlTaskHealthStore implements TaskHealthStore {
                                     span.get().first(),
                                     span.get().last())
                             .exists();
+            if (span.isPresent() && !failsAlone && lane.route().startsWith(InquiryTasks.ROUTE)) {
+                // Otherwise another inquiry's success would end the alert until this one's next attempt.
+                failsAlone = succeededSince(session, lane.route(), task.failingSince());
+            }
             if (!failsAlone && ofRoute.isEmpty()) {
                 ofRoute = Optional.of(task);
             } else if (failsAlone && alone.isEmpty()) {

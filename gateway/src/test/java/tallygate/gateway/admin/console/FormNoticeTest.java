@@ -92,6 +92,19 @@ class FormNoticeTest {
         assertThat(after(admin.post(action, fields))).contains("<bdi>" + notice);
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        /tasks/987/void            | Why the event is wrong
+        /tasks/987/assign-order    | Why this order
+        /conflicts/987/resolve     | Resolution note
+        /lanes/orders/pause        | Reason for the audit log
+        /discrepancies/987/deliver | Reason
+        """)
+    void aMissingReasonIsCalledWhatItsFormCallsIt(String action, String label) {
+        assertThat(after(admin.post(action, Map.of("back", "/nodes", "orderId", "A-1"))))
+                .contains("<bdi>" + label + ": ");
+    }
+
     @Test
     void aFormFromBeforeThePasswordWasConfirmedReturnsToItsPage() {
         Browser.Form form = admin.form("/lanes/orders", "Pause");

@@ -79,6 +79,9 @@ class RejectedPagesTest {
                 .contains("Re-verified and accepted")
                 .doesNotContain(verify);
         assertThat(audited()).containsExactly("lin", "lin");
+        rig.change("UPDATE user_account SET language = 'zh-Hans'");
+        rig.change("UPDATE rejected_callback SET result = 'genuine task=5'");
+        assertThat(body(lin.get("/rejected"))).contains("投递 5").doesNotContain("genuine");
     }
 
     @Test

@@ -168,7 +168,8 @@ public final class Attention {
         if (count > 0) {
             List<AlertView> alerts = take((kind, _) -> List.of(kinds).contains(kind));
             String text = alerts.stream()
-                    .filter(alert -> alert.facts().containsKey(AlertWording.WAITING))
+                    .filter(alert -> alert.facts().containsKey(AlertWording.WAITING)
+                            || alert.subject().startsWith(Incidents.INQUIRY_ROUTES))
                     .map(this::describe)
                     .reduce((one, other) -> one + " " + other)
                     .orElse(context.text(key + "-hint"));

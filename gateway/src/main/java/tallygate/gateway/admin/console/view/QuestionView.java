@@ -62,7 +62,7 @@ public final class QuestionView {
                     context.text(HandFindings.ifSame(question)),
                     resolve,
                     version,
-                    reason);
+                    Field.text(context.text("common.resolution-note"), "reason"));
         }
         if (context.may("operate") && !isTooLate) {
             waiting.ifPresent(task -> list.choice(
