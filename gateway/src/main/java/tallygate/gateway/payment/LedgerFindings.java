@@ -222,7 +222,7 @@ public final class LedgerFindings {
                         finding.source(),
                         finding.reference() + " #" + group,
                         finding.statement(),
-                        finding.detail())
+                        finding.sentence())
                 .about(finding.task(), finding.bizId())
                 .withAmounts(finding.oursMinor(), finding.theirsMinor(), finding.currency());
     }

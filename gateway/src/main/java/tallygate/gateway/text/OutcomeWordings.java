@@ -50,9 +50,11 @@ public final class OutcomeWordings {
     public record Wording(String key, String english, Pattern pattern) {
         static Wording of(String key) {
             String english = message(key, Collections.nCopies(ARGUMENTS_MAX, ARGUMENT), Language.ENGLISH);
-            String regex = key.equals(OF_HOST) ? "([\\w.:-]+): (.*)" : Pattern.quote(english)
-                    .replace("HTTP " + ARGUMENT, "HTTP \\E(\\d{3})\\Q")
-                    .replace(ARGUMENT, "\\E(.*?)\\Q");
+            String regex = key.equals(OF_HOST)
+                    ? "([\\w.:-]+): (.*)"
+                    : Pattern.quote(english)
+                            .replace("HTTP " + ARGUMENT, "HTTP \\E(\\d{3})\\Q")
+                            .replace(ARGUMENT, "\\E(.*?)\\Q");
             return new Wording(key, english, Pattern.compile(regex, Pattern.DOTALL));
         }
 
@@ -68,7 +70,8 @@ public final class OutcomeWordings {
     }
 
     private static String message(String key, List<String> arguments, Language language) {
-        return Messages.of(key.startsWith("outcome.") ? "outcomes" : "findings", language).get(key, arguments.toArray());
+        return Messages.of(key.startsWith("outcome.") ? "outcomes" : "findings", language)
+                .get(key, arguments.toArray());
     }
 
     public static String translate(String stored, Language language) {

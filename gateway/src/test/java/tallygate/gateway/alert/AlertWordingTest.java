@@ -15,9 +15,11 @@ class AlertWordingTest {
     void aChineseMessageTranslatesTheStoredError(String fact) {
         String stored = "the provider cannot be queried: the provider returned HTTP 403: it rejects these credentials,"
                 + " their permissions or this IP address";
-        var alert = new Alert(AlertKind.PROVIDER_NOT_ASKED, "shop", Alert.Severity.CRITICAL, "failed", Map.of(fact, stored));
+        var alert = new Alert(
+                AlertKind.PROVIDER_NOT_ASKED, "shop", Alert.Severity.CRITICAL, "failed", Map.of(fact, stored));
 
-        assertThat(new AlertText("node", Optional.empty(), Language.CHINESE).body(new AlertMessage(List.of(alert), List.of(), 0)))
+        assertThat(new AlertText("node", Optional.empty(), Language.CHINESE)
+                        .body(new AlertMessage(List.of(alert), List.of(), 0)))
                 .contains("无法查询渠道：渠道返回 HTTP 403：凭据")
                 .doesNotContain("the provider");
     }

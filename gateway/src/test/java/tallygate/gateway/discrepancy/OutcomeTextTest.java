@@ -98,7 +98,10 @@ class OutcomeTextTest {
                         wording -> !wording.key().startsWith("outcome.former.") && !ASSEMBLED.contains(wording.key()))
                 .filteredOn(wording -> !wording.key().startsWith("outcome.joined."))
                 .filteredOn(wording -> !fixedParts(wording)
-                        .allMatch(wording.key().matches("outcome\\.(query|detail)\\..*") ? OutcomeTextTest::isInSources : literals::contains))
+                        .allMatch(
+                                wording.key().matches("outcome\\.(query|detail)\\..*")
+                                        ? OutcomeTextTest::isInSources
+                                        : literals::contains))
                 .map(OutcomeWordings.Wording::key)
                 .as("reworded: keep the old wording as outcome.former.NAME in the outcomes bundles, and add the"
                         + " new one")

@@ -181,7 +181,9 @@ class ThinEventFlowTest {
         send(thin);
         for (int starts = 0; starts < 2; starts++) {
             assertThat(open()).singleElement().asString().contains("v1.refund.created", "fetch");
-            assertThat(alerts()).contains("provider-not-asked CRITICAL").noneMatch(alert -> alert.startsWith("delivery-failing"));
+            assertThat(alerts())
+                    .contains("provider-not-asked CRITICAL")
+                    .noneMatch(alert -> alert.startsWith("delivery-failing"));
             gateway.crashAndRestart().advance(Duration.ofSeconds(30));
         }
 

@@ -209,7 +209,8 @@ public final class DiscrepancyPages {
                                         ""),
                                 new Row("", "", Cell.of(context.text("common.status")), state(context, discrepancy)),
                                 Row.field(context.text("common.note"), discrepancy.note(), ""),
-                                Row.field(context.text("discrepancy.resolution"), resolution(context, discrepancy), "")))
+                                Row.field(
+                                        context.text("discrepancy.resolution"), resolution(context, discrepancy), "")))
                 .columns("common.field", "common.value")
                 .parent(context.text("common.discrepancies"), "/discrepancies");
         if (!finding.bizId().isEmpty()) {

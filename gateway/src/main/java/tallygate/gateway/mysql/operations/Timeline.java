@@ -46,7 +46,8 @@ final class Timeline {
             StepStatus.COMPENSATION_FAILED.code(),
             "dead");
 
-    private static final Set<String> AUTOMATIC_ACTORS = Set.of("tallygate", "payment-linker", "probe", "reconcile", "ledger", "select", "ordering");
+    private static final Set<String> AUTOMATIC_ACTORS =
+            Set.of("tallygate", "payment-linker", "probe", "reconcile", "ledger", "select", "ordering");
 
     private final JdbcSession session;
     private final List<TimelineEntry> all = new ArrayList<>();
