@@ -1,102 +1,34 @@
 #!/usr/bin/python3
-"""Measures webhooks acknowledged, delivered and marked done per second. docs/contributing/benchmarks.md has the method, docs/en/capacity.md the results."""
+"""Measures webhooks and sagas completed per second. docs/contributing/benchmarks.md has the method, docs/en/capacity.md the results."""
 import argparse
 import base64
-import itertools
 import json
 import os
 import signal
 import statistics
-import subprocess
 import sys
 import tempfile
-import time
-from collections.abc import Iterable
 from contextlib import ExitStack, chdir
+from functools import partial
 from pathlib import Path
 from secrets import token_hex
-from typing import NamedTuple
 
 import aging
 import carts
+import checkouts
 import fixed_rate
+import guarantees
+import products
+import sagas
 import webhooks
-from servers import DRAIN_TIMEOUT_SECONDS, HERE, Servers, Service, wait_until
+from load import Round, measure, request_count, warm_up, write_requests
+from servers import DRAIN_TIMEOUT_SECONDS, HERE, Servers, Service
 
-RESENDS_MAX = 3
-WARM_UP_ROUNDS_MAX = 15
-WARM_GAIN = 0.95  # a round that costs less CPU than this share of the best one before it shows that a JVM is still compiling
 FIXED_RATE = {'latency': fixed_rate.latency, 'slow-receiver': fixed_rate.slow_receiver, 'slow-handler': fixed_rate.slow_handler}
+SAGAS = {'paid-sagas': sagas.from_webhooks, 'api-sagas': sagas.from_api}
+CHECKOUTS = {'paid-carts': checkouts.paid, 'expired-carts': checkouts.expired}
 RIVALS = {'node': 'Node', 'spring': 'Spring with db-scheduler', 'init': 'the route that init writes', 'aged': 'the aged database',
           'original': 'a route with format: original', 'encrypted': 'encrypted payloads', 'carts': 'a database with waiting carts'}
-
-
-class Round(NamedTuple):
-    done_per_second: float
-    acks_per_second: float
-    requests: int
-    cpu_per_event: float
-
-
-def write_requests(lifecycles: Iterable[webhooks.Lifecycle], count: int) -> dict[int, int]:
-    """Writes whole payments with about so many requests. Returns the amount sent after each number of requests."""
-    amounts, written, amount = {0: 0}, 0, 0
-    with open('requests', 'w', newline='') as file:
-        for requests, net in lifecycles:
-            file.writelines(f'{len(request)} {int(index == 0)}\n{request}' for index, request in enumerate(requests))
-            written, amount = written + len(requests), amount + net
-            amounts[written] = amount
-            if written >= count:
-                break
-        os.fsync(file)  # so that writing this file does not delay the database's commits
-    return amounts
-
-
-def send(service: Service, connections: int, seconds: float, requests_max: int) -> tuple[int, int, float]:
-    """Returns the number of requests sent, the number acknowledged, and the p99 in milliseconds."""
-    report = subprocess.check_output(['wrk', '--threads=1', f'--connections={connections}', f'--duration={int(seconds) + 15}', '--timeout=15',
-                                      f'--script={HERE}/send.lua', f'http://127.0.0.1:{service.port}', '--', str(seconds), str(requests_max)])
-    sent, acknowledged, p99 = report.split()[-3:]
-    return int(sent), int(acknowledged), float(p99)
-
-
-def measure(servers: Servers, service: Service, label: str, amounts: dict[int, int], seconds: float, repeat: int = 0) -> Round:
-    """Sends the requests, or repeats the first so many, and waits until all is done. Exits unless the receiver has the amount sent."""
-    cpu, database_cpu, start = service.cpu_seconds(), servers.database.cpu_seconds(), time.monotonic()
-    sent, acknowledged, p99 = send(service, servers.connections, seconds, repeat or max(amounts))
-    sending = time.monotonic() - start
-    for resends in itertools.count():
-        if acknowledged == sent:
-            break
-        if resends == RESENDS_MAX:
-            sys.exit(f'{service.name} keeps refusing requests:\n{Path(service.name + ".log").read_text()[-2000:]}')
-        print(f'{service.name} acknowledged {acknowledged} of {sent} requests; sending them again', flush=True)
-        acknowledged = send(service, servers.connections, DRAIN_TIMEOUT_SECONDS, sent)[1]
-    wait_until(lambda: not servers.is_busy(service), lambda: f'{service.name} did not finish its tasks')
-    elapsed, cpu, database_cpu = time.monotonic() - start, service.cpu_seconds() - cpu, servers.database.cpu_seconds() - database_cpu
-    service.amount_sent += 0 if repeat else amounts[sent]
-    # nginx writes its log with a delay.
-    wait_until(lambda: servers.amount_booked(service) == service.amount_sent,
-               lambda: f'{service.name}: the amount sent is {service.amount_sent}, but the receiver has {servers.amount_booked(service)}')
-    print(f'{label:11}{service.name:10}{sent / elapsed:7.0f} done/s {sent / sending:7.0f} ACK/s  ACK p99 {p99:4.0f} ms  '
-          f'CPU per event {cpu / sent * 1e6:.0f} µs + database {database_cpu / sent * 1e6:.0f} µs  sum {service.amount_sent} ok', flush=True)
-    return Round(sent / elapsed, sent / sending, sent, cpu / sent)
-
-
-def warm_up(servers: Servers, service: Service, cold: Round, lifecycles: Iterable[webhooks.Lifecycle], options: argparse.Namespace) -> Round:
-    """Runs rounds until --warm-up of them in a row bring no gain in CPU time per event. Returns the last one."""
-    last, best, steady = cold, cold.cpu_per_event, 0
-    for _ in range(WARM_UP_ROUNDS_MAX):
-        last = measure(servers, service, 'warm-up', write_requests(lifecycles, request_count([last], options)), options.seconds)
-        steady = steady + 1 if last.cpu_per_event > WARM_GAIN * best else 0
-        best = min(best, last.cpu_per_event)
-        if steady == options.warm_up:
-            return last
-    sys.exit(f'{service.name} is still gaining speed after {WARM_UP_ROUNDS_MAX} rounds')
-
-
-def request_count(rounds: list[Round], options: argparse.Namespace) -> int:
-    return int(min(options.requests, 2.5 * options.seconds * max(result.acks_per_second for result in rounds)))
 
 
 def aged_gateway(servers: Servers, scenario: webhooks.Scenario, options: argparse.Namespace) -> Service:
@@ -154,7 +86,8 @@ def throughput(servers: Servers, options: argparse.Namespace) -> None:
     lifecycles = webhooks.lifecycles(scenario, options.refunds, options.duplicates)
     if options.handler:
         servers.install_handlers()
-    rivals = [start_rival(servers, name, scenario, options) for name in options.against]
+    rivals = [start_rival(servers, name, scenario, options) for name in options.against if name in RIVALS]
+    rivals += products.start(servers, options)
     if options.rounds == 0:
         return
     servers.empty_schema('tallygate')
@@ -163,22 +96,34 @@ def throughput(servers: Servers, options: argparse.Namespace) -> None:
     if with_carts and options.idle_seconds:
         carts.report_idle(servers, [gateway, with_carts], options.idle_seconds)
     services, amounts = [gateway, *rivals], write_requests(lifecycles, options.requests)
+    checked = [gateway, *(rival for rival in rivals if rival.store)] if products.chosen(options) else []
     cold = rounds = [measure(servers, service, 'cold', amounts, options.seconds) for service in services]
+    for service in checked:
+        guarantees.refuses_wrong_signature(service)
+        guarantees.send_again(servers, service, cold[services.index(service)])
+
+    def warm_up_round(service: Service, count: int) -> Round:
+        return measure(servers, service, 'warm-up', write_requests(lifecycles, count), options.seconds)
+
     if options.warm_up:
-        rounds = [warm_up(servers, service, first, lifecycles, options) for service, first in zip(services, cold)]
+        rounds = [warm_up(service, first, partial(warm_up_round, service), options) for service, first in zip(services, cold)]
     warm = []
     for _ in range(options.rounds):
         amounts = write_requests(lifecycles, request_count(rounds, options))
         rounds = [measure(servers, service, 'warm', amounts, options.seconds) for service in services]
         warm.append(rounds)
+    for service in checked:
+        guarantees.delivered_once(servers, service)
     if with_carts:
         carts.check(servers, with_carts, options.carts)
     for title, measured in (('Cold', [cold]), ('Warm median', warm)):
-        rate, *others = (statistics.median(result.done_per_second for result in column) for column in zip(*measured))
+        rates = {service.name: statistics.median(result.done_per_second for result in column) for service, column in zip(services, zip(*measured))}
+        rate = rates[gateway.name]
         print(f'{title}: {rate:.0f} events/s')
-        for name, other in zip(options.against, others):
+        for name, other in ((name, rates[name]) for name in options.against if name in RIVALS):
             print(f'  {rate / other:.2f} x {RIVALS[name]} ({other:.0f}/s)' if name in ('node', 'spring')
                   else f'  {other / rate:.2f} x on {RIVALS[name]} ({other:.0f}/s)')
+        products.report(rate, rates, options)
     if options.restart:
         after_restart(servers, gateway, write_requests(lifecycles, request_count(rounds, options)), options.seconds)
 
@@ -197,11 +142,16 @@ def after_restart(servers: Servers, gateway: Service, amounts: dict[int, int], s
 
 def parse_options() -> argparse.Namespace:
     parser = argparse.ArgumentParser(description=__doc__)
-    parser.add_argument('scenario', choices=[*webhooks.SCENARIOS, *FIXED_RATE])
-    parser.add_argument('--against', nargs='*', choices=list(RIVALS), help='what takes turns with the gateway; for Stripe, node by default')
+    parser.add_argument('scenario', choices=[*webhooks.SCENARIOS, *FIXED_RATE, *SAGAS, *CHECKOUTS])
+    parser.add_argument('--against', nargs='*', choices=[*RIVALS, *products.TITLES], help='what takes turns with the gateway; for Stripe, node by default')
+    parser.add_argument('--cache', type=lambda text: Path(text).resolve(), default=Path.home() / '.cache/tallygate-benchmark',
+                        help='where BullMQ, Restate and their Node.js are installed')
+    parser.add_argument('--processes', type=int, nargs='+', default=[1, 2], help='numbers of Node.js processes for bullmq and restate; the best counts')
+    parser.add_argument('--partitions', type=int, default=1, help="Restate's partitions")
     parser.add_argument('--handler', action='store_true', help="each service runs the shop's transaction itself; against spring by default")
     parser.add_argument('--pool-size', type=int, default=32, help="connections of the gateway's handler; Spring has 32")
-    parser.add_argument('--carts', type=int, default=100_000, help='sagas that wait for their payment')
+    parser.add_argument('--carts', type=int, help='sagas that wait for their payment: 10,000 for expired-carts, otherwise 100,000')
+    parser.add_argument('--expiry-seconds', type=int, default=60, help='the time over which the carts of expired-carts expire; 0 for all at once')
     parser.add_argument('--idle-seconds', type=int, default=60, help='how long to count the idle statements with and without carts; 0 skips that')
     parser.add_argument('--restart', action='store_true', help='finally compare duplicates with new events, each after a restart')
     parser.add_argument('--distant', action='store_true', help='add 1 ms to each database round trip and 3 ms to each disk sync')
@@ -221,11 +171,23 @@ def parse_options() -> argparse.Namespace:
     is_stripe = options.scenario.startswith('stripe')
     if options.against is None:
         options.against = ['spring'] if options.handler else ['node'] if is_stripe else []
+    if options.carts is None:
+        options.carts = 10_000 if options.scenario == 'expired-carts' else 100_000
+    if options.carts < 2 or options.expiry_seconds < 0 or min(options.partitions, *options.processes) < 1:
+        parser.error('--carts must be at least 2, --processes and --partitions at least 1, and --expiry-seconds at least 0')
+    if products.chosen(options) and options.distant:
+        parser.error('--distant delays only MariaDB, so it cannot be used against bullmq or restate')
     if options.handler:
         if options.scenario not in ('stripe', 'wechatpay-v3') or set(options.against) - {'spring'}:
             parser.error('--handler takes stripe or wechatpay-v3, and no rival but spring')
+    elif options.scenario in SAGAS:
+        if set(options.against) - {'restate'}:
+            parser.error(f'{options.scenario} takes no rival but restate')
+    elif options.scenario in CHECKOUTS:
+        if options.against:
+            parser.error(f'{options.scenario} takes no rival')
     elif not is_stripe and set(options.against) - {'aged', 'encrypted', 'carts'}:
-        parser.error('node, spring, init and original take Stripe events only')
+        parser.error('node, spring, bullmq, restate, init and original take Stripe events only')
     if options.rounds < (0 if 'aged' in options.against else 1) or options.seconds < 1:
         parser.error('--rounds and --seconds must be at least 1')
     return options
@@ -236,7 +198,8 @@ def main() -> None:
     home = options.home.resolve()
     signal.signal(signal.SIGTERM, lambda *_: sys.exit('stopped'))
     with tempfile.TemporaryDirectory() as folder, chdir(folder), ExitStack() as cleanup:
-        FIXED_RATE.get(options.scenario, throughput)(Servers(cleanup, home, options.data, options.distant, options.connections), options)
+        run = (FIXED_RATE | SAGAS | CHECKOUTS).get(options.scenario, throughput)
+        run(Servers(cleanup, home, options.data, options.distant, options.connections), options)
 
 
 if __name__ == '__main__':

@@ -35,7 +35,11 @@ class Service:
     ready_url: str = ''
     unfinished: tuple[str, ...] = ()  # each a table and a condition
     process: subprocess.Popen[bytes] | None = None
-    amount_sent: int = 0
+    amount_sent: int = 0  # in minor units, or in sagas if it has steps
+    steps: tuple[str, ...] = ()  # that each of its sagas calls
+    store: 'Service | None' = None  # if that is not MariaDB
+    has_work: Callable[[], bool] = lambda: False  # besides the unfinished rows
+    sending_share: float | None = None  # the part of a round in which it gets requests, so that its backlog is gone by the end
 
     @property
     def pid(self) -> int:
@@ -47,11 +51,13 @@ class Service:
         stats = (Path(f'/proc/{pid}/stat').read_text().rpartition(')')[2].split() for pid in pids)
         return sum(int(stat[11]) + int(stat[12]) for stat in stats) / os.sysconf('SC_CLK_TCK')
 
+    def token(self) -> str:
+        return Path(self.name + '-data/management-token').read_text().strip()
+
     def post(self, path: str, body: dict[str, object]) -> None:
         """Calls a gateway's management API."""
-        token = Path(self.name + '-data/management-token').read_text().strip()
         urlopen(Request(self.ready_url.replace('readyz', 'api/v1/' + path), json.dumps(body).encode(),
-                        {'Authorization': 'Bearer ' + token, 'Content-Type': 'application/json'})).close()
+                        {'Authorization': 'Bearer ' + self.token(), 'Content-Type': 'application/json'})).close()
 
     def start(self) -> None:
         log = Path(self.name + '.log')
@@ -78,8 +84,8 @@ def unused_port() -> int:
         return int(server.getsockname()[1])
 
 
-def wait_until(condition: Callable[[], bool], failure: Callable[[], str]) -> None:
-    deadline = time.monotonic() + DRAIN_TIMEOUT_SECONDS
+def wait_until(condition: Callable[[], bool], failure: Callable[[], str], seconds: float = DRAIN_TIMEOUT_SECONDS) -> None:
+    deadline = time.monotonic() + seconds
     while not condition():
         if time.monotonic() > deadline:
             sys.exit(failure())
@@ -140,9 +146,11 @@ class Servers:
     def empty_schema(self, name: str) -> None:
         self.sql.execute(f'CREATE OR REPLACE DATABASE {name}')
 
+    def signed_target(self, name: str) -> dict[str, object]:
+        return {'url': self.receiver_url(name), 'secret': 'whsec_' + base64.b64encode(os.urandom(24)).decode()}
+
     def http_handler(self, name: str) -> dict[str, object]:
-        secret = 'whsec_' + base64.b64encode(os.urandom(24)).decode()
-        return {'kind': 'http', 'url': self.receiver_url(name), 'secret': secret}
+        return {'kind': 'http', **self.signed_target(name)}
 
     def default_route(self, name: str, **settings: object) -> str:
         return 'routes: ' + json.dumps({'stripe': {'handler': self.http_handler(name), **settings}})
@@ -164,6 +172,8 @@ class Servers:
             'username': 'bench', 'password': 'bench', 'pool-size': pool_size}})
 
     def amount_booked(self, service: Service) -> int:
+        if service.steps:
+            return min(self.books.calls(f'{service.name}/{step}') for step in service.steps)
         return shop.booked(self.sql, self.shops[service.name]) if service.name in self.shops else self.books.sum(service.name)
 
     def init_route(self, name: str) -> str:
@@ -212,4 +222,4 @@ class Servers:
             f'--webhooks.in-process={is_in_process}', f'--webhooks.receiver={self.receiver_url("spring")}'], unfinished=('scheduled_tasks',)))
 
     def is_busy(self, service: Service) -> bool:
-        return any(self.sql.execute(f'SELECT 1 FROM {service.name}.{rows} LIMIT 1') for rows in service.unfinished)
+        return any(self.sql.execute(f'SELECT 1 FROM {service.name}.{rows} LIMIT 1') for rows in service.unfinished) or service.has_work()

@@ -35,8 +35,8 @@ class Lifecycle(NamedTuple):
     net: int  # the amount less the refund
 
 
-def post(headers: str, body: str, content_type: str = 'application/json') -> str:
-    return f'POST /callbacks/shop HTTP/1.1\r\nHost: localhost\r\nContent-Type: {content_type}\r\nContent-Length: {len(body)}\r\n{headers}\r\n{body}'
+def post(headers: str, body: str, content_type: str = 'application/json', path: str = '/callbacks/shop') -> str:
+    return f'POST {path} HTTP/1.1\r\nHost: localhost\r\nContent-Type: {content_type}\r\nContent-Length: {len(body)}\r\n{headers}\r\n{body}'
 
 
 def rsa_signature(text: str) -> str:

@@ -1,0 +1,121 @@
+"""Sends a round of requests to a service, and measures until all their work is done."""
+import argparse
+import itertools
+import os
+import subprocess
+import sys
+import time
+from collections.abc import Callable, Iterable
+from pathlib import Path
+from typing import NamedTuple
+
+import webhooks
+from servers import DRAIN_TIMEOUT_SECONDS, HERE, Servers, Service, wait_until
+
+RESENDS_MAX = 3
+WARM_UP_ROUNDS_MAX = 15
+WARM_GAIN = 0.95  # a round that costs less CPU than this share of the best one before it shows that a JVM is still compiling
+FIRST_SENDING_SHARE = 0.1
+SENDING_SECONDS_MIN = 0.5
+QUIET_SECONDS = 0.2  # twice the delay of nginx's log
+
+
+class Usage(NamedTuple):
+    time: float
+    cpu: float
+    store_cpu: float
+
+
+class Round(NamedTuple):
+    done_per_second: float
+    acks_per_second: float
+    requests: int
+    cpu_per_event: float
+
+
+def write_requests(lifecycles: Iterable[webhooks.Lifecycle], count: int) -> dict[int, int]:
+    """Writes whole payments with about so many requests. Returns the amount sent after each number of requests."""
+    amounts, written, amount = {0: 0}, 0, 0
+    with open('requests', 'w', newline='') as file:
+        for requests, net in lifecycles:
+            file.writelines(f'{len(request)} {int(index == 0)}\n{request}' for index, request in enumerate(requests))
+            written, amount = written + len(requests), amount + net
+            amounts[written] = amount
+            if written >= count:
+                break
+        os.fsync(file)  # so that writing this file does not delay the database's commits
+    return amounts
+
+
+def send(service: Service, connections: int, seconds: float, requests_max: int) -> tuple[int, int, float]:
+    """Returns the number of requests sent, the number acknowledged, and the p99 in milliseconds."""
+    report = subprocess.check_output(['wrk', '--threads=1', f'--connections={connections}', f'--duration={int(seconds) + 15}', '--timeout=15',
+                                      f'--script={HERE}/send.lua', f'http://127.0.0.1:{service.port}', '--', str(seconds), str(requests_max)])
+    sent, acknowledged, p99 = report.split()[-3:]
+    return int(sent), int(acknowledged), float(p99)
+
+
+def usage(servers: Servers, service: Service) -> Usage:
+    return Usage(time.monotonic(), service.cpu_seconds(), (service.store or servers.database).cpu_seconds())
+
+
+def drain(servers: Servers, service: Service) -> Usage:
+    """Waits until all is done. Asking a rival's own store can take seconds, so that waits for its last delivery, which counts as its end."""
+    end = usage(servers, service)
+
+    def is_done() -> bool:
+        nonlocal end
+        end = usage(servers, service)
+        if service.store:
+            log = Path('deliveries').stat()
+            end = end._replace(time=time.monotonic() - (time.time() - log.st_mtime))
+            time.sleep(QUIET_SECONDS)
+            if Path('deliveries').stat().st_size > log.st_size:
+                return False
+        return not servers.is_busy(service)
+
+    wait_until(is_done, lambda: f'{service.name} did not finish what it acknowledged')
+    return end
+
+
+def measure(servers: Servers, service: Service, label: str, amounts: dict[int, int], seconds: float, repeat: int = 0) -> Round:
+    """Sends the requests, or repeats the first so many, and waits until all is done. Exits unless the receiver has the amount sent."""
+    if service.sending_share:
+        seconds = max(SENDING_SECONDS_MIN, seconds * service.sending_share)
+    start = usage(servers, service)
+    sent, acknowledged, p99 = send(service, servers.connections, seconds, repeat or max(amounts))
+    sending = time.monotonic() - start.time
+    for resends in itertools.count():
+        if acknowledged == sent:
+            break
+        if resends == RESENDS_MAX:
+            sys.exit(f'{service.name} keeps refusing requests:\n{Path(service.name + ".log").read_text()[-2000:]}')
+        print(f'{service.name} acknowledged {acknowledged} of {sent} requests; sending them again', flush=True)
+        acknowledged = send(service, servers.connections, DRAIN_TIMEOUT_SECONDS, sent)[1]
+    service.amount_sent += 0 if repeat else amounts[sent]
+    elapsed, cpu, database_cpu = (after - before for before, after in zip(start, drain(servers, service)))
+    elapsed = max(elapsed, sending)
+    if service.sending_share:
+        service.sending_share = sending / elapsed
+    # nginx writes its log with a delay.
+    wait_until(lambda: servers.amount_booked(service) == service.amount_sent,
+               lambda: f'{service.name}: the amount sent is {service.amount_sent}, but the receiver has {servers.amount_booked(service)}')
+    print(f'{label:11}{service.name:10}{sent / elapsed:7.0f} done/s {sent / sending:7.0f} ACK/s  ACK p99 {p99:4.0f} ms  '
+          f'CPU per event {cpu / sent * 1e6:.0f} µs + database {database_cpu / sent * 1e6:.0f} µs  sum {service.amount_sent} ok', flush=True)
+    return Round(sent / elapsed, sent / sending, sent, cpu / sent)
+
+
+def warm_up(service: Service, cold: Round, next_round: Callable[[int], Round], options: argparse.Namespace) -> Round:
+    """Runs rounds until --warm-up of them in a row bring no gain in CPU time per event. Returns the last one. next_round takes a number of requests."""
+    last, best, steady = cold, cold.cpu_per_event, 0
+    for _ in range(WARM_UP_ROUNDS_MAX):
+        last = next_round(request_count([last], options))
+        steady = steady + 1 if last.cpu_per_event > WARM_GAIN * best else 0
+        best = min(best, last.cpu_per_event)
+        if steady == options.warm_up:
+            return last
+    sys.exit(f'{service.name} is still gaining speed after {WARM_UP_ROUNDS_MAX} rounds')
+
+
+def request_count(rounds: list[Round], options: argparse.Namespace) -> int:
+    return int(min(options.requests, 2.5 * options.seconds * max(result.acks_per_second for result in rounds)))
