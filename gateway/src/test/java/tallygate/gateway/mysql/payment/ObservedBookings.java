@@ -18,7 +18,7 @@ import tallygate.gateway.payment.BookingContext;
 import tallygate.gateway.payment.PaymentStore;
 
 /** Payment stores whose statements a test can count, or fail one by one. */
-record ObservedBookings(RealRig rig, BookingContext context) {
+public record ObservedBookings(RealRig rig, BookingContext context) {
     /** A store that calls the observer before each statement and commit. If that throws, the connection is dropped. */
     PaymentStore store(Runnable observer) {
         Transactor watched = transactor(observer);
@@ -42,7 +42,8 @@ record ObservedBookings(RealRig rig, BookingContext context) {
         };
     }
 
-    private static <T> T watch(Class<T> type, T real, Runnable observer) {
+    /** Calls the observer before each statement and commit of a connection. */
+    public static <T> T watch(Class<T> type, T real, Runnable observer) {
         return type.cast(Proxy.newProxyInstance(
                 type.getClassLoader(), new Class<?>[] {type}, (_, method, arguments) -> {
                     if (method.getName().startsWith("execute")
