@@ -5,10 +5,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.SequencedMap;
 import tallygate.callback.handler.ResultTokens;
-import tallygate.callback.provider.read.JsonReader;
 import tallygate.callback.provider.read.JsonValue;
 import tallygate.callback.provider.read.JsonWriter;
-import tallygate.callback.provider.read.UnreadableException;
 import tallygate.signature.Header;
 
 /** The JSON sent to participants over any transport. Fields may be added but never removed. */
@@ -36,8 +34,9 @@ final class StepMessage {
         if (!token.isEmpty()) {
             fields.put(ResultTokens.FIELD, text(token));
         }
-        fields.put("input", input(call.input()));
-        return JsonWriter.write(new JsonValue.Fields(fields));
+        // The input is JSON already, and most of the message.
+        String head = JsonWriter.write(new JsonValue.Fields(fields));
+        return head.substring(0, head.length() - 1) + ",\"input\":" + call.input() + "}";
     }
 
     static List<Header> headers(StepCall call) {
@@ -51,14 +50,6 @@ final class StepMessage {
         }
         call.trace().ifPresent(headers::add);
         return headers;
-    }
-
-    private static JsonValue input(String json) {
-        try {
-            return JsonReader.read(json);
-        } catch (UnreadableException e) {
-            throw new IllegalStateException("the step's input is not valid JSON", e);
-        }
     }
 
     private static JsonValue text(String value) {

@@ -154,7 +154,8 @@ final class SagaExecution {
         if (!(plan.transition().leaseAction() instanceof Transition.LeaseAction.Keep(Duration lease))) {
             return Optional.of(Next.FINISHED);
         }
-        heldUntilNanos = beforeNanos + lease.toNanos();
+        heldUntilNanos =
+                beforeNanos + lease.minus(Transition.LeaseAction.Keep.SLACK).toNanos();
         if (isLeaseExpired()) {
             return Optional.of(giveBack());
         }

@@ -29,6 +29,9 @@ public final class SagaWorker implements AutoCloseable, StepResults {
     private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
     private static final Duration RETRY_DELAY = Duration.ofMillis(200);
 
+    /** Waiting this long for a slot is cheaper than storing a saga without a lease and claiming it later. */
+    private static final Duration START_WAIT = Duration.ofMillis(200);
+
     private final SagaStore store;
     private final Consumer<Alert> alerts;
     private final SagaMetrics metrics;
@@ -40,6 +43,9 @@ public final class SagaWorker implements AutoCloseable, StepResults {
     private final ParticipantInvoker invoker;
     private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
     private final Semaphore slots;
+
+    /** The share of the slots that new sagas may take, so that a flood of them leaves room for those that are due. */
+    private final Semaphore startSlots;
 
     private final ParticipantUsage inUse = new ParticipantUsage();
     private final StepTimeouts timeouts;
@@ -78,6 +84,7 @@ public final class SagaWorker implements AutoCloseable, StepResults {
         catalog.known().forEach(kind -> metrics.register(kind.type()));
         this.invoker = new ParticipantInvoker(timeouts, metrics, nanos, new StepSpans(spans, nanos));
         this.slots = new Semaphore(concurrency);
+        this.startSlots = new Semaphore(concurrency - concurrency / 4, true);
         this.poller = jobs.define("saga-claimer", POLL_INTERVAL, this::claim);
     }
 
@@ -116,8 +123,8 @@ public final class SagaWorker implements AutoCloseable, StepResults {
      * @throws StoreException if the saga may not be stored; retrying is safe
      */
     public StartResult begin(NewSaga saga, Optional<Lease> task) {
+        boolean hasSlot = !isStopped && !isSuspended && takeStartSlot();
         long before = nanos.getAsLong();
-        boolean hasSlot = !isStopped && !isSuspended && slots.tryAcquire();
         Optional<NewSaga.Holder> holder = hasSlot ? Optional.of(new NewSaga.Holder(owner, lease)) : Optional.empty();
         StartResult started = null;
         try {
@@ -125,18 +132,43 @@ public final class SagaWorker implements AutoCloseable, StepResults {
                     new NewSaga(saga.id(), saga.kind(), saga.bizId(), saga.lock(), saga.payload(), holder), task);
         } finally {
             if (hasSlot && !(started instanceof StartResult.Fresh)) {
-                slots.release();
+                releaseStartSlot();
             }
         }
         if (started instanceof StartResult.Fresh(SagaSnapshot fresh)) {
             metrics.started(saga.kind().type());
             if (hasSlot) {
-                threads.execute(() -> execute(fresh, before));
+                threads.execute(() -> execute(fresh, before, this::releaseStartSlot));
             } else {
                 markBacklog();
             }
         }
         return started;
+    }
+
+    private boolean takeStartSlot() {
+        if (!awaitPermit(startSlots)) {
+            return false;
+        }
+        if (awaitPermit(slots)) {
+            return true;
+        }
+        startSlots.release();
+        return false;
+    }
+
+    private static boolean awaitPermit(Semaphore permits) {
+        try {
+            return permits.tryAcquire(START_WAIT.toMillis(), TimeUnit.MILLISECONDS);
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+            return false;
+        }
+    }
+
+    private void releaseStartSlot() {
+        slots.release();
+        startSlots.release();
     }
 
     /** Call after the commit, so that a claim that missed the saga cannot clear the flag. */
@@ -187,7 +219,7 @@ public final class SagaWorker implements AutoCloseable, StepResults {
             long before = nanos.getAsLong();
             for (SagaSnapshot saga : store.claim(known, limit, owner, lease)) {
                 used++;
-                threads.execute(() -> execute(saga, before));
+                threads.execute(() -> execute(saga, before, slots::release));
             }
         } finally {
             if (used == limit) {
@@ -198,7 +230,7 @@ public final class SagaWorker implements AutoCloseable, StepResults {
     }
 
     /** The caller has acquired a slot. */
-    private void execute(SagaSnapshot saga, long heldSince) {
+    private void execute(SagaSnapshot saga, long heldSince, Runnable releaseSlot) {
         SagaCatalog now = catalog;
         SagaDefinition definition = now.definitions().get(new NewSaga.Kind(saga.type(), saga.version()));
         if (definition == null) {
@@ -207,13 +239,13 @@ public final class SagaWorker implements AutoCloseable, StepResults {
                     saga.id(),
                     saga.type(),
                     saga.version());
-            slots.release();
+            releaseSlot.run();
             return;
         }
         // An execution that is still here is waiting for the database, and has not crashed.
         boolean isStillRunning = !running.add(saga.id());
         inUse.acquire(now);
-        var run = new Run(definition, now);
+        var run = new Run(definition, now, releaseSlot);
         run.proceed(new SagaExecution(
                 new SagaExecutionState(
                         definition,
@@ -232,9 +264,11 @@ public final class SagaWorker implements AutoCloseable, StepResults {
     private final class Run {
         private final SagaDefinition definition;
         private final SagaCatalog runCatalog;
+        private final Runnable releaseSlot;
         private boolean isEnded;
 
-        Run(SagaDefinition definition, SagaCatalog runCatalog) {
+        Run(SagaDefinition definition, SagaCatalog runCatalog, Runnable releaseSlot) {
+            this.releaseSlot = releaseSlot;
             this.definition = definition;
             this.runCatalog = runCatalog;
         }
@@ -262,7 +296,7 @@ public final class SagaWorker implements AutoCloseable, StepResults {
                     isEnded = true;
                     running.remove(execution.saga().id());
                     inUse.release(runCatalog);
-                    slots.release();
+                    releaseSlot.run();
                     // A released saga may be due again already.
                     if (hasBacklog || !execution.saga().status().isEnded()) {
                         wake();

@@ -19,6 +19,9 @@ final class StepInput {
      * Returns JSON, with null for unresolved pointers. A compensation gets the step's input plus its {@code result}.
      */
     static String of(SagaDefinition definition, SagaSnapshot saga, Step step, Direction direction) {
+        if (step.mapping().input().isEmpty() && direction == Direction.FORWARD && saga.payload().length > 0) {
+            return new String(saga.payload(), StandardCharsets.UTF_8);
+        }
         JsonValue context = context(definition, saga);
         SequencedMap<String, JsonValue> input = new LinkedHashMap<>();
         if (step.mapping().input().isEmpty()) {

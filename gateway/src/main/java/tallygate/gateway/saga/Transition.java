@@ -56,8 +56,11 @@ public record Transition(
     public record DeadLetter(String requestId, int seq, String stepName, int tries, String error) {}
 
     public sealed interface LeaseAction {
-        /** Extends the lease by this duration from now. */
-        record Keep(Duration lease) implements LeaseAction {}
+        /** Extends the lease by this duration from now, or by up to {@link #SLACK} less. */
+        record Keep(Duration lease) implements LeaseAction {
+            /** A lease that was extended so recently may be left as it is, which spares two indexes an update. */
+            public static final Duration SLACK = Duration.ofSeconds(1);
+        }
 
         /** Any node may claim the saga after the delay, or at once if a result has arrived meanwhile. */
         record Release(Duration delay) implements LeaseAction {}

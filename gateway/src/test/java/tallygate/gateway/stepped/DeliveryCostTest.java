@@ -77,7 +77,7 @@ class DeliveryCostTest {
         }
         gateway.runUntilIdle();
         pay();
-        assertCost(EVENTS, 1, 70);
+        assertCost(EVENTS, 24, 70);
         assertThat(gateway.receiver().requests("/ship")).hasSize(EVENTS);
     }
 

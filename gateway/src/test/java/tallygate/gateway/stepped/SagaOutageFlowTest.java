@@ -106,6 +106,8 @@ class SagaOutageFlowTest {
         gateway.advance(Duration.ofMinutes(2));
         assertThat(statuses("A")).containsExactly("compensated");
         assertThat(gateway.receiver().requests("/unfreeze")).hasSize(1);
+        // The saga may have ended in the last step, after the alerts were updated.
+        gateway.advance(Duration.ofSeconds(15));
         assertThat(alerts()).isEmpty();
         assertThat(gateway.log()).doesNotContain("saga-rolled-back");
     }

@@ -55,16 +55,21 @@ public final class JsonWriter {
     /** Appends a text in quotes, with the escapes that RFC 8259 demands and no others. */
     public static void appendText(StringBuilder out, String text) {
         out.append('"');
+        int plainFrom = 0;
         for (int i = 0; i < text.length(); i++) {
             char c = text.charAt(i);
             if (c == '"' || c == '\\') {
-                out.append('\\').append(c);
+                out.append(text, plainFrom, i).append('\\').append(c);
+                plainFrom = i + 1;
             } else if (c < ' ' || (Character.isSurrogate(c) && isLone(text, i))) {
-                out.append("\\u").append(HexFormat.of().toHexDigits(c));
-            } else {
-                out.append(c);
+                out.append(text, plainFrom, i)
+                        .append("\\u")
+                        .append(HexFormat.of().toHexDigits(c));
+                plainFrom = i + 1;
             }
         }
+        // A whole string is copied much faster than a part of it.
+        out.append(text.substring(plainFrom));
         out.append('"');
     }
 

@@ -76,7 +76,8 @@ public final class AccountAuthenticator implements Authenticator {
                 tokens.token(Secrets.digest(token)).filter(found -> found.isValid(clock.instant()));
         // The store records a use once a minute at most, so the calls in between need not ask.
         Instant minuteAgo = clock.instant().minusSeconds(60);
-        known.filter(valid -> valid.lastUsedAt().filter(minuteAgo::isBefore).isEmpty()).ifPresent(valid -> tokens.used(valid.id()));
+        known.filter(valid -> valid.lastUsedAt().filter(minuteAgo::isBefore).isEmpty())
+                .ifPresent(valid -> tokens.used(valid.id()));
         return known.<Caller>map(valid -> new Caller.ApiClient(AccessToken.CALLER + valid.name(), valid.permissions()))
                 .orElseGet(Caller.Anonymous::new);
     }

@@ -19,7 +19,6 @@ import tallygate.gateway.mysql.jdbc.JdbcSession;
 import tallygate.gateway.mysql.jdbc.Transactor;
 import tallygate.gateway.mysql.payment.DiscrepancyWriter;
 import tallygate.gateway.mysql.payment.MySqlLedgerStore;
-import tallygate.gateway.mysql.task.LaneIds;
 import tallygate.gateway.saga.Direction;
 import tallygate.gateway.saga.OrderMoney;
 import tallygate.gateway.saga.PaymentFeed;
@@ -58,19 +57,6 @@ public final class MySqlSagaPaymentStore implements SagaPaymentStore {
     private static final String RECEIVED =
             "SELECT effect_key FROM saga_payment FORCE INDEX (uk_entry) WHERE biz_id = ? AND SUBSTRING_INDEX(account,"
                     + " '@', 1) = ?";
-    /** One statement, so that a refund cannot slip from the tasks to the ledger unseen. It may name only its payment. */
-    private static final String OUTFLOWS = """
-        SELECT 0 AS is_booked FROM async_task t FORCE INDEX (k_biz) WHERE t.biz_id = ? AND %1$s
-         UNION
-        SELECT 0 FROM ledger_entry e FORCE INDEX (k_order) STRAIGHT_JOIN async_task t FORCE INDEX (k_payment) ON t.payment_ref = e.payment_id
-         WHERE e.order_id = ? AND %1$s
-         UNION
-        SELECT 1 FROM ledger_entry FORCE INDEX (k_order) WHERE order_id = ? AND delta_minor < 0
-        """.formatted(
-                    "t.biz_type IN ('refund', 'dispute') AND t.status = {task.pending} AND t.wait_reason <>"
-                            + " {wait.held} AND t.lane = "
-                            + LaneIds.BOOKING);
-
     private static final String LINKS = "SELECT saga_type, account, ended_at FROM saga_feed";
     private static final String LINK =
             "INSERT INTO saga_feed (saga_type, account) VALUES (?, ?) ON DUPLICATE KEY UPDATE ended_at = NULL";
@@ -84,12 +70,14 @@ public final class MySqlSagaPaymentStore implements SagaPaymentStore {
 
     private final Transactor transactor;
     private final UndoneSagas undone;
+    private final Outflows outflows;
     private final PendingRefunds pendingRefunds;
 
     public MySqlSagaPaymentStore(
             Transactor transactor, DiscrepancyWriter discrepancies, PendingRefunds pendingRefunds) {
         this.transactor = transactor;
         this.undone = new UndoneSagas(transactor, discrepancies);
+        this.outflows = new Outflows(transactor);
         this.pendingRefunds = pendingRefunds;
     }
 
@@ -288,13 +276,11 @@ public final class MySqlSagaPaymentStore implements SagaPaymentStore {
     }
 
     private Standing standing(SagaSnapshot saga, BooleanSupplier hasGoneBack) {
-        byte[] order = orderOf(saga);
-        List<Boolean> isBooked = transactor.list(
-                "find money that went back", row -> row.getBoolean("is_booked"), OUTFLOWS, order, order, order);
-        if (isBooked.contains(false)) {
-            return Standing.BEING_BOOKED;
-        }
-        return isBooked.contains(true) && hasGoneBack.getAsBoolean() ? Standing.GONE_BACK : Standing.KEPT;
+        return switch (outflows.of(orderOf(saga))) {
+            case NONE -> Standing.KEPT;
+            case UNBOOKED -> Standing.BEING_BOOKED;
+            case BOOKED -> hasGoneBack.getAsBoolean() ? Standing.GONE_BACK : Standing.KEPT;
+        };
     }
 
     private static byte[] orderOf(SagaSnapshot saga) {

@@ -30,12 +30,12 @@ public final class MySqlSagaStore implements SagaStore {
 
     public MySqlSagaStore(Transactor transactor) {
         this.transactor = transactor;
-        this.committer = new SagaCommitter(transactor, Thread::startVirtualThread);
+        this.committer = new SagaCommitter(transactor, Batcher.PLATFORM_THREADS);
     }
 
     @Override
     public StartResult start(NewSaga saga, Optional<Lease> task) {
-        return SagaCommitter.await(committer.start(saga, task));
+        return Batcher.await(committer.start(saga, task));
     }
 
     @Override
@@ -82,7 +82,7 @@ public final class MySqlSagaStore implements SagaStore {
 
     @Override
     public TransitionResult apply(Transition transition) {
-        return SagaCommitter.await(committer.apply(transition));
+        return Batcher.await(committer.apply(transition));
     }
 
     @Override

@@ -1,14 +1,10 @@
 package tallygate.gateway.mysql.saga;
 
 import java.sql.SQLException;
-import java.util.ArrayDeque;
-import java.util.ArrayList;
-import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
@@ -21,8 +17,7 @@ import tallygate.gateway.task.Lease;
 import tallygate.gateway.task.StoreException;
 
 /**
- * Group-commits the starts and transitions of a node's sagas. A batch is whatever arrived during the previous commit,
- * so a lone saga waits for nothing. Each caller blocks until its own write has a result. Thread-safe.
+ * Group-commits the starts and transitions of a node's sagas. Thread-safe.
  *
  * <p>A failed batch is rolled back, and no saga gets the result of another:
  *
@@ -33,21 +28,15 @@ import tallygate.gateway.task.StoreException;
  * </ul>
  */
 final class SagaCommitter {
-    private static final int BATCH_MAX = 128;
-
-    /** Well below the smallest packet limit that a supported server has by default. */
-    private static final long BATCH_BYTES_MAX = 1 << 20;
-
     private static final int CONTENDED_MAX = 10_000;
 
     private final Transactor transactor;
     private final Executor threads;
-    private final Deque<Write> queue = new ArrayDeque<>();
+    private final Batcher<Write> batches;
 
     /** The writes, by {@link Write#key}, whose last attempt met a lock. Their next one must not hold up a batch. */
     private final Set<Object> contended = ConcurrentHashMap.newKeySet();
 
-    private boolean isWriting;
     private volatile Runnable onDue = () -> {};
 
     private sealed interface Write {
@@ -92,6 +81,7 @@ final class SagaCommitter {
     SagaCommitter(Transactor transactor, Executor threads) {
         this.transactor = transactor;
         this.threads = threads;
+        this.batches = new Batcher<>(threads, Write::bytes, this::commit);
     }
 
     void onDue(Runnable listener) {
@@ -110,48 +100,12 @@ final class SagaCommitter {
         return write.result();
     }
 
-    /** Not interruptible, since the write would go on regardless. The database's timeouts end the wait. */
-    static <T> T await(CompletableFuture<T> result) {
-        try {
-            return result.join();
-        } catch (CompletionException e) {
-            throw e.getCause() instanceof RuntimeException cause ? cause : e;
-        }
-    }
-
     private void add(Write write) {
         if (contended.remove(write.key())) {
             commitAlone(write);
-            return;
+        } else {
+            batches.add(write);
         }
-        synchronized (queue) {
-            queue.add(write);
-            if (!isWriting) {
-                threads.execute(this::writeAll);
-                isWriting = true;
-            }
-        }
-    }
-
-    private void writeAll() {
-        for (List<Write> batch = nextBatch(); !batch.isEmpty(); batch = nextBatch()) {
-            commit(batch);
-        }
-    }
-
-    private List<Write> nextBatch() {
-        List<Write> batch = new ArrayList<>();
-        synchronized (queue) {
-            for (long bytes = 0; !queue.isEmpty() && batch.size() < BATCH_MAX; ) {
-                bytes += queue.element().bytes();
-                if (bytes > BATCH_BYTES_MAX && !batch.isEmpty()) {
-                    break;
-                }
-                batch.add(queue.remove());
-            }
-            isWriting = !batch.isEmpty();
-        }
-        return batch;
     }
 
     private void commitAlone(Write write) {

@@ -108,7 +108,8 @@ public final class SagaSql {
     static final MultiRowSql TRANSITION = new MultiRowSql(
             rows -> """
                 UPDATE saga_instance FORCE INDEX (PRIMARY)
-                   SET next_retry_time = UTC_TIMESTAMP(3) + INTERVAL IF(? = 1 AND nudged = 1, 0, CASE id %s END) MICROSECOND,
+                   SET next_retry_time = IF(? = 1 AND TIMESTAMPDIFF(MICROSECOND, UTC_TIMESTAMP(3), next_retry_time) BETWEEN ? AND ?,
+                   next_retry_time, UTC_TIMESTAMP(3) + INTERVAL IF(? = 1 AND nudged = 1, 0, CASE id %s END) MICROSECOND),
                        nudged = 0, status = ?, current_step = GREATEST(current_step, ?), marks = GREATEST(marks, ?), held = ?,
                        lease_owner = IF(? = 1, 0, lease_owner), held_lock = IF(? = 1, NULL, IF(? = 1, lock_key, held_lock)),
                        ended_at = IF(? = 1, UTC_TIMESTAMP(3), NULL), waits_until = IF(status = {saga.running}, waits_until, NULL),

@@ -34,7 +34,13 @@ final class SagaTransitions {
 
     /** The values that the sagas of one statement have in common. */
     private record Move(
-            SagaStatus from, SagaStatus to, int step, int mark, Class<? extends LeaseAction> action, String why) {
+            SagaStatus from,
+            SagaStatus to,
+            int step,
+            int mark,
+            Class<? extends LeaseAction> action,
+            Duration lease,
+            String why) {
         static Move of(Transition transition) {
             int mark = 0;
             for (Transition.Write write : transition.writes()) {
@@ -46,6 +52,7 @@ final class SagaTransitions {
                     transition.step(),
                     mark,
                     transition.leaseAction().getClass(),
+                    transition.leaseAction() instanceof LeaseAction.Keep(Duration lease) ? lease : Duration.ZERO,
                     transition.details().why());
         }
 
@@ -105,8 +112,12 @@ final class SagaTransitions {
     /** @return false if the only saga cannot begin, because another has just taken its lock */
     private boolean tryMove(Move move, List<Transition> transitions) throws SQLException {
         List<Transition> padded = Batches.parts(transitions).getFirst();
-        Params params =
-                session.prepare(SagaSql.TRANSITION.exactly(padded.size()), move.action() == LeaseAction.Release.class);
+        Params params = session.prepare(
+                SagaSql.TRANSITION.exactly(padded.size()),
+                move.action() == LeaseAction.Keep.class,
+                move.lease().minus(LeaseAction.Keep.SLACK),
+                move.lease(),
+                move.action() == LeaseAction.Release.class);
         for (Transition transition : padded) {
             params.addAll(transition.lease().row(), pause(transition.leaseAction()));
         }

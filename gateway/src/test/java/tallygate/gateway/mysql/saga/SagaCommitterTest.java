@@ -112,19 +112,40 @@ class SagaCommitterTest {
     }
 
     private List<SagaSnapshot> started(String prefix, int count) {
-        return commit(IntStream.range(0, count).mapToObj(i -> start(prefix + i, WAITS, prefix + i)).toList()).stream()
+        return commit(IntStream.range(0, count)
+                        .mapToObj(i -> start(prefix + i, WAITS, prefix + i))
+                        .toList())
+                .stream()
                 .map(result -> ((StartResult.Fresh) result).saga())
                 .toList();
     }
 
     private static SagaLogEntry request(SagaSnapshot saga, StepStatus status, String response) {
         return new SagaLogEntry(
-                saga.id().request(Direction.FORWARD, 1), 1, Direction.FORWARD, status, 1, 0, 0, 1, Duration.ZERO, "", response, "");
+                saga.id().request(Direction.FORWARD, 1),
+                1,
+                Direction.FORWARD,
+                status,
+                1,
+                0,
+                0,
+                1,
+                Duration.ZERO,
+                "",
+                response,
+                "");
     }
 
-    private static Transition move(SagaSnapshot saga, SagaStatus from, SagaStatus to, Transition.Write write, LeaseAction action) {
+    private static Transition move(
+            SagaSnapshot saga, SagaStatus from, SagaStatus to, Transition.Write write, LeaseAction action) {
         return new Transition(
-                saga.lease(), from, to, 1, List.of(write), new Transition.Details(List.of(), List.of(), "", false), action);
+                saga.lease(),
+                from,
+                to,
+                1,
+                List.of(write),
+                new Transition.Details(List.of(), List.of(), "", false),
+                action);
     }
 
     private CompletableFuture<TransitionResult> begin(SagaSnapshot saga) {
@@ -133,13 +154,16 @@ class SagaCommitterTest {
 
     private CompletableFuture<TransitionResult> begin(SagaSnapshot saga, String step) {
         var send = new Transition.Write(Optional.empty(), request(saga, StepStatus.SENT, ""), step);
-        return committer.apply(move(saga, SagaStatus.CREATED, SagaStatus.RUNNING, send, new LeaseAction.Keep(Sagas.LEASE)));
+        return committer.apply(
+                move(saga, SagaStatus.CREATED, SagaStatus.RUNNING, send, new LeaseAction.Keep(Sagas.LEASE)));
     }
 
     /** Each saga stores a response of its own. */
     private CompletableFuture<TransitionResult> end(SagaSnapshot saga) {
         var done = new Transition.Write(
-                Optional.of(request(saga, StepStatus.SENT, "")), request(saga, StepStatus.DONE, "\"订单 " + saga.bizId() + "\""), "stock");
+                Optional.of(request(saga, StepStatus.SENT, "")),
+                request(saga, StepStatus.DONE, "\"订单 " + saga.bizId() + "\""),
+                "stock");
         return committer.apply(move(saga, SagaStatus.RUNNING, SagaStatus.COMPLETED, done, new LeaseAction.End()));
     }
 
@@ -174,13 +198,15 @@ class SagaCommitterTest {
     void aLostLeaseOrAChangedRequestAffectsNoOtherSaga() {
         List<SagaSnapshot> all = running("o", 7);
         rig.execute("UPDATE saga_instance SET lease_epoch = 2 WHERE biz_id = 'o1'");
-        rig.execute("UPDATE saga_log SET asks = 1 WHERE saga_id = '" + all.get(4).id() + "'");
+        rig.execute(
+                "UPDATE saga_log SET asks = 1 WHERE saga_id = '" + all.get(4).id() + "'");
 
         assertThat(commit(all.stream().map(this::end).toList()))
                 .containsExactly(APPLIED, LOST, APPLIED, APPLIED, STALE, APPLIED, APPLIED);
 
         assertThat(completed("o")).isEqualTo(5);
-        assertThat(rig.number("SELECT COUNT(*) FROM saga_instance WHERE status = 1")).isEqualTo(2);
+        assertThat(rig.number("SELECT COUNT(*) FROM saga_instance WHERE status = 1"))
+                .isEqualTo(2);
     }
 
     @Test
@@ -191,15 +217,18 @@ class SagaCommitterTest {
 
         assertThat(((StoreException) writes.get(1).exceptionNow()).kind()).isEqualTo(StoreException.Kind.REFUSED);
         assertThat(commit(List.of(writes.get(0), writes.get(2)))).containsOnly(APPLIED);
-        assertThat(rig.number("SELECT COUNT(*) FROM saga_instance WHERE status = 1")).isEqualTo(2);
+        assertThat(rig.number("SELECT COUNT(*) FROM saga_instance WHERE status = 1"))
+                .isEqualTo(2);
     }
 
     @Test
     void aLockedSagaWaitsAloneFromThenOn() throws SQLException {
         List<SagaSnapshot> all = running("o", 4);
-        try (Connection other = rig.database().connect(); var statement = other.createStatement()) {
+        try (Connection other = rig.database().connect();
+                var statement = other.createStatement()) {
             other.setAutoCommit(false);
-            statement.execute("SELECT id FROM saga_instance WHERE id = " + all.getFirst().lease().row() + " FOR UPDATE");
+            statement.execute("SELECT id FROM saga_instance WHERE id = "
+                    + all.getFirst().lease().row() + " FOR UPDATE");
             var locked = end(all.get(0));
             assertThat(commit(List.of(end(all.get(1))))).containsOnly(APPLIED);
             assertThat(((StoreException) locked.exceptionNow()).kind()).isEqualTo(StoreException.Kind.TRANSIENT);
@@ -239,9 +268,10 @@ class SagaCommitterTest {
 
     @Test
     void sagasOfOneOrderBeginInTurnAndOnlyThenIsThePollerWoken() {
-        List<SagaSnapshot> all = commit(List.of(start("1", WAITS, "o"), start("2", WAITS, "o"), start("3", WAITS, "p"))).stream()
-                .map(result -> ((StartResult.Fresh) result).saga())
-                .toList();
+        List<SagaSnapshot> all =
+                commit(List.of(start("1", WAITS, "o"), start("2", WAITS, "o"), start("3", WAITS, "p"))).stream()
+                        .map(result -> ((StartResult.Fresh) result).saga())
+                        .toList();
 
         assertThat(commit(all.reversed().stream().map(this::begin).toList())).containsExactly(APPLIED, LOCKED, APPLIED);
         commit(List.of(end(all.get(2))));
@@ -271,7 +301,8 @@ class SagaCommitterTest {
             runWriter();
             crashAt = -1;
 
-            assertThat(writes).allMatch(write -> write.exceptionNow().getMessage().equals("crash"));
+            assertThat(writes)
+                    .allMatch(write -> write.exceptionNow().getMessage().equals("crash"));
             hasCommitted = ((StoreException) writes.getFirst().exceptionNow()).kind() == StoreException.Kind.UNKNOWN;
             assertThat(completed(prefix)).isEqualTo(hasCommitted ? 2 : 0);
             assertThat(sagas.isTaskEnded(task)).isEqualTo(hasCommitted);

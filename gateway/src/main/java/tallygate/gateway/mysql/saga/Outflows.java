@@ -1,0 +1,80 @@
+package tallygate.gateway.mysql.saga;
+
+import java.nio.ByteBuffer;
+import java.sql.SQLException;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import tallygate.gateway.mysql.jdbc.Batches;
+import tallygate.gateway.mysql.jdbc.JdbcSession;
+import tallygate.gateway.mysql.jdbc.MultiRowSql;
+import tallygate.gateway.mysql.jdbc.Params;
+import tallygate.gateway.mysql.jdbc.Transactor;
+import tallygate.gateway.mysql.task.LaneIds;
+
+/** Finds the orders of which money has gone back. Every paid saga asks before its pivot, so they share the query. */
+final class Outflows {
+    enum Found {
+        NONE,
+        BOOKED,
+        /** A refund or dispute is acknowledged, and not yet booked. */
+        UNBOOKED
+    }
+
+    private static final String IS_UNBOOKED = """
+        t.biz_type IN ('refund', 'dispute') AND t.status = {task.pending} AND t.wait_reason <> {wait.held} AND t.lane = %s
+        """.formatted(LaneIds.BOOKING);
+
+    /** One statement, so that a refund cannot slip from the tasks to the ledger unseen. It may name only its payment. */
+    private static final MultiRowSql FIND = MultiRowSql.of("""
+        SELECT t.biz_id AS order_id, 0 AS is_booked FROM async_task t FORCE INDEX (k_biz) WHERE t.biz_id IN ((…)) AND %1$s
+         UNION ALL
+        SELECT e.order_id, 0
+          FROM ledger_entry e FORCE INDEX (k_order) STRAIGHT_JOIN async_task t FORCE INDEX (k_payment) ON t.payment_ref = e.payment_id
+         WHERE e.order_id IN ((…)) AND %1$s
+         UNION ALL
+        SELECT order_id, 1 FROM ledger_entry FORCE INDEX (k_order) WHERE order_id IN ((…)) AND delta_minor < 0
+        """.formatted(IS_UNBOOKED), "?");
+
+    private record Question(byte[] order, CompletableFuture<Found> answer) {}
+
+    private final Transactor transactor;
+    private final Batcher<Question> questions;
+
+    Outflows(Transactor transactor) {
+        this.transactor = transactor;
+        this.questions = new Batcher<>(Batcher.PLATFORM_THREADS, question -> question.order().length, this::answer);
+    }
+
+    /** The query begins after this call, so it sees whatever was committed before. */
+    Found of(byte[] order) {
+        var question = new Question(order, new CompletableFuture<>());
+        questions.add(question);
+        return Batcher.await(question.answer());
+    }
+
+    private void answer(List<Question> batch) {
+        try {
+            Map<ByteBuffer, Found> found =
+                    transactor.read("find money that went back", session -> find(session, batch));
+            batch.forEach(one -> one.answer().complete(found.getOrDefault(ByteBuffer.wrap(one.order()), Found.NONE)));
+        } catch (RuntimeException | Error e) {
+            batch.forEach(one -> one.answer().completeExceptionally(e));
+        }
+    }
+
+    private static Map<ByteBuffer, Found> find(JdbcSession session, List<Question> batch) throws SQLException {
+        Object[] orders =
+                Batches.parts(batch).getFirst().stream().map(Question::order).toArray();
+        Params params = session.prepare(FIND.exactly(orders.length), orders)
+                .addAll(orders)
+                .addAll(orders);
+        Map<ByteBuffer, Found> found = new HashMap<>();
+        params.forEach(row -> found.merge(
+                ByteBuffer.wrap(row.getBytes("order_id")),
+                row.getBoolean("is_booked") ? Found.BOOKED : Found.UNBOOKED,
+                (one, other) -> one == Found.UNBOOKED ? one : other));
+        return found;
+    }
+}
