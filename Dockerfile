@@ -7,8 +7,8 @@ ARG BUILD=eclipse-temurin:25-jdk
 ARG RUNTIME=debian:13-slim
 
 FROM ${BUILD} AS build
-# All of Java SE, for the libraries of a user's handler. Keep the list equal to that in gateway/pom.xml.
-RUN jlink --no-header-files --no-man-pages --strip-java-debug-attributes --compress zip-6 --include-locales=en,zh --output /jre \
+# All of Java SE and every locale, for the libraries of a user's handler. Keep the list equal to that in gateway/pom.xml.
+RUN jlink --no-header-files --no-man-pages --strip-java-debug-attributes --compress zip-6 --output /jre \
     --add-modules=java.se,jdk.naming.dns,jdk.security.auth,jdk.security.jgss \
     --add-modules=jdk.crypto.ec,jdk.httpserver,jdk.management,jdk.net,jdk.unsupported,jdk.jfr \
     --add-modules=jdk.jcmd,jdk.charsets,jdk.zipfs,jdk.localedata

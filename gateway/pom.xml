@@ -416,7 +416,6 @@
                     <argument>--add-modules=java.se,jdk.naming.dns,jdk.security.auth,jdk.security.jgss</argument>
                     <argument>--add-modules=jdk.crypto.ec,jdk.httpserver,jdk.management,jdk.net,jdk.unsupported,jdk.jfr</argument>
                     <argument>--add-modules=jdk.jcmd,jdk.charsets,jdk.zipfs,jdk.localedata</argument>
-                    <argument>--include-locales=en,zh</argument>
                   </arguments>
                 </configuration>
               </execution>

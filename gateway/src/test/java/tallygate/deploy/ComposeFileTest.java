@@ -169,6 +169,15 @@ class ComposeFileTest {
         assertThat(modules("Dockerfile")).contains("java.se").isEqualTo(modules("gateway/pom.xml"));
     }
 
+    /** Without its locale's data, Java reads the German "12,50" as 1250. */
+    @Test
+    void theImageAndTheArchiveHaveEveryLocale() {
+        for (String file : List.of("Dockerfile", "gateway/pom.xml")) {
+            assertThat(modules(file)).as(file).contains("jdk.localedata");
+            assertThat(Repository.text(Path.of(file))).as(file).doesNotContain("--include-locales");
+        }
+    }
+
     private static List<String> modules(String file) {
         return Pattern.compile("--add-modules=([a-z.,]+)")
                 .matcher(Repository.text(Path.of(file)))
