@@ -8,7 +8,14 @@
     </encoder>
   </appender>
   <appender name="ASYNC" class="tallygate.gateway.runtime.DroppingAsyncAppender"><appender-ref ref="STDERR"/></appender>
-  <logger name="tallygate" level="${TALLYGATE_LOG_LEVEL:-INFO}"/>
+  <!-- The gateway's libraries are quiet on a terminal. The user's own code may log under any name. -->
+  <logger name="com.linecorp.armeria" level="${TALLYGATE_LOG_LEVEL:-WARN}"/>
+  <logger name="com.rabbitmq" level="${TALLYGATE_LOG_LEVEL:-WARN}"/>
+  <logger name="io.github.resilience4j" level="${TALLYGATE_LOG_LEVEL:-WARN}"/>
+  <logger name="io.micrometer" level="${TALLYGATE_LOG_LEVEL:-WARN}"/>
+  <logger name="io.netty" level="${TALLYGATE_LOG_LEVEL:-WARN}"/>
+  <logger name="org.apache.kafka" level="${TALLYGATE_LOG_LEVEL:-WARN}"/>
+  <logger name="redis.clients" level="${TALLYGATE_LOG_LEVEL:-WARN}"/>
   <logger name="com.zaxxer.hikari" level="WARN"/>
-  <root level="${TALLYGATE_LOG_LEVEL:-WARN}"><appender-ref ref="ASYNC"/></root>
+  <root level="${TALLYGATE_LOG_LEVEL:-INFO}"><appender-ref ref="ASYNC"/></root>
 </configuration>

@@ -118,6 +118,22 @@ class LogLinesTest {
     }
 
     @Test
+    void aTerminalShowsTheInfoLinesOfOwnCodeButNotThoseOfTheGatewaysLibraries() throws JoranException {
+        var context = new LoggerContext();
+        context.setMDCAdapter(new LogbackMDCAdapter());
+        var configurator = new JoranConfigurator();
+        configurator.setContext(context);
+        String text = Repository.text(CONFIGURATION.resolveSibling("logback-text.xml"));
+        configurator.doConfigure(new ByteArrayInputStream(text.getBytes(StandardCharsets.UTF_8)));
+
+        assertThat(List.of("com.example.Payments", "Payments", "tallygate.gateway.Any"))
+                .allMatch(name -> context.getLogger(name).isInfoEnabled());
+        assertThat(List.of("org.apache.kafka.clients.Any", "com.linecorp.armeria.Any", "com.zaxxer.hikari.Any"))
+                .noneMatch(name -> context.getLogger(name).isInfoEnabled());
+        context.stop();
+    }
+
+    @Test
     void textLogsEscapeControlCharactersAndIndentContinuationLines() {
         for (String text : HOSTILE) {
             var event =
