@@ -2,11 +2,15 @@ package tallygate.gateway.local;
 
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -17,25 +21,49 @@ import tallygate.gateway.privacy.Masking;
 
 /**
  * Describes what a local handler threw. An exception's message may quote a payload or a secret. So it appears only in
- * the details, which are encrypted and masked like a receiver's response, and never in the logged summary.
+ * the details, which are encrypted and masked like a receiver's response, and never in the logged summary. The
+ * innermost cause comes first, since frameworks wrap it many times.
  */
 record FailureText(LocalHandlerConfig config) {
-    private static final int CAUSES_MAX = 4;
+    /** Ends a chain whose getCause makes a new exception each time. */
+    private static final int DEPTH_MAX = 10_000;
+
+    private static final int WRAPPERS_SHOWN_MAX = 8;
     private static final int FRAMES_MAX = 5;
     private static final int MESSAGE_CHARS_MAX = 500;
     /** A setting this long is taken for a secret, whatever its name. */
     private static final int SECRET_CHARS_MIN = 12;
 
     private static final Pattern SECRET_NAME = Pattern.compile("(?i)auth|token|secret|key|passw");
+    private static final Pattern BREAKS = Pattern.compile("[\\s\\p{Cc}]+");
 
-    /** The exception's class, and the user's line. */
+    /** The innermost cause's class, the user's line, and the class of what was thrown. */
     String summary(Throwable failure) {
-        return failure.getClass().getName()
-                + causes(failure)
-                        .flatMap(cause -> ownFrame(cause).stream())
-                        .findFirst()
-                        .map(frame -> " at " + frame)
-                        .orElse("");
+        return headline(failure, _ -> "");
+    }
+
+    /** The summary with its masked messages, on one line. Only for code that has seen no payload, such as open. */
+    String summaryWithMessages(Throwable failure) {
+        return headline(failure, cause -> {
+            String line = BREAKS.matcher(message(cause)).replaceAll(" ").strip();
+            return line.isEmpty() ? "" : ": " + line;
+        });
+    }
+
+    private String headline(Throwable failure, Function<Throwable, String> suffix) {
+        List<Throwable> causes = innermostFirst(failure);
+        String line = causes.stream()
+                .flatMap(cause -> ownFrame(cause).stream())
+                .findFirst()
+                .map(frame -> " at " + frame)
+                .orElse("");
+        Throwable innermost = causes.getFirst();
+        return innermost.getClass().getName()
+                + line
+                + suffix.apply(innermost)
+                + (causes.size() == 1
+                        ? ""
+                        : "; wrapped by " + failure.getClass().getName() + suffix.apply(failure));
     }
 
     /** The message of a refusal or of a failed connection, fit for the log. */
@@ -44,7 +72,19 @@ record FailureText(LocalHandlerConfig config) {
     }
 
     FailedCall details(Throwable failure, Duration took) {
-        String text = causes(failure).map(this::describe).collect(Collectors.joining("\nCaused by: "));
+        List<Throwable> causes = innermostFirst(failure);
+        var text = new StringBuilder(describe(causes.getFirst()));
+        int firstShown = Math.max(1, causes.size() - WRAPPERS_SHOWN_MAX);
+        if (firstShown > 1) {
+            text.append("\n… ").append(firstShown - 1).append(" more");
+        }
+        for (Throwable wrapper : causes.subList(firstShown, causes.size())) {
+            text.append("\nWrapped by: ")
+                    .append(wrapper.getClass().getName())
+                    .append(": ")
+                    .append(message(wrapper));
+            ownFrame(wrapper).ifPresent(frame -> text.append("\n  at ").append(frame));
+        }
         int length = Math.min(text.length(), FailedCall.BODY_BYTES_MAX);
         return new FailedCall(
                 config.className(), 0, took.toMillis(), text.substring(0, length), length < text.length());
@@ -67,12 +107,15 @@ record FailureText(LocalHandlerConfig config) {
         return new HandlerClass(config.className()).ownFrame(failure.getStackTrace());
     }
 
-    private static Stream<Throwable> causes(Throwable failure) {
+    private static List<Throwable> innermostFirst(Throwable failure) {
         List<Throwable> causes = new ArrayList<>();
-        for (Throwable cause = failure; cause != null && causes.size() < CAUSES_MAX; cause = cause.getCause()) {
+        Set<Throwable> seen = Collections.newSetFromMap(new IdentityHashMap<>());
+        for (Throwable cause = failure;
+                cause != null && causes.size() < DEPTH_MAX && seen.add(cause);
+                cause = cause.getCause()) {
             causes.add(cause);
         }
-        return causes.stream();
+        return causes.reversed();
     }
 
     /** Masked before it is cut, since half a secret or card number would not be recognized. */
