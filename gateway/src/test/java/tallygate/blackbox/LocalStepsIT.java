@@ -74,6 +74,11 @@ class LocalStepsIT {
             writeJar(ext.resolve(step.getSimpleName() + ".jar"), step, step.getName());
         }
         writeJar(home.resolve("lib/my steps.jar"), Reserve.class, "shop.Misspelt\n" + Reserve.class.getName());
+        Files.copy(ext.resolve("Release.jar"), ext.resolve("copy.jar"));
+        try (var jar = new ZipOutputStream(Files.newOutputStream(home.resolve("lib/next steps.jar")))) {
+            jar.putNextEntry(new ZipEntry(Reserve.class.getName().replace('.', '/') + ".class"));
+            jar.write("another build".getBytes(UTF_8));
+        }
         Files.writeString(home.resolve("tallygate.yaml"), """
             endpoints: [{ name: shop, provider: stripe, secrets: [whsec_abcdefghijklmnop], route: r }]
             routes: { r: { handler: { kind: log } } }
@@ -94,7 +99,8 @@ class LocalStepsIT {
                         "two local steps are called Charge",
                         "no local step is called Charge")
                 .contains("no warehouse", "AbsentLibrary", "shop.Misspelt")
-                .doesNotContain("called Reserve", "called Release");
+                .contains("Reserve.class differs", "my steps.jar runs", "next steps.jar is ignored")
+                .doesNotContain("called Reserve", "called Release", "copy.jar");
         assertThat(said.exit()).isZero();
     }
 

@@ -104,6 +104,14 @@ public final class LocalParticipant implements Participant {
         return steps.containsKey(name);
     }
 
+    /** The names of the steps' classes, sorted. */
+    public List<String> classNames() {
+        return steps.values().stream()
+                .map(step -> step.getClass().getName())
+                .sorted()
+                .toList();
+    }
+
     /** Why {@link #found} left steps out. */
     public List<String> problems() {
         return problems;

@@ -17,6 +17,7 @@ import tallygate.config.value.Secret;
 import tallygate.gateway.alert.Alert;
 import tallygate.gateway.alert.AlertChannel;
 import tallygate.gateway.alert.AlertIntervals;
+import tallygate.gateway.alert.AlertKind;
 import tallygate.gateway.alert.AlertManager;
 import tallygate.gateway.alert.AlertRules;
 import tallygate.gateway.alert.AlertText;
@@ -25,7 +26,10 @@ import tallygate.gateway.alert.HttpAlertChannel;
 import tallygate.gateway.alert.MailAlertChannel;
 import tallygate.gateway.alert.OutageRules;
 import tallygate.gateway.alert.RecentDeliveries;
+import tallygate.gateway.bootstrap.factory.OwnClasses;
 import tallygate.gateway.bootstrap.jobs.WaitingMoney;
+import tallygate.gateway.local.ClassPathJars;
+import tallygate.gateway.local.JarConflict;
 import tallygate.gateway.mysql.MySqlStores;
 import tallygate.gateway.node.DatabaseHealth;
 import tallygate.gateway.node.ProcessInfo;
@@ -45,6 +49,7 @@ final class AlertModule implements AutoCloseable {
     private final Outbound outbound;
     private final JobScheduler jobs;
     private final DatabaseHealth database;
+    private final ClassPathJars jars = ClassPathJars.ofThisProcess();
 
     AlertModule(GatewayConfig config, RuntimeContext runtime) {
         this.runtime = runtime;
@@ -105,6 +110,11 @@ final class AlertModule implements AutoCloseable {
         });
         alertManager.receivers(receivers);
         refusedTypes.events(events);
+        alertManager.replace(
+                AlertKind.JAR_CONFLICT,
+                jars.conflicts(OwnClasses.of(gateway)).stream()
+                        .map(JarConflict::alert)
+                        .toList());
         AlertsConfig config = gateway.alerts();
         rules.limits(new AlertRules.Limits(config.failedPercent(), config.backlogAge(), config.delay()));
         AlertText text = new AlertText(

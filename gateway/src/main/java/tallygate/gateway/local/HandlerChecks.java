@@ -1,7 +1,9 @@
 package tallygate.gateway.local;
 
 import java.sql.Connection;
+import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.sql.Statement;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,9 +28,18 @@ import tallygate.config.value.DurationText;
  *
  * @param problems mistakes in the installation
  * @param unreachable databases that could not be checked; deliveries wait for them
+ * @param warnings risks that depend on what the handler does
  */
-public record HandlerChecks(List<Problem> problems, List<Problem> unreachable) {
+public record HandlerChecks(List<Problem> problems, List<Problem> unreachable, List<Problem> warnings) {
     private static final Duration CHECK_TIMEOUT = Duration.ofSeconds(5);
+    private static final int TABLES_TIMEOUT_SECONDS = 2;
+    private static final int TABLES_NAMED_MAX = 10;
+    private static final String TABLES_WITHOUT_ROLLBACK = """
+        SELECT t.TABLE_NAME AS table_name, t.ENGINE AS engine
+        FROM information_schema.TABLES t JOIN information_schema.ENGINES e ON e.ENGINE = t.ENGINE
+        WHERE t.TABLE_SCHEMA = DATABASE() AND e.TRANSACTIONS = 'NO'
+        ORDER BY t.TABLE_NAME\
+        """;
 
     /** Checks the class, the driver, the login and the table of keys of every local handler. */
     public static HandlerChecks of(GatewayConfig config) {
@@ -37,7 +48,7 @@ public record HandlerChecks(List<Problem> problems, List<Problem> unreachable) {
 
     /** Leaves out the handlers that already run like this, so that a broken one cannot block a reload of other settings. */
     public static HandlerChecks ofChanged(GatewayConfig config, Map<String, RouteConfig> running) {
-        var found = new HandlerChecks(new ArrayList<>(), new ArrayList<>());
+        var found = new HandlerChecks(new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
         config.routes().forEach((name, route) -> {
             changedHandler(route, running).ifPresent(local -> {
                 String path = "routes." + name + ".handler";
@@ -78,13 +89,13 @@ public record HandlerChecks(List<Problem> problems, List<Problem> unreachable) {
     }
 
     private void checkDatabase(String path, HandlerDatabaseConfig database, FailureText text) {
-        var check = new FutureTask<>(() -> {
-            checkTable(database);
-            return true;
-        });
+        var check = new FutureTask<>(() -> checkTables(database));
         Thread.startVirtualThread(check);
         try {
-            check.get(CHECK_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
+            List<String> tables = check.get(CHECK_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
+            if (!tables.isEmpty()) {
+                warnings.add(cannotRollBack(path, tables));
+            }
         } catch (ExecutionException e) {
             Throwable cause = Objects.requireNonNullElse(e.getCause(), e);
             // Classes 28, 3D and 42: a wrong login, an unknown database, a missing privilege or column.
@@ -108,8 +119,41 @@ public record HandlerChecks(List<Problem> problems, List<Problem> unreachable) {
                 path, Origin.NOWHERE, "cannot be reached, so its table applied_effect was not checked: " + why);
     }
 
-    /** Stores one key twice and rolls back, which needs the table, the privileges, a unique index and transactions. */
-    private static void checkTable(HandlerDatabaseConfig database) throws SQLException {
+    private static Problem cannotRollBack(String path, List<String> tables) {
+        int named = Math.min(tables.size(), TABLES_NAMED_MAX);
+        return new Problem(
+                path,
+                Origin.NOWHERE,
+                "these tables cannot roll back, so each retry would write to them again: "
+                        + String.join(", ", tables.subList(0, named))
+                        + (named < tables.size() ? " and " + (tables.size() - named) + " more" : "")
+                        + ". Convert those that the handler writes with ALTER TABLE ... ENGINE = InnoDB");
+    }
+
+    /** Each with its engine. Only MySQL and MariaDB have such tables. */
+    private static List<String> tablesWithoutRollback(Connection connection) {
+        List<String> tables = new ArrayList<>();
+        try (Statement statement = connection.createStatement()) {
+            if (connection.getMetaData().getDatabaseProductName().matches("MySQL|MariaDB")) {
+                statement.setQueryTimeout(TABLES_TIMEOUT_SECONDS);
+                try (ResultSet rows = statement.executeQuery(TABLES_WITHOUT_ROLLBACK)) {
+                    while (rows.next()) {
+                        tables.add(rows.getString("table_name") + " (" + rows.getString("engine") + ")");
+                    }
+                }
+            }
+        } catch (SQLException _) {
+            // A proxy may lack these views. The handler works without them, so a reload must not be refused.
+        }
+        return tables;
+    }
+
+    /**
+     * Stores one key twice and rolls back, which needs the table, the privileges, a unique index and transactions.
+     *
+     * @return the other tables that cannot roll back
+     */
+    private static List<String> checkTables(HandlerDatabaseConfig database) throws SQLException {
         EffectGuard guard = EffectGuard.on("applied_effect");
         String key = "tallygate:check-config";
         try (Connection connection = HandlerDatabase.connect(database)) {
@@ -126,6 +170,7 @@ public record HandlerChecks(List<Problem> problems, List<Problem> unreachable) {
                                 + " and delete the row " + key,
                         null);
             }
+            return tablesWithoutRollback(connection);
         } catch (SQLException e) {
             HandlerDatabase.rethrowIfTableIsMissing(e);
             throw e;

@@ -24,12 +24,20 @@ public final class LocalSteps {
         return Holder.PARTICIPANT;
     }
 
-    /** Names missing and unusable steps. They are no errors, because the gateway must still accept payments. */
-    public static List<Problem> warnings(SagasConfig sagas) {
-        List<String> local = sagas.participants().entrySet().stream()
+    static List<String> classNames(SagasConfig sagas) {
+        return localParticipants(sagas).isEmpty() ? List.of() : participant().classNames();
+    }
+
+    private static List<String> localParticipants(SagasConfig sagas) {
+        return sagas.participants().entrySet().stream()
                 .filter(entry -> entry.getValue().kind() == ParticipantConfig.Kind.LOCAL)
                 .map(entry -> entry.getKey())
                 .toList();
+    }
+
+    /** Names missing and unusable steps. They are no errors, because the gateway must still accept payments. */
+    public static List<Problem> warnings(SagasConfig sagas) {
+        List<String> local = localParticipants(sagas);
         if (local.isEmpty()) {
             return List.of();
         }

@@ -20,6 +20,7 @@ import tallygate.gateway.bootstrap.factory.ClientOptionsLoader;
 import tallygate.gateway.bootstrap.factory.DatabaseSource;
 import tallygate.gateway.bootstrap.factory.EndpointBindings;
 import tallygate.gateway.bootstrap.factory.LocalSteps;
+import tallygate.gateway.bootstrap.factory.OwnClasses;
 import tallygate.gateway.bootstrap.factory.ProviderLoader;
 import tallygate.gateway.bootstrap.factory.RoutingWarnings;
 import tallygate.gateway.bootstrap.factory.SagaDefinitionFactory;
@@ -27,6 +28,7 @@ import tallygate.gateway.cli.support.BaseCommand;
 import tallygate.gateway.cli.support.ConfigFiles;
 import tallygate.gateway.cli.support.DatabaseReport;
 import tallygate.gateway.cli.support.Exit;
+import tallygate.gateway.local.ClassPathJars;
 import tallygate.gateway.local.HandlerChecks;
 import tallygate.gateway.mysql.MySqlStores;
 import tallygate.gateway.mysql.jdbc.DatabaseSettings;
@@ -65,6 +67,10 @@ public final class CheckConfigCommand extends BaseCommand implements Callable<In
                 HandlerChecks handlers = HandlerChecks.of(loaded.config());
                 problems.addAll(handlers.problems());
                 warnings.addAll(handlers.unreachable());
+                warnings.addAll(handlers.warnings());
+                ClassPathJars.ofThisProcess()
+                        .conflicts(OwnClasses.of(loaded.config()))
+                        .forEach(conflict -> warnings.add(conflict.warning()));
                 isHandlerDatabaseUnchecked = !handlers.unreachable().isEmpty();
                 EndpointBindings bindings = EndpointBindings.of(loaded.config().endpoints(), own.providers());
                 warnings.addAll(RoutingWarnings.of(loaded.config(), bindings));
