@@ -1,179 +1,33 @@
 package tallygate.gateway.local;
 
-import java.lang.reflect.InvocationTargetException;
-import java.lang.reflect.Method;
-import java.lang.reflect.Proxy;
 import java.sql.Connection;
-import java.sql.DatabaseMetaData;
-import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.sql.SQLTransactionRollbackException;
-import java.sql.Statement;
-import java.util.List;
-import java.util.Locale;
-import java.util.Objects;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
-import org.jspecify.annotations.Nullable;
 
-/**
- * Lends a transaction to the user's code, which cannot end it. Otherwise the key and the writes could part: after a
- * deadlock, for example, the database has dropped the key, and a handler that swallows the error and goes on would
- * commit its remaining writes without it.
- */
+/** The receiver library's guard, which {@code TestDelivery} shares. */
 final class TransactionGuard {
-    private static final String COMMENTS = "(?is)(?:\\s++|/\\*.*?\\*/|(?:--|#)[^\\n]*+)*+";
-    private static final Pattern READS_OR_WRITES =
-            Pattern.compile(COMMENTS + "(?:select|insert|update|delete|replace|with)\\b");
-    private static final Pattern ENDS_TRANSACTION = Pattern.compile(COMMENTS
-            + "(commit|end|abort|begin|start|xa|rollback(?!\\s+(?:\\w+\\s+)?to\\b)|set(?=\\b.*\\bautocommit\\b))\\b");
-    private static final Pattern COMMITS_IN_MYSQL = Pattern.compile(
-            COMMENTS
-                    + "((?:create|drop)(?!\\s+temporary\\b)|alter|truncate|rename|lock|grant|revoke|analyze|optimize|repair|flush)\\b");
-    private static final Pattern CHANGES_DATABASE =
-            Pattern.compile(COMMENTS + "(?:use|set\\s+(?:session\\s+)?(?:search_path|schema))\\b");
-    private static final String LEAVES_THE_KEYS =
-            " would take later deliveries away from applied_effect; qualify the table's name instead";
-
-    private final boolean refusesDdl;
-    private final Connection lent;
-
-    private volatile @Nullable SQLException rollbackCause;
-    private volatile boolean hasSeenError;
-    private volatile boolean hasRunUnchecked;
-    private volatile boolean isOver;
+    private final tallygate.callback.receiver.TransactionGuard guard;
 
     TransactionGuard(Connection transaction, boolean refusesDdl) {
-        this.refusesDdl = refusesDdl;
-        this.lent = (Connection) guarded(transaction, Connection.class);
+        this.guard = new tallygate.callback.receiver.TransactionGuard(transaction, refusesDdl);
     }
 
-    /** For the user's code. Its statements and result sets lead back to it, not to the real connection. */
     Connection connection() {
-        return lent;
+        return guard.lend();
     }
 
-    /** From now on the lent objects throw, since the connection will serve another delivery. */
     void end() {
-        isOver = true;
+        guard.end();
     }
 
-    /** Throws what has ended the transaction, even if the user's code has caught it. */
     void checkNotRolledBack() throws SQLException {
-        SQLException cause = rollbackCause;
-        if (cause != null) {
-            throw new SQLTransactionRollbackException("the transaction was rolled back during the call", cause);
-        }
+        guard.checkNotRolledBack();
     }
 
-    /** A stored procedure, several statements in one text, or the driver's own API can commit unseen. */
     boolean mayHaveCommitted() {
-        return hasRunUnchecked;
+        return guard.mayHaveCommitted();
     }
 
-    /** They can also roll back, as any error does in PostgreSQL. */
     boolean mayHaveRolledBack() {
-        return hasRunUnchecked || hasSeenError;
-    }
-
-    private Object guarded(Object target, Class<?> type) {
-        return Proxy.newProxyInstance(
-                TransactionGuard.class.getClassLoader(),
-                new Class<?>[] {type},
-                (proxy, method, arguments) ->
-                        invoke(proxy, target, method, arguments == null ? new Object[0] : arguments));
-    }
-
-    @SuppressWarnings("ReferenceEquality") // A proxy equals only itself.
-    private @Nullable Object invoke(Object proxy, Object target, Method method, Object[] arguments) throws Throwable {
-        String name = method.getName();
-        if (method.getDeclaringClass() == Object.class) {
-            return name.equals("equals") ? proxy == arguments[0] : method.invoke(target, arguments);
-        }
-        if (name.equals("close")) {
-            return isOver || target instanceof Connection ? null : forward(target, method, arguments);
-        }
-        if (isOver) {
-            throw new SQLException("the transaction has ended: its call has returned or timed out");
-        }
-        if (name.equals("commit") || name.equals("setAutoCommit")) {
-            return null;
-        }
-        if (name.equals("abort") || (name.equals("rollback") && arguments.length == 0)) {
-            if (rollbackCause == null) {
-                rollbackCause = new SQLException("the handler called " + name + "; throw or return false instead");
-            }
-            return null;
-        }
-        if (target instanceof Connection connection
-                && ((name.equals("setCatalog") && !Objects.equals(arguments[0], connection.getCatalog()))
-                        || (name.equals("setSchema") && !Objects.equals(arguments[0], connection.getSchema())))) {
-            throw refuse(name + LEAVES_THE_KEYS);
-        }
-        if (name.equals("unwrap") && arguments[0] instanceof Class<?> type) {
-            if (type.isInstance(proxy)) {
-                return proxy;
-            }
-            hasRunUnchecked = true;
-            Object inner = Objects.requireNonNull(forward(target, method, arguments));
-            return type.isInterface() ? guarded(inner, type) : inner;
-        }
-        if (name.startsWith("execute") || name.startsWith("prepare") || name.equals("addBatch")) {
-            checkNotRolledBack();
-            if (arguments.length > 0 && arguments[0] instanceof String sql) {
-                checkStatement(sql);
-            }
-        }
-        return guardedResult(forward(target, method, arguments), method.getReturnType());
-    }
-
-    private @Nullable Object guardedResult(@Nullable Object result, Class<?> type) {
-        if (type == Connection.class) {
-            return lent;
-        }
-        return type.isInterface()
-                        && (result instanceof Statement
-                                || result instanceof ResultSet
-                                || result instanceof DatabaseMetaData)
-                ? guarded(result, type)
-                : result;
-    }
-
-    private @Nullable Object forward(Object target, Method method, Object[] arguments) throws Throwable {
-        try {
-            return method.invoke(target, arguments);
-        } catch (InvocationTargetException e) {
-            hasSeenError = true;
-            // Class 40 is "transaction rollback": a deadlock, a lock timeout or a serialization failure.
-            if (e.getCause() instanceof SQLException error
-                    && String.valueOf(error.getSQLState()).startsWith("40")) {
-                rollbackCause = error;
-            }
-            throw Objects.requireNonNullElse(e.getCause(), e);
-        }
-    }
-
-    private void checkStatement(String sql) throws SQLException {
-        if (sql.indexOf(';') < 0 && READS_OR_WRITES.matcher(sql).lookingAt()) {
-            return;
-        }
-        for (Pattern refused : refusesDdl ? List.of(ENDS_TRANSACTION, COMMITS_IN_MYSQL) : List.of(ENDS_TRANSACTION)) {
-            Matcher matcher = refused.matcher(sql);
-            if (matcher.lookingAt()) {
-                throw refuse(matcher.group(1).toUpperCase(Locale.ROOT)
-                        + " would end the transaction that stores the delivery's key, so a handler cannot run it");
-            }
-        }
-        if (CHANGES_DATABASE.matcher(sql).lookingAt()) {
-            throw refuse("changing the connection's database" + LEAVES_THE_KEYS);
-        }
-        hasRunUnchecked = true;
-    }
-
-    /** Fails the attempt, even if the user's code catches the exception. */
-    private SQLException refuse(String why) {
-        var refusal = new SQLException(why);
-        rollbackCause = refusal;
-        return refusal;
+        return guard.mayHaveRolledBack();
     }
 }

@@ -2,6 +2,7 @@ package tallygate.callback.receiver;
 
 import java.sql.Connection;
 import java.util.Map;
+import javax.sql.DataSource;
 
 /** What a {@link CallbackHandler} gets from its route. */
 public interface HandlerContext {
@@ -12,6 +13,18 @@ public interface HandlerContext {
      * @throws IllegalStateException if the route has no {@code database}
      */
     Connection transaction();
+
+    /**
+     * For Spring, MyBatis and other frameworks that ask for their own connections. Get it in {@code open}, and keep it.
+     * Each of its connections is the {@link #transaction} of the call that runs on the current thread. {@code open} is
+     * such a call, so a framework may read metadata while it starts. Outside a call, or on another thread,
+     * {@code getConnection} throws.
+     *
+     * @throws IllegalStateException if the route has no {@code database}
+     */
+    default DataSource dataSource() {
+        return new CallDataSource(transaction());
+    }
 
     /** The handler's {@code settings}, unmodifiable. */
     Map<String, String> settings();

@@ -110,11 +110,12 @@ public final class TestDelivery {
     }
 
     /**
-     * Calls the handler as a route with a {@code database} does: stores the key, skips a duplicate, and commits only
-     * after {@code true}. The context's connection needs the table {@code applied_effect}, and autocommit off. What the
-     * test has written on it so far is committed first.
+     * Calls the handler as a route with a {@code database} does: stores the key, skips a duplicate, lends the handler a
+     * transaction that it cannot end, and commits only after {@code true}. The context's connection needs the table
+     * {@code applied_effect}, and autocommit off. What the test has written on it so far is committed first.
      *
      * @return false if the order does not exist yet
+     * @throws Exception what would fail the attempt in the gateway, such as the handler's {@code rollback}
      */
     public boolean deliverTo(CallbackHandler handler, HandlerContext context) throws Exception {
         Envelope event = envelope();
@@ -122,10 +123,24 @@ public final class TestDelivery {
         ReceiverKeys keys = new ReceiverKeys(handler.getClass().getName());
         transaction.commit();
         try {
-            if (event.lacksOrder()
-                    || (keys.begin(transaction, event.idempotencyKey()) && !handler.handle(event, context))) {
+            if (event.lacksOrder()) {
                 return false;
             }
+            if (!keys.begin(transaction, event.idempotencyKey())) {
+                return true;
+            }
+            TransactionGuard guard = new TransactionGuard(
+                    transaction, transaction.getMetaData().dataDefinitionCausesTransactionCommit());
+            try {
+                if (!handler.handle(event, HandlerContext.of(guard.lend(), context.settings()))) {
+                    return false;
+                }
+            } finally {
+                guard.end();
+                // As in the gateway, an interrupt that the handler leaves behind does not disturb the commit.
+                Thread.interrupted();
+            }
+            guard.checkHoldsKey(keys, event.idempotencyKey());
             transaction.commit();
             return true;
         } finally {
