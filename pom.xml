@@ -125,7 +125,9 @@
     <slf4j.version>2.0.20</slf4j.version>
     <smithy-jmespath.version>1.74.1</smithy-jmespath.version>
     <snakeyaml-engine.version>3.2</snakeyaml-engine.version>
+    <!-- The starter is compiled against the oldest line that it serves, and the example shop runs it on a current one. -->
     <spring-boot.version>3.5.16</spring-boot.version>
+    <example-boot.version>4.1.3</example-boot.version>
   </properties>
 
   <dependencyManagement>

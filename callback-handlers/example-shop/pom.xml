@@ -16,6 +16,7 @@
   <properties>
     <maven.compiler.release>17</maven.compiler.release>
     <maven.compiler.parameters>true</maven.compiler.parameters>
+    <mybatis-plus.version>3.5.18</mybatis-plus.version>
     <enforcer.skip>true</enforcer.skip>
     <mdep.analyze.skip>true</mdep.analyze.skip>
   </properties>
@@ -25,19 +26,19 @@
       <groupId>tallygate</groupId><artifactId>tallygate-spring-boot-starter</artifactId><version>${project.version}</version>
     </dependency>
     <dependency>
-      <groupId>org.springframework.boot</groupId><artifactId>spring-boot-starter-web</artifactId><version>${spring-boot.version}</version>
+      <groupId>org.springframework.boot</groupId><artifactId>spring-boot-starter-webmvc</artifactId><version>${example-boot.version}</version>
       <exclusions>
         <exclusion><groupId>org.springframework.boot</groupId><artifactId>spring-boot-starter-logging</artifactId></exclusion>
       </exclusions>
     </dependency>
     <dependency>
-      <groupId>org.springframework.boot</groupId><artifactId>spring-boot-starter-jdbc</artifactId><version>${spring-boot.version}</version>
+      <groupId>org.springframework.boot</groupId><artifactId>spring-boot-starter-jdbc</artifactId><version>${example-boot.version}</version>
       <exclusions>
         <exclusion><groupId>org.springframework.boot</groupId><artifactId>spring-boot-starter-logging</artifactId></exclusion>
       </exclusions>
     </dependency>
     <dependency>
-      <groupId>org.mybatis.spring.boot</groupId><artifactId>mybatis-spring-boot-starter</artifactId><version>3.0.5</version>
+      <groupId>org.mybatis.spring.boot</groupId><artifactId>mybatis-spring-boot-starter</artifactId><version>4.1.0</version>
       <exclusions><exclusion><groupId>org.springframework.boot</groupId><artifactId>*</artifactId></exclusion></exclusions>
     </dependency>
     <dependency><groupId>com.mysql</groupId><artifactId>mysql-connector-j</artifactId><scope>runtime</scope></dependency>
@@ -61,9 +62,42 @@
             <goals><goal>copy-dependencies</goal></goals>
             <configuration>
               <includeScope>runtime</includeScope>
+              <excludeGroupIds>tools.jackson</excludeGroupIds>
               <stripVersion>true</stripVersion>
               <overWriteReleases>true</overWriteReleases>
               <outputDirectory>${project.build.directory}/lib</outputDirectory>
+            </configuration>
+          </execution>
+          <execution>
+            <!-- Boot's Jackson 3 has the same file names as the receiver library's Jackson 2. -->
+            <id>jackson-3</id>
+            <phase>package</phase>
+            <goals><goal>copy-dependencies</goal></goals>
+            <configuration>
+              <includeGroupIds>tools.jackson</includeGroupIds>
+              <prependGroupId>true</prependGroupId>
+              <stripVersion>true</stripVersion>
+              <overWriteReleases>true</overWriteReleases>
+              <outputDirectory>${project.build.directory}/lib</outputDirectory>
+            </configuration>
+          </execution>
+          <execution>
+            <!-- For the test that runs the handlers of handlers.md. -->
+            <id>mybatis-plus</id>
+            <phase>package</phase>
+            <goals><goal>copy</goal></goals>
+            <configuration>
+              <artifactItems>
+                <artifactItem>
+                  <groupId>com.baomidou</groupId><artifactId>mybatis-plus-core</artifactId><version>${mybatis-plus.version}</version>
+                </artifactItem>
+                <artifactItem>
+                  <groupId>com.baomidou</groupId><artifactId>mybatis-plus-annotation</artifactId><version>${mybatis-plus.version}</version>
+                </artifactItem>
+              </artifactItems>
+              <stripVersion>true</stripVersion>
+              <overWriteReleases>true</overWriteReleases>
+              <outputDirectory>${project.build.directory}/mybatis-plus</outputDirectory>
             </configuration>
           </execution>
         </executions>
