@@ -22,6 +22,7 @@ class LocalHandlersIT {
         exec 3>&1 > "$OUTPUT" 2>&1  # The test waits for as long as its pipe is open.
         trap 'kill $(jobs -p) 2>/dev/null || true; wait' EXIT
         sleep() { [ $SECONDS -lt 300 ] || exit 1; command sleep "$1"; }
+        start() { bin/tallygate serve & until curl -fs -o /dev/null http://127.0.0.1:8081/readyz; do sleep 1; done; }
         printed() { until grep -qF "$1" "$OUTPUT"; do sleep 0.2; done; }
         """;
 
@@ -59,6 +60,30 @@ class LocalHandlersIT {
         endpoints:
           - { name: shop, provider: stripe, environment: test, secrets: [whsec_abcdefghijklmnop],
               route: plain, additional-routes: [mapped, swallows] }
+        """;
+
+    /** Each framework has its own schema, so that neither waits for the other's row. */
+    private static final String WITH_FRAMEWORKS = """
+        data-dir: tallygate-data
+        work: { lease: 5s, lease-check-interval: 200ms }
+        routes:
+        ROUTES
+        endpoints:
+          - { name: patient, provider: stripe, environment: test, secrets: [whsec_abcdefghijklmnop],
+              route: spring-patient, additional-routes: [mapped-patient] }
+          - { name: hasty, provider: stripe, environment: test, secrets: [whsec_bcdefghijklmnopq],
+              route: spring-hasty, additional-routes: [mapped-hasty] }
+        """;
+
+    private static final String FRAMEWORK_ROUTES = """
+          SCHEMA-patient:
+            retry: { schedule: [1s, 1s, 1s, 1s, 1s] }
+            handler: { kind: local, class: com.example.Faulty, database: { url: "URL" }, timeout: 2m,
+                       settings: { printed: CLASS, opens: it } }
+          SCHEMA-hasty:
+            retry: { schedule: [1s, 1s, 1s, 1s, 1s] }
+            handler: { kind: local, class: com.example.Faulty, database: { url: "URL" }, timeout: 2s,
+                       settings: { printed: CLASS } }
         """;
 
     @TempDir
@@ -111,8 +136,7 @@ class LocalHandlersIT {
     @Test
     void thePrintedHandlersBookOnceOnPostgreSqlAndACorrectedJarEndsAPause(@TempDir Path data) throws IOException {
         try (var server = new PostgreSqlServer(data)) {
-            server.execute(Manual.block("java.md", "pgsql", "applied_effect") + """
-                CREATE TABLE orders (order_no TEXT PRIMARY KEY, currency TEXT, paid_minor BIGINT);
+            server.execute(tables() + """
                 INSERT INTO orders VALUES ('refused', 'USD', 0), ('waited', 'USD', 0);
                 """);
             Files.writeString(home.resolve("tallygate.yaml"), ON_POSTGRESQL.replace("URL", server.url()));
@@ -121,7 +145,7 @@ class LocalHandlersIT {
 
             String output = run(Manual.block(PAGE, "sh", "javac") + """
                 mv lib/ext/payments.jar corrected.jar
-                cp "$CHECKOUT"/callback-handlers/example-shop/target/lib/{mybatis,postgresql}.jar lib/ext
+                cp "$CHECKOUT"/callback-handlers/example-shop/target/{lib/{mybatis,postgresql},mybatis-plus/*}.jar lib/ext
                 sed -i 's/return update.*/throw new DeliveryRefusedException("a bug");/' Payments.java
                 javac -cp 'lib/*:lib/receiver/*:lib/ext/*' -d classes *.java
                 jar cf lib/ext/payments.jar -C classes com/example/Payments.class
@@ -130,7 +154,6 @@ class LocalHandlersIT {
 
                 api() { curl -fsS -H "Authorization: Bearer $(cat tallygate-data/management-token)" "http://127.0.0.1:8081/api/v1/$1"; }
                 count() { bin/tallygate deliveries list --status $1 | grep -c payment_intent; }
-                start() { bin/tallygate serve & until curl -fs -o /dev/null http://127.0.0.1:8081/readyz; do sleep 1; done; }
                 pay() { bin/tallygate sign --endpoint shop --order $1 --amount-minor 100 --currency USD --send; }
                 start
                 pay refused
@@ -156,6 +179,69 @@ class LocalHandlersIT {
         }
     }
 
+    @Test
+    void springAndMyBatisPlusBookOnceThroughAnExceptionATimeoutAndAKill(@TempDir Path data) throws IOException {
+        try (var server = new PostgreSqlServer(data);
+                var faulty = LocalHandlersIT.class.getResourceAsStream("Faulty.java.txt")) {
+            var routes = new StringBuilder();
+            for (var printed : Map.of("spring", "SpringPayments", "mapped", "MappedPayments")
+                    .entrySet()) {
+                String schema = printed.getKey();
+                String name = printed.getValue();
+                server.execute("CREATE SCHEMA %1$s; SET search_path = %1$s;".formatted(schema) + tables()
+                        + "INSERT INTO orders SELECT unnest('{throws,hangs,killed,tested}'::text[]), 'USD'");
+                Files.writeString(home.resolve(name + ".java"), Manual.block(PAGE, "java", "class " + name));
+                routes.append(FRAMEWORK_ROUTES
+                        .replace("SCHEMA", schema)
+                        .replace("CLASS", name)
+                        .replace("URL", server.url() + "&currentSchema=" + schema));
+            }
+            Files.copy(faulty, home.resolve("Faulty.java"));
+            Files.writeString(home.resolve("tallygate.yaml"), WITH_FRAMEWORKS.replace("ROUTES", routes));
+
+            String output = run("""
+                cp "$CHECKOUT"/callback-handlers/example-shop/target/{lib,mybatis-plus}/*.jar lib/ext
+                rm lib/ext/{slf4j-simple,tallygate-*}.jar
+                javac -J-XX:TieredStopAtLevel=1 -cp 'lib/*:lib/receiver/*:lib/ext/*' -d classes *.java
+                jar cf lib/ext/shop.jar -C classes .
+                java -XX:TieredStopAtLevel=1 -cp 'lib/*:lib/receiver/*:lib/ext/*' com.example.Faulty 'URL&currentSchema=mapped'
+
+                both() { printed "SpringPayments $1"; printed "MappedPayments $1"; }
+                pay() { bin/tallygate sign --endpoint $1 --order $2 --amount-minor 100 --currency USD --send; both "wrote $2"; }
+                delivered() { until [ $(bin/tallygate deliveries list --status delivered | grep -c payment_intent) = $1 ]; do sleep 1; done; }
+                start
+                both 'is open'
+                pay patient throws
+                pay hasty hangs
+                delivered 4
+                pay patient killed
+                kill -9 $!; wait $! || true
+                SPARED=killed start
+                delivered 6
+                """.replace("URL", server.url()));
+
+            for (String schema : List.of("spring", "mapped")) {
+                assertThat(server.execute("SELECT order_no, paid_minor FROM " + schema + ".orders"))
+                        .as(schema)
+                        .contains("throws|100", "hangs|100", "killed|100");
+            }
+            assertThat(server.execute("SELECT order_no, COUNT(*) FROM mapped.journal GROUP BY order_no"))
+                    .containsExactlyInAnyOrder("throws|2", "hangs|2", "killed|2", "tested|2");
+            assertThat(server.execute("SELECT account, amount_minor FROM spring.journal"))
+                    .as("only the writes of attempt 2 remain")
+                    .containsExactlyInAnyOrder("requires-new|2", "after-commit|2");
+            assertThat(output).contains("after the commit of attempt 1", "after the commit of attempt 2");
+            assertThat(output.lines().filter(line -> line.contains("the handler did not return within 2s")))
+                    .as("the gateway's log after Spring's start")
+                    .isNotEmpty()
+                    .anyMatch(line -> line.startsWith("{"));
+        }
+    }
+
+    private static String tables() {
+        return Manual.block("java.md", "pgsql", "applied_effect") + String.join("", Manual.blocks(PAGE, "sql"));
+    }
+
     private String run(String script) throws IOException {
         Path output = home.resolve("output.txt");
         String java = System.getProperty("java.home");
@@ -172,7 +258,7 @@ class LocalHandlersIT {
                         Map.entry("TALLYGATE__SERVER__DRAIN__DELAY", "0s"),
                         Map.entry("TALLYGATE__SERVER__CALLBACKS__BIND", "127.0.0.1:" + TestPorts.next()),
                         Map.entry("TALLYGATE__SERVER__MANAGEMENT__BIND", management)),
-                List.of("bash", "-ec", PRELUDE + script.replace("127.0.0.1:8081", management)));
+                List.of("bash", "-ec", (PRELUDE + script).replace("127.0.0.1:8081", management)));
         String text = said.text() + Files.readString(output);
         assertThat(said.exit()).as("%s", text).isZero();
         return text;
