@@ -294,7 +294,7 @@ public enum Safeguard {
             "gateway.bootstrap.LoopHealthTest#oneStalledLoopFailsLiveness"),
     LOCAL_HANDLER_KEY(
             "gateway:gateway/local/HandlerInstance",
-            "if (!claim(connection, key))",
+            "if (!claim(connection, event, sharesLast))",
             "if (key.isEmpty())",
             "gateway.payment.LocalHandlerBookingFlowTest#everyKindOfDeliveryTakesEffectOnce"),
     CSRF_TOKEN(

@@ -373,7 +373,7 @@ public final class Gateway {
         return confirmations.addRoutes(
                 PaymentModule.prepared(
                         ForwardingFactory.wrap(
-                                WorkRouteFactory.of(config.routes(), tools, this::inProcessHandler),
+                                WorkRouteFactory.of(config.routes(), tools, route -> inProcessHandler(route, config)),
                                 config,
                                 intake::endpoint,
                                 stores,
@@ -387,10 +387,10 @@ public final class Gateway {
                 bound.providers());
     }
 
-    private Optional<Handler> inProcessHandler(RouteConfig route) {
+    private Optional<Handler> inProcessHandler(RouteConfig route, GatewayConfig config) {
         return switch (route.handler()) {
             case SagaHandlerConfig saga -> Optional.of(sagas.handler(saga));
-            case LocalHandlerConfig local -> Optional.of(localHandlers.handler(route, local));
+            case LocalHandlerConfig local -> Optional.of(localHandlers.handler(route, local, config));
             default -> Optional.empty();
         };
     }

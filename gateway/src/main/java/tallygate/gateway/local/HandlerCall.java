@@ -16,6 +16,9 @@ import tallygate.callback.Outcome;
  * cannot stop a thread, so a call that has timed out loses its connection, and never commits.
  */
 final class HandlerCall {
+    /** A driver cancels a statement over a new connection, which can hang. */
+    private static final Duration CANCEL_WAIT = Duration.ofSeconds(5);
+
     private final CompletableFuture<Outcome> outcome = new CompletableFuture<>();
     private final String key;
     private final long startedNanos;
@@ -59,13 +62,14 @@ final class HandlerCall {
     /** Runs the work on a connection of the pool, and rolls back what the work has not committed. */
     <T> T withConnection(HandlerDatabase database, Work<T> work) throws Exception {
         Connection connection = database.borrow();
-        if (!replaceAbort(() -> database.abort(connection))) {
+        var statements = new RunningStatements(connection);
+        if (!replaceAbort(() -> statements.cancelThen(() -> database.abort(connection), CANCEL_WAIT))) {
             connection.close();
             throw new InterruptedException();
         }
         boolean isClean = false;
         try {
-            T result = work.run(connection);
+            T result = work.run(statements.connection());
             isClean = true;
             return result;
         } finally {
@@ -136,7 +140,7 @@ final class HandlerCall {
             if (thread != null) {
                 thread.interrupt();
             }
-            // Closing a connection can block.
+            // Cancelling a statement and closing a connection can block.
             Thread.startVirtualThread(abortConnection);
         }
         outcome.complete(result);

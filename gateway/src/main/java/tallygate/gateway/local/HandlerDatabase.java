@@ -102,7 +102,7 @@ final class HandlerDatabase implements AutoCloseable {
         return isMySql;
     }
 
-    /** Cuts a connection that another thread may be using. The server then rolls back and frees the locks. */
+    /** Cuts a connection that another thread may be using. The server rolls back once no statement runs on it. */
     void abort(Connection connection) {
         try {
             connection.abort(Runnable::run);

@@ -28,6 +28,7 @@ final class HandlerInstance {
     private static final Logger log = LoggerFactory.getLogger(HandlerInstance.class);
     private static final Outcome TOO_EARLY = Outcome.Park.early("the order does not exist yet", Duration.ZERO);
     private static final Outcome DONE = new Outcome.Done("handled");
+    private static final Outcome ALREADY_APPLIED = new Outcome.Done("already applied");
 
     private final String route;
     private final LocalHandlerConfig config;
@@ -38,6 +39,7 @@ final class HandlerInstance {
 
     private volatile @Nullable HandlerDatabase database;
     private volatile @Nullable CallbackHandler handler;
+    private volatile boolean hasNeighbours;
     private boolean isClosed;
 
     HandlerInstance(String route, LocalHandlerConfig config) {
@@ -46,6 +48,11 @@ final class HandlerInstance {
         this.keys = new ReceiverKeys(config.name().orElse(route));
         this.text = new FailureText(config);
         config.settings().forEach((name, value) -> settings.put(name, value.reveal()));
+    }
+
+    /** Whether other routes get the same keys, and may store them in this database. They must not wait for this one. */
+    void setHasNeighbours(boolean hasNeighbours) {
+        this.hasNeighbours = hasNeighbours;
     }
 
     /** Opens the handler ahead of its first delivery. */
@@ -95,9 +102,10 @@ final class HandlerInstance {
             CallbackHandler opened, Envelope event, Connection connection, boolean commitsOnDdl, HandlerCall call)
             throws SQLException, InterruptedException {
         String key = event.idempotencyKey();
-        if (!claim(connection, key)) {
+        boolean sharesLast = hasNeighbours;
+        if (!claim(connection, event, sharesLast)) {
             connection.rollback();
-            return new Outcome.Done("already applied");
+            return ALREADY_APPLIED;
         }
         var guard = new TransactionGuard(connection, commitsOnDdl);
         call.mayTakeEffect(guard::mayHaveCommitted);
@@ -107,26 +115,42 @@ final class HandlerInstance {
             outcome = checkIntact(guard, connection, key, call);
         }
         if (outcome instanceof Outcome.Done) {
+            if (sharesLast && !keys.finish(connection, key)) {
+                connection.rollback();
+                return ALREADY_APPLIED;
+            }
             call.mayTakeEffect(() -> true);
             connection.commit();
             return outcome;
         }
         connection.rollback();
-        if (guard.mayHaveCommitted()) {
-            boolean isStored = keys.isBooked(connection, key);
-            connection.rollback();
-            if (isStored) {
-                return new Outcome.Permanent(
-                        "the handler failed after it had committed, as a stored procedure can. Part of its"
-                                + " writes may be missing, and a retry would skip them: complete the order by hand");
-            }
+        if (guard.mayHaveCommitted() && isBooked(connection, key)) {
+            return new Outcome.Permanent(
+                    "the handler failed after it had committed, as a stored procedure can. Part of its"
+                            + " writes may be missing, and a retry would skip them: complete the order by hand");
         }
-        return outcome;
+        // The handler may have refused just because a receiver of 0.4.0 had booked the event.
+        return sharesLast && isBooked(connection, key) ? ALREADY_APPLIED : outcome;
     }
 
-    private boolean claim(Connection connection, String key) throws SQLException {
+    /** Reads in a transaction of its own, so that the handler does not inherit its snapshot. */
+    private boolean isBooked(Connection connection, String key) throws SQLException {
+        boolean isBooked = keys.isBooked(connection, key);
+        connection.rollback();
+        return isBooked;
+    }
+
+    /**
+     * @param sharesLast leaves the rows that all receivers share to {@link ReceiverKeys#finish}, which also finds a key
+     *     of 0.4.0. Such a key is likely only on a repeat, so only a repeat looks for it before the call.
+     */
+    private boolean claim(Connection connection, Envelope event, boolean sharesLast) throws SQLException {
+        String key = event.idempotencyKey();
         try {
-            return keys.begin(connection, key);
+            if (!sharesLast) {
+                return keys.begin(connection, key);
+            }
+            return !(event.attempt() > 1 && isBooked(connection, key)) && keys.beginOwn(connection, key);
         } catch (SQLException e) {
             HandlerDatabase.rethrowIfTableIsMissing(e);
             throw e;

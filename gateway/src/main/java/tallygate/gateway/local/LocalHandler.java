@@ -64,6 +64,10 @@ final class LocalHandler implements NonBlockingHandler {
         return route;
     }
 
+    void setHasNeighbours(boolean hasNeighbours) {
+        instance.setHasNeighbours(hasNeighbours);
+    }
+
     /** Opens the user's object in the background. If that fails, each delivery tries again. */
     void open() {
         slots.acquireUninterruptibly();

@@ -11,7 +11,9 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.UnaryOperator;
 import tallygate.callback.handler.Handler;
+import tallygate.config.GatewayConfig;
 import tallygate.config.HandlerDatabaseConfig;
+import tallygate.config.HttpHandlerConfig;
 import tallygate.config.LocalHandlerConfig;
 import tallygate.config.RouteConfig;
 import tallygate.config.value.Secret;
@@ -45,8 +47,20 @@ public final class LocalHandlers {
     }
 
     /** The route's handler, which the caller closes. An unchanged one keeps its object, pool and slots. */
-    public Handler handler(RouteConfig route, LocalHandlerConfig written) {
-        return retainOrOpen(route, written);
+    public Handler handler(RouteConfig route, LocalHandlerConfig written, GatewayConfig config) {
+        LocalHandler handler = retainOrOpen(route, written);
+        handler.setHasNeighbours(config.routes().values().stream()
+                .filter(other -> !other.name().equals(route.name()) && mayStoreKeys(other))
+                .anyMatch(other -> config.endpoints().stream()
+                        .anyMatch(endpoint -> endpoint.feeds(route.name()) && endpoint.feeds(other.name()))));
+        return handler;
+    }
+
+    /** Which database a receiver uses is unknown, and two URLs may name the same one. */
+    private static boolean mayStoreKeys(RouteConfig route) {
+        return route.handler() instanceof HttpHandlerConfig
+                || (route.handler() instanceof LocalHandlerConfig local
+                        && local.database().isPresent());
     }
 
     /** Handlers that were opened ahead of a reload. Those that the reload has not taken up end when this is closed. */

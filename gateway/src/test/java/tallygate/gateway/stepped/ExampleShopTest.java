@@ -130,6 +130,15 @@ class ExampleShopTest {
         assertThat(paid("B")).isEqualTo(700);
     }
 
+    private static void awaitBlockedUpdate(Statement sql) {
+        await().atMost(ShopProcess.START_MAX).until(() -> {
+            try (var waiting =
+                    sql.executeQuery("SELECT 1 FROM information_schema.processlist WHERE info LIKE 'UPDATE orders%'")) {
+                return waiting.next();
+            }
+        });
+    }
+
     /** Kills the shop between the key and the booking. */
     private void payThroughAKill(String order) throws Exception {
         addOrder(order);
@@ -140,12 +149,7 @@ class ExampleShopTest {
             lock.execute("SELECT * FROM orders WHERE order_no = '" + order + "' FOR UPDATE");
             gateway.stripe("stripe", gateway.payment(order, 900));
             var delivery = thread.submit(gateway::runUntilIdle);
-            await().atMost(ShopProcess.START_MAX).until(() -> {
-                try (var waiting = lock.executeQuery(
-                        "SELECT 1 FROM information_schema.processlist WHERE info LIKE 'UPDATE orders%'")) {
-                    return waiting.next();
-                }
-            });
+            awaitBlockedUpdate(lock);
             shop.kill();
             other.rollback();
             delivery.get();
@@ -240,6 +244,26 @@ class ExampleShopTest {
         assertThat(List.of(shop.compensate("/step", order), shop.compensate("/step", order)))
                 .containsExactly(500, 200);
         assertThat(paid(order)).isZero();
+    }
+
+    @Test
+    void aReceiverDoesNotWaitForAnotherThatHasTheSameKey() throws Exception {
+        addOrder("slow");
+        addOrder("quick");
+        try (var threads = Executors.newVirtualThreadPerTaskExecutor();
+                Connection other = gateway.database().connect();
+                Statement lock = other.createStatement()) {
+            other.setAutoCommit(false);
+            lock.execute("SELECT * FROM orders WHERE order_no = 'slow' FOR UPDATE");
+            Future<Integer> slow = threads.submit(() -> shop.deliver("/faulty", "neighbours", "slow", 100));
+            awaitBlockedUpdate(lock);
+
+            assertThat(shop.deliver("/payments", "neighbours", "quick", 100)).isEqualTo(204);
+            assertThat(slow).isNotDone();
+            other.rollback();
+            assertThat(slow.get()).isEqualTo(204);
+        }
+        assertThat(List.of(paid("slow"), paid("quick"))).containsOnly(100L);
     }
 
     @Test

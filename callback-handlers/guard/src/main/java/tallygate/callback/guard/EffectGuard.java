@@ -23,6 +23,11 @@ public final class EffectGuard {
     private static final int KEY_BYTES_MAX = 128;
     private static final int MYSQL_DUPLICATE = 1062;
     private static final String UNIQUE_VIOLATION = "23505";
+    /**
+     * With this setting, which is on from 11.6.2, MariaDB rolls back the whole transaction if a duplicate is newer than
+     * the transaction's first read. Other servers, and versions before 11.4.2, take the prefix for a comment.
+     */
+    private static final String IGNORE_SNAPSHOT = "/*M!110402 SET STATEMENT innodb_snapshot_isolation = OFF FOR */ ";
 
     private final String table;
     private final SeenKeys seen;
@@ -124,10 +129,39 @@ public final class EffectGuard {
      * @throws IllegalStateException if autocommit is on
      */
     public boolean beginWith(Connection connection, String... keys) throws SQLException {
+        if (insert(connection, "", keys)) {
+            return true;
+        }
+        connection.rollback();
+        return false;
+    }
+
+    /**
+     * Stores the keys in one statement, after other writes of the transaction.
+     *
+     * @return false if one of them is stored already; none is added then, and the earlier writes remain
+     * @throws IllegalStateException if autocommit is on
+     */
+    public boolean add(Connection connection, String... keys) throws SQLException {
+        requireTransaction(connection);
+        String product = connection.getMetaData().getDatabaseProductName();
+        if (product.equals("MySQL") || product.equals("MariaDB")) {
+            // Here a duplicate fails only its statement, which saves the savepoint.
+            return insert(connection, IGNORE_SNAPSHOT, keys);
+        }
+        Savepoint before = connection.setSavepoint();
+        if (insert(connection, "", keys)) {
+            return true;
+        }
+        connection.rollback(before);
+        return false;
+    }
+
+    private boolean insert(Connection connection, String prefix, String... keys) throws SQLException {
         requireTransaction(connection);
         String rows = String.join(", ", Collections.nCopies(keys.length, "(?)"));
         try (PreparedStatement statement =
-                connection.prepareStatement("INSERT INTO " + table + " (idempotency_key) VALUES " + rows)) {
+                connection.prepareStatement(prefix + "INSERT INTO " + table + " (idempotency_key) VALUES " + rows)) {
             for (int i = 0; i < keys.length; i++) {
                 statement.setBytes(i + 1, checkedBytes(keys[i]));
             }
@@ -137,7 +171,6 @@ public final class EffectGuard {
             if (!isDuplicate(e)) {
                 throw e;
             }
-            connection.rollback();
             return false;
         }
     }

@@ -93,6 +93,30 @@ public final class Receiver {
      * @return the HTTP status to respond with once the transaction has committed
      */
     public int handle(Connection transaction, Envelope event, Booking booking) throws SQLException {
+        return handle(transaction, event, booking, false);
+    }
+
+    /** Whether this receiver has booked the event. */
+    public boolean isBooked(Connection connection, Envelope event) throws SQLException {
+        return keys.isBooked(connection, event.idempotencyKey());
+    }
+
+    /**
+     * Like {@link #handle}, but other receivers of the event do not wait for the booking. The caller has two more duties:
+     *
+     * <ul>
+     *   <li>Ask {@link #isBooked} first, and respond 200 if so. Use an earlier transaction: in MySQL, a read in this one would fix the
+     *       snapshot that the booking sees, before the booking has locked its order.
+     *   <li>Roll back after an exception. One is thrown if an instance on 0.4.0 has booked the event in the meantime.
+     * </ul>
+     */
+    public int handleUnbooked(Connection transaction, Envelope event, Booking booking) throws SQLException {
+        return handle(transaction, event, booking, true);
+    }
+
+    private int handle(Connection transaction, Envelope event, Booking booking, boolean sharesLast)
+            throws SQLException {
+        String key = event.idempotencyKey();
         if (event.lacksOrder()) {
             return TOO_EARLY;
         }
@@ -101,7 +125,7 @@ public final class Receiver {
         }
         Savepoint before = transaction.setSavepoint();
         try {
-            if (!keys.claim(transaction, event.idempotencyKey())) {
+            if (!(sharesLast ? keys.claimOwn(transaction, key) : keys.claim(transaction, key))) {
                 return ALREADY_DONE;
             }
             if (!booking.apply(event)) {
@@ -109,8 +133,11 @@ public final class Receiver {
                 return TOO_EARLY;
             }
             // After a database error that the booking caught, the commit would succeed and keep nothing.
-            if (!keys.isBooked(transaction, event.idempotencyKey())) {
+            if (!keys.isBooked(transaction, key)) {
                 throw new SQLException("the transaction was rolled back during the booking");
+            }
+            if (sharesLast && !keys.finish(transaction, key)) {
+                throw new SQLException("an instance on 0.4.0 or earlier has booked the event in the meantime");
             }
             return DONE;
         } catch (Throwable failure) {

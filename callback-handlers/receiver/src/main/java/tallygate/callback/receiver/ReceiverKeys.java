@@ -14,6 +14,10 @@ import tallygate.callback.guard.Once;
  *
  * <p>Version 0.4.0 stores the bare key, which counts for every receiver. The first receiver to book a key stores it bare too, so that an
  * instance still on 0.4.0 does not book it again, and adds a marker which tells the other receivers that this bare key does not count.
+ *
+ * <p>All receivers share those two rows, and whoever inserts them holds their locks until it commits. {@link #begin} stores them before
+ * the booking, so other receivers of the key wait for it. {@link #beginOwn} and {@link #finish} store them after it, which takes one more
+ * statement. Both ways commit the same rows, and exclude each other and every earlier release.
  */
 public final class ReceiverKeys {
     private final EffectGuard guard = EffectGuard.on("applied_effect");
@@ -35,9 +39,34 @@ public final class ReceiverKeys {
                 || claim(transaction, key);
     }
 
+    /**
+     * Like {@link #begin}, but locks nothing that another receiver needs. Call {@link #finish} before the commit.
+     *
+     * @return false if this receiver booked the key before; a bare key shows only in {@link #finish} and {@link #isBooked}
+     */
+    public boolean beginOwn(Connection transaction, String key) throws SQLException {
+        return guard.beginWith(transaction, digest("booked", name, key));
+    }
+
+    /**
+     * Stores the shared rows, as the last write after {@link #beginOwn}.
+     *
+     * @return false if version 0.4.0 or earlier has booked the key; the caller must then roll back
+     */
+    public boolean finish(Connection transaction, String key) throws SQLException {
+        String marker = digest("marker", "", key);
+        // An insert looks for the marker, since a SELECT would miss one that is newer than the transaction's snapshot.
+        return guard.add(transaction, marker, key) || !guard.add(transaction, marker);
+    }
+
+    /** Like {@link #beginOwn}, in a transaction that may have earlier writes. */
+    boolean claimOwn(Connection transaction, String key) throws SQLException {
+        return insert(transaction, digest("booked", name, key));
+    }
+
     /** @return false if the key was booked before */
     boolean claim(Connection transaction, String key) throws SQLException {
-        if (!insert(transaction, digest("booked", name, key))) {
+        if (!claimOwn(transaction, key)) {
             return false;
         }
         Savepoint before = transaction.setSavepoint();

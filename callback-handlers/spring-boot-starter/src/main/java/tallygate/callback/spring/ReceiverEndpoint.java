@@ -1,6 +1,8 @@
 package tallygate.callback.spring;
 
 import java.lang.reflect.Method;
+import java.sql.Connection;
+import java.sql.SQLException;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.springframework.aop.support.AopUtils;
@@ -37,15 +39,35 @@ final class ReceiverEndpoint {
     }
 
     Response respond(WebhookSecret.Headers headers, byte[] verifiedBody) {
+        return transactions
+                .run((connection, transaction) -> respondWithoutBooking(connection, headers, verifiedBody))
+                .orElseGet(() -> book(Envelope.parse(verifiedBody)));
+    }
+
+    /** Answers a probe, a repeat, or an event that the method does not take. */
+    private Optional<Response> respondWithoutBooking(Connection connection, WebhookSecret.Headers headers, byte[] body)
+            throws SQLException {
+        Optional<byte[]> answers = receiver.answerProbe(connection, headers, body);
+        if (answers.isPresent()) {
+            return Optional.of(new Response(200, answers.get()));
+        }
+        Envelope event = Envelope.parse(body);
+        if (!takesEveryEvent && event.deltaMinor() == 0) {
+            return Optional.of(new Response(receiver.book(connection, event, this::invoke)));
+        }
+        return receiver.isBooked(connection, event) ? Optional.of(new Response(200)) : Optional.empty();
+    }
+
+    private Response book(Envelope event) {
         return transactions.run((connection, transaction) -> {
-            Optional<byte[]> answers = receiver.answerProbe(connection, headers, verifiedBody);
-            if (answers.isPresent()) {
-                return new Response(200, answers.get());
-            }
-            Envelope event = Envelope.parse(verifiedBody);
-            int result = takesEveryEvent
-                    ? receiver.handle(connection, event, this::invoke)
-                    : receiver.book(connection, event, this::invoke);
+            int result = receiver.handleUnbooked(connection, event, unbooked -> {
+                boolean isKnown = invoke(unbooked);
+                if (isKnown) {
+                    // JPA must lock its rows before the key's shared rows, as every other receiver does.
+                    transaction.flush();
+                }
+                return isKnown;
+            });
             if (result >= 300) {
                 // JPA would otherwise write its pending changes at the commit.
                 transaction.setRollbackOnly();

@@ -1,0 +1,370 @@
+package tallygate.gateway.stepped;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import tallygate.callback.receiver.DeliveryRefusedException;
+import tallygate.callback.receiver.Envelope;
+import tallygate.callback.receiver.Receiver;
+import tallygate.gateway.stepped.ScriptedHandler.Mistake;
+
+/** Locks in the shop's database: between routes, between releases, and after a timeout. Each subclass brings a server. */
+abstract class HandlerDatabaseContract {
+    /** The name of a Spring receiver that has moved into the handler. */
+    private static final String NAME = "shop/payments";
+
+    private static final Duration RETRY = Duration.ofSeconds(6);
+
+    /**
+     * @param url with user and password
+     * @param waiting counts the sessions that are in a statement on {@code busy} or {@code applied_effect}
+     * @param lockTable locks the table {@code %s} until the connection closes
+     */
+    record Server(String url, String keyType, String waiting, String lockTable) {}
+
+    private Server server;
+    private SteppedGateway gateway;
+    private final CompletableFuture<Void> testEnded = new CompletableFuture<>();
+
+    abstract Server server() throws Exception;
+
+    @BeforeEach
+    void start(@TempDir Path folder) throws Exception {
+        server = server();
+        execute("CREATE TABLE applied_effect (idempotency_key " + server.keyType() + " PRIMARY KEY)");
+        execute("CREATE TABLE booked (order_no VARCHAR(64), what VARCHAR(9), amount BIGINT)");
+        for (String table : List.of("busy", "orders")) {
+            execute("CREATE TABLE " + table + " (id INT PRIMARY KEY, n INT)");
+            execute("INSERT INTO " + table + " VALUES (0, 0), (1, 0), (2, 0)");
+        }
+        gateway = new SteppedGateway(folder, config(""));
+    }
+
+    @AfterEach
+    void stop() throws Exception {
+        testEnded.complete(null);
+        ScriptedHandler.MISTAKES.clear();
+        if (gateway != null) {
+            gateway.close();
+            execute("DROP TABLE applied_effect, booked, busy, orders");
+        }
+    }
+
+    private String config(String additionalRoute) {
+        return """
+            endpoints: [{ name: shop, provider: stripe, secrets: [SECRET], route: orders, additional-routes: [%1$s] }]
+            routes:
+              other: { handler: { kind: http, url: "RECEIVER/other" } }
+              points:
+                retry: { schedule: [5s, 5s, 5s], jitter: 0%% }
+                handler: { kind: local, class: %2$s, database: { url: "%3$s", pool-size: 3 } }
+              orders:
+                retry: { schedule: [5s, 5s, 5s], jitter: 0%% }
+                breaker: { calls: 0 }
+                handler: { kind: local, class: %2$s, database: { url: "%3$s", pool-size: 3 }, name: %4$s, timeout: 8s }
+            """.formatted(additionalRoute, ScriptedHandler.class.getName(), server.url(), NAME);
+    }
+
+    private Connection transaction() throws SQLException {
+        Connection connection = DriverManager.getConnection(server.url());
+        connection.setAutoCommit(false);
+        return connection;
+    }
+
+    private static void run(Connection connection, String sql) throws SQLException {
+        try (Statement statement = connection.createStatement()) {
+            statement.execute(sql);
+        }
+    }
+
+    private void execute(String sql) throws SQLException {
+        try (Connection connection = DriverManager.getConnection(server.url())) {
+            run(connection, sql);
+        }
+    }
+
+    private long number(String sql) throws SQLException {
+        try (Connection connection = DriverManager.getConnection(server.url());
+                ResultSet row = connection.createStatement().executeQuery(sql)) {
+            row.next();
+            return row.getLong(1);
+        }
+    }
+
+    private long waiting() throws SQLException {
+        return number(server.waiting());
+    }
+
+    private long bookings(String order) throws SQLException {
+        return number("SELECT COUNT(*) FROM booked WHERE what = 'points' AND order_no = '" + order + "'");
+    }
+
+    private static void book(Connection transaction, String order) throws SQLException {
+        run(transaction, "INSERT INTO booked VALUES ('" + order + "', 'points', 500)");
+    }
+
+    private static String key(String order) {
+        return "shop:paid:pi_" + order;
+    }
+
+    private void pay(String order, Mistake... mistakes) throws Exception {
+        ScriptedHandler.MISTAKES.put(order, new ConcurrentLinkedQueue<>(List.of(mistakes)));
+        assertThat(gateway.stripe("shop", gateway.payment(order, 500))).isEqualTo(200);
+    }
+
+    /** Waits for the server, whose sessions no clock can step. */
+    private void workUntil(Callable<Boolean> condition) {
+        gateway.whileNodesWork(() -> await().pollInterval(Duration.ofMillis(10))
+                .atMost(Duration.ofSeconds(20))
+                .until(condition));
+    }
+
+    private static <T> Future<T> inBackground(Callable<T> work) {
+        var task = new FutureTask<>(work);
+        Thread.startVirtualThread(task);
+        return task;
+    }
+
+    /** @return whether the release has booked the order */
+    private boolean deliverTo(ReleasedKeys release, String name, String order) throws SQLException {
+        try (Connection transaction = transaction()) {
+            boolean isNew = release.claim(transaction, name, key(order));
+            if (isNew) {
+                book(transaction, order);
+            }
+            transaction.commit();
+            return isNew;
+        }
+    }
+
+    private void assertDelivered(String order, long bookings) throws SQLException {
+        assertThat(bookings(order)).as(order).isEqualTo(bookings);
+        assertThat(gateway.column(
+                        "SELECT CONCAT(status, IF(status = 2, '', last_error)) FROM async_task WHERE biz_id = '" + order
+                                + "'"))
+                .as(order)
+                .containsOnly("2");
+    }
+
+    @Test
+    void aRouteBooksWhileItsNeighbourIsStillInItsCall() throws Exception {
+        gateway.reload(config("points"));
+        var released = new CompletableFuture<Void>();
+        pay("A", transaction -> {
+            run(transaction, "SELECT * FROM orders");
+            CompletableFuture.anyOf(released, testEnded).join();
+        });
+        workUntil(() -> bookings("A") == 1);
+
+        released.complete(null);
+        gateway.runUntilIdle();
+        assertDelivered("A", 2);
+    }
+
+    @ParameterizedTest(name = "additional route: [{0}]")
+    @ValueSource(strings = {"", "other"})
+    void noReleaseBooksAKeyOfAnother(String additionalRoute) throws Exception {
+        gateway.reload(config(additionalRoute));
+        for (ReleasedKeys release : ReleasedKeys.values()) {
+            String upgraded = "upgraded" + release;
+            String refused = "refused" + release;
+            String rolledBack = "rolledBack" + release;
+            deliverTo(release, NAME, upgraded);
+            deliverTo(release, NAME, refused);
+            pay(upgraded);
+            pay(refused, _ -> {
+                throw new DeliveryRefusedException("the order is paid already");
+            });
+            pay(rolledBack);
+            gateway.runUntilIdle();
+            deliverTo(release, NAME, rolledBack);
+
+            assertDelivered(upgraded, 1);
+            assertDelivered(refused, 1);
+            assertDelivered(rolledBack, 1);
+            assertThat(deliverTo(release, "another", rolledBack))
+                    .as("only a bare key counts for every receiver")
+                    .isEqualTo(release != ReleasedKeys.BARE);
+        }
+    }
+
+    @ParameterizedTest(name = "additional route: [{0}]")
+    @ValueSource(strings = {"", "other"})
+    void anOldAndANewInstanceThatOverlapBookOnce(String additionalRoute) throws Exception {
+        gateway.reload(config(additionalRoute));
+        for (ReleasedKeys release : ReleasedKeys.values()) {
+            for (boolean commits : List.of(true, false)) {
+                oldStartsFirst(release, "old" + release + commits, commits);
+                newStartsFirst(release, "new" + release + commits, commits);
+            }
+        }
+    }
+
+    private void oldStartsFirst(ReleasedKeys release, String order, boolean commits) throws Exception {
+        try (Connection old = transaction()) {
+            release.claim(old, NAME, key(order));
+            book(old, order);
+            pay(order);
+            workUntil(() -> waiting() == 1);
+            run(old, commits ? "COMMIT" : "ROLLBACK");
+        }
+        gateway.runUntilIdle();
+        assertDelivered(order, 1);
+    }
+
+    private void newStartsFirst(ReleasedKeys release, String order, boolean commits) throws Exception {
+        var entered = new CompletableFuture<Void>();
+        var released = new CompletableFuture<Void>();
+        pay(order, _ -> {
+            entered.complete(null);
+            CompletableFuture.anyOf(released, testEnded).join();
+            if (!commits) {
+                throw new IllegalStateException("coupons are down");
+            }
+        });
+        workUntil(entered::isDone);
+        Future<Boolean> old = inBackground(() -> deliverTo(release, NAME, order));
+        workUntil(() -> old.isDone() || waiting() == 1);
+        released.complete(null);
+        old.get();
+        gateway.runUntilIdle().advance(RETRY);
+        assertDelivered(order, 1);
+    }
+
+    @Test
+    void aDeadlockWithAnOldNeighbourIsRetriedAndBothBookOnce() throws Exception {
+        gateway.reload(config("other"));
+        try (Connection old = transaction()) {
+            ReleasedKeys.NAMED.claim(old, "another", key("A"));
+            pay("A", transaction -> run(transaction, "UPDATE orders SET n = n + 1 WHERE id = 0"));
+            workUntil(() -> waiting() == 1);
+            try {
+                run(old, "UPDATE orders SET n = n + 1 WHERE id = 0");
+                book(old, "A");
+                old.commit();
+            } catch (SQLException e) {
+                assertThat(e.getSQLState()).startsWith("40");
+            }
+        }
+        gateway.runUntilIdle().advance(RETRY);
+        deliverTo(ReleasedKeys.NAMED, "another", "A");
+
+        assertDelivered("A", 2);
+    }
+
+    @Test
+    void aRepeatOfABareKeyDoesNotCallTheHandler() throws Exception {
+        gateway.reload(config("other"));
+        pay(
+                "A",
+                _ -> {
+                    throw new IllegalStateException("coupons are down");
+                },
+                _ -> {});
+        gateway.runUntilIdle();
+        deliverTo(ReleasedKeys.BARE, NAME, "A");
+        gateway.advance(RETRY);
+
+        assertDelivered("A", 1);
+        assertThat(ScriptedHandler.MISTAKES.get("A")).hasSize(1);
+    }
+
+    /** As the starter calls the library. */
+    private int receive(String name, String order, Receiver.Booking first) throws SQLException {
+        var receiver = new Receiver(name, SteppedGateway.SECRET);
+        Envelope event = Envelope.parse(("{\"idempotencyKey\":\"" + key(order) + "\"}").getBytes(UTF_8));
+        try (Connection transaction = transaction()) {
+            if (receiver.isBooked(transaction, event)) {
+                return 200;
+            }
+            transaction.commit();
+            int status = receiver.handleUnbooked(transaction, event, _ -> {
+                book(transaction, order);
+                return first.apply(event);
+            });
+            transaction.commit();
+            return status;
+        }
+    }
+
+    @Test
+    void theLibraryKeepsTheKeysOfEveryReleaseAndLetsItsNeighboursPass() throws Exception {
+        for (ReleasedKeys release : ReleasedKeys.values()) {
+            deliverTo(release, NAME, "upgraded" + release);
+            assertThat(receive(NAME, "upgraded" + release, _ -> true)).isEqualTo(200);
+            assertThat(receive(NAME, "rolledBack" + release, _ -> true)).isEqualTo(204);
+            assertThat(deliverTo(release, NAME, "rolledBack" + release)).isFalse();
+        }
+        assertThatThrownBy(() -> receive(NAME, "overtaken", _ -> deliverTo(ReleasedKeys.BARE, NAME, "overtaken")))
+                .hasMessageContaining("in the meantime");
+        assertThat(receive(NAME, "overtaken", _ -> true)).isEqualTo(200);
+        assertThat(bookings("overtaken")).isEqualTo(1);
+
+        assertThat(receive("slow", "both", _ -> receive(NAME, "both", _ -> true) == 204))
+                .isEqualTo(204);
+        pay("both");
+        gateway.runUntilIdle();
+        assertDelivered("both", 2);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"row", "busy", "applied_effect"})
+    void aTimeoutEndsTheStatementAndFreesItsLocks(String locked) throws Exception {
+        try (Connection other = transaction()) {
+            run(
+                    other,
+                    locked.equals("row")
+                            ? "UPDATE busy SET n = 1"
+                            : server.lockTable().formatted(locked));
+            for (int id = 0; id < 3; id++) {
+                pay("A" + id, insisting(id));
+            }
+            workUntil(() -> waiting() == 3);
+            gateway.pass(Duration.ofSeconds(9));
+            gateway.runUntilIdle();
+
+            workUntil(() -> waiting() == 0);
+            execute("UPDATE orders SET n = n + 10");
+        }
+        ScriptedHandler.MISTAKES.clear();
+        gateway.advance(RETRY);
+
+        for (int id = 0; id < 3; id++) {
+            assertDelivered("A" + id, 1);
+        }
+        assertThat(number("SELECT SUM(n) FROM orders")).isEqualTo(30);
+    }
+
+    /** Locks an order, waits for {@code busy}, and does so again when that is cancelled. */
+    private static Mistake insisting(int id) {
+        return transaction -> {
+            run(transaction, "UPDATE orders SET n = n + 1 WHERE id = " + id);
+            try (var update = transaction.prepareStatement("UPDATE busy SET n = 2")) {
+                update.executeUpdate();
+            } catch (SQLException _) {
+                run(transaction, "UPDATE busy SET n = 2");
+            }
+        };
+    }
+}

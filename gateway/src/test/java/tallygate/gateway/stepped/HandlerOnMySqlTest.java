@@ -1,0 +1,15 @@
+package tallygate.gateway.stepped;
+
+import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.Tag;
+import tallygate.gateway.mysql.TestDatabases;
+
+@Tag("mysql")
+@Tag("ci")
+class HandlerOnMySqlTest extends HandlerDatabaseContract {
+    @Override
+    Server server() {
+        return HandlerOnMariaDbTest.of(
+                TestDatabases.mysql().orElseGet(() -> Assumptions.abort(TestDatabases.NO_MYSQL)), "");
+    }
+}
