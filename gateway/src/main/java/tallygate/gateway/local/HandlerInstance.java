@@ -225,7 +225,8 @@ final class HandlerInstance {
         } catch (Throwable e) {
             closeQuietly(created);
             Throwable cause = e instanceof InvocationTargetException ? Objects.requireNonNullElse(e.getCause(), e) : e;
-            throw new HandlerSetupException("the handler could not be opened: " + text.summary(cause), cause);
+            throw new HandlerSetupException(
+                    "the handler could not be opened: " + text.summaryWithMessages(cause), cause);
         } finally {
             opening.unlock();
         }

@@ -3,6 +3,7 @@ package tallygate.gateway.stepped;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.File;
+import java.io.FileNotFoundException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -15,6 +16,7 @@ import tallygate.callback.guard.EffectGuard;
 import tallygate.callback.receiver.CallbackHandler;
 import tallygate.callback.receiver.Envelope;
 import tallygate.callback.receiver.HandlerContext;
+import tallygate.gateway.admin.Management;
 import tallygate.gateway.local.TestJars;
 import tallygate.gateway.mysql.TestDatabases;
 
@@ -35,7 +37,20 @@ class HandlerReleaseFlowTest {
     @TempDir
     private Path folder;
 
+    /** Cannot be opened with the setting api-key. */
     public static final class Shop implements CallbackHandler {
+        @Override
+        public void open(HandlerContext context) {
+            String key = context.settings().get("api-key");
+            if (key != null) {
+                Exception failure = new FileNotFoundException("apiclient_key.pem for " + key);
+                for (int i = 0; i < 5; i++) {
+                    failure = new IllegalStateException("a bean could not be created", failure);
+                }
+                throw new IllegalStateException("no context", failure);
+            }
+        }
+
         @Override
         public boolean handle(Envelope event, HandlerContext context) {
             return true;
@@ -67,6 +82,19 @@ class HandlerReleaseFlowTest {
             assertThat(gateway.get("/api/v1/alerts").body()).doesNotContain("jar-conflict");
         } finally {
             System.setProperty("java.class.path", classPath);
+        }
+    }
+
+    @Test
+    void aFailedOpenSaysWhyInTheRefusedReloadAndInTheLog() throws Exception {
+        try (var gateway = new SteppedGateway(folder, CONFIG)) {
+            gateway.writeConfig(CONFIG + "      settings: { api-key: s3cr3t-of-the-shop }\n");
+
+            assertThat(gateway.node().reload())
+                    .isInstanceOf(Management.Reload.Kept.class)
+                    .asString()
+                    .contains("apiclient_key.pem for •••", "HandlerReleaseFlowTest.java:", "no context");
+            assertThat(gateway.log()).contains("apiclient_key.pem for •••").doesNotContain("s3cr3t");
         }
     }
 
