@@ -21,6 +21,7 @@ import tallygate.callback.receiver.DeliveryRefusedException;
 import tallygate.callback.receiver.Envelope;
 import tallygate.callback.receiver.HandlerContext;
 import tallygate.callback.receiver.ReceiverKeys;
+import tallygate.callback.receiver.TransactionGuard;
 import tallygate.config.LocalHandlerConfig;
 
 /** The user's object with its database: opens and closes it, and turns each call into an outcome. */
@@ -109,10 +110,14 @@ final class HandlerInstance {
         }
         var guard = new TransactionGuard(connection, commitsOnDdl);
         call.mayTakeEffect(guard::mayHaveCommitted);
-        Outcome outcome = invoke(opened, event, HandlerContext.of(guard.connection(), settings), call);
-        guard.end();
+        Outcome outcome;
+        try {
+            outcome = invoke(opened, event, HandlerContext.of(guard.lend(), settings), call);
+        } finally {
+            guard.end();
+        }
         if (outcome instanceof Outcome.Done) {
-            outcome = checkIntact(guard, connection, key, call);
+            outcome = checkIntact(guard, key, call);
         }
         if (outcome instanceof Outcome.Done) {
             if (sharesLast && !keys.finish(connection, key)) {
@@ -157,12 +162,9 @@ final class HandlerInstance {
         }
     }
 
-    private Outcome checkIntact(TransactionGuard guard, Connection connection, String key, HandlerCall call) {
+    private Outcome checkIntact(TransactionGuard guard, String key, HandlerCall call) {
         try {
-            guard.checkNotRolledBack();
-            if (guard.mayHaveRolledBack() && !keys.isBooked(connection, key)) {
-                throw new SQLException("the transaction no longer holds the delivery's key");
-            }
+            guard.checkHoldsKey(keys, key);
             return DONE;
         } catch (SQLException e) {
             call.record(e);
@@ -235,7 +237,7 @@ final class HandlerInstance {
     private void openInTransaction(CallbackHandler created, Connection connection) throws Exception {
         var guard = new TransactionGuard(connection, false);
         try {
-            created.open(HandlerContext.of(guard.connection(), settings));
+            created.open(HandlerContext.of(guard.lend(), settings));
         } finally {
             guard.end();
         }

@@ -16,7 +16,8 @@ public interface CallbackHandler {
 
     /**
      * Opens the handler's own resources, before its first delivery. The transaction is committed afterwards, and may
-     * create tables. If this throws, the instance is closed, and the next delivery tries a new one.
+     * create tables. If this throws, the instance is closed, and the next delivery tries a new one. The route's
+     * {@code timeout} limits it. Give Spring or MyBatis {@link HandlerContext#dataSource} here.
      */
     default void open(HandlerContext context) throws Exception {}
 

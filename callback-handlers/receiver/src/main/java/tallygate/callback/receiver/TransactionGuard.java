@@ -100,15 +100,10 @@ public final class TransactionGuard {
         return hasRunUnchecked;
     }
 
-    /** They can also roll back, as any error does in PostgreSQL. */
-    public boolean mayHaveRolledBack() {
-        return hasRunUnchecked || hasSeenError;
-    }
-
-    /** Call before the commit. */
+    /** Call before the commit. What can commit unseen can also roll back, as any error does in PostgreSQL. */
     public void checkHoldsKey(ReceiverKeys keys, String key) throws SQLException {
         checkNotRolledBack();
-        if (mayHaveRolledBack() && !keys.isBooked(transaction, key)) {
+        if ((hasRunUnchecked || hasSeenError) && !keys.isBooked(transaction, key)) {
             throw new SQLException("the transaction no longer holds the delivery's key");
         }
     }
