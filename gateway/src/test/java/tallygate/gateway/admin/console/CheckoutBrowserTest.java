@@ -59,11 +59,12 @@ class CheckoutBrowserTest {
     }
 
     private String manualsConfig() {
-        return "endpoints: [{ name: shop, provider: stripe, secrets: [SECRET], route: checkout }]"
-                + Repository.text(Path.of("docs", language.locale().getLanguage(), "sagas.md"))
-                        .replaceFirst("(?s).*?```yaml(.*?)```.*", "$1")
-                        .replace("http://shop.internal/saga", "RECEIVER")
-                        .replace("${file:/run/secrets/shop}", "SECRET");
+        return Repository.text(Path.of("docs", language.locale().getLanguage(), "sagas.md"))
+                .replaceFirst("(?s).*?```yaml(.*?)```.*", "$1")
+                .replace("http://shop.internal/saga", "RECEIVER")
+                .replace("http://shop.internal", "RECEIVER")
+                .replace("${env:STRIPE_WEBHOOK_SECRET}", "SECRET")
+                .replace("${file:/run/secrets/shop}", "SECRET");
     }
 
     private void signIn() {
@@ -95,7 +96,7 @@ class CheckoutBrowserTest {
     }
 
     private void aPaidOrderShips() throws Exception {
-        gateway.stripe("shop", gateway.payment("paid", 5000));
+        gateway.stripe("stripe", gateway.payment("paid", 5000));
         gateway.runUntilIdle();
         page.navigate("/order?orderId=paid");
         assertHeadline("good", "payment-state.paid", "saga-state.completed");
@@ -112,7 +113,7 @@ class CheckoutBrowserTest {
     }
 
     private void aLateOrderIsRunAgain() throws Exception {
-        gateway.stripe("shop", gateway.payment("late", 5000));
+        gateway.stripe("stripe", gateway.payment("late", 5000));
         gateway.advance(Duration.ofMinutes(1));
         page.navigate("/");
         assertThat(page.textContent("main")).contains(text("todo.discrepancies", 1));
