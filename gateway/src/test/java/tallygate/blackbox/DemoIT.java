@@ -1,5 +1,6 @@
 package tallygate.blackbox;
 
+import java.util.Collections;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -147,9 +148,14 @@ class DemoIT {
     void startsAgainInEachFormAndThenLeavesTheFolderToInit() throws Exception {
         String first = serve("--demo", "saga");
         assertIsQuiet(first);
-        run(find("(?m)^ +(.* sign .*)", first));
+        String pay = find("(?m)^ +(.* sign .*)", first);
+        run(pay);
         await().atMost(Duration.ofMinutes(1))
-                .until(() -> get("/sagas?status=completed").path("items").size() == 2
+                .until(() -> get("/sagas?status=completed").path("items").size() == 2);
+        // This payment's saga completes or rolls back, depending on when its money goes back.
+        run(pay.replace("--lifecycle=checkout", "--lifecycle"));
+        await().atMost(Duration.ofMinutes(1))
+                .until(() -> get("/sagas").findValuesAsText("isFinal").equals(Collections.nCopies(4, "true"))
                         && output().contains("effect=refunded")
                         && output().contains("effect=charged-back"));
         stopAll();
@@ -162,7 +168,7 @@ class DemoIT {
         assertIsQuiet(again);
         assertThat(get("/books/demo-stripe?month=" + find("month=(\\S+)", again)))
                 .isEqualTo(closed);
-        assertThat(get("/sagas").path("items")).hasSize(4);
+        assertThat(get("/sagas").path("items")).hasSize(5);
         assertThat(again).contains(find(UNPAID, second), "third attempt");
         retryAndPay(again);
         assertThat(get("/tasks?bizId=" + find(REFUSED, second)).findValuesAsText("status"))

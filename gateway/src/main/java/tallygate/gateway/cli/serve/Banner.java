@@ -78,7 +78,8 @@ final class Banner {
                                 file,
                                 "--endpoint",
                                 Demo.ACCOUNT,
-                                "--lifecycle",
+                                // The lifecycle's refund and dispute would roll the payment's saga back.
+                                config.routes().containsKey(Demo.SAGA_ROUTE) ? "--lifecycle=checkout" : "--lifecycle",
                                 "--send",
                                 callbacks + "/callbacks/" + Demo.ACCOUNT)
                         : Terminal.command("deliveries", "list", "--config", file)));

@@ -34,6 +34,9 @@ import tallygate.gateway.mysql.jdbc.DatabaseSettings;
 final class Demo implements AutoCloseable {
     static final String ACCOUNT = "demo-stripe";
 
+    /** The route that starts a saga for each payment, under {@code --demo saga}. */
+    static final String SAGA_ROUTE = "order";
+
     /** The endpoint whose payments continue the checkout saga. */
     static final String CHECKOUT_ENDPOINT = "demo-checkout";
 
@@ -104,7 +107,7 @@ final class Demo implements AutoCloseable {
         writeOnce("opened", lastMonth().atDay(1).toString());
         String secret = "${file:receiver.secret}";
         // The saga takes only payments. Their refunds and disputes need the receiver, or they would be reported.
-        String sagaRoute = "  order: { handler: { kind: saga, saga: order-create }, events: [\"effect:paid\"] }\n";
+        String sagaRoute = "  " + SAGA_ROUTE + ": { handler: { kind: saga, saga: order-create }, events: [\"effect:paid\"] }\n";
         boolean hasSaga = kind == DemoKind.SAGA;
         String yaml = """
             # The demo overwrites this file at every start. For your own configuration, run tallygate init.
@@ -139,7 +142,7 @@ final class Demo implements AutoCloseable {
             """.formatted(
                         ConfigFiles.scalar(FOLDER.toAbsolutePath()),
                         ACCOUNT,
-                        hasSaga ? "order" : "",
+                        hasSaga ? SAGA_ROUTE : "",
                         receiver.port(),
                         secret,
                         CHECKOUT_ENDPOINT);
