@@ -107,7 +107,8 @@ final class Demo implements AutoCloseable {
         writeOnce("opened", lastMonth().atDay(1).toString());
         String secret = "${file:receiver.secret}";
         // The saga takes only payments. Their refunds and disputes need the receiver, or they would be reported.
-        String sagaRoute = "  " + SAGA_ROUTE + ": { handler: { kind: saga, saga: order-create }, events: [\"effect:paid\"] }\n";
+        String sagaRoute =
+                "  " + SAGA_ROUTE + ": { handler: { kind: saga, saga: order-create }, events: [\"effect:paid\"] }\n";
         boolean hasSaga = kind == DemoKind.SAGA;
         String yaml = """
             # The demo overwrites this file at every start. For your own configuration, run tallygate init.
