@@ -634,6 +634,8 @@
                 <ignoredUsedUndeclaredDependency>io.netty:*</ignoredUsedUndeclaredDependency>
                 <!-- the other half of logback-classic: a test reads log lines through its types -->
                 <ignoredUsedUndeclaredDependency>ch.qos.logback:logback-core</ignoredUsedUndeclaredDependency>
+                <!-- The gateway ships it through callback-handlers, and only its tests name it. -->
+                <ignoredUsedUndeclaredDependency>org.apache.kafka:kafka-clients</ignoredUsedUndeclaredDependency>
                 <ignoredUsedUndeclaredDependency>org.junit.*:*</ignoredUsedUndeclaredDependency>
                 <ignoredUsedUndeclaredDependency>com.tngtech.archunit:*</ignoredUsedUndeclaredDependency>
                 <ignoredUsedUndeclaredDependency>com.palantir.javaformat:*</ignoredUsedUndeclaredDependency>
@@ -642,6 +644,7 @@
               <ignoredNonTestScopedDependencies>
                 <ignoredNonTestScopedDependency>io.netty:*</ignoredNonTestScopedDependency>
                 <ignoredNonTestScopedDependency>ch.qos.logback:logback-core</ignoredNonTestScopedDependency>
+                <ignoredNonTestScopedDependency>org.apache.kafka:kafka-clients</ignoredNonTestScopedDependency>
               </ignoredNonTestScopedDependencies>
             </configuration>
           </execution>
