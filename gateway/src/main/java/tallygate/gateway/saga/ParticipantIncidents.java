@@ -35,6 +35,10 @@ final class ParticipantIncidents {
         return next.values().stream().map(ParticipantIncidents::alert).toList();
     }
 
+    boolean isQuiet() {
+        return open.isEmpty();
+    }
+
     private static boolean isFailing(List<Failure> failures, boolean wasFailing) {
         boolean isStalled = failures.stream()
                 .anyMatch(failure -> failure.isRetried() && failure.age().compareTo(STALLED_AFTER) >= 0);

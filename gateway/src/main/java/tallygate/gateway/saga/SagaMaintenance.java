@@ -112,7 +112,9 @@ public final class SagaMaintenance {
         open.held().forEach(saga -> current.add(held(saga, open.letters())));
         sagaAdmin.unreviewedRollbacks(MAX_ROLLBACK_ALERTS).forEach(saga -> current.add(SagaAlerts.rolledBack(saga)));
         monitor.stalled(ParticipantIncidents.STALLED_AFTER).forEach(sagas -> current.add(SagaAlerts.stalled(sagas)));
-        List<Alert> causes = incidents.update(monitor.failures(OPEN_MAX));
+        // An incident begins only with one of the alerts above.
+        List<Alert> causes =
+                current.isEmpty() && incidents.isQuiet() ? List.of() : incidents.update(monitor.failures(OPEN_MAX));
         current.addAll(0, causes);
         Set<AlertKey> active = new HashSet<>();
         current.forEach(alert -> active.add(new AlertKey(alert.kind(), alert.subject())));
@@ -126,7 +128,7 @@ public final class SagaMaintenance {
         // Every node raises the causes, which explain its other alerts too, and keeps its own alerts up to date.
         raisedHere.addAll(committed);
         causes.forEach(cause -> raisedHere.add(new AlertKey(cause.kind(), cause.subject())));
-        if (monitor.tryLease("saga-upkeep", owner, DUTY_LEASE)) {
+        if (!current.isEmpty() && monitor.tryLease("saga-upkeep", owner, DUTY_LEASE)) {
             raisedHere.addAll(active);
         }
         raisedHere.retainAll(active);
