@@ -227,6 +227,10 @@ public final class SagaWorker implements AutoCloseable, StepResults {
             }
             slots.release(limit - used);
         }
+        if (used > 0) {
+            // More may be due by now. This also ends the rest of the jobs that follow up on these sagas.
+            wake();
+        }
     }
 
     /** The caller has acquired a slot. */
