@@ -34,7 +34,7 @@ abstract class CorrectionHandler<A extends OperatorAction> extends ActionHandler
     abstract String result(String detail);
 
     final Proposal propose(JdbcSession session, TaskId task, String detail, Sentence action) throws SQLException {
-        Correction.Preview preview = Corrections.preview(session, task, correction(detail));
+        Correction.Preview preview = Corrections.preview(session, true, task, correction(detail));
         List<Entry> booked = preview.standing();
         Sentence present = booked.isEmpty()
                 ? TaskAmounts.summary(session, List.of(task))

@@ -108,27 +108,31 @@ final class BookingTransaction {
     private boolean readsAllTasks;
 
     BookingTransaction(JdbcSession session, Tools tools) {
-        this(session, tools.context(), tools.newIds(), tools::readPayload);
+        this(session, true, tools.context(), tools.newIds(), tools::readPayload);
     }
 
     private BookingTransaction(
-            JdbcSession session, BookingContext context, Supplier<TaskId> newIds, PayloadReader payloads) {
+            JdbcSession session,
+            boolean locks,
+            BookingContext context,
+            Supplier<TaskId> newIds,
+            PayloadReader payloads) {
         this.session = session;
         this.context = context;
         this.newIds = newIds;
-        this.payments = new PaymentRows(session, true);
-        this.taskRows = new PaymentTaskRows(session, payloads, damaged);
+        this.payments = new PaymentRows(session, locks);
+        this.taskRows = new PaymentTaskRows(session, locks, payloads, damaged);
     }
 
     /**
-     * The task's payment as booking all its tasks would leave it. Locks them and writes nothing.
+     * The task's payment as booking all its tasks would leave it. Writes nothing.
      *
      * @throws StoreException REFUSED if the payment cannot be booked
      */
-    static Payment dryRun(JdbcSession session, PaymentTask task) throws SQLException {
+    static Payment dryRun(JdbcSession session, boolean locks, PaymentTask task) throws SQLException {
         var unused = new AtomicLong();
         var booking = new BookingTransaction(
-                session, BookingContext.NONE, () -> new TaskId(unused.incrementAndGet()), PayloadReader.NONE);
+                session, locks, BookingContext.NONE, () -> new TaskId(unused.incrementAndGet()), PayloadReader.NONE);
         booking.readsAllTasks = true;
         booking.plan(List.of(task), LedgerHistory.state(session) != LedgerState.COMPLETE);
         return booking.results.stream()

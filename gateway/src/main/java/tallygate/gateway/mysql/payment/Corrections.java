@@ -35,17 +35,20 @@ public final class Corrections {
     /**
      * Stores nothing.
      *
+     * @param locks false where a person only looks, so that the page opens while the payment's rows are locked
      * @throws StoreException REFUSED if the correction does not apply to the task
      */
-    public static Correction.Preview preview(JdbcSession session, TaskId id, Correction correction)
+    public static Correction.Preview preview(JdbcSession session, boolean locks, TaskId id, Correction correction)
             throws SQLException {
-        PaymentTask task = lock(session, id).orElseThrow(() -> refused(id, "does not exist or belongs to no payment"));
-        Payment before = BookingTransaction.dryRun(session, task);
+        PaymentTask task =
+                task(session, locks, id).orElseThrow(() -> refused(id, "does not exist or belongs to no payment"));
+        Payment before = BookingTransaction.dryRun(session, locks, task);
         Optional<String> obstacle = obstacle(task, before, correction);
         if (obstacle.isPresent()) {
             throw refused(id, obstacle.get());
         }
-        Payment after = BookingTransaction.dryRun(session, task.with(correction.recordedOn(task.info(), now(session))));
+        Payment after =
+                BookingTransaction.dryRun(session, locks, task.with(correction.recordedOn(task.info(), now(session))));
         List<Entry> added = new ArrayList<>(after.entries());
         added.removeAll(before.entries());
         List<Entry> standing =
@@ -58,9 +61,9 @@ public final class Corrections {
 
     /** Makes the task due for booking. Returns false, with nothing done, if the correction does not apply to it. */
     public static boolean record(JdbcSession session, TaskId id, Correction correction) throws SQLException {
-        Optional<PaymentTask> task = lock(session, id);
+        Optional<PaymentTask> task = task(session, true, id);
         if (task.isEmpty()
-                || obstacle(task.get(), BookingTransaction.dryRun(session, task.get()), correction)
+                || obstacle(task.get(), BookingTransaction.dryRun(session, true, task.get()), correction)
                         .isPresent()) {
             return false;
         }
@@ -74,11 +77,11 @@ public final class Corrections {
 
     /** Changes with the payment's entries and with every correction, even one that the ledger has not booked yet. */
     public static String fingerprint(JdbcSession session, TaskId id) throws SQLException {
-        Optional<PaymentTask> task = lock(session, id);
+        Optional<PaymentTask> task = task(session, true, id);
         if (task.isEmpty()) {
             return "";
         }
-        Payment payment = BookingTransaction.dryRun(session, task.get());
+        Payment payment = BookingTransaction.dryRun(session, true, task.get());
         Stream<String> entries = payment.entries().stream()
                 .map(entry -> entry.key() + " " + entry.amount().plain() + " " + entry.order());
         Stream<String> corrections = payment.facts().stream()
@@ -88,12 +91,14 @@ public final class Corrections {
         return Stream.concat(entries, corrections).sorted().collect(Collectors.joining("\n", "payment\n", ""));
     }
 
-    private static Optional<PaymentTask> lock(JdbcSession session, TaskId id) throws SQLException {
+    private static Optional<PaymentTask> task(JdbcSession session, boolean locks, TaskId id) throws SQLException {
         LedgerHistory.requireNoOlderNode(session);
-        return PaymentTaskRows.withoutPayloads(session).lock(List.of(id)).stream()
-                .filter(task -> !task.info().isFromEarlierVersion()
-                        || task.info().needsBooking(task.fact().report().isPresent()))
-                .findFirst();
+        PaymentTaskRows rows = PaymentTaskRows.withoutPayloads(session);
+        return (locks ? rows.lock(List.of(id)) : rows.read(List.of(id)))
+                .stream()
+                        .filter(task -> !task.info().isFromEarlierVersion()
+                                || task.info().needsBooking(task.fact().report().isPresent()))
+                        .findFirst();
     }
 
     private static Optional<String> obstacle(PaymentTask task, Payment payment, Correction correction) {

@@ -162,7 +162,8 @@ public final class MySqlLedgerStore implements LedgerStore {
 
     @Override
     public Correction.Preview preview(TaskId task, Correction correction) {
-        return database.transaction("preview correction", session -> Corrections.preview(session, task, correction));
+        return database.transaction(
+                "preview correction", session -> Corrections.preview(session, false, task, correction));
     }
 
     /** As {@link #payments(String, Collection)}, on the caller's connection. */

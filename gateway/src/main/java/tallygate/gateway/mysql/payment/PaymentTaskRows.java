@@ -84,6 +84,7 @@ final class PaymentTaskRows {
     }
 
     private final JdbcSession session;
+    private final boolean locks;
     private final PayloadReader payloads;
     private final Map<TaskId, Damage> damaged;
     private final Set<TaskId> deferred = new HashSet<>();
@@ -101,16 +102,20 @@ final class PaymentTaskRows {
         List<PaymentEvent> read(JdbcSession session, TaskId task, String endpoint) throws SQLException;
     }
 
-    /** @param damaged receives the rows that cannot be read */
-    PaymentTaskRows(JdbcSession session, PayloadReader payloads, Map<TaskId, Damage> damaged) {
+    /**
+     * @param locks false for a preview, where {@link #lock} and {@link #lockRows} only read
+     * @param damaged receives the rows that cannot be read
+     */
+    PaymentTaskRows(JdbcSession session, boolean locks, PayloadReader payloads, Map<TaskId, Damage> damaged) {
         this.session = session;
+        this.locks = locks;
         this.payloads = payloads;
         this.damaged = damaged;
     }
 
     /** Takes the tasks of version 0.1.0 as they were stored, and leaves out damaged rows. */
     static PaymentTaskRows withoutPayloads(JdbcSession session) {
-        return new PaymentTaskRows(session, PayloadReader.NONE, new HashMap<>());
+        return new PaymentTaskRows(session, true, PayloadReader.NONE, new HashMap<>());
     }
 
     /** Leaves out tasks that no longer exist. */
@@ -143,7 +148,7 @@ final class PaymentTaskRows {
     }
 
     List<Locked> lockRows(Collection<TaskId> ids) throws SQLException {
-        return rows(LOCK, ids);
+        return rows(locks ? LOCK : READ, ids);
     }
 
     private List<Locked> rows(MultiRowSql select, Collection<TaskId> ids) throws SQLException {
