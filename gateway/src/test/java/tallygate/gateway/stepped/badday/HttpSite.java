@@ -63,7 +63,7 @@ final class HttpSite extends Site {
         return switch (fault) {
             case AWAY -> "connect";
             case RESPONDS_502 -> "502";
-            case HANGS -> destination == Destination.SAGA ? "no complete answer" : "no response";
+            case HANGS -> "no (complete answer|response) within";
             case THROWS -> "500";
             default -> REFUSED_ORDER;
         };
