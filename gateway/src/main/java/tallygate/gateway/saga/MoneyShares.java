@@ -1,10 +1,12 @@
 package tallygate.gateway.saga;
 
+import java.time.Instant;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -148,7 +150,7 @@ final class MoneyShares {
     private long acceptedThrough(Class<? extends Acceptance> kind) {
         Set<String> keys = money.delivered().stream()
                 .filter(entry ->
-                        money.acceptances().stream().filter(kind::isInstance).anyMatch(one -> names(one, entry)))
+                        money.acceptances().stream().filter(kind::isInstance).anyMatch(one -> covers(one, entry)))
                 .map(Delivered::ledgerKey)
                 .collect(Collectors.toSet());
         return money.deliveredTo(sagaType)
@@ -158,11 +160,28 @@ final class MoneyShares {
                 .orElse(0);
     }
 
-    private static boolean names(Acceptance acceptance, Delivered entry) {
+    private boolean covers(Acceptance acceptance, Delivered entry) {
         return switch (acceptance) {
             case Acceptance.Undone(long task) -> task == entry.task();
-            case Acceptance.Surplus(String key) -> key.equals(entry.ledgerKey());
+            case Acceptance.Surplus(String key) -> key.equals(entry.ledgerKey()) || isNoLater(entry.ledgerKey(), key);
         };
+    }
+
+    /**
+     * By the provider's clock. A statement calls the later of two payments the second one, but its webhook may have
+     * come first and paid the saga. The money that is left over is then the earlier payment's.
+     */
+    private boolean isNoLater(String key, String otherKey) {
+        return timeOf(key)
+                .flatMap(time -> timeOf(otherKey).map(other -> !time.isAfter(other)))
+                .orElse(false);
+    }
+
+    private Optional<Instant> timeOf(String ledgerKey) {
+        return collections()
+                .filter(entry -> entry.effectKey().equals(ledgerKey))
+                .map(Booked::time)
+                .findFirst();
     }
 
     /** Leaves what came later under the same payment id, such as a further capture. */

@@ -402,13 +402,43 @@ class CheckoutSagaFlowTest {
         assertThat(gateway.column("SELECT CONCAT(kind, ' ', biz_id) FROM discrepancy"))
                 .containsExactlyInAnyOrder("paid-twice twice", "paid-twice half");
 
-        var store = gateway.stores().discrepancies();
-        var open = store.find(gateway.number("SELECT id FROM discrepancy WHERE biz_id = 'twice'"))
-                .orElseThrow();
-        store.move(open.id(), open.version(), new DiscrepancyMove.Resolve("kept as credit"), new Actor("li", "test"));
+        accept(gateway.number("SELECT id FROM discrepancy WHERE biz_id = 'twice'"));
         checkOut("twice", "half");
         assertThat(sagas("twice")).containsExactly(COMPLETED, RUNNING);
         assertThat(sagas("half")).containsExactly(COMPLETED, COMPLETED);
+    }
+
+    @Test
+    void anAcceptedSecondPaymentPaysNoCheckoutIfItsWebhookCameFirst() throws Exception {
+        gateway.skip(Duration.ofDays(1));
+        Instant paidAt = gateway.now().truncatedTo(ChronoUnit.SECONDS);
+        checkOut("A");
+        String first = gateway.payment("first", 5000).replace("\"order_id\":\"first", "\"order_id\":\"A");
+        gateway.advance(MINUTE);
+        String second = pay("A", 5000);
+        gateway.advance(MINUTE).stripe("shop", first);
+        gateway.advance(MINUTE).skip(Duration.ofDays(2));
+        String day = "/api/v1/statements/shop/" + LocalDate.ofInstant(paidAt, ZoneOffset.UTC);
+        gateway.post(day, """
+            balance_transaction_id,created_utc,currency,gross,fee,net,reporting_category,source_id,payment_intent_id
+            txn_1,%1$tF %1$tT,usd,50.00,0.00,50.00,charge,ch_first,pi_first
+            txn_2,%2$tF %2$tT,usd,50.00,0.00,50.00,charge,ch_%3$s,pi_%3$s
+            """.formatted(
+                        paidAt.atOffset(ZoneOffset.UTC), paidAt.plus(MINUTE).atOffset(ZoneOffset.UTC), second));
+        gateway.post(day + "/run", "{}");
+        accept(gateway.number("SELECT id FROM discrepancy WHERE kind = 'paid-twice'"));
+
+        checkOut("A");
+        assertThat(sagas("A")).containsExactly(COMPLETED, RUNNING);
+        pay("A", 5000);
+        gateway.advance(MINUTE);
+        assertThat(sagas("A")).containsExactly(COMPLETED, COMPLETED);
+    }
+
+    private void accept(long discrepancy) {
+        var store = gateway.stores().discrepancies();
+        var open = store.find(discrepancy).orElseThrow();
+        store.move(open.id(), open.version(), new DiscrepancyMove.Resolve("kept as credit"), new Actor("li", "test"));
     }
 
     @Test
