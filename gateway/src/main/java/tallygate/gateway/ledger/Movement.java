@@ -143,6 +143,15 @@ public record Movement(
         return !naming.isEmpty() && naming.stream().allMatch(OrderReference::isProvisional) ? "" : order;
     }
 
+    /** If it has no order: the same movement, to be compared also with the hand bookings of these orders. */
+    public Movement mayTake(List<String> orders) {
+        Links wider = links;
+        for (String other : order.isEmpty() ? orders : List.<String>of()) {
+            wider = wider.withOrder(other);
+        }
+        return new Movement(effect, amount, order, time, isTotal, undoes, series, wider);
+    }
+
     public long minor() {
         return amount.map(Money::minor).orElse(0L);
     }

@@ -42,25 +42,36 @@ public final class HandAnswers {
         stored.questions().forEach(question -> questions.put(question.reference(), question));
     }
 
-    /**
-     * Stores the answer to the pair's open question, if there is one: releasing a task says "another movement", and resolving a
-     * task or the discrepancy "same money".
-     */
+    /** Stores the answer to the pair's open question, if there is one. */
     void read(HandPair pair, List<PaymentTask> tasks) {
+        tasks.stream().filter(PaymentTask::awaitsAnswer).forEach(task -> adopt(pair, task));
+        open(pair).ifPresent(question -> given(question, tasks).ifPresent(answer -> answer(question, answer)));
+    }
+
+    /** Whether the answer is "same money", even if {@link #read} has not stored it yet. */
+    boolean isSame(HandPair pair, List<PaymentTask> tasks) {
+        return open(pair)
+                .flatMap(question -> given(question, tasks))
+                .orElse(to(pair))
+                .isSame();
+    }
+
+    /** Releasing a task says "another movement", and resolving a task or the discrepancy "same money". */
+    private Optional<Answer> given(HandQuestion question, List<PaymentTask> tasks) {
         List<PaymentTask> waiting =
                 tasks.stream().filter(PaymentTask::awaitsAnswer).toList();
-        waiting.forEach(task -> adopt(pair, task));
-        open(pair)
-                .filter(question -> waiting.stream().anyMatch(task -> task.id().value() == question.task()))
-                .ifPresent(question -> {
-                    if (waiting.stream().anyMatch(task -> !task.isHeld() && !task.isRejected())) {
-                        answer(question, Answer.ANOTHER);
-                    } else if (waiting.stream().anyMatch(PaymentTask::isRejected)) {
-                        answer(question, Answer.SAME_UNDELIVERED);
-                    } else if (stored.resolved().contains(question.reference())) {
-                        answer(question, question.isInherited() ? Answer.SAME_UNDELIVERED : Answer.SAME);
-                    }
-                });
+        if (waiting.stream().noneMatch(task -> task.id().value() == question.task())) {
+            return Optional.empty();
+        }
+        if (waiting.stream().anyMatch(task -> !task.isHeld() && !task.isRejected())) {
+            return Optional.of(Answer.ANOTHER);
+        }
+        if (waiting.stream().anyMatch(PaymentTask::isRejected)) {
+            return Optional.of(Answer.SAME_UNDELIVERED);
+        }
+        return stored.resolved().contains(question.reference())
+                ? Optional.of(question.isInherited() ? Answer.SAME_UNDELIVERED : Answer.SAME)
+                : Optional.empty();
     }
 
     /** A question of version 0.5.0 is about the likeliest pair with the order and amount that it names. */

@@ -72,7 +72,11 @@ public final class HandPlanner {
 
     private void compareMovements(PlannedPayment payment) {
         List<Movement> old = payment.movements(payment.before(), bookings(payment));
-        Map<String, List<Movement>> series = payment.movements(payment.after(), bookings(payment)).stream()
+        List<Movement> planned = PlannedPayment.withOrdersOf(
+                payment.movements(payment.after(), bookings(payment)),
+                bookings(payment),
+                pair -> answers.isSame(pair, payment.tasksOf(pair.movement())));
+        Map<String, List<Movement>> series = planned.stream()
                 .collect(Collectors.groupingBy(Movement::series, LinkedHashMap::new, Collectors.toList()));
         List<Movement> counting = new ArrayList<>();
         for (List<Movement> own : series.values()) {

@@ -29,6 +29,7 @@ public record PlannedPayment(Payment before, Payment after, List<PaymentTask> ta
         }
         List<Movement> movements = new ArrayList<>(movements(after, own));
         movements.addAll(movements(before, own));
+        movements.addAll(withOrdersOf(movements, own, _ -> true));
         own.stream().filter(this::has).map(Movement::of).forEach(movements::add);
         return own.stream()
                 .filter(booking -> has(booking)
@@ -36,6 +37,19 @@ public record PlannedPayment(Payment before, Payment after, List<PaymentTask> ta
                         || !HandPair.propose(movements, List.of(booking), HandPair.First.BOOKING)
                                 .isEmpty())
                 .toList();
+    }
+
+    /**
+     * "Same money" gives a payment without an order the hand booking's. Its other movements may have been booked by
+     * hand on that order too, and must be compared before the answer releases them.
+     */
+    static List<Movement> withOrdersOf(
+            List<Movement> movements, List<HandBooking> bookings, Predicate<HandPair> isSame) {
+        List<String> orders = HandPair.propose(movements, bookings, HandPair.First.BOOKING).stream()
+                .filter(pair -> pair.movement().order().isEmpty() && isSame.test(pair))
+                .map(pair -> pair.booking().order())
+                .toList();
+        return movements.stream().map(movement -> movement.mayTake(orders)).toList();
     }
 
     /** Whether {@link HandPlanner} must see it before it is written. A held event may be waiting for an answer. */

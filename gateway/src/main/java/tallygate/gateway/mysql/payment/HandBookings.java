@@ -131,6 +131,16 @@ public final class HandBookings {
         return find(Set.of(booking.effect().reference()), Set.of(booking.order()));
     }
 
+    /** All that are on the orders of these. */
+    Set<HandBooking> onOrdersOf(Collection<HandBooking> bookings) throws SQLException {
+        return find(
+                Set.of(),
+                bookings.stream()
+                        .map(HandBooking::order)
+                        .filter(order -> !order.isEmpty())
+                        .collect(Collectors.toSet()));
+    }
+
     private Set<HandBooking> find(Set<String> references, Set<String> orders) throws SQLException {
         Set<HandBooking> found = new LinkedHashSet<>(
                 Batches.list(session, BY_REFERENCE, IdColumns.columns(references), HandBookings::read));

@@ -139,8 +139,10 @@ final class HandComparison {
     }
 
     private Set<HandBooking> near(List<PlannedPayment> payments) throws SQLException {
-        Set<HandBooking> near =
-                table.near(payments.stream().map(PlannedPayment::after).toList());
+        Set<HandBooking> near = new LinkedHashSet<>(
+                table.near(payments.stream().map(PlannedPayment::after).toList()));
+        // An answer can give a payment the order of a booking that it is compared with.
+        near.addAll(table.onOrdersOf(bookings));
         near.forEach(booking -> seen.add(booking.id()));
         return near;
     }
