@@ -1,11 +1,11 @@
 package tallygate.project;
 
-import java.util.Objects;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
@@ -25,11 +25,12 @@ import tallygate.gateway.cli.Main;
 class ManualCommandsTest {
     private static final Pattern BLOCK = Pattern.compile("(?s)```(\\w*)\n(.*?)```");
     private static final Pattern INLINE = Pattern.compile("`([^`]+)`");
-    private static final Pattern COMMAND = Pattern.compile(
-            "(?m)(?:^ *|[|;&(] *|bin/|=\\S* +)tallygate +((?:\"[^\"]*\"|'[^']*'|[^\\n\"'|;&<>)#])+)");
+    private static final Pattern COMMAND =
+            Pattern.compile("(?m)(?:^ *|[|;&(] *|bin/|=\\S* +)tallygate +((?:\"[^\"]*\"|'[^']*'|[^\\n\"'|;&<>)#])+)");
     private static final Pattern WORD = Pattern.compile("(?:\"[^\"]*\"|'[^']*'|[^\\s\"'])+");
     /** Such as {@code ID} or {@code $id}. The reader fills it in, so its type is not checked. */
     private static final Pattern PLACEHOLDER = Pattern.compile("[A-Z][A-Z_-]*|\\$.*|…");
+
     private static final String FILLED_IN = "987654";
 
     private static final CommandLine PARSER = collectErrors(Main.commandLine().setExpandAtFiles(false));

@@ -3,6 +3,37 @@ package tallygate.callback.receiver;
 /**
  * Your own code, which the gateway's worker pool runs on a route of {@code kind: local}. The class is public and has a
  * public constructor without arguments. Each route has one instance, which several threads call at once.
+ *
+ * <pre>{@code
+ * public class Payments implements CallbackHandler {
+ *     public boolean handle(Envelope event, HandlerContext context) throws SQLException {
+ *         if (event.deltaMinor() == 0) {
+ *             return true;
+ *         }
+ *         try (PreparedStatement update = context.transaction().prepareStatement(
+ *                 "UPDATE orders SET paid_minor = paid_minor + ? WHERE order_no = ? AND currency = ?")) {
+ *             update.setLong(1, event.deltaMinor());
+ *             update.setString(2, event.bizId());
+ *             update.setString(3, event.currency());
+ *             return update.executeUpdate() > 0;
+ *         }
+ *     }
+ * }
+ * }</pre>
+ *
+ * <p>Pitfalls:
+ *
+ * <ul>
+ *   <li>Only writes through {@link HandlerContext#transaction} or {@link HandlerContext#dataSource} take effect once.
+ *       A retry repeats mail, HTTP calls and writes through a pool of your own.
+ *   <li>A call has the route's {@code timeout}, 30 seconds by default. Then its statement is cancelled, its thread is
+ *       interrupted, and the delivery is retried. A call that ignores the interrupt keeps one of the route's slots.
+ *   <li>Events that move no money come too. Return true for those that you do not need.
+ *   <li>It is not called for money without an order number. That delivery waits until its order is known.
+ *   <li>Events of one order can run at the same time, so lock the rows that you read and then change.
+ * </ul>
+ *
+ * @see TestDelivery#deliverTo(CallbackHandler, HandlerContext)
  */
 @FunctionalInterface
 public interface CallbackHandler {

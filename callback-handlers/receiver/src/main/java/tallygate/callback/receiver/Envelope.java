@@ -13,8 +13,28 @@ import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One delivery. The methods are named like the JSON fields; a text that the delivery lacks is empty. Each has a getter for mappers and
- * JSON loggers, except {@link #payload}, which may hold personal data.
+ * One delivery. The methods are named like the JSON fields, and a text that the delivery lacks is empty. Each has a
+ * getter for mappers and JSON loggers, except {@link #payload}, which may hold personal data.
+ *
+ * <p>To book it, add {@link #deltaMinor} to the order. A payment of 50.00 and a refund of 20.00 come as 5000 and -2000:
+ *
+ * <pre>{@code
+ * boolean book(Envelope event) {
+ *     return event.deltaMinor() == 0 || orders.add(event.bizId(), event.currency(), event.deltaMinor());
+ * }
+ * }</pre>
+ *
+ * <p>Pitfalls:
+ *
+ * <ul>
+ *   <li>Do not book by {@link #eventType} or {@link #amountMinor}. A provider may send several events for one
+ *       payment, and an amount may be the total of all refunds so far.
+ *   <li>Do not assume that {@link #kind} is {@code paid} or {@code refunded}. Disputes and corrections have other
+ *       kinds, and their {@code deltaMinor} must be added too.
+ *   <li>Minor units depend on the currency: 5000 is USD 50.00, but JPY 5000.
+ *   <li>A delivery can come again, with the same {@link #idempotencyKey}. {@link Receiver} skips it, as a handler's
+ *       {@code database} does.
+ * </ul>
  */
 public final class Envelope {
     /** Keeps the digits of the provider's decimal amounts. */

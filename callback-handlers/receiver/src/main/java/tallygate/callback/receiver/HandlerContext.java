@@ -4,7 +4,26 @@ import java.sql.Connection;
 import java.util.Map;
 import javax.sql.DataSource;
 
-/** What a {@link CallbackHandler} gets from its route. */
+/**
+ * What a {@link CallbackHandler} gets from its route: its settings, and the transaction of the running call.
+ *
+ * <pre>{@code
+ * public void open(HandlerContext context) {
+ *     jdbc = new JdbcTemplate(context.dataSource());
+ *     pointsPerEuro = Long.parseLong(context.settings().get("points-per-euro"));
+ * }
+ * }</pre>
+ *
+ * <p>Pitfalls:
+ *
+ * <ul>
+ *   <li>Keep the data source and the settings, but never the context or its connection. Each call gets new ones, and
+ *       the connection throws once its call has returned.
+ *   <li>The gateway ends the transaction. A statement that would end it fails the attempt: {@code COMMIT}, and in MySQL
+ *       also DDL and {@code LOCK TABLES}. Use a savepoint to undo a part of your writes.
+ *   <li>A deadlock fails the attempt even if you catch it, because the database has rolled back the delivery's key.
+ * </ul>
+ */
 public interface HandlerContext {
     /**
      * The transaction that also stores the delivery's key, valid until the call returns. The gateway ends it, so
