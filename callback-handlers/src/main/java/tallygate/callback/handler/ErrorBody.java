@@ -23,7 +23,7 @@ public final class ErrorBody {
      * Parsing stops once both fields are seen, so a stack trace that runs past the size limit hides nothing.
      */
     public static Optional<String> describe(Called.Answered answer) {
-        if (answer.body().length == 0) {
+        if (!hasErrorCodeDigits(answer.body())) {
             return Optional.empty();
         }
         try (JsonParser json = JSON.createParser(ResponseClassifier.trimmedBody(answer))) {
@@ -48,6 +48,20 @@ public final class ErrorBody {
         } catch (IOException _) {
             return Optional.empty();
         }
+    }
+
+    /** Spares the usual success, such as <code>{"received":true}</code>, from being decoded and parsed. */
+    private static boolean hasErrorCodeDigits(byte[] body) {
+        for (int i = 0; i + 2 < body.length; i++) {
+            if ((body[i] == '4' || body[i] == '5') && isDigit(body[i + 1]) && isDigit(body[i + 2])) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private static boolean isDigit(byte character) {
+        return character >= '0' && character <= '9';
     }
 
     private static String advice(String code) {

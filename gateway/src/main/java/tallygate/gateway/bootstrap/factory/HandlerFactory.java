@@ -100,8 +100,9 @@ public final class HandlerFactory {
                 statuses(http.success().status()),
                 http.success().body(),
                 http.success().htmlPage() == SuccessConfig.HtmlPage.RETRY,
-                http.format() == HttpHandlerConfig.Format.ENVELOPE
-                        && !http.success().isExplicit());
+                // A shop's status list, such as the one that init writes, says nothing about its error pages.
+                http.format() == HttpHandlerConfig.Format.ORIGINAL
+                        || !http.success().isExplicit());
         HttpConfig.Format format = switch (http.format()) {
             case ENVELOPE -> new HttpConfig.Format.Envelope(success);
             case ORIGINAL -> new HttpConfig.Format.Original(success);

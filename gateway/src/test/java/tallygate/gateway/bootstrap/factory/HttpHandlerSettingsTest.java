@@ -125,11 +125,22 @@ class HttpHandlerSettingsTest {
         success-when: { status: 200 }                             | Done
         success-when: { status: [2xx] }                           | Done
         success-when: { body: '{"code":500,"msg":"booked"}' }     | Done
-        format: original                                          | Done
+        format: original                                          | Unknown
+        format: original, success-when: { status: [200, 201, 202] } | Unknown
+        format: original, success-when: { body: '{"code":500,"msg":"booked"}' } | Done
         """)
     void retriesAnErrorBodyUnlessTheRouteOrTheProviderDefinesSuccess(String keys, String outcome) throws Exception {
         String url = serve(HttpServer.create(), 200, "{\"code\":500,\"msg\":\"booked\"}");
         assertThat(deliver(url, keys, "").getClass().getSimpleName()).isEqualTo(outcome);
+    }
+
+    @Test
+    void anErrorStatusThatTheRouteListsIsSuccessWhateverItsBody() throws Exception {
+        String url = serve(HttpServer.create(), 400, "{\"code\":400,\"msg\":\"unhandled event\"}");
+        assertThat(deliver(url, "format: original, success-when: { status: [200, 400] }", "")
+                        .getClass()
+                        .getSimpleName())
+                .isEqualTo("Done");
     }
 
     @Test
