@@ -148,6 +148,30 @@ class RefusedTypeAlertTest {
     }
 
     @Test
+    void aRefusalRightAfterASuccessIsNoOutageOfAnIdleRoute() throws Exception {
+        gateway.receiver().respond("/hook", request -> Reply.of(request.body().contains("\"sub_2\"") ? 400 : 200));
+        send(TRIAL, TRIAL);
+        assertThat(open()).contains("delivery-failing");
+        assertThat(sent("alerts", "kind")).doesNotContain("route-failing");
+
+        gateway.receiver().respond("/hook", 400);
+        send(TRIAL);
+        assertThat(open()).contains("route-failing");
+    }
+
+    @Test
+    void anErrorWithStatus200IsRetriedUntilTheShopAccepts() throws Exception {
+        gateway.receiver().respond("/hook", _ -> Reply.json("{\"code\":501,\"data\":null,\"msg\":\"表不存在\"}"));
+        send(PAID);
+        assertThat(gateway.get("/api/v1/tasks?status=pending").body()).contains("reports error 501");
+
+        gateway.receiver().respond("/hook", _ -> Reply.json("{\"code\":0,\"data\":500,\"msg\":\"\"}"));
+        gateway.advance(Duration.ofHours(1));
+        assertThat(gateway.get("/api/v1/tasks?status=success").json().path("items"))
+                .hasSize(1);
+    }
+
+    @Test
     void endsForGoodOnceTheTypeIsAccepted() throws Exception {
         refuse(TRIAL, 400);
         send(TRIAL, PAID);

@@ -17,6 +17,7 @@ import tallygate.gateway.mysql.jdbc.Transactor;
 import tallygate.gateway.task.InquiryTasks;
 import tallygate.gateway.task.RefusedType;
 import tallygate.gateway.task.TaskHealthStore;
+import tallygate.gateway.task.TaskId;
 import tallygate.gateway.task.TaskRow;
 
 /** Finds failing routes for alerts. It reads lane by lane along the due index, so that the cost does not grow with the table. */
@@ -58,6 +59,9 @@ public final class MySqlTaskHealthStore implements TaskHealthStore {
          WHERE a.task_id = ? AND a.outcome = 'retry'
         HAVING COUNT(*) > 1
         """;
+
+    private static final String FIRST_REFUSAL =
+            "SELECT ended_at FROM task_attempt WHERE task_id = ? AND refusal_status > 0 ORDER BY lease_epoch LIMIT 1";
 
     private static final String SUCCESS_BETWEEN = """
         SELECT 1
@@ -141,23 +145,23 @@ public final class MySqlTaskHealthStore implements TaskHealthStore {
                 List<Retried> retried = all.stream().filter(Retried::isOld).toList();
                 Set<Long> harmless = refusals(session, lane, !retried.isEmpty())
                         .harmless(session, retried.stream().map(Retried::id).toList());
-                classify(
-                        session,
-                        lane,
-                        retried.stream()
-                                .filter(task -> !harmless.contains(task.id()))
-                                .limit(EXAMINED_MAX)
-                                .toList(),
-                        failing);
+                List<Retried> examined = retried.stream()
+                        .filter(task -> !harmless.contains(task.id()))
+                        .limit(EXAMINED_MAX)
+                        .toList();
+                classify(session, lane, examined, retried.size() == all.size(), failing);
             }
             return failing;
         });
     }
 
-    /** @param retried the latest failure first */
-    private static void classify(JdbcSession session, LaneIds.Lane lane, List<Retried> retried, Failing into)
+    /**
+     * @param retried the latest failure first
+     * @param isIdle no newer task is failing
+     */
+    private void classify(JdbcSession session, LaneIds.Lane lane, List<Retried> retried, boolean isIdle, Failing into)
             throws SQLException {
-        Optional<Retried> ofRoute = Optional.empty();
+        List<Retried> ofRoute = new ArrayList<>();
         Optional<Retried> alone = Optional.empty();
         for (Retried task : retried) {
             Optional<FailureSpan> span = session.prepare(FAILURE_SPAN, task.id())
@@ -173,19 +177,45 @@ public final class MySqlTaskHealthStore implements TaskHealthStore {
                 // Otherwise another inquiry's success would end the alert until this one's next attempt.
                 failsAlone = succeededSince(session, lane.route(), task.failingSince());
             }
-            if (!failsAlone && ofRoute.isEmpty()) {
-                ofRoute = Optional.of(task);
-            } else if (failsAlone && alone.isEmpty()) {
+            if (!failsAlone) {
+                ofRoute.add(task);
+            } else if (alone.isEmpty()) {
                 alone = Optional.of(task);
             }
         }
-        if (ofRoute.isPresent()
-                && !succeededSince(session, lane.route(), ofRoute.get().failingSince())) {
-            find(session, ofRoute.get().id()).ifPresent(into.routes()::add);
+        if (!ofRoute.isEmpty()
+                && !succeededSince(session, lane.route(), ofRoute.getFirst().failingSince())) {
+            if (isIdle && areRefusedByWorkingShop(session, lane, ofRoute)) {
+                alone = alone.or(() -> Optional.of(ofRoute.getFirst()));
+            } else {
+                find(session, ofRoute.getFirst().id()).ifPresent(into.routes()::add);
+            }
         }
         if (alone.isPresent()) {
             find(session, alone.get().id()).ifPresent(into.deliveries()::add);
         }
+    }
+
+    /**
+     * On an idle route no later success can show that the shop works, so one just before the refusal does. Example: it
+     * accepts a subscription's update, and then refuses its creation. Money that the shop lacks gets no such benefit.
+     */
+    private boolean areRefusedByWorkingShop(JdbcSession session, LaneIds.Lane lane, List<Retried> tasks)
+            throws SQLException {
+        for (Retried task : tasks) {
+            Optional<Instant> refused = session.prepare(FIRST_REFUSAL, task.id()).first(row -> row.instant("ended_at"));
+            if (refused.isEmpty()
+                    || !session.prepare(
+                                    SUCCESS_BETWEEN,
+                                    lane.number(),
+                                    refused.get().minus(RouteRefusals.OUTAGE_MARGIN),
+                                    refused.get().plus(RouteRefusals.OUTAGE_MARGIN))
+                            .exists()) {
+                return false;
+            }
+        }
+        List<TaskId> ids = tasks.stream().map(task -> new TaskId(task.id())).toList();
+        return dispensable.apply(session).among(ids).containsAll(ids);
     }
 
     private RouteRefusals refusals(JdbcSession session, LaneIds.Lane lane, boolean hasFailures) throws SQLException {

@@ -24,21 +24,35 @@ import tallygate.gateway.task.RefusedType;
 import tallygate.gateway.task.TaskId;
 
 /**
- * Finds the {@link RefusedType}s of one route. Their refusals are <em>expected</em> unless they concern money of
- * which the receiver has accepted no other event. No index has the event type,
- * so it reads bounded windows of the due index and remembers the result. Thread-safe.
+ * Learns which event types one route's receiver has no use for, so that refusing them does not look like an outage.
+ * Only a type that the route has never accepted qualifies, and there are two levels of proof:
+ *
+ * <table>
+ *   <caption>What is concluded about such a type</caption>
+ *   <tr><th>Level<th>Proof<th>Consequence
+ *   <tr><td>Refused ({@link RefusedType})<td>The receiver accepted some event between two refusals of the type
+ *       <td>{@code event-type-refused} is raised, instead of the alerts about failures
+ *   <tr><td>Unwanted<td>The same after refusals for three objects, under {@code format: original}
+ *       <td>Its events block no others, and are retried at most hourly; see {@link KnownRefusals}
+ * </table>
+ *
+ * <p>A delivery of a refused type is <em>expected</em> to fail, unless it moves money that the receiver has not heard
+ * of otherwise. No index has the event type, so {@link #survey} reads bounded windows of the due index and remembers the
+ * result. Thread-safe.
  */
 final class RouteRefusals {
-    /** The longer a survey is, the longer its result is used. */
+    /** The next survey waits this long for each row that the last one has read. */
     private static final Duration REST_PER_ROW = Duration.ofMillis(10);
 
     /** Covers calls that overlap the end of an outage. */
-    private static final Duration OUTAGE_MARGIN = Duration.ofSeconds(10);
+    static final Duration OUTAGE_MARGIN = Duration.ofSeconds(10);
 
     /** A task's time is set before its commit, so incremental reads overlap. */
     private static final Duration COMMIT_MARGIN = Duration.ofSeconds(30);
 
     private static final Duration RATIO_WINDOW = Duration.ofMinutes(10);
+
+    /** The most tasks of one status that a survey reads. */
     private static final int WINDOW = 5_000;
 
     /** A shop may refuse a type that it wants for one or two objects, such as updates of what it never saw created. */
@@ -83,7 +97,15 @@ final class RouteRefusals {
          WHERE attempts > 0
         """;
 
-    /** @param isRefused its latest attempt was */
+    /**
+     * A task that has not succeeded.
+     *
+     * @param object the provider's id of what the event is about, such as a subscription; may be empty
+     * @param time when it is due, or when it failed for good
+     * @param isBlocked it has waited behind another task for over a minute, without an attempt
+     * @param isRefused its latest attempt was refused
+     * @param refusals the times of its first and its latest refusal; empty if it has had none
+     */
     private record Delivery(
             long id,
             String type,
@@ -99,15 +121,21 @@ final class RouteRefusals {
     private final LaneIds.Lane lane;
     private final KnownRefusals shared;
     private final Function<JdbcSession, DispensableTasks> dispensable;
-    private final Set<String> unwanted = new HashSet<>();
+
+    // The types that the route has accepted. They are read incrementally.
     private final Set<String> accepted = new HashSet<>();
     private Instant acceptedReadUntil = Instant.EPOCH;
-    private Instant nextSurvey = Instant.EPOCH;
+
+    // The result of the last survey.
+    private final Set<String> unwanted = new HashSet<>();
     private Set<RefusedType> types = Set.of();
     private boolean hasBlocked;
     private long recentFailures;
-    private Instant failedReadUntil = Instant.EPOCH;
+    private Instant nextSurvey = Instant.EPOCH;
+
+    // The latest unexpected failure. Failed tasks are read incrementally too.
     private Optional<Delivery> latestFailure = Optional.empty();
+    private Instant failedReadUntil = Instant.EPOCH;
 
     RouteRefusals(LaneIds.Lane lane, KnownRefusals shared, Function<JdbcSession, DispensableTasks> dispensable) {
         this.dispensable = dispensable;
@@ -132,24 +160,9 @@ final class RouteRefusals {
         }
         List<Delivery> unsettled = session.prepare(UNSETTLED, lane.number(), lane.number(), lane.number())
                 .list(RouteRefusals::read);
-        Map<String, List<Delivery>> byType = unsettled.stream()
-                .filter(task -> !task.type().isEmpty())
-                .collect(Collectors.groupingBy(Delivery::type));
-        byType.values().removeIf(ofType -> refusalTimes(ofType).isEmpty());
-        if (!accepted.containsAll(byType.keySet())) {
-            accepted.addAll(session.prepare(ACCEPTED_TYPES, lane.number(), acceptedReadUntil)
-                    .list(row -> row.getString("event_type")));
-            acceptedReadUntil = now.minus(COMMIT_MARGIN);
-        }
-        byType.keySet().removeAll(accepted);
+        Map<String, List<Delivery>> byType = neverAccepted(session, unsettled, now);
         Set<RefusedType> found = refusedTypes(session, byType);
-        unwanted.retainAll(byType.keySet());
-        for (List<Delivery> ofType : byType.values()) {
-            if (!unwanted.contains(ofType.getFirst().type()) && isUnwanted(session, ofType)) {
-                unwanted.add(ofType.getFirst().type());
-            }
-        }
-        shared.set(lane.route(), unwanted);
+        updateUnwanted(session, byType);
         if (!found.equals(types)) {
             types = Set.copyOf(found);
             forgetFailures();
@@ -164,12 +177,32 @@ final class RouteRefusals {
         nextSurvey = now.plus(REST_PER_ROW.multipliedBy(unsettled.size()));
     }
 
+    /** The tasks by type, for the types that were refused and never accepted. */
+    private Map<String, List<Delivery>> neverAccepted(JdbcSession session, List<Delivery> unsettled, Instant now)
+            throws SQLException {
+        Map<String, List<Delivery>> byType = unsettled.stream()
+                .filter(task -> !task.type().isEmpty())
+                .collect(Collectors.groupingBy(Delivery::type));
+        byType.values().removeIf(ofType -> refusalTimes(ofType).isEmpty());
+        if (!accepted.containsAll(byType.keySet())) {
+            accepted.addAll(session.prepare(ACCEPTED_TYPES, lane.number(), acceptedReadUntil)
+                    .list(row -> row.getString("event_type")));
+            acceptedReadUntil = now.minus(COMMIT_MARGIN);
+        }
+        byType.keySet().removeAll(accepted);
+        return byType;
+    }
+
     /**
-     * A broken receiver sends the same responses, so it takes a success between two refusals. A shop gets a purchase's
-     * events in any order, so there the success may come just before them. Once it refuses one type, the others that it
-     * never accepted need no proof; its outages show in the types that it did accept.
+     * A broken receiver sends the same responses as one that refuses, so the proof is a success between two refusals.
+     * Two things are easier under {@code format: original}:
      *
-     * @param byType the types that were refused and never accepted
+     * <ul>
+     *   <li>The success may come just before the first refusal, because a purchase's events come in any order.
+     *   <li>Once one type is proven, the others need no proof. An outage still shows in the accepted types.
+     * </ul>
+     *
+     * @param byType the result of {@link #neverAccepted}
      */
     private Set<RefusedType> refusedTypes(JdbcSession session, Map<String, List<Delivery>> byType) throws SQLException {
         Set<RefusedType> proven = new HashSet<>();
@@ -178,7 +211,7 @@ final class RouteRefusals {
             Delivery any = ofType.getFirst();
             var type = new RefusedType(lane.route(), any.type(), ofType.stream().anyMatch(Delivery::movesMoney));
             Instant first = Collections.min(refusalTimes(ofType));
-            if (isKnown(any.type())
+            if (isRefusedType(any.type())
                     || isRefusedAfterSuccess(session, ofType, any.isOriginal() ? first.minus(OUTAGE_MARGIN) : first)) {
                 proven.add(type);
             } else if (any.isOriginal()) {
@@ -191,7 +224,18 @@ final class RouteRefusals {
         return proven;
     }
 
-    /** An unwanted type loses its place in the order and its quick retries, so it takes more proof than the alert. */
+    /** A type stays unwanted until it is accepted, or no refused task of it is left. */
+    private void updateUnwanted(JdbcSession session, Map<String, List<Delivery>> byType) throws SQLException {
+        unwanted.retainAll(byType.keySet());
+        for (Map.Entry<String, List<Delivery>> ofType : byType.entrySet()) {
+            if (!unwanted.contains(ofType.getKey()) && isUnwanted(session, ofType.getValue())) {
+                unwanted.add(ofType.getKey());
+            }
+        }
+        shared.set(lane.route(), unwanted);
+    }
+
+    /** Looks for the success only after the third object's first refusal. */
     private boolean isUnwanted(JdbcSession session, List<Delivery> ofType) throws SQLException {
         Optional<Instant> since = ofType.stream()
                 .filter(task -> task.isOriginal() && !task.refusals().isEmpty())
@@ -206,6 +250,7 @@ final class RouteRefusals {
         return since.isPresent() && isRefusedAfterSuccess(session, ofType, since.get());
     }
 
+    /** Whether the route had a success after {@code since}, and the type was refused again well after that. */
     private boolean isRefusedAfterSuccess(JdbcSession session, List<Delivery> ofType, Instant since)
             throws SQLException {
         return session.prepare(
@@ -220,13 +265,16 @@ final class RouteRefusals {
         return tasks.stream().flatMap(task -> task.refusals().stream()).toList();
     }
 
-    /** Those of the tasks that say nothing about the route's health. Empty while deliveries wait for their turn behind others. */
+    /**
+     * Those of the tasks that say nothing about the route's health, because their type is refused. Empty while any
+     * delivery is blocked, since a refusal may be what blocks it.
+     */
     synchronized Set<Long> harmless(JdbcSession session, List<Long> ids) throws SQLException {
         if (types.isEmpty() || hasBlocked) {
             return Set.of();
         }
         return Batches.list(session, BY_ID, ids, RouteRefusals::read).stream()
-                .filter(task -> task.isRefused() && isKnown(task.type()))
+                .filter(task -> task.isRefused() && isRefusedType(task.type()))
                 .map(Delivery::id)
                 .collect(Collectors.toSet());
     }
@@ -261,20 +309,21 @@ final class RouteRefusals {
         latestFailure = Optional.empty();
     }
 
-    private boolean isKnown(String type) {
+    private boolean isRefusedType(String type) {
         return types.stream().anyMatch(refused -> refused.type().equals(type));
     }
 
+    /** The failed tasks without the expected ones. */
     private List<Delivery> unexpected(DispensableTasks events, List<Delivery> failed) throws SQLException {
-        Predicate<Delivery> isOfKnownType = task -> task.isRefused() && isKnown(task.type());
+        Predicate<Delivery> isOfRefusedType = task -> task.isRefused() && isRefusedType(task.type());
         Set<TaskId> covered = events.among(failed.stream()
-                .filter(isOfKnownType)
+                .filter(isOfRefusedType)
                 .filter(task -> task.movesMoney() && task.isOriginal())
                 .map(task -> new TaskId(task.id()))
                 .toList());
         return failed.stream()
                 .filter(task ->
-                        !isOfKnownType.test(task) || (task.movesMoney() && !covered.contains(new TaskId(task.id()))))
+                        !isOfRefusedType.test(task) || (task.movesMoney() && !covered.contains(new TaskId(task.id()))))
                 .toList();
     }
 
