@@ -66,7 +66,8 @@ final class ResponseClassifier {
                     : Optional.of(new Outcome.Unknown(
                             describe(answer) + ", whose body the provider would not count as success"));
         }
-        Optional<String> error = success.retriesErrorBody() && status / 100 == 2 ? ErrorBody.describe(answer) : Optional.empty();
+        Optional<String> error =
+                success.retriesErrorBody() && status / 100 == 2 ? ErrorBody.describe(answer) : Optional.empty();
         if (error.isPresent()) {
             return Optional.of(new Outcome.Unknown(error.get()));
         }

@@ -64,8 +64,12 @@ public interface DiscrepancyStore {
      */
     boolean explain(String source, String reference, String kind, String how);
 
-    /** Whether an operator has resolved it. */
-    boolean isAccepted(String source, String reference, String kind);
+    /** The discrepancy, if an operator has resolved it. */
+    Optional<DiscrepancyRow> findAccepted(String source, String reference, String kind);
+
+    default boolean isAccepted(String source, String reference, String kind) {
+        return findAccepted(source, reference, kind).isPresent();
+    }
 
     Optional<DiscrepancyRow> find(long id);
 

@@ -26,6 +26,7 @@ import tallygate.gateway.task.DedupKey;
 import tallygate.gateway.task.EventRouting;
 import tallygate.gateway.task.IntakeStore;
 import tallygate.gateway.task.NewTask;
+import tallygate.gateway.task.OptionalNotices;
 import tallygate.gateway.task.PaymentInfo;
 import tallygate.gateway.task.RecoveredRequests;
 import tallygate.gateway.task.TaskContent;
@@ -56,7 +57,25 @@ public final class StuckEntries {
             EffectKey effect,
             Money amount,
             Endpoint endpoint,
-            DiscrepancyFinding finding) {}
+            DiscrepancyFinding finding) {
+
+        /**
+         * Whether an operator who accepted this report of the same cause has accepted the entry too.
+         *
+         * <ul>
+         *   <li>{@code copy-held}: only if the report had it, because each lost webhook is a fault of its own.
+         *   <li>The others accept a setting, also for later entries. But accepting refunds that have no order, as
+         *       those of older payments do, says nothing about a payment that has none.
+         * </ul>
+         */
+        boolean isAcceptedWith(DiscrepancyFinding report) {
+            if (report.kind().equals(COPY_HELD)) {
+                // A report names the newest of its tasks.
+                return task.id().value() <= report.task().orElse(0);
+            }
+            return amount.minor() < 0 || report.oursMinor().orElse(0) >= 0;
+        }
+    }
 
     private final StoredPayments payments;
     private final StuckEntryStore store;
@@ -160,10 +179,19 @@ public final class StuckEntries {
                 .about(task.id().value(), "");
     }
 
+    /** Books a copy that a version before 0.8.0 held for a webhook that need not come. Returns whether it did. */
+    boolean endNeedlessHold(Stuck stuck) {
+        TaskRow task = stuck.task();
+        return task.lastError().equals(EventRouting.LACKS_WEBHOOK)
+                && !takesCopy(stuck)
+                && OptionalNotices.include(task.provider(), stuck.effect().kindCode())
+                && store.releaseAsIgnored(task.id());
+    }
+
     /** @return whether the entry is on its way now */
     boolean release(Stuck stuck) {
         if (stuck.finding().kind().equals(COPY_HELD)) {
-            return takesCopy(stuck) && store.release(stuck.task().id());
+            return takesCopy(stuck) ? store.release(stuck.task().id()) : endNeedlessHold(stuck);
         }
         boolean isReleased = false;
         for (Payment.Member member : stuck.payment().members()) {

@@ -23,8 +23,9 @@ import tallygate.gateway.task.TaskRow;
 import tallygate.gateway.task.TaskStatus;
 
 /**
- * Reports the entries that cannot reach a receiver, with one discrepancy per cause, and delivers what an open one covers once the
- * configuration allows it. Resolving the discrepancy accepts the cause: its entries stay where they are, and so do later ones.
+ * Reports the entries that cannot reach a receiver, with one discrepancy per cause, and delivers what an open one
+ * covers once the configuration allows it. Resolving the discrepancy accepts its entries, which stay where they are.
+ * {@link StuckEntries.Stuck#isAcceptedWith} says which later ones it accepts too.
  */
 public final class StuckEntriesJob {
     public static final Duration INTERVAL = Duration.ofSeconds(5);
@@ -38,6 +39,8 @@ public final class StuckEntriesJob {
     /** The reports whose entries have changed in this run, with their finding. */
     private final Map<Long, DiscrepancyFinding> changed = new HashMap<>();
 
+    private boolean hasSeenHeldCopies;
+
     public StuckEntriesJob(StuckEntryStore store, StuckEntries entries, DiscrepancyStore discrepancies) {
         this.store = store;
         this.entries = entries;
@@ -46,6 +49,11 @@ public final class StuckEntriesJob {
 
     /** @return whether there may be more to do at once */
     public boolean run() {
+        if (!hasSeenHeldCopies) {
+            // Before 0.8.0, a copy could be held needlessly, or go unreported after another had been accepted.
+            store.heldCopies().forEach(task -> isolated(task, () -> examine(task)));
+            hasSeenHeldCopies = true;
+        }
         boolean hasMore = store.scan(task -> isolated(task, () -> examine(task)));
         int reported = changed.size();
         for (Watched entry : store.next()) {
@@ -75,18 +83,36 @@ public final class StuckEntriesJob {
         if (found.isEmpty() && task.filter(StuckEntriesJob::awaitsBooking).isPresent()) {
             store.watch(new Watched("unbooked:" + id, id, 0), new Money(0, ""));
         }
-        found.ifPresent(stuck -> {
-            DiscrepancyFinding finding = stuck.finding();
-            if (!discrepancies.isAccepted(finding.source(), finding.reference(), finding.kind())) {
-                long report = changed.entrySet().stream()
-                        .filter(known -> isSameCause(known.getValue(), finding))
-                        .map(Map.Entry::getKey)
-                        .findFirst()
-                        .orElseGet(() -> discrepancies.open(finding).id());
-                store.watch(new Watched(stuck.task().source() + ":" + stuck.effect(), id, report), stuck.amount());
-                changed.put(report, finding);
+        found.filter(stuck -> !entries.endNeedlessHold(stuck))
+                .ifPresent(stuck -> unaccepted(stuck).ifPresent(finding -> report(stuck, finding)));
+    }
+
+    /** Empty if an operator has accepted the entry. One that an acceptance does not cover starts a numbered report. */
+    private Optional<DiscrepancyFinding> unaccepted(StuckEntries.Stuck stuck) {
+        DiscrepancyFinding cause = stuck.finding();
+        for (int number = 1; ; number++) {
+            String reference = number == 1 ? cause.reference() : cause.reference() + " #" + number;
+            Optional<DiscrepancyRow> accepted = discrepancies.findAccepted(cause.source(), reference, cause.kind());
+            if (accepted.isEmpty()) {
+                return Optional.of(DiscrepancyFinding.of(
+                                cause.kind(), cause.source(), reference, cause.statement(), cause.sentence())
+                        .about(cause.task(), ""));
             }
-        });
+            if (stuck.isAcceptedWith(accepted.get().finding())) {
+                return Optional.empty();
+            }
+        }
+    }
+
+    private void report(StuckEntries.Stuck stuck, DiscrepancyFinding finding) {
+        long report = changed.entrySet().stream()
+                .filter(known -> isSameCause(known.getValue(), finding))
+                .map(Map.Entry::getKey)
+                .findFirst()
+                .orElseGet(() -> discrepancies.open(finding).id());
+        TaskRow task = stuck.task();
+        store.watch(new Watched(task.source() + ":" + stuck.effect(), task.id(), report), stuck.amount());
+        changed.put(report, finding);
     }
 
     private static boolean isSameCause(DiscrepancyFinding one, DiscrepancyFinding other) {
@@ -125,7 +151,7 @@ public final class StuckEntriesJob {
         }
         // Another node may have resolved the report just as this entry was added.
         if (isFree || report.get().status() == DiscrepancyStatus.RESOLVED) {
-            changed.put(entry.discrepancy(), report.get().finding());
+            changed.putIfAbsent(entry.discrepancy(), report.get().finding());
         }
     }
 

@@ -27,6 +27,9 @@ public interface StuckEntryStore {
      */
     boolean scan(Consumer<TaskId> examine);
 
+    /** The recovered copies that are held, oldest first. */
+    List<TaskId> heldCopies();
+
     /** Those that were checked longest ago. They count as checked now. */
     List<Watched> next();
 
@@ -45,4 +48,7 @@ public interface StuckEntryStore {
 
     /** Releases a held task, as an operator would, with an audit entry. Returns whether it did. */
     boolean release(TaskId task);
+
+    /** Releases a held task so that it is booked but not delivered, with an audit entry. Returns whether it did. */
+    boolean releaseAsIgnored(TaskId task);
 }

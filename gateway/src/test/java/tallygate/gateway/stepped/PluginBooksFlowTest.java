@@ -123,6 +123,7 @@ class PluginBooksFlowTest {
                 "invoice.paid",
                 "'id':'in_1','status':'paid','amount_paid':900,'payment_intent':'pi_renewal','subscription':'sub_1'");
         send("refused", "customer.created", "'id':'cus_1'");
+        send("refused", "customer.subscription.updated", "'id':'sub_2','status':'active'");
         gateway.execute("""
             INSERT INTO discrepancy (kind, source, reference, statement, bill_day) VALUES
             ('callback-missing', 'shop', 'paid:pi_withheld', 'statement of %1$s', '%1$s'),

@@ -184,6 +184,25 @@ class StuckEntryFlowTest {
     }
 
     @Test
+    void acceptingARefundWithoutAnOrderHidesNoPayment() throws Exception {
+        reload("", "");
+        send("""
+            {"id":"evt_re","type":"refund.created","data":{"object":{"id":"re_1","object":"refund","payment_intent":"pi_old",\
+            "amount":500,"currency":"usd","status":"succeeded"}}}\
+            """);
+        accept();
+
+        send(renewal("1", "cus_1"));
+        assertThat(open())
+                .singleElement()
+                .satisfies(report -> assertThat(report.path("detail").asText()).contains("1, for USD 19.00"));
+
+        accept();
+        send(renewal("2", "cus_2"));
+        assertThat(open()).isEmpty();
+    }
+
+    @Test
     void aHeldCopyIsReportedUntilItsWebhookComes() throws Exception {
         gateway.reload(config("opened: 2020-01-01,", "").replace("route: orders", "route: plugin"));
         reconcileARowOf("A");

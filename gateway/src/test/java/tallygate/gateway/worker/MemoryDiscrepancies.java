@@ -35,8 +35,8 @@ final class MemoryDiscrepancies implements DiscrepancyStore {
     }
 
     @Override
-    public boolean isAccepted(String source, String reference, String kind) {
-        return false;
+    public Optional<DiscrepancyRow> findAccepted(String source, String reference, String kind) {
+        return Optional.empty();
     }
 
     @Override

@@ -1,10 +1,13 @@
 package tallygate.callback.provider.recipe;
 
 import java.time.Duration;
+import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.regex.Pattern;
+import tallygate.callback.EffectKind;
 import tallygate.callback.provider.read.Moments;
 
 /**
@@ -15,6 +18,7 @@ import tallygate.callback.provider.read.Moments;
  */
 public record ProviderNotes(Map<String, String> page, List<String> sources) {
     static final String RETRIES_FOR = "retries-for";
+    private static final String NOT_SENT = "not-sent";
     private static final Pattern DURATION = Pattern.compile("([0-9]{1,4})(m|h|d)");
 
     public ProviderNotes {
@@ -81,6 +85,24 @@ public record ProviderNotes(Map<String, String> page, List<String> sources) {
             case "payment-only" -> Support.PAYMENT_ONLY;
             default -> Support.SIGNATURE_ONLY;
         };
+    }
+
+    /**
+     * The movements that the provider does not notify, or not always. The page says so with {@code not-sent} under
+     * {@code refunds} or {@code chargebacks}, or with {@code refund-notice: optional} if only some refunds are notified.
+     */
+    public Set<EffectKind> optionalNotices() {
+        Set<EffectKind> kinds = EnumSet.noneOf(EffectKind.class);
+        if (NOT_SENT.equals(page.get("refunds"))) {
+            kinds.addAll(List.of(EffectKind.REFUNDED, EffectKind.REFUND_REVERSED));
+        }
+        if ("optional".equals(page.get("refund-notice"))) {
+            kinds.add(EffectKind.REFUNDED);
+        }
+        if (NOT_SENT.equals(page.get("chargebacks"))) {
+            kinds.addAll(List.of(EffectKind.CHARGED_BACK, EffectKind.CHARGEBACK_REVERSED));
+        }
+        return kinds;
     }
 
     /** The event types to select in the provider's dashboard. Empty if there is no selection, or nothing is booked. */

@@ -3,6 +3,7 @@ page:
   title-zh: "支付宝"
   support: lifecycle
   refunds: booked
+  refund-notice: optional
   chargebacks: not-sent
   order: "out_trade_no"
   booking-en: "`TRADE_SUCCESS` and `TRADE_FINISHED` are `paid`. A notification with `refund_fee` is `refunded`; that field is a running total, and only its increase is booked. A freeze is `authorised`. In the sandbox, set `environment: test`: its certificates do not chain to `alipayRootCert.crt`. A combined payment (`notify_type=merge_pay`) is reported, and its orders are not booked. The first refund total of a trade from before the account's opening is booked in full and reported, because it may include older refunds."

@@ -3,6 +3,7 @@ page:
   reconciliation-only-zh: "Braintree 不为单次银行卡销售及其退款发送 webhook，请按 API 响应入账。"
   reconciliation-only-en: "Braintree sends no webhook for a one-off card sale or its refund, so book those from the API response."
   refunds: booked
+  refund-notice: optional
   chargebacks: booked
   subscribe: "transaction_settled, transaction_settlement_declined, subscription_charged_successfully, local_payment_funded, refund_failed, dispute_opened, dispute_won, dispute_lost"
   order: "order-id"

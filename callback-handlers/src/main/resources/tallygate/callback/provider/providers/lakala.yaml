@@ -57,6 +57,7 @@ page:
   title-zh: "拉卡拉"
   support: payment-only
   refunds: booked
+  refund-notice: optional
   chargebacks: not-sent
   booking-en: "QR and in-app payments and the hosted cashier are booked, the cashier with its refunds and cancellations. One certificate signs for all merchants, so set `merchant-id` and keep your order numbers unguessable."
   booking-zh: "聚合主扫与收银台的支付均入账，收银台的退款与撤销也入账。所有商户共用一张证书，请设置 `merchant-id`，并使用不可猜测的订单号。"

@@ -2,6 +2,8 @@ package tallygate.gateway.mysql.payment;
 
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -9,11 +11,14 @@ import tallygate.gateway.ledger.Money;
 import tallygate.gateway.mysql.audit.AuditSql;
 import tallygate.gateway.mysql.jdbc.IdColumns;
 import tallygate.gateway.mysql.jdbc.Transactor;
+import tallygate.gateway.mysql.task.AdminSql;
+import tallygate.gateway.mysql.task.LaneIds;
 import tallygate.gateway.payment.Correction;
 import tallygate.gateway.payment.GapReports;
 import tallygate.gateway.selection.StuckEntryStore;
 import tallygate.gateway.task.AdminStore;
 import tallygate.gateway.task.ChangeResult;
+import tallygate.gateway.task.EventRouting;
 import tallygate.gateway.task.TaskId;
 import tallygate.gateway.task.TaskIds;
 
@@ -41,6 +46,19 @@ public final class MySqlStuckEntries implements StuckEntryStore {
           AND (payment_flags & {flag.awaits_booking} <> 0
             OR effect_key IS NOT NULL AND (biz_id = '' OR payment_flags & {flag.ignored} <> 0))
         ORDER BY id
+        """;
+
+    /** A held task is due in 200 years, so this reads only the end of each lane. */
+    private static final String HELD_COPIES = """
+        SELECT id FROM async_task FORCE INDEX (k_due)
+        WHERE status = {task.pending} AND lane = ? AND next_retry_time > UTC_TIMESTAMP(3) + INTERVAL 100 YEAR
+          AND wait_reason = {wait.held} AND payment_flags & {flag.reconstructed} <> 0
+        """;
+
+    /** The task is a member of its payment already, and so must keep its route's scope, as after {@code select}. */
+    private static final String IGNORE_HELD = """
+        UPDATE async_task SET payment_flags = payment_flags | {flag.ignored} | {flag.not_selected}, last_error = NULL
+        WHERE id = ? AND status = {task.pending} AND wait_reason = {wait.held} AND last_error = ?
         """;
 
     private static final String NEXT =
@@ -98,6 +116,18 @@ public final class MySqlStuckEntries implements StuckEntryStore {
     private record Position(Instant now, long lastId) {}
 
     @Override
+    public List<TaskId> heldCopies() {
+        return database.read("find held copies", session -> {
+            List<TaskId> held = new ArrayList<>();
+            for (LaneIds.Lane lane : LaneIds.all(session)) {
+                held.addAll(session.prepare(HELD_COPIES, lane.number()).list(row -> row.taskId("id")));
+            }
+            held.sort(Comparator.comparingLong(TaskId::value));
+            return held;
+        });
+    }
+
+    @Override
     public List<Watched> next() {
         List<Watched> next = database.list(
                 "find stuck entries",
@@ -146,6 +176,30 @@ public final class MySqlStuckEntries implements StuckEntryStore {
     @Override
     public boolean release(TaskId task) {
         return tasks.release(task, TaskUpdates.LEDGER, "its route takes it now") instanceof ChangeResult.Made;
+    }
+
+    @Override
+    public boolean releaseAsIgnored(TaskId task) {
+        return database.transaction("release copy as ignored", session -> {
+            if (session.prepare(AdminSql.SUSPECT, task).exists()
+                    || session.update(IGNORE_HELD, task, EventRouting.LACKS_WEBHOOK) == 0) {
+                return false;
+            }
+            if (session.update(AdminSql.RELEASE, task) != 1) {
+                throw new IllegalStateException("task " + task + " changed under its lock, rolled back");
+            }
+            AuditSql.write(
+                    session,
+                    TaskUpdates.LEDGER,
+                    new AuditSql.Entry(
+                            "task-release",
+                            "task",
+                            task.toString(),
+                            "held",
+                            "ignored",
+                            "booked and not forwarded, because the provider need not notify it"));
+            return true;
+        });
     }
 
     @Override

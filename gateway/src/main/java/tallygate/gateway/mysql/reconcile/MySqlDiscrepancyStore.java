@@ -189,11 +189,10 @@ public final class MySqlDiscrepancyStore implements DiscrepancyStore {
     }
 
     @Override
-    public boolean isAccepted(String source, String reference, String kind) {
+    public Optional<DiscrepancyRow> findAccepted(String source, String reference, String kind) {
         return transactor
                 .transaction("find discrepancy", session -> byKey(session, source, reference, kind))
-                .filter(DiscrepancyRow::isAccepted)
-                .isPresent();
+                .filter(DiscrepancyRow::isAccepted);
     }
 
     @Override

@@ -9,7 +9,11 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import tallygate.callback.Announcement;
+import tallygate.callback.EffectKind;
+import tallygate.callback.FailedCall;
 import tallygate.callback.PaymentFacts;
+import tallygate.gateway.ledger.EffectKey;
 import tallygate.gateway.ledger.Fact;
 import tallygate.gateway.mysql.encryption.PaymentColumns;
 import tallygate.gateway.mysql.jdbc.Batches;
@@ -19,20 +23,34 @@ import tallygate.gateway.mysql.jdbc.MultiRowSql;
 import tallygate.gateway.mysql.payment.CustomerIndex;
 import tallygate.gateway.mysql.task.DispensableTasks;
 import tallygate.gateway.payment.Payment;
+import tallygate.gateway.task.OptionalNotices;
 import tallygate.gateway.task.PaymentInfo;
 import tallygate.gateway.task.TaskId;
 
 /**
- * Finds the deliveries under {@code format: original} that the shop refuses because it has no use for them. They hold no
- * day. Example: a shop fulfils on {@code checkout.session.completed}, and responds 400 to that payment's
- * {@code charge.succeeded}. If it has accepted nothing about the purchase, the money stays reported.
+ * Finds the refused deliveries under {@code format: original} that the shop can do without. They hold no day. A
+ * delivery is refused if its latest attempt was; see {@link FailedCall#isRefusal}. The first line that fits decides:
+ *
+ * <table>
+ *   <caption>Whether the shop can do without a refused event</caption>
+ *   <tr><th>The event<th>Example<th>Result
+ *   <tr><td>Concerns no money<td>An order has expired unpaid<td>Yes
+ *   <tr><td>Is one of the {@link OptionalNotices}<td>Alipay confirms the shop's own refund<td>Yes
+ *   <tr><td>Reports the same movement as an accepted event
+ *       <td>{@code payment_intent.succeeded} beside an accepted {@code checkout.session.completed}<td>Yes
+ *   <tr><td>Has a type that the route never accepts, and another event of its purchase was accepted
+ *       <td>{@code invoice.paid} beside an accepted {@code customer.subscription.updated}<td>Yes
+ *   <tr><td>Any other<td>A payment of which the shop has refused every event<td>No
+ * </table>
+ *
+ * <p>An instance remembers each route's accepted types, so it serves one session.
  */
 public final class UnwantedEvents implements DispensableTasks {
     /** A subscription's or an order's events belong to a payment if they are this close to it. */
     private static final Duration SAME_PURCHASE = Duration.ofHours(12);
 
     private static final MultiRowSql REFUSED = MultiRowSql.of("""
-        SELECT id, lane, source, biz_id, event_type, payment_flags, payment_facts FROM async_task t FORCE INDEX (PRIMARY)
+        SELECT id, lane, source, provider, biz_id, event_type, payment_flags, payment_facts FROM async_task t FORCE INDEX (PRIMARY)
          WHERE id IN ((…)) AND status IN ({task.pending}, {task.processing}, {task.failed}) AND payment_flags & {flag.original_format} <> 0
            AND (SELECT refusal_status FROM task_attempt WHERE task_id = t.id AND outcome <> 'park' ORDER BY lease_epoch DESC LIMIT 1) > 0
         """, "?");
@@ -41,22 +59,43 @@ public final class UnwantedEvents implements DispensableTasks {
                                           WHERE status = {task.success} AND lane = ? ORDER BY next_retry_time DESC LIMIT 20000) t
          WHERE attempts > 0
         """;
+
+    /** A success without an attempt never reached the shop. */
     private static final String IS_ACCEPTED = " WHERE source = ? AND status = {task.success} AND attempts > 0";
+
+    /** For each accepted task, the carrier of the movement that it repeats; 0 if it repeats none. */
     private static final MultiRowSql ACCEPTED_MEMBERS = MultiRowSql.of(
             "SELECT effect_of FROM async_task FORCE INDEX (PRIMARY)" + IS_ACCEPTED + " AND id IN ((…))", "?");
+
     private static final String NEARBY = IS_ACCEPTED + " AND COALESCE(occurred_at, created_at) BETWEEN ? AND ?";
     private static final String ACCEPTED_OF_ORDER =
             "SELECT 1 FROM async_task FORCE INDEX (k_biz)" + NEARBY + " AND biz_id = ? LIMIT 1";
     private static final String ACCEPTED_OF_OBJECT =
             "SELECT 1 FROM async_task FORCE INDEX (k_txn)" + NEARBY + " AND provider_txn_id = ? LIMIT 1";
 
-    private record Refused(TaskId id, int lane, byte[] source, byte[] order, String type, PaymentInfo info) {
+    /** @param source the account, or its scope on an additional route, as stored */
+    private record Refused(
+            TaskId id, int lane, byte[] source, String provider, byte[] order, String type, PaymentInfo info) {
+
+        /** Also true where that is unknown, as for a task from before payments were tracked. */
         boolean concernsMoney() {
             return !info.ledger().effect().isEmpty()
                     || info.announcesMoney()
                     || info.isFollowUp()
                     || !info.isTracked()
                     || info.has(PaymentInfo.Flag.DISPUTE);
+        }
+
+        /** A refund may be only announced, as by a {@code TRADE_CLOSED} that names no amount. */
+        boolean isOptionalNotice() {
+            String effect = info.ledger().effect();
+            if (!effect.isEmpty()) {
+                return OptionalNotices.include(provider, EffectKey.parse(effect).kindCode());
+            }
+            Announcement announced = info.ledger().announcement();
+            return announced.direction() == Announcement.Direction.OUT
+                    && !announced.isDispute()
+                    && OptionalNotices.include(provider, EffectKind.REFUNDED.code());
         }
     }
 
@@ -78,38 +117,41 @@ public final class UnwantedEvents implements DispensableTasks {
                         row.taskId("id"),
                         row.getInt("lane"),
                         row.getBytes("source"),
+                        row.getString("provider"),
                         row.getBytes("biz_id"),
                         row.getString("event_type"),
                         PaymentColumns.read(row)))) {
-            if (event.concernsMoney() ? isCoveredByAnother(event) : isOfUnwantedType(event)) {
+            if (!event.concernsMoney() || event.isOptionalNotice() || isCoveredByAnother(event)) {
                 unwanted.add(event.id());
             }
         }
         return unwanted;
     }
 
-    /** A shop that usually accepts the type has failed on this event, which must stay visible. */
-    private boolean isOfUnwantedType(Refused event) throws SQLException {
+    /** Whether the shop has heard of the event's money from an event that it accepted. */
+    private boolean isCoveredByAnother(Refused event) throws SQLException {
+        for (Payment payment : CustomerIndex.paymentsOf(session, List.of(event.id()))) {
+            Payment purchase = payment.periodOf(event.info().paymentId());
+            List<Long> carriersOfAccepted = Batches.list(
+                    session, ACCEPTED_MEMBERS, purchase.taskIds(), row -> row.getLong("effect_of"), event.source());
+            if (carriersOfAccepted.contains(event.id().value())) {
+                return true;
+            }
+            if (isTypeNeverAccepted(event) && (!carriersOfAccepted.isEmpty() || hasAcceptedNearby(event, purchase))) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** A shop that usually accepts the type, or that accepts nothing, has failed on this event. */
+    private boolean isTypeNeverAccepted(Refused event) throws SQLException {
         List<String> accepted = acceptedTypes.get(event.lane());
         if (accepted == null) {
             accepted = session.prepare(ACCEPTED_TYPES, event.lane()).list(row -> row.getString("event_type"));
             acceptedTypes.put(event.lane(), accepted);
         }
         return !accepted.isEmpty() && !accepted.contains(event.type());
-    }
-
-    private boolean isCoveredByAnother(Refused event) throws SQLException {
-        for (Payment payment : CustomerIndex.paymentsOf(session, List.of(event.id()))) {
-            Payment purchase = payment.periodOf(event.info().paymentId());
-            List<Long> carriers = Batches.list(
-                    session, ACCEPTED_MEMBERS, purchase.taskIds(), row -> row.getLong("effect_of"), event.source());
-            boolean isSameMovementAccepted = carriers.contains(event.id().value());
-            if (isSameMovementAccepted
-                    || (isOfUnwantedType(event) && (!carriers.isEmpty() || hasAcceptedNearby(event, purchase)))) {
-                return true;
-            }
-        }
-        return false;
     }
 
     /** A renewal may reach the shop only as {@code customer.subscription.updated}, which is no event of the payment. */

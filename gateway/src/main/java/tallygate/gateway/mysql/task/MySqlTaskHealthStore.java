@@ -203,7 +203,8 @@ public final class MySqlTaskHealthStore implements TaskHealthStore {
     private boolean areRefusedByWorkingShop(JdbcSession session, LaneIds.Lane lane, List<Retried> tasks)
             throws SQLException {
         for (Retried task : tasks) {
-            Optional<Instant> refused = session.prepare(FIRST_REFUSAL, task.id()).first(row -> row.instant("ended_at"));
+            Optional<Instant> refused =
+                    session.prepare(FIRST_REFUSAL, task.id()).first(row -> row.instant("ended_at"));
             if (refused.isEmpty()
                     || !session.prepare(
                                     SUCCESS_BETWEEN,

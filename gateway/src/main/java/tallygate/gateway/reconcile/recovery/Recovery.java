@@ -15,6 +15,7 @@ import tallygate.gateway.task.Insertion;
 import tallygate.gateway.task.IntakeStore;
 import tallygate.gateway.task.NewTask;
 import tallygate.gateway.task.OpeningFacts;
+import tallygate.gateway.task.OptionalNotices;
 import tallygate.gateway.task.PaymentInfo.Flag;
 import tallygate.gateway.task.RecoveredRequests;
 import tallygate.gateway.task.TaskId;
@@ -63,13 +64,18 @@ public final class Recovery {
     }
 
     /**
-     * Deduplicates by event id and effect key.
+     * Deduplicates by event id and effect key. A route with {@code format: original} cannot use the copy. It is held
+     * there until the webhook comes, or only booked if it is one of the {@link OptionalNotices}.
      *
      * @param origin where the event came from, at most 40 characters
      */
     public synchronized Result recover(String source, Account.Target target, PaymentEvent event, String origin) {
+        boolean isOptional = event.effect()
+                .filter(effect -> OptionalNotices.include(target.provider(), effect.kind()))
+                .isPresent();
+        EventRouting routing = isOptional ? target.routing().withoutOriginals() : target.routing();
         return insertAll(
-                target.routing().route(source, event, EventRouting.Origin.RECONSTRUCTED),
+                routing.route(source, event, EventRouting.Origin.RECONSTRUCTED),
                 target,
                 request(event.content(), target, RecoveredRequests.MARK + origin),
                 !origin.equals(OPERATOR) && mayBeImported(source, event));

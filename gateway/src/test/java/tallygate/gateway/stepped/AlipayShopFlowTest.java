@@ -1,0 +1,323 @@
+package tallygate.gateway.stepped;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.net.URLEncoder;
+import java.nio.file.Path;
+import java.security.KeyPair;
+import java.security.KeyPairGenerator;
+import java.security.Signature;
+import java.time.Duration;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
+import java.util.Base64;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import tallygate.gateway.stepped.StubReceiver.Reply;
+import tallygate.gateway.task.EventRouting;
+
+/** The books of an Alipay shop under {@code format: original}. It responds {@code failure} to {@code TRADE_CLOSED}. */
+@Tag("mysql")
+@Tag("slow")
+class AlipayShopFlowTest {
+    private static final String CONFIG = """
+        endpoints:
+          - { name: shop, provider: alipay, public-key: "%s", environment: live, opened: 2020-01-01, route: plugin,
+              additional-routes: [books] }
+        routes:
+          plugin: { handler: { kind: http, url: RECEIVER/plugin, format: original }, retry: { schedule: [1s] } }
+          books: { events: ["effect:*"], handler: { kind: http, url: RECEIVER/books } }
+        statements: { shop: { format: alipay, recover: statement } }
+        """;
+
+    private static KeyPair keys;
+
+    private final StringBuilder rows = new StringBuilder();
+    private SteppedGateway gateway;
+    private LocalDate day;
+    private int notices;
+
+    @BeforeAll
+    static void generateKeys() throws Exception {
+        var generator = KeyPairGenerator.getInstance("RSA");
+        generator.initialize(2048);
+        keys = generator.generateKeyPair();
+    }
+
+    private static String config() {
+        return CONFIG.formatted(
+                Base64.getEncoder().encodeToString(keys.getPublic().getEncoded()));
+    }
+
+    @BeforeEach
+    void start(@TempDir Path folder) throws Exception {
+        gateway = new SteppedGateway(folder, config());
+        day = LocalDate.ofInstant(gateway.runUntilIdle().now(), ZoneOffset.UTC).minusDays(3);
+        gateway.receiver()
+                .respond(
+                        "/plugin",
+                        call -> new Reply(
+                                200,
+                                Map.of(),
+                                call.body().contains("TRADE_SUCCESS")
+                                                && !call.body().contains("unknown")
+                                        ? "success"
+                                        : "failure"));
+    }
+
+    @AfterEach
+    void stop() throws Exception {
+        try (var closing = gateway) {
+            assertThat(closing.command("ledger", "verify").exit()).isZero();
+        }
+    }
+
+    private void notify(String order, String status, Map<String, String> more) throws Exception {
+        var fields = new TreeMap<>(more);
+        fields.putAll(Map.of(
+                "charset",
+                "utf-8",
+                "notify_id",
+                "n" + ++notices,
+                "notify_type",
+                "trade_status_sync",
+                "out_trade_no",
+                order,
+                "trade_no",
+                "2026" + order,
+                "total_amount",
+                "50.00",
+                "trade_status",
+                status));
+        var signature = Signature.getInstance("SHA256withRSA");
+        signature.initSign(keys.getPrivate());
+        signature.update(join(fields, value -> value).getBytes(UTF_8));
+        fields.put("sign", Base64.getEncoder().encodeToString(signature.sign()));
+        fields.put("sign_type", "RSA2");
+        var response = gateway.webhook(
+                "/callbacks/shop",
+                Map.of("Content-Type", "application/x-www-form-urlencoded; charset=utf-8"),
+                join(fields, value -> URLEncoder.encode(value, UTF_8)).getBytes(UTF_8));
+        assertThat(response.body()).isEqualTo("success");
+        gateway.runUntilIdle();
+    }
+
+    private static String join(Map<String, String> fields, UnaryOperator<String> encode) {
+        return fields.entrySet().stream()
+                .map(field -> field.getKey() + "=" + encode.apply(field.getValue()))
+                .collect(Collectors.joining("&"));
+    }
+
+    private void listPayment(String order) {
+        rows.append("2026%1$s,%1$s,交易,%2$s 10:00:00,50.00,50.00,\n".formatted(order, day));
+    }
+
+    private void listRefund(String order, int yuan) {
+        rows.append("2026%1$s,%1$s,退款,%2$s 11:00:00,-%3$d.00,-%3$d.00,R%1$s\n".formatted(order, day, yuan));
+    }
+
+    private void pay(String order) throws Exception {
+        listPayment(order);
+        notify(order, "TRADE_SUCCESS", Map.of("gmt_payment", day + " 10:00:00"));
+    }
+
+    private void notifyRefund(String order, String status, int yuan) throws Exception {
+        notify(
+                order,
+                status,
+                Map.of(
+                        "gmt_payment", day + " 10:00:00",
+                        "gmt_refund", day + " 11:00:00.320",
+                        "out_biz_no", "R" + order,
+                        "refund_fee", yuan + ".00"));
+    }
+
+    private void importBill() {
+        var response = gateway.post(
+                "/api/v1/statements/shop/" + day + "?name=bill.csv",
+                "#支付宝业务明细查询\n#业务明细列表\n支付宝交易号,商户订单号,业务类型,完成时间,订单金额（元）,商家实收（元）,退款批次号/请求号\n" + rows + "#业务明细列表结束\n");
+        assertThat(response.status()).as(response.body()).isBetween(200, 204);
+        rows.setLength(0);
+    }
+
+    /** The second run finds what the first has recovered. */
+    private JsonNode reconcile() {
+        gateway.advance(Duration.ofSeconds(30));
+        gateway.post("/api/v1/statements/shop/" + day + "/run", "{}");
+        gateway.advance(Duration.ofSeconds(30));
+        return gateway.post("/api/v1/statements/shop/" + day + "/run", "{}").json();
+    }
+
+    private void assertCompleteWithNet(long minor) throws Exception {
+        JsonNode run = reconcile();
+        assertThat(run.path("complete").asBoolean()).as(run.toString()).isTrue();
+        assertThat(open()).isEmpty();
+        assertThat(gateway.number("SELECT SUM(delta_minor) FROM ledger_entry")).isEqualTo(minor);
+    }
+
+    private List<JsonNode> open() {
+        return gateway.get("/api/v1/discrepancies?status=open")
+                .json()
+                .path("items")
+                .valueStream()
+                .toList();
+    }
+
+    private void accept() {
+        JsonNode report = open().getFirst();
+        var response = gateway.post(
+                "/api/v1/discrepancies/" + report.path("id").asText() + "/resolve",
+                "{\"version\":" + report.path("version") + ",\"reason\":\"seen\"}");
+        assertThat(response.status()).as(response.body()).isBetween(200, 204);
+    }
+
+    @Test
+    void aFullRefundWithoutANotificationIsBookedAndReachesOnlyRoutesWithEnvelopes() throws Exception {
+        pay("A");
+        listRefund("A", 50);
+        importBill();
+
+        assertCompleteWithNet(0);
+        assertThat(gateway.receiver().requests("/plugin")).hasSize(1);
+        assertThat(gateway.receiver().requests("/books"))
+                .extracting(StubReceiver.Request::key)
+                .containsExactly("shop:paid:2026A", "shop:refunded:2026A:RA");
+    }
+
+    @Test
+    void aNotificationThatComesAfterItsRefundWasRecoveredIsForwardedAndNotBookedAgain() throws Exception {
+        pay("A");
+        listRefund("A", 10);
+        importBill();
+        assertCompleteWithNet(4000);
+
+        notifyRefund("A", "TRADE_SUCCESS", 10);
+
+        assertCompleteWithNet(4000);
+        assertThat(gateway.receiver().requests("/plugin")).hasSize(2);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aRefundThatAnEarlierVersionHoldsEnds(boolean wasAccepted) throws Exception {
+        gateway.reload(config().replace("additional-routes: [books]", "additional-routes: []"));
+        pay("A");
+        listRefund("A", 50);
+        importBill();
+        holdAsBefore();
+        assertThat(open())
+                .singleElement()
+                .satisfies(report -> assertThat(report.path("kind").asText()).isEqualTo("copy-held"));
+        if (wasAccepted) {
+            accept();
+            gateway.advance(Duration.ofSeconds(10));
+        }
+        gateway.execute("UPDATE async_task SET provider = 'alipay'");
+
+        gateway.restart();
+
+        assertCompleteWithNet(0);
+        assertThat(gateway.receiver().requests("/plugin")).hasSize(1);
+        notifyRefund("A", "TRADE_CLOSED", 50);
+        assertCompleteWithNet(0);
+        assertThat(gateway.receiver().requests("/plugin"))
+                .anyMatch(call -> call.body().contains("TRADE_CLOSED"));
+    }
+
+    /** Version 0.7.0 treated Alipay's refunds like those of a provider that notifies them. */
+    private void holdAsBefore() throws Exception {
+        gateway.reload("""
+            endpoints: [{ name: shop, provider: wechatpay-v2, secrets: [0123456789abcdef0123456789abcdef],
+                          environment: live, opened: 2020-01-01, route: plugin }]
+            routes: { plugin: { handler: { kind: http, url: RECEIVER/plugin, format: original } } }
+            statements: { shop: { format: alipay, recover: statement } }
+            """);
+        reconcile();
+        assertThat(gateway.column("SELECT last_error FROM async_task WHERE event_type = 'recovered'"))
+                .containsExactly(EventRouting.LACKS_WEBHOOK);
+        gateway.writeConfig(config());
+    }
+
+    @Test
+    void acceptingOneLostPaymentHidesNoLaterOne() throws Exception {
+        listPayment("A");
+        importBill();
+        reconcile();
+        accept();
+        gateway.restart().advance(Duration.ofSeconds(30));
+        assertThat(open()).isEmpty();
+
+        day = day.plusDays(1);
+        listPayment("B");
+        listPayment("C");
+        importBill();
+        reconcile();
+
+        assertThat(open())
+                .singleElement()
+                .satisfies(report -> assertThat(report.path("detail").asText()).contains("2, for CNY 100.00"));
+    }
+
+    @Test
+    void aLostPaymentThatAnEarlierVersionDidNotReportIsReportedAtTheStart() throws Exception {
+        listPayment("A");
+        importBill();
+        reconcile();
+        accept();
+        day = day.plusDays(1);
+        listPayment("B");
+        importBill();
+        reconcile();
+        gateway.execute("DELETE FROM stuck_entry");
+        gateway.execute("DELETE FROM discrepancy WHERE resolved_at IS NULL");
+
+        gateway.restart().advance(Duration.ofSeconds(30));
+
+        assertThat(open())
+                .singleElement()
+                .satisfies(report -> assertThat(report.path("detail").asText()).contains("1, for CNY 50.00"));
+    }
+
+    @Test
+    void refusedNoticesOfAnExpiryOrOfTheShopsOwnRefundHoldNoDay() throws Exception {
+        pay("A");
+        listRefund("A", 50);
+        notifyRefund("A", "TRADE_CLOSED", 50);
+        pay("B");
+        listRefund("B", 50);
+        notify("B", "TRADE_CLOSED", Map.of("gmt_payment", day + " 10:00:00", "gmt_close", day + " 11:00:00"));
+        notify("expired", "TRADE_CLOSED", Map.of("gmt_close", day + " 12:00:00"));
+        importBill();
+
+        assertCompleteWithNet(0);
+        assertThat(gateway.get("/api/v1/alerts").body()).contains("task-failed");
+    }
+
+    @Test
+    void aRefusedPaymentStaysReported() throws Exception {
+        pay("A");
+        pay("unknown");
+        listRefund("unknown", 50);
+        importBill();
+
+        JsonNode run = reconcile();
+
+        assertThat(run.path("complete").asBoolean()).isFalse();
+        assertThat(open())
+                .extracting(report -> report.path("reference").asText())
+                .containsExactly("paid:2026unknown");
+    }
+}
