@@ -33,16 +33,6 @@ import tallygate.gateway.task.EventRouting;
 @Tag("mysql")
 @Tag("slow")
 class AlipayShopFlowTest {
-    private static final String CONFIG = """
-        endpoints:
-          - { name: shop, provider: alipay, public-key: "%s", environment: live, opened: 2020-01-01, route: plugin,
-              additional-routes: [books] }
-        routes:
-          plugin: { handler: { kind: http, url: RECEIVER/plugin, format: original }, retry: { schedule: [1s] } }
-          books: { events: ["effect:*"], handler: { kind: http, url: RECEIVER/books } }
-        statements: { shop: { format: alipay, recover: statement } }
-        """;
-
     private static KeyPair keys;
 
     private final StringBuilder rows = new StringBuilder();
@@ -58,8 +48,15 @@ class AlipayShopFlowTest {
     }
 
     private static String config() {
-        return CONFIG.formatted(
-                Base64.getEncoder().encodeToString(keys.getPublic().getEncoded()));
+        return """
+            endpoints:
+              - { name: shop, provider: alipay, public-key: "%s", environment: live, opened: 2020-01-01, route: plugin,
+                  additional-routes: [books] }
+            routes:
+              plugin: { handler: { kind: http, url: RECEIVER/plugin, format: original }, retry: { schedule: [1s] } }
+              books: { events: ["effect:*"], handler: { kind: http, url: RECEIVER/books } }
+            statements: { shop: { format: alipay, recover: statement } }
+            """.formatted(Base64.getEncoder().encodeToString(keys.getPublic().getEncoded()));
     }
 
     @BeforeEach
