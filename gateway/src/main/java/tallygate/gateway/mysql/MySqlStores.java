@@ -48,6 +48,7 @@ import tallygate.gateway.mysql.operations.MySqlTaskImport;
 import tallygate.gateway.mysql.order.MySqlPaymentList;
 import tallygate.gateway.mysql.payment.BookingIntakeStore;
 import tallygate.gateway.mysql.payment.DiscrepancyWriter;
+import tallygate.gateway.mysql.payment.LateStates;
 import tallygate.gateway.mysql.payment.MySqlGapReports;
 import tallygate.gateway.mysql.payment.MySqlLedgerCheckStore;
 import tallygate.gateway.mysql.payment.MySqlLedgerStore;
@@ -91,7 +92,6 @@ import tallygate.gateway.mysql.task.MySqlProbeStore;
 import tallygate.gateway.mysql.task.MySqlSelectionStore;
 import tallygate.gateway.mysql.task.MySqlTaskHealthStore;
 import tallygate.gateway.mysql.task.MySqlWorkStore;
-import tallygate.gateway.mysql.task.RelatedTasks;
 import tallygate.gateway.node.NodeStore;
 import tallygate.gateway.operations.AdjustmentTasks;
 import tallygate.gateway.operations.ApprovalStore;
@@ -335,7 +335,7 @@ public final class MySqlStores implements AutoCloseable {
     }
 
     public Function<LeasedTask, Optional<LateState>> lateStates() {
-        return task -> pool.read("find newer events", session -> RelatedTasks.lateState(session, task));
+        return task -> pool.read("find newer events", session -> LateStates.find(session, task, cipher));
     }
 
     public GapStore gaps() {

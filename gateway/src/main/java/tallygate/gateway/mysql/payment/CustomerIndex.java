@@ -43,6 +43,14 @@ public final class CustomerIndex {
          WHERE t.id = ? AND t.endpoint <> '' AND c.id BETWEEN ? AND ?
         """;
 
+    private static final MultiRowSql SAME_CUSTOMER = MultiRowSql.of("""
+        SELECT DISTINCT o.task_id
+          FROM payment_customer c FORCE INDEX (PRIMARY)
+               STRAIGHT_JOIN payment_customer o FORCE INDEX (k_digest) ON o.hash_key = c.hash_key AND o.digest = c.digest
+         WHERE o.task_id >= ? AND c.task_id IN ((…))
+         ORDER BY o.task_id DESC LIMIT 100
+        """, "?");
+
     private record Row(TaskId task, long digest, int key) {}
 
     private CustomerIndex() {}
@@ -112,6 +120,17 @@ public final class CustomerIndex {
                 }
             }
         }
+        return tasks;
+    }
+
+    /** All tasks of the task's payment, and of the latest payments that its customer has had events of since then. */
+    static Set<TaskId> tasksOfCustomer(JdbcSession session, TaskId task, Instant since) throws SQLException {
+        Set<TaskId> tasks = new TreeSet<>(Set.of(task));
+        paymentsOf(session, List.of(task)).forEach(payment -> tasks.addAll(payment.taskIds()));
+        Set<TaskId> others = new TreeSet<>(
+                Batches.list(session, SAME_CUSTOMER, tasks, row -> row.taskId("task_id"), TaskIds.firstOf(since)));
+        others.removeAll(tasks);
+        paymentsOf(session, others).forEach(payment -> tasks.addAll(payment.taskIds()));
         return tasks;
     }
 

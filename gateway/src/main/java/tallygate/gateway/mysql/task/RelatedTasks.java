@@ -2,20 +2,21 @@ package tallygate.gateway.mysql.task;
 
 import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import tallygate.gateway.mysql.encryption.PaymentColumns;
+import tallygate.gateway.mysql.jdbc.Batches;
 import tallygate.gateway.mysql.jdbc.IdColumns;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
+import tallygate.gateway.mysql.jdbc.MultiRowSql;
 import tallygate.gateway.mysql.jdbc.Row;
 import tallygate.gateway.task.Arrival;
-import tallygate.gateway.task.LateState;
-import tallygate.gateway.task.LeasedTask;
 import tallygate.gateway.task.PaymentInfo;
 import tallygate.gateway.task.RelatedEvent;
 import tallygate.gateway.task.RelatedTask;
-import tallygate.gateway.task.StripeEvents;
+import tallygate.gateway.task.TaskId;
 
 /** Finds the events that a route gets about the same object, payment or order as a given one. */
 public final class RelatedTasks {
@@ -40,6 +41,11 @@ public final class RelatedTasks {
     private static final String BY_OBJECT = FIND.formatted("k_txn", "provider_txn_id");
     private static final String BY_PAYMENT = FIND.formatted("k_payment", "payment_ref");
 
+    private static final MultiRowSql AMONG = MultiRowSql.of(SELECT + """
+        FORCE INDEX (PRIMARY)
+        WHERE source = ? AND occurred_at IS NOT NULL AND payment_flags & {flag.ignored} = 0 AND id IN ((…))
+        """, "?");
+
     private RelatedTasks() {}
 
     /** @param source the route's scope of event ids */
@@ -55,23 +61,28 @@ public final class RelatedTasks {
         return related;
     }
 
-    /** Present if the route has had an event that this task's may undo. */
-    public static Optional<LateState> lateState(JdbcSession session, LeasedTask task) throws SQLException {
-        String subscription = StripeEvents.subscriptionOf(task.eventType(), task.content());
-        boolean wasDelayed = LateState.wasDelayed(task.lease().epoch() - 1, task.age());
-        return session.prepare(BY_ID, task.lease().id())
-                .first(row -> {
-                    String source = row.text("source");
-                    List<RelatedTask> related = new ArrayList<>(find(session, BY_OBJECT, subscription, source));
-                    related.addAll(of(
-                            session,
-                            source,
-                            row.text("biz_id"),
-                            row.text("provider_txn_id"),
-                            PaymentColumns.read(row)));
-                    return LateState.of(read(row), wasDelayed, subscription, related);
-                })
-                .flatMap(late -> late);
+    /** A stored task with the events that are related to it, and where to look for more. */
+    public record Family(RelatedTask own, String source, List<RelatedTask> related) {}
+
+    /**
+     * Empty if the task has no time to compare.
+     *
+     * @param subscription whose own events count too; empty for none
+     */
+    public static Optional<Family> of(JdbcSession session, TaskId task, String subscription) throws SQLException {
+        return session.prepare(BY_ID, task).first(row -> {
+            String source = row.text("source");
+            List<RelatedTask> related = new ArrayList<>(find(session, BY_OBJECT, subscription, source));
+            related.addAll(
+                    of(session, source, row.text("biz_id"), row.text("provider_txn_id"), PaymentColumns.read(row)));
+            return new Family(read(row), source, related);
+        });
+    }
+
+    /** Those of the tasks that are in this scope of event ids and have a time. */
+    public static List<RelatedTask> among(JdbcSession session, String source, Collection<TaskId> tasks)
+            throws SQLException {
+        return Batches.list(session, AMONG, tasks, RelatedTasks::read, IdColumns.column(source));
     }
 
     private static List<RelatedTask> find(JdbcSession session, String sql, String key, String source)

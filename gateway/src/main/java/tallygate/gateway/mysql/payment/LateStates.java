@@ -1,0 +1,84 @@
+package tallygate.gateway.mysql.payment;
+
+import java.sql.SQLException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import tallygate.gateway.mysql.encryption.PayloadCipher;
+import tallygate.gateway.mysql.jdbc.JdbcSession;
+import tallygate.gateway.mysql.operations.MySqlAdminStore;
+import tallygate.gateway.mysql.task.RelatedTasks;
+import tallygate.gateway.task.LateState;
+import tallygate.gateway.task.LeasedTask;
+import tallygate.gateway.task.RelatedEvent;
+import tallygate.gateway.task.RelatedTask;
+import tallygate.gateway.task.StoreException;
+import tallygate.gateway.task.StripeEvents;
+import tallygate.gateway.task.StripeEvents.Billing;
+import tallygate.gateway.task.TaskId;
+
+/** Reads what {@link LateState} needs to judge one task. */
+public final class LateStates {
+    /** By our clock, an event may have arrived before the time that the provider gives it. */
+    private static final Duration CLOCK_MARGIN = Duration.ofHours(1);
+
+    private LateStates() {}
+
+    /** Present if the route has had an event that this task's may undo. */
+    public static Optional<LateState> find(JdbcSession session, LeasedTask task, PayloadCipher cipher)
+            throws SQLException {
+        TaskId id = task.lease().id();
+        Optional<Billing> own = StripeEvents.billingOf(task.eventType(), task.content())
+                .filter(_ -> StripeEvents.setsSubscription(task.eventType()));
+        String subscription = own.map(Billing::subscription).orElse("");
+        Optional<RelatedTasks.Family> family = RelatedTasks.of(session, id, subscription);
+        if (family.isEmpty()) {
+            return Optional.empty();
+        }
+        Set<RelatedTask> related = new LinkedHashSet<>(family.get().related());
+        Map<TaskId, Billing> billing = new HashMap<>();
+        own.ifPresent(said -> billing.put(id, said));
+        if (!subscription.isEmpty()) {
+            // No index leads from a subscription to its invoices, but they share a ledger record or a customer.
+            Instant time = family.get().own().event().time();
+            Set<TaskId> ofCustomer = CustomerIndex.tasksOfCustomer(session, id, time.minus(CLOCK_MARGIN));
+            Set<RelatedTask> candidates = new LinkedHashSet<>(related);
+            candidates.addAll(RelatedTasks.among(session, family.get().source(), ofCustomer));
+            for (RelatedTask other : candidates) {
+                if (other.isSent() && other.event().time().isAfter(time)) {
+                    billingOf(session, other, cipher)
+                            .filter(said -> said.subscription().equals(subscription))
+                            .ifPresent(said -> {
+                                billing.put(other.task(), said);
+                                related.add(other);
+                            });
+                }
+            }
+        }
+        boolean wasDelayed = LateState.wasDelayed(task.lease().epoch() - 1, task.age());
+        return LateState.of(family.get().own(), wasDelayed, List.copyOf(related), billing);
+    }
+
+    private static Optional<Billing> billingOf(JdbcSession session, RelatedTask task, PayloadCipher cipher)
+            throws SQLException {
+        RelatedEvent event = task.event();
+        if (!StripeEvents.setsSubscription(event.type()) && !StripeEvents.changesSubscription(event.type())) {
+            return Optional.empty();
+        }
+        try {
+            return MySqlAdminStore.content(session, task.task(), cipher)
+                    .flatMap(stored -> StripeEvents.billingOf(event.type(), stored.content()));
+        } catch (StoreException e) {
+            if (e.kind() != StoreException.Kind.REFUSED) {
+                throw e;
+            }
+            // Another event's unreadable payload must not keep this one from the shop.
+            return Optional.empty();
+        }
+    }
+}
