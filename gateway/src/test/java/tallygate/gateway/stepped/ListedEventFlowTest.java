@@ -237,6 +237,37 @@ class ListedEventFlowTest {
         assertThat(gateway.get("/api/v1/alerts").body()).doesNotContain("webhook-misconfigured");
     }
 
+    private void rounds(int count) {
+        for (int i = 0; i < count; i++) {
+            gateway.skip(Duration.ofMinutes(5)).skip(Duration.ofMinutes(5));
+        }
+    }
+
+    @Test
+    void nodesShareOneCheckAndListAHealthyWebhookHourly() throws Exception {
+        stateOpening(gateway.now());
+        webhookLeadsTo("other.example", "null");
+        gateway.skip(Duration.ofMinutes(3)).addNode();
+        webhookLeadsTo("pay.example", "null");
+        int lists = gateway.receiver().requests("/v1/webhook_endpoints").size();
+        int pages = gateway.receiver().requests("/v1/events").size();
+
+        rounds(6);
+
+        assertThat(gateway.receiver().requests("/v1/webhook_endpoints")).hasSize(lists + 1);
+        assertThat(gateway.receiver().requests("/v1/events")).hasSize(pages + 6);
+        assertThat(gateway.get("/api/v1/alerts").body()).doesNotContain("webhook-misconfigured");
+    }
+
+    @Test
+    void aMissingEventShowsAtOnceThatTheWebhookIsGone() {
+        webhookLeadsTo("pay.example", "null");
+        paid("A");
+        webhookLeadsTo("other.example", "null");
+
+        assertThat(gateway.get("/api/v1/alerts").body()).contains("has no webhook for this endpoint");
+    }
+
     private List<String> skipped() throws Exception {
         return gateway.column(
                 "SELECT theirs_minor FROM discrepancy WHERE kind = 'before-switch' AND resolved_at IS NULL");

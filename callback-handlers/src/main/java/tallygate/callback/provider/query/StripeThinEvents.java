@@ -1,6 +1,7 @@
 package tallygate.callback.provider.query;
 
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -36,8 +37,13 @@ final class StripeThinEvents {
     private static final Pattern FETCHED = Pattern.compile(
             "v1\\.(payment_intent|charge|refund|checkout|invoice|invoice_payment|customer\\.subscription)\\..+");
 
+    private static final Duration DESTINATIONS_KEPT = Duration.ofHours(1);
+
+    private record Destinations(List<Webhooks.Webhook> webhooks, Instant askedAt) {}
+
     private final Api api;
     private final boolean hasLiveKey;
+    private volatile Destinations destinations = new Destinations(List.of(), Instant.MIN);
 
     StripeThinEvents(Api api, boolean hasLiveKey) {
         this.api = api.withHeader("Stripe-Version", VERSION);
@@ -116,8 +122,16 @@ final class StripeThinEvents {
                 .getBytes(StandardCharsets.UTF_8);
     }
 
-    /** The account's destinations for thin events; none if they cannot be listed. */
+    /**
+     * The account's destinations for thin events, as they were when last listed; none if they never could be. Stripe
+     * allows a small account 10,000 reads in 30 days, which is too few for a third request every ten minutes.
+     */
     List<Webhooks.Webhook> destinations(QueryTools tools) throws InterruptedException {
+        Instant now = tools.clock().instant();
+        Destinations known = destinations;
+        if (now.isBefore(known.askedAt().plus(DESTINATIONS_KEPT))) {
+            return known.webhooks();
+        }
         Webhooks found = ApiResult.queryWebhooks(
                 api.get("/v2/core/event_destinations?limit=100&include%5B0%5D=webhook_endpoint.url"),
                 tools,
@@ -126,7 +140,9 @@ final class StripeThinEvents {
                                 destination.scalarAt("/event_payload").equals("thin"))
                         .map(StripeThinEvents::webhook)
                         .toList());
-        return found instanceof Webhooks.Listed(var webhooks) ? webhooks : List.of();
+        List<Webhooks.Webhook> thin = found instanceof Webhooks.Listed(var webhooks) ? webhooks : known.webhooks();
+        destinations = new Destinations(thin, now);
+        return thin;
     }
 
     /**

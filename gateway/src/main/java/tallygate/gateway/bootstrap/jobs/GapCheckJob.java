@@ -3,11 +3,13 @@ package tallygate.gateway.bootstrap.jobs;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
@@ -27,6 +29,7 @@ import tallygate.gateway.task.StoreException;
 /** Compares each provider's event list with the stored tasks and recovers events whose callback never arrived. */
 final class GapCheckJob {
     static final Duration INTERVAL = Duration.ofMinutes(10);
+    private static final String EVENT_LIST = "event list";
     private static final Logger log = LoggerFactory.getLogger(GapCheckJob.class);
 
     private final GapCheck gaps;
@@ -42,6 +45,9 @@ final class GapCheckJob {
 
     /** The accounts whose last comparison failed. */
     private final Set<String> failing = new HashSet<>();
+
+    /** By account, the time of the latest check as this node left it. A reload clears it. */
+    private final Map<String, Instant> ownChecks = new ConcurrentHashMap<>();
 
     GapCheckJob(
             GapCheck gaps,
@@ -65,6 +71,12 @@ final class GapCheckJob {
         failovers.incrementAndGet();
     }
 
+    /** Keys or addresses may have changed, so the next run checks every account anew. */
+    void recordReload() {
+        ownChecks.clear();
+        gaps.forgetWebhooks();
+    }
+
     NextRun run() throws InterruptedException {
         config.get().endpoints().stream()
                 .map(EndpointConfig::account)
@@ -73,8 +85,7 @@ final class GapCheckJob {
         boolean hasFailed = false;
         for (Map.Entry<String, Account.Target> list : eventLists.get().entrySet()) {
             try {
-                hasFailed |= !compare(list.getKey(), list.getValue());
-                checkWebhook(list.getKey(), list.getValue());
+                hasFailed |= !check(list.getKey(), list.getValue());
             } catch (StoreException e) {
                 throw e;
             } catch (RuntimeException e) {
@@ -83,6 +94,35 @@ final class GapCheckJob {
             }
         }
         return new NextRun(INTERVAL, true, hasFailed);
+    }
+
+    /** @return false if the comparison failed */
+    private boolean check(String account, Account.Target target) throws InterruptedException {
+        if (isLeftToAnotherNode(account)) {
+            // That node raises the alerts that still apply.
+            failing.remove(account);
+            alerts.forCause(EVENT_LIST).resolve(AlertKind.PROVIDER_NOT_ASKED, target.endpoint());
+            alerts.resolve(AlertKind.WEBHOOK_MISCONFIGURED, account);
+            return true;
+        }
+        boolean isCompared = compare(account, target);
+        ownChecks.put(account, marks.checkedWithin(account, INTERVAL).orElse(Instant.MIN));
+        checkWebhook(account, target);
+        return isCompared;
+    }
+
+    /** Nodes share the provider's quota, so one check serves them all. A start, reload or failover needs its own. */
+    private boolean isLeftToAnotherNode(String account) {
+        Instant own = ownChecks.get(account);
+        return own != null
+                && !isAfterFailover(account, failovers.get())
+                && marks.checkedWithin(account, INTERVAL)
+                        .filter(latest -> !latest.equals(own))
+                        .isPresent();
+    }
+
+    private boolean isAfterFailover(String account, long failover) {
+        return failover > coveredFailovers.getOrDefault(account, 0L);
     }
 
     private void checkWebhook(String account, Account.Target target) throws InterruptedException {
@@ -112,8 +152,8 @@ final class GapCheckJob {
 
     private boolean compare(String account, Account.Target target) throws InterruptedException {
         long failover = failovers.get();
-        Alerts ofEventList = alerts.forCause("event list");
-        switch (gaps.check(account, target, failover > coveredFailovers.getOrDefault(account, 0L))) {
+        Alerts ofEventList = alerts.forCause(EVENT_LIST);
+        switch (gaps.check(account, target, isAfterFailover(account, failover))) {
             case GapCheck.Checked.Complete complete -> {
                 coveredFailovers.put(account, failover);
                 failing.remove(account);

@@ -185,6 +185,7 @@ public final class MaintenanceJobs implements AutoCloseable {
 
     /** A reload may have added an account, whose gap checks start from now. */
     public void configurationChanged() {
+        gapCheck.recordReload();
         scheduledGapCheck.wake();
     }
 

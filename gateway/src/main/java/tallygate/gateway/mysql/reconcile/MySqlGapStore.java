@@ -33,6 +33,9 @@ public final class MySqlGapStore implements GapStore {
     private static final String READ = "SELECT confirmed_until, configured_at, " + AWAITS_SWITCH
             + " AS awaits_switch FROM event_gap_mark WHERE source = ?";
 
+    private static final String CHECKED_WITHIN =
+            "SELECT checked_at FROM event_gap_mark WHERE source = ? AND checked_at > UTC_TIMESTAMP(3) - INTERVAL ? MICROSECOND";
+
     /** Sampled, so that the statement stays short. The tests of the console and of {@code sign} do not come from the provider. */
     private static final String FIRST_WEBHOOK = """
         SELECT created_at
@@ -110,6 +113,12 @@ public final class MySqlGapStore implements GapStore {
                             row.instant("configured_at"),
                             row.getBoolean("awaits_switch")));
         });
+    }
+
+    @Override
+    public Optional<Instant> checkedWithin(String source, Duration age) {
+        return transactor.first(
+                "read last gap check", row -> row.instant("checked_at"), CHECKED_WITHIN, IdColumns.column(source), age);
     }
 
     @Override

@@ -86,6 +86,7 @@ public final class Backfill {
         }
         List<MissingEvent> shown = new ArrayList<>();
         AtomicLong missing = new AtomicLong();
+        gaps.forgetWebhooks();
         GapCheck.Checked result = gaps.compare(account, target, list.get(), span, found -> {
             PaymentEvent event = found.event();
             if (!OpeningFacts.isOpeningFact(event.eventId()) && missing.incrementAndGet() <= SHOWN_MAX) {

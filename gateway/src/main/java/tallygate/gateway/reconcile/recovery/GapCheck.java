@@ -9,15 +9,18 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
-import java.util.function.ToLongFunction;
+import java.util.function.ToLongBiFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import tallygate.callback.PaymentEvent;
 import tallygate.callback.provider.EventList;
 import tallygate.callback.provider.EventList.ListedEvent;
+import tallygate.callback.provider.Webhooks;
 import tallygate.gateway.discrepancy.DiscrepancyStore;
 import tallygate.gateway.reconcile.Account;
 import tallygate.gateway.task.OpeningFacts;
@@ -35,6 +38,13 @@ public final class GapCheck {
     private static final Duration FAILOVER = Duration.ofHours(1);
 
     private static final Duration LEASE = Duration.ofMinutes(10);
+
+    /** A list of webhooks that is this young was read in the same round. */
+    private static final Duration SAME_ROUND = Duration.ofMinutes(1);
+
+    /** How long a list without a problem is used while no event is missing. Providers limit reads. */
+    private static final Duration HEALTHY_LIST_KEPT = Duration.ofHours(1);
+
     private static final int PAGES_MAX = 10_000;
 
     /** A range with more missing events than this is halved, because they are sorted in memory. */
@@ -63,6 +73,9 @@ public final class GapCheck {
         record Skipped(String why) implements Checked {}
     }
 
+    private record Listing(Webhooks webhooks, Instant at) {}
+
+    private final Map<String, Listing> listings = new ConcurrentHashMap<>();
     private final GapStore store;
     private final Recovery recovery;
     private final DiscrepancyStore discrepancies;
@@ -155,6 +168,7 @@ public final class GapCheck {
     /**
      * The shop gets the provider's events itself until the webhook is switched, so the opening moves along until one has arrived or the
      * provider lists it. The list is read only to test the credentials, unless a failover may have lost events since the switch.
+     * {@link SkippedEventCheck} tests them once it has something to compare.
      */
     private Checked awaitSwitch(
             String source, Account.Target target, EventList list, Instant now, boolean isAfterFailover)
@@ -168,6 +182,12 @@ public final class GapCheck {
             if (isAfterFailover) {
                 return check(source, target, true);
             }
+        }
+        if (store.skipped()
+                .interval(source, target.routing())
+                .filter(skipped -> skipped.since().isBefore(now.minus(SETTLE)))
+                .isPresent()) {
+            return new Checked.Complete(now, 0, 0, false);
         }
         return list.page(new EventList.Span(now, now.plusSeconds(1)), "", providerClients.tools())
                         instanceof EventList.Failed failed
@@ -195,10 +215,39 @@ public final class GapCheck {
         return list.isEmpty() ? Optional.empty() : Optional.of(subscription(source, target, list.get()));
     }
 
+    /** Makes the next check ask each provider for its webhooks. */
+    public void forgetWebhooks() {
+        listings.clear();
+    }
+
     private Subscription subscription(String source, Account.Target target, EventList list)
             throws InterruptedException {
+        Optional<Subscription> healthy = listedWithin(source, HEALTHY_LIST_KEPT)
+                .map(webhooks -> subscription(source, target, list, webhooks))
+                .filter(known -> known.isListed() && known.problem().isEmpty());
+        return healthy.isPresent() ? healthy.get() : currentSubscription(source, target, list);
+    }
+
+    private Subscription currentSubscription(String source, Account.Target target, EventList list)
+            throws InterruptedException {
+        Webhooks webhooks = listedWithin(source, SAME_ROUND).orElse(null);
+        if (webhooks == null) {
+            Instant now = clock.instant();
+            webhooks = list.webhooks(providerClients.tools());
+            listings.put(source, new Listing(webhooks, now));
+        }
+        return subscription(source, target, list, webhooks);
+    }
+
+    private Optional<Webhooks> listedWithin(String source, Duration age) {
+        return Optional.ofNullable(listings.get(source))
+                .filter(listing -> clock.instant().isBefore(listing.at().plus(age)))
+                .map(Listing::webhooks);
+    }
+
+    private Subscription subscription(String source, Account.Target target, EventList list, Webhooks webhooks) {
         return Subscription.of(
-                list.webhooks(providerClients.tools()),
+                webhooks,
                 providerClients.expectedWebhooks(source, target.endpoint()),
                 list.assumedTypes(),
                 () -> store.receivedTypes(source));
@@ -217,10 +266,9 @@ public final class GapCheck {
     Checked compare(
             String source, Account.Target target, EventList list, EventList.Span span, Predicate<Missing> onMissing)
             throws InterruptedException {
-        Subscription subscription = subscription(source, target, list);
         List<String> bookingTypes =
                 providerClients.expectedWebhooks(source, target.endpoint()).bookingTypes();
-        Set<String> types = new HashSet<>(subscription.types());
+        Set<String> types = new HashSet<>(subscription(source, target, list).types());
         types.addAll(bookingTypes);
         Instant opened = store.openedAt(source, target.routing());
         Instant opening = span.since().isBefore(opened) ? span.since() : opened;
@@ -229,7 +277,7 @@ public final class GapCheck {
                 target,
                 list.ofTypes(types),
                 span,
-                listed -> {
+                (listed, subscription) -> {
                     var request = Recovery.request(listed.body(), target, "");
                     boolean canBeForwarded = target.routing().forwardsOriginals()
                             && subscription.sendsVersionOf(listed)
@@ -249,8 +297,7 @@ public final class GapCheck {
                         }
                     }
                     return recovered;
-                },
-                subscription);
+                });
     }
 
     /** @param recover returns how many tasks a missing event became */
@@ -259,8 +306,7 @@ public final class GapCheck {
             Account.Target target,
             EventList list,
             EventList.Span span,
-            ToLongFunction<ListedEvent> recover,
-            Subscription subscription)
+            ToLongBiFunction<ListedEvent, Subscription> recover)
             throws InterruptedException {
         List<ListedEvent> missing = new ArrayList<>();
         long listed = 0;
@@ -274,9 +320,14 @@ public final class GapCheck {
                     listed += found.events().size();
                     missing.addAll(missing(source, target, found.events()));
                     if (found.next().isEmpty()) {
-                        long recovered = oldestFirst(missing, subscription).stream()
-                                .mapToLong(recover)
-                                .sum();
+                        long recovered = 0;
+                        if (!missing.isEmpty()) {
+                            // A change of the webhook may be why they are missing, and decides who gets them.
+                            Subscription current = currentSubscription(source, target, list);
+                            recovered = oldestFirst(missing, current).stream()
+                                    .mapToLong(event -> recover.applyAsLong(event, current))
+                                    .sum();
+                        }
                         return new Checked.Complete(span.since(), listed, recovered, false);
                     }
                     cursor = found.next().get();
@@ -287,10 +338,10 @@ public final class GapCheck {
                 missing.clear();
                 Instant middle = span.since().plusSeconds(seconds / 2).truncatedTo(ChronoUnit.SECONDS);
                 Checked older =
-                        compare(source, target, list, new EventList.Span(span.since(), middle), recover, subscription);
+                        compare(source, target, list, new EventList.Span(span.since(), middle), recover);
                 return older instanceof Checked.Complete first
                         ? first.plus(compare(
-                                source, target, list, new EventList.Span(middle, span.until()), recover, subscription))
+                                source, target, list, new EventList.Span(middle, span.until()), recover))
                         : older;
             }
         }

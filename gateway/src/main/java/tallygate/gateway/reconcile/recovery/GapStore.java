@@ -30,6 +30,9 @@ public interface GapStore extends AccountOpenings {
     /** Leases the checkpoint. Empty while another node holds it. */
     Optional<Mark> lease(String source, Duration lease);
 
+    /** When any node last completed a check of the account, if that is less than this long ago. */
+    Optional<Instant> checkedWithin(String source, Duration age);
+
     /** When the account's first webhook arrived. */
     Optional<Instant> firstWebhook(String source);
 
