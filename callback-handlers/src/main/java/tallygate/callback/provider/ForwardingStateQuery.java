@@ -37,6 +37,11 @@ public abstract class ForwardingStateQuery implements StateQuery {
     }
 
     @Override
+    public final String objectInWebhook() {
+        return query.objectInWebhook();
+    }
+
+    @Override
     public final Set<String> openTypes() {
         return query.openTypes();
     }

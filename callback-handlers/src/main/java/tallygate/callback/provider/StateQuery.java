@@ -69,6 +69,14 @@ public interface StateQuery {
         return ask(Subject.of(paymentId, ""), tools);
     }
 
+    /**
+     * Where a webhook holds what a query returns, as a JSON pointer; empty if the two have nothing in common. An
+     * {@code order-field} that is written for webhooks then applies to queried events too.
+     */
+    default String objectInWebhook() {
+        return "";
+    }
+
     /** The status of a payment according to the provider's API. */
     enum Standing {
         /** Paid and not refunded. */

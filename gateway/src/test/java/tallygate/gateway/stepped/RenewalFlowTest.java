@@ -14,6 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import tallygate.project.Repository;
 import tallygate.gateway.audit.Actor;
 import tallygate.gateway.operations.OperatorAction;
 import tallygate.gateway.stepped.StubReceiver.Reply;
@@ -24,6 +25,10 @@ import tallygate.gateway.task.TaskId;
 @Tag("slow")
 class RenewalFlowTest {
     private static final String SESSION = "/v1/checkout/sessions?subscription=sub_old";
+    private static final String WITH_KEY = """
+        endpoints: [{ name: shop, provider: stripe, secrets: [SECRET], route: orders, api-key: rk_live_1, api-url: RECEIVER }]
+        routes: { orders: { handler: { kind: http, url: "RECEIVER/orders" } } }
+        """;
 
     private SteppedGateway gateway;
     private int events;
@@ -163,10 +168,7 @@ class RenewalFlowTest {
                 SESSION,
                 "{'data':[{'id':'cs_0','subscription':'sub_old','metadata':{'order_id':'%s'}}]}"
                         .formatted(checkoutOrder));
-        gateway.reload("""
-            endpoints: [{ name: shop, provider: stripe, secrets: [SECRET], route: orders, api-key: rk_live_1, api-url: RECEIVER }]
-            routes: { orders: { handler: { kind: http, url: "RECEIVER/orders" } } }
-            """);
+        gateway.reload(WITH_KEY);
     }
 
     @Test
@@ -191,6 +193,81 @@ class RenewalFlowTest {
         pay(2, "");
 
         assertThat(gateway.receiver().orders("/orders")).isEqualTo(Map.of("A-1", 500L, "I-1", 500L));
+    }
+
+    /** The API has an invoice with these fields for the payment, which is older than the gateway and is now refunded. */
+    private void refundOlder(String payment, String invoice) throws Exception {
+        knows("/v1/invoice_payments", "{'data':[{'id':'inpay_1','invoice':{%s}}]}".formatted(invoice));
+        send(
+                "refund.created",
+                "'id':'re_%1$s','object':'refund','status':'succeeded','payment_intent':'pi_%1$s','amount':200"
+                        .formatted(payment));
+        gateway.advance(Duration.ofSeconds(5));
+    }
+
+    @Test
+    void aRefundTakesTheOrderThatTheWebhooksOfItsPaymentWouldHaveGiven() throws Exception {
+        olderSubscription("", "");
+        knows(SESSION, "{'data':[{'id':'cs_0','subscription':'sub_old','invoice':'in_0','client_reference_id':'O-1'}]}");
+        refundOlder("own", "'id':'in_7','subscription':'sub_old','metadata':{'order_id':'I-7'}");
+        refundOlder(
+                "newer",
+                "'id':'in_8','parent':{'subscription_details':{'subscription':'sub_old'}},'metadata':{'orderId':'I-8'}");
+        refundOlder("single", "'id':'in_9','metadata':{'order_id':'I-9'}");
+        // The first invoice and the Checkout are one payment, where client_reference_id ranks before orderId.
+        refundOlder("first", "'id':'in_0','subscription':'sub_old','metadata':{'orderId':'I-0'}");
+        refundOlder("plain", "'id':'in_6','subscription':'sub_old'");
+
+        assertThat(gateway.receiver().orders("/orders"))
+                .isEqualTo(Map.of("A-1", 500L, "I-7", -200L, "I-8", -200L, "I-9", -200L, "O-1", -400L));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"metadata.cart", "/data/object/metadata/cart"})
+    void theOrderFieldIsReadFromAFetchedInvoice(String field) throws Exception {
+        olderSubscription("", "");
+        knows(SESSION, "{'data':[{'id':'cs_0','subscription':'sub_old','metadata':{'cart':'O-1'}}]}");
+        gateway.reload(WITH_KEY.replace("route:", "order-field: " + field + ", route:"));
+        refundOlder("own", "'id':'in_7','subscription':'sub_old','metadata':{'cart':'I-7'}");
+        refundOlder("plain", "'id':'in_6','subscription':'sub_old'");
+
+        assertThat(gateway.receiver().orders("/orders")).isEqualTo(Map.of("A-1", 500L, "I-7", -200L, "O-1", -200L));
+    }
+
+    /** Version 0.7.0 did not see an invoice's own order, so it booked as this one does for an invoice without any. */
+    @Test
+    void theUpgradeGuideFindsAndMovesWhatTookTheOrderOfALookedUpCheckout() throws Exception {
+        olderSubscription("O-1", "");
+        String config = Files.readString(gateway.configFile());
+        Files.writeString(
+                gateway.configFile(), config.replace("server: {", "server: { management: { approvals: 'off' },"));
+        gateway.restart();
+        // Commands add a management section of their own.
+        Files.writeString(gateway.configFile(), config);
+        requireOrders();
+        send("payment_intent.succeeded", "'id':'pi_unlinked','amount_received':500");
+        gateway.advance(Duration.ofMinutes(1));
+        refundOlder("wrong", "'id':'in_7','subscription':'sub_old'");
+        refundOlder("right", "'id':'in_8','subscription':'sub_old','metadata':{'order_id':'I-8'}");
+
+        for (String language : List.of("en", "zh")) {
+            assertThat(lookedUp(language, "CONCAT(payment, ' ', order_id)"))
+                    .containsExactlyInAnyOrder("pi_unlinked O-1", "pi_wrong O-1");
+        }
+        for (String delivery : lookedUp("en", "delivery")) {
+            var result = gateway.command("ledger", "assign", delivery, "I-7", "--reason", "the invoice's order");
+            assertThat(result.exit()).as(result.err()).isZero();
+        }
+        gateway.advance(Duration.ofMinutes(1));
+
+        assertThat(gateway.receiver().orders("/orders")).isEqualTo(Map.of("A-1", 500L, "I-7", 300L, "I-8", -200L));
+        assertThat(lookedUp("en", "delivery")).isEmpty();
+    }
+
+    private List<String> lookedUp(String language, String column) throws Exception {
+        String query = Repository.text(Path.of("docs", language, "upgrade.md"))
+                .replaceFirst("(?s).*<!-- looked-up-orders -->\n```sql(.*?);\n```.*", "$1");
+        return gateway.column("SELECT " + column + " FROM (" + query + ") found");
     }
 
     @Test

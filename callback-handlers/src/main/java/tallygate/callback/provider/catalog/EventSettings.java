@@ -1,6 +1,7 @@
 package tallygate.callback.provider.catalog;
 
 import java.util.List;
+import java.util.stream.Stream;
 import tallygate.callback.PaymentEvent;
 import tallygate.callback.PaymentFacts;
 import tallygate.callback.provider.EndpointOptions;
@@ -27,12 +28,17 @@ record EventSettings(List<OrderField> orderFields, EndpointOptions.Environment e
     }
 
     StateQuery apply(StateQuery query) {
+        var queried = new EventSettings(
+                orderFields.stream()
+                        .flatMap(field -> Stream.concat(Stream.of(field), field.below(query.objectInWebhook()).stream()))
+                        .toList(),
+                environment);
         return new ForwardingStateQuery(query) {
             @Override
             protected Found around(Lookup lookup, QueryTools tools) throws InterruptedException {
                 Found found = lookup.run(tools);
                 return found instanceof Found.Known known
-                        ? new Found.Known(known.standing(), apply(known.events()))
+                        ? new Found.Known(known.standing(), queried.apply(known.events()))
                         : found;
             }
         };

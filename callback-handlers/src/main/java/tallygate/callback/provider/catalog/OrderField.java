@@ -5,6 +5,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.Optional;
 import tallygate.callback.PaymentEvent;
 import tallygate.callback.provider.Credentials;
 import tallygate.callback.provider.Problem;
@@ -37,6 +38,18 @@ record OrderField(JsonPath path, boolean isFromRoot) {
             fields.add(new OrderField(path, isPointer));
         }
         return fields;
+    }
+
+    /** The rest of a pointer that leads through the given one: /metadata/cart of /data/object/metadata/cart. */
+    Optional<OrderField> below(String pointer) {
+        List<String> outer = pointer.isEmpty() ? List.of() : JsonPath.of(pointer).steps();
+        List<String> steps = path.steps();
+        return isFromRoot
+                        && !outer.isEmpty()
+                        && steps.size() > outer.size()
+                        && steps.subList(0, outer.size()).equals(outer)
+                ? Optional.of(new OrderField(new JsonPath(steps.subList(outer.size(), steps.size())), true))
+                : Optional.empty();
     }
 
     /** The value of the first of these fields that the event has; empty if it has none. */

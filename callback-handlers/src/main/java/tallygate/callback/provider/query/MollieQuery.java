@@ -62,6 +62,11 @@ final class MollieQuery implements StateQuery {
     }
 
     @Override
+    public String objectInWebhook() {
+        return "/_embedded/entity";
+    }
+
+    @Override
     public Found ask(Subject subject, QueryTools tools) throws InterruptedException {
         String id = subject.transactionId();
         if (id.matches("ord_[A-Za-z0-9.]{1,60}")) {

@@ -109,6 +109,11 @@ final class PayPalQuery implements StateQuery, EventList {
     }
 
     @Override
+    public String objectInWebhook() {
+        return "/resource";
+    }
+
+    @Override
     public Found ask(Subject subject, QueryTools tools) throws InterruptedException {
         String id = subject.transactionId();
         if (id.isEmpty()) {

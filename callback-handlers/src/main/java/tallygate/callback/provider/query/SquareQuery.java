@@ -79,6 +79,11 @@ final class SquareQuery implements StateQuery, EventList {
     }
 
     @Override
+    public String objectInWebhook() {
+        return "/data/object";
+    }
+
+    @Override
     public Found ask(Subject subject, QueryTools tools) throws InterruptedException {
         if (subject.transactionId().isEmpty()) {
             return new Found.NotAskable("Square is queried for payments by their id");

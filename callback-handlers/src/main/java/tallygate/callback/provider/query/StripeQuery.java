@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import tallygate.callback.EffectKind;
@@ -23,6 +24,7 @@ import tallygate.callback.provider.Webhooks;
 import tallygate.callback.provider.read.AmountUnit;
 import tallygate.callback.provider.read.Amounts;
 import tallygate.callback.provider.read.EventDraft;
+import tallygate.callback.provider.read.JsonPath;
 import tallygate.callback.provider.read.JsonReader;
 import tallygate.callback.provider.read.JsonValue;
 import tallygate.callback.provider.read.JsonWriter;
@@ -41,16 +43,18 @@ final class StripeQuery implements StateQuery, EventList {
     private static final int PAGE = 100;
     private static final int SMALL_PAGE = 5;
     private static final String EVENT_TYPES = "event-types";
+    private static final String INVOICE_PAYMENTS =
+            "/v1/invoice_payments?payment%5Btype%5D=payment_intent&payment%5Bpayment_intent%5D=";
 
     /** In the order of the webhook definition, so that both rank a reference alike. */
     private static final List<String> ORDER_FIELDS = List.of(
             "/metadata/order_id",
-            "/invoice/parent/subscription_details/metadata/order_id",
-            "/invoice/subscription_details/metadata/order_id",
+            "/parent/subscription_details/metadata/order_id",
+            "/subscription_details/metadata/order_id",
             "/client_reference_id",
             "/metadata/orderId",
-            "/invoice/parent/subscription_details/metadata/orderId",
-            "/invoice/subscription_details/metadata/orderId");
+            "/parent/subscription_details/metadata/orderId",
+            "/subscription_details/metadata/orderId");
 
     /** Stripe filters by at most this many types, none of them a pattern. */
     private static final int TYPES_MAX = 20;
@@ -162,31 +166,35 @@ final class StripeQuery implements StateQuery, EventList {
         return new Found.NotAskable("Stripe is queried for PaymentIntents (pi_…) and refunds (re_…, pyr_…)");
     }
 
-    /** The order may be on the payment, on its subscription's invoice or on its Checkout Session. */
+    @Override
+    public String objectInWebhook() {
+        return "/data/object";
+    }
+
+    /** The order may be on the payment, its Session, its invoice, or the Session that began its subscription. */
     @Override
     public Found queryOrderReferences(String paymentId, QueryTools tools) throws InterruptedException {
         String id = Api.encoded(paymentId);
-        List<String> resources = paymentId.startsWith("pi_")
-                ? List.of(
-                        "/v1/payment_intents/" + id,
-                        "/v1/checkout/sessions?payment_intent=" + id,
-                        "/v1/invoice_payments?payment%5Btype%5D=payment_intent&payment%5Bpayment_intent%5D=" + id
-                                + "&expand%5B%5D=data.invoice")
-                : List.of("/v1/charges/" + id);
-        Deque<String> open = new ArrayDeque<>(resources);
+        Deque<OrderSource> open = new ArrayDeque<>(
+                paymentId.startsWith("pi_")
+                        ? List.of(
+                                OrderSource.own("/v1/payment_intents/" + id),
+                                OrderSource.own("/v1/checkout/sessions?payment_intent=" + id),
+                                new OrderSource(INVOICE_PAYMENTS + id + "&expand%5B%5D=data.invoice", StripeQuery::invoiceReferences))
+                        : List.of(OrderSource.own("/v1/charges/" + id)));
         List<PaymentEvent> events = new ArrayList<>();
         while (!open.isEmpty()) {
-            String resource = open.remove();
-            Found found = ApiResult.queryState(api.get(resource), tools, StripeQuery::orderReferences);
+            OrderSource source = open.remove();
+            Found found = ApiResult.queryState(
+                    api.get(source.resource()), tools, response -> orderReferences(response, source.reader()));
             if (found instanceof Found.Known known) {
                 events.addAll(known.events());
-                // The Session of a subscription names no PaymentIntent.
-                known.events().stream()
-                        .map(StripeQuery::subscriptionOfInvoice)
-                        .filter(subscription -> !subscription.isEmpty() && resources.contains(resource))
-                        .findFirst()
-                        .ifPresent(subscription ->
-                                open.add("/v1/checkout/sessions?subscription=" + Api.encoded(subscription)));
+                if (source.resource().startsWith(INVOICE_PAYMENTS)) {
+                    known.events().stream()
+                            .flatMap(StripeQuery::sessionOfSubscription)
+                            .findFirst()
+                            .ifPresent(open::add);
+                }
             } else if (events.isEmpty() || (found instanceof Found.Failed failed && !failed.isOurs())) {
                 // A restricted key may lack access to sessions and invoices, which is no reason to drop the rest.
                 return found;
@@ -195,21 +203,51 @@ final class StripeQuery implements StateQuery, EventList {
         return new Found.Known(Standing.PAID, events);
     }
 
-    private static String subscriptionOfInvoice(PaymentEvent invoicePayment) {
-        return JsonReader.readOrNothing(new String(invoicePayment.content(), StandardCharsets.UTF_8))
-                .firstScalar("/invoice/parent/subscription_details/subscription", "/invoice/subscription");
+    /** @param reader turns each object that the resource returns into its claims about the order */
+    private record OrderSource(String resource, Function<JsonValue, Stream<PaymentEvent>> reader) {
+        static OrderSource own(String resource) {
+            return new OrderSource(resource, object -> Stream.of(orderReference(object, "")));
+        }
     }
 
-    private static EventDraft orderReference(JsonValue object) {
+    private static Stream<PaymentEvent> invoiceReferences(JsonValue invoicePayment) {
+        return invoicePayment.at(JsonPath.of("/invoice")).stream().map(invoice -> orderReference(invoice, ""));
+    }
+
+    /** The Session of a subscription names no PaymentIntent, so only the invoice leads to it. */
+    private static Stream<OrderSource> sessionOfSubscription(PaymentEvent ofInvoice) {
+        JsonValue invoice = JsonReader.readOrNothing(new String(ofInvoice.content(), StandardCharsets.UTF_8));
+        return Stream.of(invoice.firstScalar("/parent/subscription_details/subscription", "/subscription"))
+                .filter(subscription -> !subscription.isEmpty())
+                .map(subscription -> new OrderSource(
+                        "/v1/checkout/sessions?subscription=" + Api.encoded(subscription),
+                        session -> startReferences(session, invoice)));
+    }
+
+    /**
+     * A renewal inherits the Session's order, after any of its own. The first invoice is the Session's own payment, so
+     * if both name an order, the better field decides, as it does between their webhooks.
+     */
+    private static Stream<PaymentEvent> startReferences(JsonValue session, JsonValue invoice) {
+        PaymentEvent inherited = orderReference(session, session.scalarAt("/subscription"));
+        String first = session.scalarAt("/invoice");
+        boolean isRival = !first.isEmpty()
+                && first.equals(invoice.scalarAt("/id"))
+                && !orderReference(invoice, "").bizId().isEmpty();
+        return isRival ? Stream.of(inherited, orderReference(session, "")) : Stream.of(inherited);
+    }
+
+    /** @param begun the subscription that the object began; empty for none */
+    private static PaymentEvent orderReference(JsonValue object, String begun) {
         EventDraft draft = draft(object, "order-reference");
-        String subscription = object.scalarAt("/subscription");
-        return subscription.isEmpty()
-                ? draft
-                : draft.reference(PaymentFacts.SUBSCRIPTION + subscription)
-                        .reference(PaymentFacts.SUBSCRIPTION_START + subscription);
+        if (!begun.isEmpty()) {
+            draft.reference(PaymentFacts.SUBSCRIPTION + begun).reference(PaymentFacts.SUBSCRIPTION_START + begun);
+        }
+        return draft.build(JsonWriter.write(object).getBytes(StandardCharsets.UTF_8));
     }
 
-    private static Found orderReferences(ApiResult.Response response) throws UnreadableException {
+    private static Found orderReferences(ApiResult.Response response, Function<JsonValue, Stream<PaymentEvent>> reader)
+            throws UnreadableException {
         JsonValue json = response.json();
         if (!response.isSuccess()) {
             return json.scalarAt("/error/code").equals("resource_missing")
@@ -217,12 +255,7 @@ final class StripeQuery implements StateQuery, EventList {
                     : Found.Failed.misconfigured("Stripe returned HTTP " + response.status());
         }
         List<JsonValue> objects = json.members().containsKey("data") ? ApiJson.list(json, "data") : List.of(json);
-        return new Found.Known(
-                Standing.PAID,
-                objects.stream()
-                        .map(object -> orderReference(object)
-                                .build(JsonWriter.write(object).getBytes(StandardCharsets.UTF_8)))
-                        .toList());
+        return new Found.Known(Standing.PAID, objects.stream().flatMap(reader).toList());
     }
 
     private static Found payment(ApiResult.Response response) throws UnreadableException {

@@ -80,8 +80,8 @@ page:
   refunds: booked
   chargebacks: booked
   subscribe: "payment.created, payment.updated, refund.created, refund.updated, dispute.created, dispute.state.updated"
-  booking-en: "The booked amount includes the tip. A refund takes the order of its payment. `payment.updated` books nothing for a card captured before the account's opening, or for older cash and external payments. That includes a capture whose webhook Square retries across the switch, so compare the last payments before it with your shop."
-  booking-zh: "入账金额含小费。退款沿用原支付的订单号。在账户启用之前请款的银行卡支付，以及更早的现金和外部支付，其 `payment.updated` 不入账。切换前请款、切换后才重发成功的回调也是如此，因此请与商城核对切换前的最后几笔支付。"
+  booking-en: "The booked amount includes the tip. A refund takes the order of its payment. `payment.updated` books nothing for a card captured before the account's opening, or for older cash and external payments. That includes a capture whose webhook Square retries across the switch, so compare the last payments before it with your shop. An update of an older Cash App payment is booked as a new payment, so void it."
+  booking-zh: "入账金额含小费。退款沿用原支付的订单号。在账户启用之前请款的银行卡支付，以及更早的现金和外部支付，其 `payment.updated` 不入账。切换前请款、切换后才重发成功的回调也是如此，因此请与商城核对切换前的最后几笔支付。更早的 Cash App 支付若有更新，会被当作新的支付入账，请将其作废。"
   key-secrets-zh: "webhook 订阅的签名密钥"
   retries-for: 72h
   dashboard-en: Developer Dashboard › the application › Webhooks › Subscriptions; the URL must be written exactly as under public-url here.

@@ -8,6 +8,7 @@ import java.security.Signature;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Base64;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -16,6 +17,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import tallygate.callback.PaymentEvent;
 import tallygate.callback.provider.BoundProvider;
 import tallygate.callback.provider.Credentials;
@@ -358,6 +361,29 @@ class EventListsTest {
         api.answering(_ -> Reply.of("{\"id\":\"pi_1\",\"status\":\"succeeded\",\"metadata\":{\"cart\":\"C-9\"}}"));
         var found = (Found.Known) state(
                 api.bound("stripe", Map.of("secrets", "s", "api-key", "k", "order-field", "metadata.cart")), "pi_1");
+        assertThat(found.events().getFirst().bizId()).isEqualTo("C-9");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "stripe, pi_1, /data/object/note,         secrets api-key",
+        "square, p1,   /data/object/payment/note, secrets access-token",
+        "mollie, tr_1, /_embedded/entity/note,    secrets api-key",
+        "paypal, c1,   /resource/note,            webhook-id client-id client-secret"
+    })
+    void appliesAPointerIntoWebhooksToQueriedPayments(String provider, String id, String field, String keys)
+            throws InterruptedException {
+        String payment = "\"id\":\"" + id + "\",\"status\":\"open\",\"note\":\"C-9\"";
+        api.answering(_ ->
+                Reply.of("{\"access_token\":\"t\",\"expires_in\":900,%1$s,\"payment\":{%1$s}}".formatted(payment)));
+        Map<String, String> settings = new HashMap<>(Map.of("order-field", field, "public-url", "https://pay.example/x"));
+        List.of(keys.split(" ")).forEach(key -> settings.put(key, "k"));
+        if (provider.equals("paypal")) {
+            settings.put("certificate-download", "on");
+        }
+
+        var found = (Found.Known) state(api.bound(provider, settings), id);
+
         assertThat(found.events().getFirst().bizId()).isEqualTo("C-9");
     }
 
