@@ -59,23 +59,47 @@ public record QueuedTask(
     }
 
     /**
-     * A task blocks while it runs, or if it is older and unfinished. A held one does not, since it may never be
-     * released. Nor does a refund or dispute that the receiver has turned down block the payment that it may be waiting
-     * for, or a released copy that a plugin cannot read block its webhook.
+     * Whether the next task must wait for this one. The first row that fits decides.
+     *
+     * <pre>
+     * This task                                  Blocks  Why
+     * is on another route, or shares no order    no
+     *   and no id with the next
+     * is running, even if it came later          yes     Two events of one payment never run together.
+     * came later                                 no
+     * has succeeded or was resolved              no
+     * has failed, unless failures block          no
+     * is held                                    no      It may never be released.
+     * is left out by the route                   no      It is only booked.
+     * is a recovered copy for a plugin           no      The plugin may be unable to read it, and needs the webhook.
+     * is a refund or dispute that has used a     no      The receiver may be waiting for that very payment.
+     *   retry or was too early, and the next
+     *   is a payment
+     * is anything else                           yes     It is older and unfinished.
+     * </pre>
+     *
+     * <p>On a plugin's route, a claim may still let the next task pass one that the plugin refuses; see
+     * {@link RefusalOrder}.
      */
     public boolean blocks(QueuedTask next, boolean isFailureBlocking) {
         boolean isUnfinished = progress.status() == TaskStatus.PENDING
                 || (isFailureBlocking && progress.status() == TaskStatus.FAILED);
-        boolean stepsAside = waitsFor(WaitReason.HELD)
-                || flags.isIgnored()
-                || (flags.isRecovered() && flags.forwardsOriginal())
-                || ((bizType.equals("refund") || bizType.equals("dispute"))
-                        && next.bizType.equals("payment")
-                        && (progress.retries() > 0 || progress.waitReason() == WaitReason.EARLY));
-        return queuesWith(next) && (isRunning() || (isUnfinished && !stepsAside && arrival.isBefore(next.arrival)));
+        return queuesWith(next)
+                && (isRunning() || (arrival.isBefore(next.arrival) && isUnfinished && !stepsAsideFor(next)));
     }
 
-    /** Unlike {@link #blocks}, this includes a task that steps aside, which a claim may be leasing just now. */
+    private boolean stepsAsideFor(QueuedTask next) {
+        boolean isCopyForPlugin = flags.isRecovered() && flags.forwardsOriginal();
+        boolean mayAwaitPayment = (bizType.equals("refund") || bizType.equals("dispute"))
+                && next.bizType.equals("payment")
+                && (progress.retries() > 0 || progress.waitReason() == WaitReason.EARLY);
+        return waitsFor(WaitReason.HELD) || flags.isIgnored() || isCopyForPlugin || mayAwaitPayment;
+    }
+
+    /**
+     * Like {@link #blocks}, for a caller that takes no part in claims. It also counts a held task, a copy and a
+     * waiting refund, because a claim may be leasing one of them just now.
+     */
     public boolean mayRunBefore(QueuedTask next) {
         return queuesWith(next)
                 && (isRunning()
@@ -90,14 +114,20 @@ public record QueuedTask(
                 && other.occurredAt.filter(occurredAt.get()::isAfter).isPresent();
     }
 
-    /** Whether {@link LateState} leaves the task's next attempt alone, whatever the shop has had before. */
+    /**
+     * True if the next attempt cannot be a {@link LateState}, whatever the shop has had before: the event has no time,
+     * or it arrived within a minute and the gateway has not held it up.
+     */
     public boolean isPrompt() {
         return occurredAt.isEmpty()
                 || !(LateState.arrivedLate(occurredAt.get(), arrival)
                         || LateState.wasDelayed(progress.leases(), progress.age()));
     }
 
-    /** Whether the shop may get this event before the other, although it is the newer. {@link LateState} decides. */
+    /**
+     * Whether this event may be newer than the other, and yet reach the shop first: it has been attempted already, or
+     * the other does not block it. If so, {@link LateState} must look at the other.
+     */
     public boolean mayOvertake(QueuedTask other) {
         boolean mayBeNewer = happenedAfter(other)
                 || (occurredAt.equals(other.occurredAt)

@@ -107,12 +107,7 @@ class LateBillingFlowTest {
         sendLate(missed);
 
         assertThat(received()).doesNotHaveDuplicates();
-        assertThat(reported())
-                .containsExactlyInAnyOrder(
-                        "sub_0",
-                        "sub_1",
-                        "sub_2",
-                        "sub_3");
+        assertThat(reported()).containsExactlyInAnyOrder("sub_0", "sub_1", "sub_2", "sub_3");
     }
 
     @Test
@@ -141,7 +136,9 @@ class LateBillingFlowTest {
         sendLate(agreeing);
         send(disagreeing);
 
-        assertThat(received()).containsExactlyInAnyOrder("active", "past_due", "a", "b", "past_due").endsWith("b", "past_due");
+        assertThat(received())
+                .containsExactlyInAnyOrder("active", "past_due", "a", "b", "past_due")
+                .endsWith("b", "past_due");
         assertThat(reported()).containsExactly("sub_b");
     }
 }

@@ -14,11 +14,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import tallygate.project.Repository;
 import tallygate.gateway.audit.Actor;
 import tallygate.gateway.operations.OperatorAction;
 import tallygate.gateway.stepped.StubReceiver.Reply;
 import tallygate.gateway.task.TaskId;
+import tallygate.project.Repository;
 
 /** A Stripe subscription whose order only its Checkout names. */
 @Tag("mysql")
@@ -208,7 +208,9 @@ class RenewalFlowTest {
     @Test
     void aRefundTakesTheOrderThatTheWebhooksOfItsPaymentWouldHaveGiven() throws Exception {
         olderSubscription("", "");
-        knows(SESSION, "{'data':[{'id':'cs_0','subscription':'sub_old','invoice':'in_0','client_reference_id':'O-1'}]}");
+        knows(
+                SESSION,
+                "{'data':[{'id':'cs_0','subscription':'sub_old','invoice':'in_0','client_reference_id':'O-1'}]}");
         refundOlder("own", "'id':'in_7','subscription':'sub_old','metadata':{'order_id':'I-7'}");
         refundOlder(
                 "newer",

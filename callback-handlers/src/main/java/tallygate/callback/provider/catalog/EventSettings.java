@@ -30,7 +30,8 @@ record EventSettings(List<OrderField> orderFields, EndpointOptions.Environment e
     StateQuery apply(StateQuery query) {
         var queried = new EventSettings(
                 orderFields.stream()
-                        .flatMap(field -> Stream.concat(Stream.of(field), field.below(query.objectInWebhook()).stream()))
+                        .flatMap(
+                                field -> Stream.concat(Stream.of(field), field.below(query.objectInWebhook()).stream()))
                         .toList(),
                 environment);
         return new ForwardingStateQuery(query) {

@@ -42,7 +42,8 @@ record OrderField(JsonPath path, boolean isFromRoot) {
 
     /** The rest of a pointer that leads through the given one: /metadata/cart of /data/object/metadata/cart. */
     Optional<OrderField> below(String pointer) {
-        List<String> outer = pointer.isEmpty() ? List.of() : JsonPath.of(pointer).steps();
+        List<String> outer =
+                pointer.isEmpty() ? List.of() : JsonPath.of(pointer).steps();
         List<String> steps = path.steps();
         return isFromRoot
                         && !outer.isEmpty()

@@ -180,7 +180,9 @@ final class StripeQuery implements StateQuery, EventList {
                         ? List.of(
                                 OrderSource.own("/v1/payment_intents/" + id),
                                 OrderSource.own("/v1/checkout/sessions?payment_intent=" + id),
-                                new OrderSource(INVOICE_PAYMENTS + id + "&expand%5B%5D=data.invoice", StripeQuery::invoiceReferences))
+                                new OrderSource(
+                                        INVOICE_PAYMENTS + id + "&expand%5B%5D=data.invoice",
+                                        StripeQuery::invoiceReferences))
                         : List.of(OrderSource.own("/v1/charges/" + id)));
         List<PaymentEvent> events = new ArrayList<>();
         while (!open.isEmpty()) {

@@ -376,7 +376,8 @@ class EventListsTest {
         String payment = "\"id\":\"" + id + "\",\"status\":\"open\",\"note\":\"C-9\"";
         api.answering(_ ->
                 Reply.of("{\"access_token\":\"t\",\"expires_in\":900,%1$s,\"payment\":{%1$s}}".formatted(payment)));
-        Map<String, String> settings = new HashMap<>(Map.of("order-field", field, "public-url", "https://pay.example/x"));
+        Map<String, String> settings =
+                new HashMap<>(Map.of("order-field", field, "public-url", "https://pay.example/x"));
         List.of(keys.split(" ")).forEach(key -> settings.put(key, "k"));
         if (provider.equals("paypal")) {
             settings.put("certificate-download", "on");

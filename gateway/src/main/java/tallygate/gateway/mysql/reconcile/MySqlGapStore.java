@@ -34,7 +34,8 @@ public final class MySqlGapStore implements GapStore {
             + " AS awaits_switch FROM event_gap_mark WHERE source = ?";
 
     private static final String CHECKED_WITHIN =
-            "SELECT checked_at FROM event_gap_mark WHERE source = ? AND checked_at > UTC_TIMESTAMP(3) - INTERVAL ? MICROSECOND";
+            "SELECT checked_at FROM event_gap_mark WHERE source = ? AND checked_at > UTC_TIMESTAMP(3) - INTERVAL ?"
+                    + " MICROSECOND";
 
     /** Sampled, so that the statement stays short. The tests of the console and of {@code sign} do not come from the provider. */
     private static final String FIRST_WEBHOOK = """

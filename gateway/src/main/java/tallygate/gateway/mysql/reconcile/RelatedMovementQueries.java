@@ -25,7 +25,17 @@ import tallygate.gateway.reconcile.statement.RowIds;
 import tallygate.gateway.reconcile.statement.RowKind;
 import tallygate.gateway.reconcile.statement.StatementRow;
 
-/** Loads what the account's other statement rows say about a batch of rows. */
+/**
+ * Loads what the account's other statement rows say about a batch of rows. A few statements fill three maps for the
+ * whole batch, and {@link #related} then answers for each row from memory.
+ *
+ * <pre>
+ * Map                Key                    Holds                       Shows, for example
+ * amountsByMovement  kind and transaction   every row of that movement  that pi_1 is listed again, for 40.00
+ * paymentsByOrder    order                  its unreversed payments     that order A-1 was paid twice
+ * dependents         original transaction   the rows that refer to it   that 30.00 of pi_1 was refunded
+ * </pre>
+ */
 final class RelatedMovementQueries {
     private record Payment(String transaction, String original, Instant time, long amount, String currency) {
         /** Partial captures share the id of their authorisation. */
@@ -37,6 +47,7 @@ final class RelatedMovementQueries {
     /** A row that refers to another as its original. */
     private record Dependent(RowKind kind, long amount, String transaction, String status) {}
 
+    /** One appearance of a movement in a file. */
     private record Listing(long amount, String refund, long file, long line) {}
 
     private static final Set<RefundState> NOT_REFUNDED = Set.of(RefundState.CLOSED, RefundState.FAILED);
@@ -50,6 +61,7 @@ final class RelatedMovementQueries {
 
     private RelatedMovementQueries() {}
 
+    /** @param repeated rows of {@link RepeatedPayments}, which count as payments of their orders too */
     static List<RelatedMovements> of(
             JdbcSession session, String source, List<StoredStatementRow> rows, List<StoredStatementRow> repeated)
             throws SQLException {
@@ -77,6 +89,16 @@ final class RelatedMovementQueries {
         loadListings(session, source, ids, unique(session, StatementSql.REPEATED_TRANSACTIONS, source, byTransaction));
         loadPayments(session, source, byOrder.keySet(), unique(session, StatementSql.REPEATED_ORDERS, source, byOrder));
         repeated.forEach(stored -> addPayment(stored.row()));
+        loadDependents(session, source, ids);
+        paymentsByOrder
+                .values()
+                .forEach(payments -> payments.removeIf(
+                        payment -> isReversed(payment.transaction(), payment.original(), payment.amount())));
+    }
+
+    /** Those of the batch and of its orders' payments. A refund among them has dependents too, if it was reversed. */
+    private void loadDependents(JdbcSession session, String source, Set<String> ofBatch) throws SQLException {
+        Set<String> ids = new HashSet<>(ofBatch);
         paymentsByOrder.values().stream()
                 .flatMap(List::stream)
                 .forEach(payment -> Collections.addAll(ids, payment.transaction(), payment.original()));
@@ -87,10 +109,6 @@ final class RelatedMovementQueries {
                 .map(Dependent::transaction)
                 .collect(Collectors.toSet());
         AccountKeys.forEach(session, StatementSql.BY_ORIGINAL, source, otherRefunds, this::addDependent);
-        paymentsByOrder
-                .values()
-                .forEach(payments -> payments.removeIf(
-                        payment -> isReversed(payment.transaction(), payment.original(), payment.amount())));
     }
 
     /** The rows whose id no other stored row has. Most payments are such, and need not be read again. */
@@ -212,7 +230,10 @@ final class RelatedMovementQueries {
                 refunded(payment.id()));
     }
 
-    /** A payment has one row. Refunds and disputes that are listed under the id of their payment are separate movements. */
+    /**
+     * The amount of another row for the same movement, if there is one. A payment has one row. Refunds and disputes
+     * that are listed under the id of their payment are separate movements.
+     */
     private OptionalLong otherAmount(StoredStatementRow stored) {
         StatementRow row = stored.row();
         if (row.kind() == RowKind.REFUND_REVERSED) {
@@ -237,7 +258,7 @@ final class RelatedMovementQueries {
                 .findFirst();
     }
 
-    /** Without the refunds that failed. */
+    /** The sum of the payment's refunds, without those that failed or came back. */
     private long refunded(String payment) {
         if (!dependents.containsKey(payment)) {
             return 0;

@@ -97,6 +97,18 @@ final class OrderedClaimFilter {
         }
     }
 
+    /**
+     * Places the candidates oldest first. The first row that fits decides.
+     *
+     * <pre>
+     * The candidate                                                        Goes
+     * is blocked by no relative; an unwanted one blocks only its like      ahead
+     * is blocked only by refused ones, and {@link RefusalOrder} lets it    ahead
+     * is anything else                                                     behind
+     * </pre>
+     *
+     * <p>Of those that go ahead, a refund or dispute then yields to its payment, and unwanted ones start last.
+     */
     private void placeByPayment(List<LeasedRows.Claimed> locked) throws SQLException {
         Relatives relatives = Relatives.ofCandidates(
                 session,
@@ -111,17 +123,30 @@ final class OrderedClaimFilter {
             List<QueuedTask> before = relatives.of(task).stream()
                     .filter(other -> blocks(other, task))
                     .toList();
-            boolean isInOrder = task.isPrompt()
-                    || (relatives.isNewest(task)
-                            && !isUnwanted(task)
-                            && !(StripeEvents.setsSubscription(task.type())
-                                    && !StripeEvents.subscriptionOf(
-                                                    task.type(), row.task().content())
-                                            .isEmpty()));
+            boolean mustWait = !before.isEmpty() && !passes(row, task, before);
             place(
-                    isInOrder ? new LeasedRows.Claimed(row.task().inOrder(), row.due(), row.effectOf()) : row,
-                    new Position(task.progress().age(), !before.isEmpty() && !passes(row, task, before)));
+                    isNoLateState(row.task(), task, relatives)
+                            ? new LeasedRows.Claimed(row.task().inOrder(), row.due(), row.effectOf())
+                            : row,
+                    new Position(task.progress().age(), mustWait));
         }
+        parkRefundsBehindTheirPayments(relatives);
+        heads.sort(Comparator.comparing(row -> isUnwanted(relatives.candidate(id(row)))));
+    }
+
+    /** True spares the delivery its own search for newer events. Any event may have passed an unwanted one. */
+    private boolean isNoLateState(LeasedTask leased, QueuedTask task, Relatives relatives) {
+        return task.isPrompt() || (relatives.isNewest(task) && !isUnwanted(task) && !billsSubscription(leased));
+    }
+
+    private static boolean billsSubscription(LeasedTask task) {
+        return StripeEvents.setsSubscription(task.eventType())
+                && !StripeEvents.subscriptionOf(task.eventType(), task.content())
+                        .isEmpty();
+    }
+
+    /** A payment passes a refund or dispute that came first and was turned down. They must not start together. */
+    private void parkRefundsBehindTheirPayments(Relatives relatives) {
         List<LeasedRows.Claimed> early = heads.stream()
                 .filter(row -> heads.stream()
                         .anyMatch(other ->
@@ -129,7 +154,6 @@ final class OrderedClaimFilter {
                 .toList();
         heads.removeAll(early);
         early.forEach(row -> behind.add(id(row)));
-        heads.sort(Comparator.comparing(row -> isUnwanted(relatives.candidate(id(row)))));
     }
 
     /** Unwanted events delay no others. Those that are due together keep their order, in case the shop is repaired. */
@@ -158,7 +182,7 @@ final class OrderedClaimFilter {
         return heads.stream().anyMatch(head -> id(head).equals(task.id()));
     }
 
-    /** A payment passes a refund or dispute that came first and was turned down, so both can be heads. They must not run together. */
+    /** Whether the task is a refund or dispute of the other's payment or order. */
     private static boolean takesBack(LeasedTask task, LeasedTask other) {
         return (task.bizType().equals("refund") || task.bizType().equals("dispute"))
                 && other.bizType().equals("payment")

@@ -29,8 +29,19 @@ import tallygate.gateway.task.TaskStatus;
 import tallygate.gateway.task.WaitReason;
 
 /**
- * The tasks that share an order or an id with those of a batch, read without locks. That takes one statement if there
- * are none, and usually two otherwise. Of a key with a long history, only the unfinished tasks are read.
+ * Reads the relatives of a batch of tasks, without locks. A task's relatives share its order, or an id of its object
+ * or payment. Example: the refund {@code re_1} of payment {@code pi_1} for order A-1 is related to every task that
+ * names one of the three. Three callers need them:
+ *
+ * <pre>
+ * Caller             Method        Question
+ * a booking          inOrder       Which new tasks may run at once, without a claim?
+ * a claim            ofCandidates  What does {@link OrderedClaimFilter} need to know about these due tasks?
+ * an ended attempt   nextAfter     Which waiting tasks should be woken?
+ * </pre>
+ *
+ * <p>Reading takes one statement if there are no relatives, and usually two otherwise. A key is <em>long</em> if it has
+ * more tasks than one statement reads, as when a customer stands in for the order. Only its unfinished tasks are read.
  */
 public final class Relatives {
     private static final String COLUMNS = """
@@ -63,7 +74,10 @@ public final class Relatives {
     private static final MultiRowSql UNFINISHED = forEachIndex(
             "FORCE INDEX (%1$s, k_due) WHERE o.%2$s IN ((…)) AND o.status IN ({task.pending}, {task.processing}, ?)");
 
-    /** A byte that UTF-8 never has. It ends every list, because for a list of one key MariaDB sorts that key's whole history. */
+    /**
+     * A byte that UTF-8 never has. It ends every list, because for a list of one key MariaDB sorts that key's whole
+     * history.
+     */
     private static final String NO_KEY = Character.toString(0xFF);
 
     private static final int ROWS_MIN = 32;
@@ -124,7 +138,17 @@ public final class Relatives {
 
     /**
      * Those of the new tasks that may be leased without a claim. Each is stored already, so on every node it blocks the
-     * later ones, before and after its lease is committed.
+     * later ones, before and after its lease is committed. The first row that fits decides.
+     *
+     * <pre>
+     * The new task                                            Is leased  Why not
+     * has a running or older pending relative on its route    no         A claim decides whose turn it is.
+     * is prompt                                               yes
+     * is an invoice or a Checkout of Stripe                   no         It may undo its subscription's state.
+     * has a newer relative that a plugin may get first        no         It may be a late state.
+     * has a long key                                          no         Its finished relatives were not read.
+     * is anything else                                        yes
+     * </pre>
      */
     public static Set<TaskId> inOrder(JdbcSession session, Map<TaskId, PaymentInfo> tasks) throws SQLException {
         Relatives relatives = ofCandidates(session, tasks, false);
@@ -136,7 +160,19 @@ public final class Relatives {
                 .collect(Collectors.toSet());
     }
 
-    /** The tasks whose turn may have come now that these attempts have ended. */
+    /**
+     * The tasks whose turn may have come now that these attempts have ended. Waking too many is harmless, because the
+     * claim decides. The first row that fits decides.
+     *
+     * <pre>
+     * A relative of the ended task                              Is woken
+     * is on another route                                       no
+     * is finished, running, held, or waits for its retry        no
+     * is blocked by a waiting one that is neither refused       no
+     *   nor unwanted
+     * is anything else                                          yes
+     * </pre>
+     */
     static Set<TaskId> nextAfter(JdbcSession session, List<TaskId> ended, KnownRefusals refusals) throws SQLException {
         var relatives = new Relatives();
         List<QueuedTask> tasks = Batches.list(session, WITH_RELATIVE, ended, Relatives::read);
@@ -175,12 +211,13 @@ public final class Relatives {
         return List.copyOf(others.values());
     }
 
-    /** Whether the candidate is certainly no late state, unless it bills a subscription. */
+    /** True if the shop can have had no newer event of this payment. The caller checks subscriptions. */
     boolean isNewest(QueuedTask task) {
         return Collections.disjoint(longKeys, keys.getOrDefault(task.id(), Set.of()))
                 && of(task).stream().noneMatch(other -> other.flags().forwardsOriginal() && other.mayOvertake(task));
     }
 
+    /** An id is one task's object and another's payment, so it is looked for in both indexes. */
     private static Set<Key> keysOf(QueuedTask task, List<String> furtherIds) {
         Set<Key> own = new HashSet<>();
         if (!task.order().isEmpty()) {
@@ -193,7 +230,11 @@ public final class Relatives {
         return own;
     }
 
-    /** Reads each index in key order up to a limit. The key at which it stops is long, and the next round goes on after it. */
+    /**
+     * Reads each index in key order up to a limit. The key at which it stops is long, and the next round goes on after
+     * it. Example: of the orders A, B and C, the limit is reached within B. A is then complete, B is long, and C is
+     * left for the next round. At the end, the unfinished tasks of the long keys are read.
+     */
     private void load(JdbcSession session, boolean isFailureBlocking) throws SQLException {
         Set<Key> unread = new HashSet<>();
         keys.values().forEach(unread::addAll);

@@ -272,32 +272,26 @@ public final class GapCheck {
         types.addAll(bookingTypes);
         Instant opened = store.openedAt(source, target.routing());
         Instant opening = span.since().isBefore(opened) ? span.since() : opened;
-        return compare(
-                source,
-                target,
-                list.ofTypes(types),
-                span,
-                (listed, subscription) -> {
-                    var request = Recovery.request(listed.body(), target, "");
-                    boolean canBeForwarded = target.routing().forwardsOriginals()
-                            && subscription.sendsVersionOf(listed)
-                            && providerClients.canSign(target.endpoint(), listed.body(), clock.instant());
-                    long recovered = 0;
-                    for (PaymentEvent event : OpeningFacts.mark(
-                            providerClients.read(target.endpoint(), request),
-                            opening,
-                            event -> event.eventId().equals(listed.eventId()))) {
-                        boolean isSubscribed = subscription.has(event.eventType())
-                                || target.routing().selectsByName(event);
-                        boolean isWanted =
-                                isSubscribed || event.effect().isPresent() || bookingTypes.contains(event.eventType());
-                        if (isWanted
-                                && onMissing.test(new Missing(event, listed.body(), isSubscribed, canBeForwarded))) {
-                            recovered++;
-                        }
-                    }
-                    return recovered;
-                });
+        return compare(source, target, list.ofTypes(types), span, (listed, subscription) -> {
+            var request = Recovery.request(listed.body(), target, "");
+            boolean canBeForwarded = target.routing().forwardsOriginals()
+                    && subscription.sendsVersionOf(listed)
+                    && providerClients.canSign(target.endpoint(), listed.body(), clock.instant());
+            long recovered = 0;
+            for (PaymentEvent event : OpeningFacts.mark(
+                    providerClients.read(target.endpoint(), request),
+                    opening,
+                    event -> event.eventId().equals(listed.eventId()))) {
+                boolean isSubscribed =
+                        subscription.has(event.eventType()) || target.routing().selectsByName(event);
+                boolean isWanted =
+                        isSubscribed || event.effect().isPresent() || bookingTypes.contains(event.eventType());
+                if (isWanted && onMissing.test(new Missing(event, listed.body(), isSubscribed, canBeForwarded))) {
+                    recovered++;
+                }
+            }
+            return recovered;
+        });
     }
 
     /** @param recover returns how many tasks a missing event became */
@@ -337,11 +331,9 @@ public final class GapCheck {
             if (missing.size() > MISSING_MAX && seconds >= 2) {
                 missing.clear();
                 Instant middle = span.since().plusSeconds(seconds / 2).truncatedTo(ChronoUnit.SECONDS);
-                Checked older =
-                        compare(source, target, list, new EventList.Span(span.since(), middle), recover);
+                Checked older = compare(source, target, list, new EventList.Span(span.since(), middle), recover);
                 return older instanceof Checked.Complete first
-                        ? first.plus(compare(
-                                source, target, list, new EventList.Span(middle, span.until()), recover))
+                        ? first.plus(compare(source, target, list, new EventList.Span(middle, span.until()), recover))
                         : older;
             }
         }

@@ -132,13 +132,15 @@ class PollingQuotaTest {
         requests++;
         String path = request.to().url().getPath();
         boolean isList = path.matches(".*/(webhook_endpoints|webhooks|subscriptions)");
-        String hooks = !isList || webhook == Webhook.NOT_SWITCHED ? "" : """
-            {"url":"%1$s","notification_url":"%1$s","status":"enabled","enabled":true,\
-            "enabled_events":["%2$s"],"event_types":[%3$s]}\
-            """.formatted(
-                        "https://pay.example/callbacks/shop",
-                        webhook == Webhook.LACKS_EVENTS ? "other" : "paid",
-                        path.endsWith("/webhooks") ? "{\"name\":\"paid\"}" : "\"paid\"");
+        String hooks = !isList || webhook == Webhook.NOT_SWITCHED
+                ? ""
+                : """
+                {"url":"%1$s","notification_url":"%1$s","status":"enabled","enabled":true,\
+                "enabled_events":["%2$s"],"event_types":[%3$s]}\
+                """.formatted(
+                                "https://pay.example/callbacks/shop",
+                                webhook == Webhook.LACKS_EVENTS ? "other" : "paid",
+                                path.endsWith("/webhooks") ? "{\"name\":\"paid\"}" : "\"paid\"");
         String body = """
             {"access_token":"t","expires_in":%d,"events":[],"notificationHistory":[],\
             "data":[%2$s],"webhooks":[%2$s],"subscriptions":[%2$s]}\
