@@ -49,7 +49,7 @@ class PollingQuotaTest {
     private static final Instant START = Instant.parse("2027-03-01T00:00:00Z");
     private static final int ROUNDS_A_DAY = 24 * 6;
 
-    private enum Webhook {
+    enum Webhook {
         HEALTHY,
         LACKS_EVENTS,
         NOT_SWITCHED,
@@ -160,11 +160,13 @@ class PollingQuotaTest {
             case "skipped" -> fake(SkippedStore.class, this::skipped);
             case "moveOpening" -> {
                 checkedAt = now;
-                yield opening = (Instant) arguments[1];
+                opening = (Instant) arguments[1];
+                yield true;
             }
             case "confirm" -> {
                 checkedAt = now;
-                yield confirmedUntil = (Instant) arguments[1];
+                confirmedUntil = (Instant) arguments[1];
+                yield true;
             }
             default -> throw new UnsupportedOperationException(method);
         };
@@ -177,7 +179,10 @@ class PollingQuotaTest {
                 Optional.of(new SkippedStore.Interval(
                                 START, opening, true, awaitsSwitch(), skippedListedUntil, opening))
                         .filter(_ -> START.isBefore(opening));
-            case "addListed" -> skippedListedUntil = (Instant) arguments[2];
+            case "addListed" -> {
+                skippedListedUntil = (Instant) arguments[2];
+                yield true;
+            }
             case "listed", "rows" -> List.of();
             default -> throw new UnsupportedOperationException(method);
         };
