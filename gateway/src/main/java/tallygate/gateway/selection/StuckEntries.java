@@ -182,10 +182,11 @@ public final class StuckEntries {
     /** Books a copy that a version before 0.8.0 held for a webhook that need not come. Returns whether it did. */
     boolean endNeedlessHold(Stuck stuck) {
         TaskRow task = stuck.task();
-        return task.lastError().equals(EventRouting.LACKS_WEBHOOK)
-                && !takesCopy(stuck)
+        return holdingRoute(stuck)
+                        .filter(EventRouting.Subscription::originalFormat)
+                        .isPresent()
                 && OptionalNotices.include(task.provider(), stuck.effect().kindCode())
-                && store.releaseAsIgnored(task.id());
+                && store.releaseAsIgnored(task.id(), task.lastError());
     }
 
     /** @return whether the entry is on its way now */
@@ -213,15 +214,23 @@ public final class StuckEntries {
 
     /** Whether the setting for which a copy was held has changed. */
     private static boolean takesCopy(Stuck stuck) {
+        return holdingRoute(stuck)
+                .filter(route -> !route.originalFormat()
+                        && (route.events().selectsKind(stuck.effect().kindCode())
+                                || route.events().selectsType(stuck.task().eventType())))
+                .isPresent();
+    }
+
+    /** The present settings of a copy's route, if the copy is held because of them. */
+    private static Optional<EventRouting.Subscription> holdingRoute(Stuck stuck) {
+        TaskRow task = stuck.task();
+        if (!List.of(EventRouting.LACKS_TYPE, EventRouting.LACKS_WEBHOOK).contains(task.lastError())) {
+            return Optional.empty();
+        }
         EventRouting routing = stuck.endpoint().routing();
-        return List.of(EventRouting.LACKS_TYPE, EventRouting.LACKS_WEBHOOK)
-                        .contains(stuck.task().lastError())
-                && Stream.concat(Stream.of(routing.main()), routing.additional().stream())
-                        .anyMatch(route -> route.route().equals(stuck.task().route())
-                                && !route.originalFormat()
-                                && (route.events().selectsKind(stuck.effect().kindCode())
-                                        || route.events()
-                                                .selectsType(stuck.task().eventType())));
+        return Stream.concat(Stream.of(routing.main()), routing.additional().stream())
+                .filter(route -> route.route().equals(task.route()))
+                .findFirst();
     }
 
     /** Reads the event again, with the present {@code order-field}. */

@@ -49,6 +49,10 @@ public interface StuckEntryStore {
     /** Releases a held task, as an operator would, with an audit entry. Returns whether it did. */
     boolean release(TaskId task);
 
-    /** Releases a held task so that it is booked but not delivered, with an audit entry. Returns whether it did. */
-    boolean releaseAsIgnored(TaskId task);
+    /**
+     * Releases a task so that it is booked but not delivered, with an audit entry.
+     *
+     * @return false unless it is still held for that reason
+     */
+    boolean releaseAsIgnored(TaskId task, String hold);
 }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.net.URLEncoder;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.KeyPair;
 import java.security.KeyPairGenerator;
@@ -160,8 +161,8 @@ class AlipayShopFlowTest {
 
     private void assertCompleteWithNet(long minor) throws Exception {
         JsonNode run = reconcile();
-        assertThat(run.path("complete").asBoolean()).as(run.toString()).isTrue();
         assertThat(open()).isEmpty();
+        assertThat(run.path("complete").asBoolean()).as(run.toString()).isTrue();
         assertThat(gateway.number("SELECT SUM(delta_minor) FROM ledger_entry")).isEqualTo(minor);
     }
 
@@ -174,9 +175,13 @@ class AlipayShopFlowTest {
     }
 
     private void accept() {
+        decide("resolve");
+    }
+
+    private void decide(String verb) {
         JsonNode report = open().getFirst();
         var response = gateway.post(
-                "/api/v1/discrepancies/" + report.path("id").asText() + "/resolve",
+                "/api/v1/discrepancies/" + report.path("id").asText() + "/" + verb,
                 "{\"version\":" + report.path("version") + ",\"reason\":\"seen\"}");
         assertThat(response.status()).as(response.body()).isBetween(200, 204);
     }
@@ -208,34 +213,58 @@ class AlipayShopFlowTest {
     }
 
     @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    void aRefundThatAnEarlierVersionHoldsEnds(boolean wasAccepted) throws Exception {
-        gateway.reload(config().replace("additional-routes: [books]", "additional-routes: []"));
-        pay("A");
-        listRefund("A", 50);
-        importBill();
-        holdAsBefore();
-        assertThat(open())
-                .singleElement()
-                .satisfies(report -> assertThat(report.path("kind").asText()).isEqualTo("copy-held"));
-        if (wasAccepted) {
+    @ValueSource(strings = {"untouched", "held for its type", "accepted"})
+    void aRefundThatAnEarlierVersionHoldsEnds(String history) throws Exception {
+        String copy = holdRefundAsBefore();
+        assertThat(open()).hasSize(1);
+        if (history.equals("accepted")) {
             accept();
-            gateway.advance(Duration.ofSeconds(10));
+        } else if (history.equals("held for its type")) {
+            gateway.execute(
+                    "UPDATE async_task SET last_error = \"%s\" WHERE id = %s".formatted(EventRouting.LACKS_TYPE, copy));
         }
-        gateway.execute("UPDATE async_task SET provider = 'alipay'");
 
-        gateway.restart();
+        upgrade();
 
         assertCompleteWithNet(0);
         assertThat(gateway.receiver().requests("/plugin")).hasSize(1);
         notifyRefund("A", "TRADE_CLOSED", 50);
         assertCompleteWithNet(0);
-        assertThat(gateway.receiver().requests("/plugin"))
-                .anyMatch(call -> call.body().contains("TRADE_CLOSED"));
+        assertThat(gateway.receiver().requests("/plugin")).anyMatch(call -> call.body().contains("TRADE_CLOSED"));
     }
 
-    /** Version 0.7.0 treated Alipay's refunds like those of a provider that notifies them. */
-    private void holdAsBefore() throws Exception {
+    @Test
+    void aRefundThatWasReleasedAndRefusedHoldsNoDay() throws Exception {
+        post("/api/v1/tasks/" + holdRefundAsBefore() + "/release");
+
+        upgrade();
+
+        assertCompleteWithNet(0);
+    }
+
+    @Test
+    void aRefundWhoseDeliveryWasResolvedIsBookedOnRequest() throws Exception {
+        post("/api/v1/tasks/" + holdRefundAsBefore() + "/settle");
+        upgrade();
+        reconcile();
+
+        decide("deliver");
+
+        assertCompleteWithNet(0);
+        assertThat(gateway.receiver().requests("/plugin")).hasSize(1);
+    }
+
+    private void post(String path) {
+        var response = gateway.post(path, "{\"reason\":\"seen\"}");
+        assertThat(response.status()).as(response.body()).isEqualTo(200);
+    }
+
+    /** Version 0.7.0 treated Alipay's refunds like those of a provider that notifies them. Returns the copy's id. */
+    private String holdRefundAsBefore() throws Exception {
+        gateway.reload(config().replace("additional-routes: [books]", "additional-routes: []"));
+        pay("A");
+        listRefund("A", 50);
+        importBill();
         gateway.reload("""
             endpoints: [{ name: shop, provider: wechatpay-v2, secrets: [0123456789abcdef0123456789abcdef],
                           environment: live, opened: 2020-01-01, route: plugin }]
@@ -243,8 +272,18 @@ class AlipayShopFlowTest {
             statements: { shop: { format: alipay, recover: statement } }
             """);
         reconcile();
-        assertThat(gateway.column("SELECT last_error FROM async_task WHERE event_type = 'recovered'"))
-                .containsExactly(EventRouting.LACKS_WEBHOOK);
+        return gateway.column("SELECT id FROM async_task WHERE last_error = '" + EventRouting.LACKS_WEBHOOK + "'")
+                .getFirst();
+    }
+
+    private void upgrade() throws Exception {
+        gateway.advance(Duration.ofSeconds(10)).execute("UPDATE async_task SET provider = 'alipay'");
+        gateway.writeConfig(config());
+        Files.writeString(
+                gateway.configFile(),
+                Files.readString(gateway.configFile()).replace("server: {", "server: { management: { approvals: 'off' },"));
+        gateway.restart();
+        // Commands add a management section of their own to this file.
         gateway.writeConfig(config());
     }
 

@@ -18,7 +18,6 @@ import tallygate.gateway.payment.GapReports;
 import tallygate.gateway.selection.StuckEntryStore;
 import tallygate.gateway.task.AdminStore;
 import tallygate.gateway.task.ChangeResult;
-import tallygate.gateway.task.EventRouting;
 import tallygate.gateway.task.TaskId;
 import tallygate.gateway.task.TaskIds;
 
@@ -179,10 +178,10 @@ public final class MySqlStuckEntries implements StuckEntryStore {
     }
 
     @Override
-    public boolean releaseAsIgnored(TaskId task) {
+    public boolean releaseAsIgnored(TaskId task, String hold) {
         return database.transaction("release copy as ignored", session -> {
             if (session.prepare(AdminSql.SUSPECT, task).exists()
-                    || session.update(IGNORE_HELD, task, EventRouting.LACKS_WEBHOOK) == 0) {
+                    || session.update(IGNORE_HELD, task, hold) == 0) {
                 return false;
             }
             if (session.update(AdminSql.RELEASE, task) != 1) {
