@@ -230,7 +230,8 @@ class AlipayShopFlowTest {
         assertThat(gateway.receiver().requests("/plugin")).hasSize(1);
         notifyRefund("A", "TRADE_CLOSED", 50);
         assertCompleteWithNet(0);
-        assertThat(gateway.receiver().requests("/plugin")).anyMatch(call -> call.body().contains("TRADE_CLOSED"));
+        assertThat(gateway.receiver().requests("/plugin"))
+                .anyMatch(call -> call.body().contains("TRADE_CLOSED"));
     }
 
     @Test
@@ -281,7 +282,8 @@ class AlipayShopFlowTest {
         gateway.writeConfig(config());
         Files.writeString(
                 gateway.configFile(),
-                Files.readString(gateway.configFile()).replace("server: {", "server: { management: { approvals: 'off' },"));
+                Files.readString(gateway.configFile())
+                        .replace("server: {", "server: { management: { approvals: 'off' },"));
         gateway.restart();
         // Commands add a management section of their own to this file.
         gateway.writeConfig(config());

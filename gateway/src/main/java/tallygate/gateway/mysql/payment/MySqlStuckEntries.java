@@ -180,8 +180,7 @@ public final class MySqlStuckEntries implements StuckEntryStore {
     @Override
     public boolean releaseAsIgnored(TaskId task, String hold) {
         return database.transaction("release copy as ignored", session -> {
-            if (session.prepare(AdminSql.SUSPECT, task).exists()
-                    || session.update(IGNORE_HELD, task, hold) == 0) {
+            if (session.prepare(AdminSql.SUSPECT, task).exists() || session.update(IGNORE_HELD, task, hold) == 0) {
                 return false;
             }
             if (session.update(AdminSql.RELEASE, task) != 1) {
