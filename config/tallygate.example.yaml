@@ -73,7 +73,7 @@ endpoints:                                     # all examples
     provider: stripe
     account: stripe-eu                         # scope of event ids; default: the name
     formerly: [stripe-old]                     # accounts that this endpoint takes over
-    opened: 2026-03-01                         # when the gateway took the account over; default: when first configured
+    opened: 2026-03-01                         # when the gateway took the account over; default: first start, or the switch
     path: /pay/notify/stripe                   # an additional path, already registered with the provider
     route: orders
     additional-routes: []                      # further routes that get the events they select
