@@ -195,7 +195,7 @@ class RenewalFlowTest {
         assertThat(gateway.receiver().orders("/orders")).isEqualTo(Map.of("A-1", 500L, "I-1", 500L));
     }
 
-    /** The API has an invoice with these fields for the payment, which is older than the gateway and is now refunded. */
+    /** Refunds a payment that is older than the gateway. Its invoice has these fields in the API. */
     private void refundOlder(String payment, String invoice) throws Exception {
         knows("/v1/invoice_payments", "{'data':[{'id':'inpay_1','invoice':{%s}}]}".formatted(invoice));
         send(
