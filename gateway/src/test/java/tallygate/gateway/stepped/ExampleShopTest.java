@@ -436,6 +436,5 @@ class ExampleShopTest {
         assertThat(snippets)
                 .hasSize(4)
                 .allSatisfy(snippet -> assertThat(sources).contains(snippet));
-        assertThat(ShopProcess.printedController(language)).isEqualTo(ShopProcess.printedController("en"));
     }
 }

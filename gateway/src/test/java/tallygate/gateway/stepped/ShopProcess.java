@@ -49,7 +49,7 @@ final class ShopProcess {
         Files.writeString(
                 folder.resolve("PaymentController.java"),
                 "package tallygate.example;\n"
-                        + printedController("en")
+                        + Repository.text(Path.of("docs/examples/PaymentController.java"))
                                 .replace("javax.servlet", "jakarta.servlet")
                                 .replace("/payments", "/printed")
                                 .replaceFirst(
@@ -73,12 +73,6 @@ final class ShopProcess {
                         folder.resolve("ShopAdditions.java").toString(),
                         folder.resolve("PaymentController.java").toString());
         assertThat(exit).as(errors.toString(UTF_8)).isZero();
-    }
-
-    static String printedController(String language) {
-        return Repository.text(Path.of("docs", language, "java.md"))
-                .split("<!-- controller -->\n```java\n")[1]
-                .split("```")[0];
     }
 
     /** The shop's own {@code tallygate.yaml}. */

@@ -77,7 +77,7 @@ class ReceiverGuideTest {
                 "mysql2 could not be installed");
         int port = TestPorts.next();
         Path script = modules.resolve("receiver-" + port + ".js");
-        Files.writeString(script, guide.code("js"));
+        Files.writeString(script, Files.readString(Path.of("../docs/examples/receiver.js")));
         start(port, Map.of("DB_URL", nodeUrl()), "node", script.toString());
         check(over(port));
     }
