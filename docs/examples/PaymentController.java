@@ -22,15 +22,21 @@ public class PaymentController {
     private final JdbcTemplate jdbc;
     private final Receiver receiver;
 
-    public PaymentController(JdbcTemplate jdbc, @Value("${tallygate.secret}") String secret,
+    public PaymentController(
+            JdbcTemplate jdbc,
+            @Value("${tallygate.secret}") String secret,
             @Value("${spring.application.name:}") String application) {
         this.jdbc = jdbc;
         this.receiver = new Receiver(application + PATH, secret);
     }
 
     private boolean book(Envelope event) {
-        return jdbc.update("UPDATE orders SET paid_minor = paid_minor + ? WHERE order_no = ? AND currency = ?",
-                event.deltaMinor(), event.bizId(), event.currency()) > 0;
+        return jdbc.update(
+                        "UPDATE orders SET paid_minor = paid_minor + ? WHERE order_no = ? AND currency = ?",
+                        event.deltaMinor(),
+                        event.bizId(),
+                        event.currency())
+                > 0;
     }
 
     @PostMapping(PATH)
