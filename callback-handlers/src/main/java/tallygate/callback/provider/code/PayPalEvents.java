@@ -163,7 +163,8 @@ final class PayPalEvents {
         if (type.startsWith("PAYMENT.") && type.contains(".REFUND")) {
             return "refund";
         }
-        if (type.startsWith("CUSTOMER.DISPUTE.") || type.endsWith(".REVERSED")) {
+        // CHECKOUT.PAYMENT-APPROVAL.REVERSED is no dispute: it cancels an order that was never captured.
+        if (type.startsWith("CUSTOMER.DISPUTE.") || (type.startsWith("PAYMENT.") && type.endsWith(".REVERSED"))) {
             return "dispute";
         }
         return type.startsWith("PAYMENT.") || type.startsWith("CHECKOUT.") ? "payment" : "notice";
