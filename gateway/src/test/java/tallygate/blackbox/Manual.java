@@ -8,7 +8,7 @@ import java.util.regex.Pattern;
 import tallygate.project.Repository;
 
 /** The code blocks of the manual's pages, for tests that run them. */
-final class Manual {
+public final class Manual {
     private Manual() {}
 
     /** The blocks of one kind, such as {@code sh}. Both languages must have the same. */
@@ -19,7 +19,7 @@ final class Manual {
     }
 
     /** The first block that contains the text. */
-    static String block(String page, String kind, String text) {
+    public static String block(String page, String kind, String text) {
         return blocks(page, kind).stream()
                 .filter(block -> block.contains(text))
                 .findFirst()

@@ -1,6 +1,7 @@
 package tallygate.gateway.stepped;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.params.provider.Arguments.argumentSet;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.nio.file.Files;
@@ -15,18 +16,29 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Random;
+import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
 import tallygate.blackbox.StripeCallback;
 import tallygate.gateway.cli.TestCommands;
 import tallygate.gateway.stepped.StubReceiver.Reply;
+import tallygate.gateway.stepped.movein.Adyen;
+import tallygate.gateway.stepped.movein.Alipay;
+import tallygate.gateway.stepped.movein.OrderMonth;
+import tallygate.gateway.stepped.movein.OrderShop;
+import tallygate.gateway.stepped.movein.PayPal;
+import tallygate.gateway.stepped.movein.Provider;
+import tallygate.gateway.stepped.movein.ShopKind;
+import tallygate.gateway.stepped.movein.WechatPay;
 
-/** A healthy Stripe subscription shop, from {@code init} to the close of its first month. */
-@Tag("ci")
+/** Healthy shops, from {@code init} to the close of their first month. */
 class MoveInJourneyTest {
     private static final List<String> WANTED = List.of(
             "checkout.session.completed",
@@ -35,12 +47,6 @@ class MoveInJourneyTest {
             "customer.subscription.deleted");
     private static final int CUSTOMERS = 4;
 
-    enum Shop {
-        SUBSCRIBES_TO_FEW,
-        TAKES_ALL,
-        REFUSES_MOST
-    }
-
     private record Event(String id, String type, String json) {}
 
     private final List<String> accepted = new CopyOnWriteArrayList<>();
@@ -48,7 +54,7 @@ class MoveInJourneyTest {
     private final StringBuilder statement = new StringBuilder(
             "balance_transaction_id,created_utc,currency,gross,fee,net,reporting_category,source_id,charge_id,payment_intent_id\n");
     private SteppedGateway gateway;
-    private Shop shop;
+    private ShopKind shop;
     private boolean isDistant;
     private Random random;
     private String instructions;
@@ -62,7 +68,60 @@ class MoveInJourneyTest {
         gateway.close();
     }
 
+    static Stream<Arguments> orderShops() {
+        return Stream.of(
+                argumentSet("Alipay on a website", new Alipay(Alipay.Product.WEB), ShopKind.TAKES_ALL, Set.of()),
+                argumentSet("Alipay in an app", new Alipay(Alipay.Product.APP), ShopKind.TAKES_ALL, Set.of()),
+                // Alipay has one event type, and a shop that is broken also responds "failure".
+                argumentSet(
+                        "Alipay, refusing closed trades",
+                        new Alipay(Alipay.Product.APP),
+                        ShopKind.REFUSES_MOST,
+                        Set.of("route-failing", "delivery-failing")),
+                argumentSet("WeChat Pay v3", new WechatPay(), ShopKind.TAKES_ALL, Set.of()),
+                argumentSet("PayPal", new PayPal(), ShopKind.TAKES_ALL, Set.of()),
+                argumentSet("PayPal, subscribed to captures", new PayPal(), ShopKind.SUBSCRIBES_TO_FEW, Set.of()),
+                argumentSet(
+                        "PayPal, refusing order events",
+                        new PayPal(),
+                        ShopKind.REFUSES_MOST,
+                        Set.of("event-type-refused")),
+                argumentSet(
+                        "Adyen, automatic capture", new Adyen(Adyen.Capture.AUTOMATIC), ShopKind.TAKES_ALL, Set.of()),
+                argumentSet("Adyen, manual capture", new Adyen(Adyen.Capture.MANUAL), ShopKind.TAKES_ALL, Set.of()));
+    }
+
     @ParameterizedTest
+    @Tag("slow")
+    @MethodSource("orderShops")
+    void aMonthOfOrdersIsQuietAndCloses(Provider provider, ShopKind kind, Set<String> alerts) throws Exception {
+        YearMonth month = YearMonth.now(ZoneOffset.UTC).plusMonths(2);
+        try (var orders = new OrderShop(provider, kind)) {
+            gateway = orders.moveIn(
+                    folder, month.atDay(1).atStartOfDay(provider.zone()).toInstant());
+
+            new OrderMonth(gateway, orders, provider, month).play();
+
+            assertThat(orders.accepted()).containsExactlyInAnyOrderElementsOf(orders.owed());
+            assertThat(gateway.column("SELECT CONCAT(kind, ' ', detail) FROM discrepancy"))
+                    .isEmpty();
+            assertThat(gateway.column(
+                            "SELECT CONCAT(order_id, ' ', delta_minor) FROM ledger_entry WHERE delta_minor <> 0"))
+                    .containsExactlyInAnyOrderElementsOf(provider.movements().stream()
+                            .map(movement -> movement.order().id() + " " + movement.signed())
+                            .toList());
+            JsonNode totals = close(provider.name(), month);
+            assertThat(totals.path(provider.currency() + " ledger.collected").asText())
+                    .isEqualTo("480.00");
+            assertThat(totals.path(provider.currency() + " ledger.refunded").asText())
+                    .isEqualTo("-265.00");
+            assertThat(gateway.command("ledger", "verify").exit()).isZero();
+            assertThat(Set.copyOf(notices())).isEqualTo(alerts);
+        }
+    }
+
+    @ParameterizedTest
+    @Tag("ci")
     @CsvSource({
         "SUBSCRIBES_TO_FEW, false",
         "SUBSCRIBES_TO_FEW, true",
@@ -71,7 +130,7 @@ class MoveInJourneyTest {
         "REFUSES_MOST, false",
         "REFUSES_MOST, true"
     })
-    void aMonthWithoutAFaultIsQuietAndCloses(Shop kind, boolean distant) throws Exception {
+    void aMonthOfStripeSubscriptionsIsQuietAndCloses(ShopKind kind, boolean distant) throws Exception {
         shop = kind;
         isDistant = distant;
         random = new Random(kind.name().hashCode() + Boolean.hashCode(distant));
@@ -88,7 +147,7 @@ class MoveInJourneyTest {
             } else if (day / 7 == 3 && customer < 2) {
                 refundAndCancel(customer);
             }
-            if (shop == Shop.REFUSES_MOST) {
+            if (shop == ShopKind.REFUSES_MOST) {
                 // Enough rounds for the first events to use up their retries.
                 moveTo(month.atDay(day + 1), 22);
             }
@@ -104,17 +163,15 @@ class MoveInJourneyTest {
         assertThat(accepted).containsExactlyInAnyOrderElementsOf(owed);
         assertThat(gateway.column("SELECT CONCAT(kind, ' ', detail) FROM discrepancy"))
                 .isEmpty();
-        JsonNode closed = post("books/stripe/close?from=" + month.atDay(1) + "&through=" + month.atEndOfMonth(), "{}");
-        assertThat(closed.at("/closing/totals").path("EUR ledger.collected").asText())
-                .isEqualTo("400.00");
+        assertThat(close("stripe", month).path("EUR ledger.collected").asText()).isEqualTo("400.00");
         assertThat(gateway.command("ledger", "verify").exit()).isZero();
-        assertThat(notices()).isEqualTo(shop == Shop.REFUSES_MOST ? List.of("event-type-refused") : List.of());
+        assertThat(notices()).isEqualTo(shop == ShopKind.REFUSES_MOST ? List.of("event-type-refused") : List.of());
         assertThat(gateway.get("/api/v1/tasks?status=failed")
                         .json()
                         .path("items")
                         .isEmpty())
                 .as("refused events have used up their retries")
-                .isEqualTo(shop != Shop.REFUSES_MOST);
+                .isEqualTo(shop != ShopKind.REFUSES_MOST);
     }
 
     /** Takes the route and the statements from {@code init}; the test supplies the database and the listeners. */
@@ -132,10 +189,10 @@ class MoveInJourneyTest {
             stripe.respond("/hook", 400);
             stripe.respond(
                     "/v1/webhook_endpoints",
-                    _ -> Reply.json(
-                            """
-                            {"has_more":false,"data":[{"id":"we_1","status":"enabled","url":"%s","enabled_events":["%s"]}]}
-                            """.formatted(hook, shop == Shop.SUBSCRIBES_TO_FEW ? String.join("\",\"", WANTED) : "*")));
+                    _ -> Reply.json("""
+                        {"has_more":false,"data":[{"id":"we_1","status":"enabled","url":"%s","enabled_events":["%s"]}]}
+                        """.formatted(
+                                    hook, shop == ShopKind.SUBSCRIBES_TO_FEW ? String.join("\",\"", WANTED) : "*")));
             var init = TestCommands.run(
                     "init",
                     "--provider=stripe",
@@ -155,7 +212,7 @@ class MoveInJourneyTest {
         }
         gateway.receiver().respond("/hook", request -> {
             if (!isSigned(request)
-                    || (shop == Shop.REFUSES_MOST
+                    || (shop == ShopKind.REFUSES_MOST
                             && !WANTED.contains(request.json().path("type").asText()))) {
                 return Reply.of(400);
             }
@@ -249,13 +306,13 @@ class MoveInJourneyTest {
 
     private void send(List<Event> burst) throws Exception {
         List<Event> shuffled = new ArrayList<>(burst);
-        shuffled.removeIf(event -> shop == Shop.SUBSCRIBES_TO_FEW
+        shuffled.removeIf(event -> shop == ShopKind.SUBSCRIBES_TO_FEW
                 && !WANTED.contains(event.type())
                 && !instructions.contains(event.type()));
         Collections.shuffle(shuffled, random);
         for (Event event : shuffled) {
             assertThat(gateway.stripe("stripe", event.json())).isEqualTo(200);
-            if (shop == Shop.TAKES_ALL || WANTED.contains(event.type())) {
+            if (shop == ShopKind.TAKES_ALL || WANTED.contains(event.type())) {
                 owed.add(event.id());
             }
             if (isDistant) {
@@ -269,10 +326,16 @@ class MoveInJourneyTest {
             }
         }
         gateway.runUntilIdle();
-        for (int seconds : shop == Shop.REFUSES_MOST ? List.of(2, 6, 20, 45, 80) : List.of(80)) {
+        for (int seconds : shop == ShopKind.REFUSES_MOST ? List.of(2, 6, 20, 45, 80) : List.of(80)) {
             gateway.pass(Duration.ofSeconds(seconds));
             gateway.runDueJobs();
         }
+    }
+
+    /** Returns the totals that were recorded. */
+    private JsonNode close(String account, YearMonth month) {
+        return post("books/%s/close?from=%s&through=%s".formatted(account, month.atDay(1), month.atEndOfMonth()), "{}")
+                .at("/closing/totals");
     }
 
     private JsonNode post(String path, String body) {

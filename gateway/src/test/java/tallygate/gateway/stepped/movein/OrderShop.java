@@ -1,0 +1,107 @@
+package tallygate.gateway.stepped.movein;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Stream;
+import tallygate.gateway.cli.TestCommands;
+import tallygate.gateway.stepped.SteppedGateway;
+import tallygate.gateway.stepped.StubReceiver;
+import tallygate.gateway.stepped.movein.Provider.Webhook;
+
+/** A shop that sells single orders and verifies its provider's webhooks, with that provider's API beside it. */
+public final class OrderShop implements AutoCloseable {
+    /** The only type that a shop with few subscriptions has. */
+    private static final String SUBSCRIBED = "PAYMENT.CAPTURE.COMPLETED";
+
+    private final Provider provider;
+    private final ShopKind kind;
+    private final StubReceiver server = new StubReceiver();
+    private final List<Webhook> sent = new CopyOnWriteArrayList<>();
+    private final List<Webhook> accepted = new CopyOnWriteArrayList<>();
+
+    public OrderShop(Provider provider, ShopKind kind) throws IOException {
+        this.provider = provider;
+        this.kind = kind;
+        server.respond("/", provider::api);
+        server.respond("/notify", request -> {
+            Optional<Webhook> webhook = sent.stream()
+                    .filter(one -> one.isForwardedAs(request))
+                    .filter(one -> kind != ShopKind.REFUSES_MOST || one.isEssential())
+                    .findFirst();
+            webhook.ifPresent(accepted::add);
+            return provider.response(webhook.isPresent());
+        });
+    }
+
+    /** Runs {@code init}, does what it says, and starts a gateway with its endpoint, route and statements. */
+    public SteppedGateway moveIn(Path folder, Instant start) throws Exception {
+        Path secrets = Files.createDirectories(folder.resolve("secrets"));
+        for (var key : provider.keys().entrySet()) {
+            Files.writeString(secrets.resolve(provider.name() + "." + key.getKey()), key.getValue());
+        }
+        String own = kind == ShopKind.SUBSCRIBES_TO_FEW ? SUBSCRIBED : "*";
+        provider.register(server.url() + "/notify", List.of(own));
+        Path file = folder.resolve("init.yaml");
+        var init = TestCommands.run(
+                "init",
+                "--provider=" + provider.name(),
+                "--format=original",
+                "--production",
+                "--forward-to=" + server.url() + "/notify",
+                "--public-url=https://pay.example",
+                "--set=api-url=" + server.url(),
+                "--config=" + file);
+        assertThat(init.exit()).as(init.err()).isZero();
+        List<String> types = new ArrayList<>(List.of(own));
+        Stream.of(init.out().split("[\\s,]+|\\.(?=\\s)"))
+                .filter(word -> word.matches("[A-Z]+(\\.[A-Z]+){2}"))
+                .forEach(types::add);
+        provider.register("https://pay.example/callbacks/" + provider.name(), types);
+        String yaml = Files.readString(file).replace(WechatPay.PLACEHOLDER_KEY_ID, WechatPay.KEY_ID);
+        return new SteppedGateway(
+                folder,
+                yaml.substring(yaml.indexOf("\nendpoints:"), yaml.indexOf("\nalerts:"))
+                        + "\nalerts: { channels: [{ name: ops, kind: webhook, url: \"RECEIVER/alerts\" }] }\n",
+                start);
+    }
+
+    public void send(SteppedGateway gateway, Webhook webhook) {
+        sent.add(webhook);
+        SteppedGateway.Response response = gateway.webhook(
+                "/callbacks/" + provider.name(),
+                webhook.headers(),
+                webhook.body().getBytes(StandardCharsets.UTF_8));
+        assertThat(response.status())
+                .as("%s: %s", webhook.type(), response.body())
+                .isEqualTo(200);
+    }
+
+    /** What it would have accepted directly from the provider. */
+    public List<Webhook> owed() {
+        return sent.stream()
+                .filter(webhook -> switch (kind) {
+                    case SUBSCRIBES_TO_FEW -> webhook.type().equals(SUBSCRIBED);
+                    case TAKES_ALL -> true;
+                    case REFUSES_MOST -> webhook.isEssential();
+                })
+                .toList();
+    }
+
+    public List<Webhook> accepted() {
+        return List.copyOf(accepted);
+    }
+
+    @Override
+    public void close() {
+        server.close();
+    }
+}
