@@ -68,7 +68,7 @@ class JavaShopExampleTest {
         }
     }
 
-    /** Runs {@code init} in this JVM, and the lines around it in a shell. The providers' APIs are the test's server too. */
+    /** Runs {@code init} in this JVM, and the lines around it in a shell. The server also stands for the APIs. */
     private Path runCommands(String server) throws Exception {
         Path keys = Files.createDirectory(folder.resolve("keys"));
         Files.createDirectory(folder.resolve("secrets"));

@@ -18,7 +18,7 @@ import tallygate.gateway.cli.support.KeyPairs;
 import tallygate.gateway.stepped.StubReceiver.Reply;
 import tallygate.gateway.stepped.StubReceiver.Request;
 
-/** Orders v2: the buyer approves, and the shop captures. PayPal cancels an order that is not captured in three hours. */
+/** Orders v2: the buyer approves, and the shop captures. PayPal cancels what is not captured in three hours. */
 public final class PayPal extends Provider {
     private static final String WEBHOOK = "8PT597110X687430L";
     private static final String MERCHANT = "645WT4RL28AL2";
