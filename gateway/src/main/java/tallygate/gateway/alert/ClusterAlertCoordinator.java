@@ -72,10 +72,11 @@ final class ClusterAlertCoordinator {
             return;
         }
         for (ChannelNotifier notifier : notifiers) {
-            // Until the other nodes have reported, a missing alert does not prove that its cause is gone.
+            // Until the other nodes have reported, a missing alert does not prove that its cause is gone. One that this
+            // node has raised since the last exchange is missing too.
             SentBatch batch = notifier.round(
                     isAlone ? own : clusterAlerts,
-                    key -> !isAlone && (isSettled || seenWhileSettling.contains(key)),
+                    key -> !isAlone && !own.containsKey(key) && (isSettled || seenWhileSettling.contains(key)),
                     now);
             if (!batch.isNothing() && unwritten.size() < UNWRITTEN_MAX) {
                 unwritten.add(new Unwritten(notifier.channel().name(), batch));

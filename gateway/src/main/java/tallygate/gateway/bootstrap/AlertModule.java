@@ -1,5 +1,6 @@
 package tallygate.gateway.bootstrap;
 
+import tallygate.gateway.ingest.endpoint.RejectionMonitors;
 import java.net.URI;
 import java.time.Duration;
 import java.util.HashMap;
@@ -86,12 +87,16 @@ final class AlertModule implements AutoCloseable {
     }
 
     /** Adds what needs the database: coordination with other nodes, and the alerts about tasks. */
-    void open(MySqlStores stores, long incarnation) {
+    void open(MySqlStores stores, long incarnation, RejectionMonitors rejections) {
         alertManager.share(stores.alertLedger(incarnation));
         var health = stores.taskHealth();
         var taskAlerts = new TaskAlerts(health, stores.admin(), alertManager);
         var money = new WaitingMoney(stores.backoff(), stores.operations());
+        long openedNanos = runtime.nanos().getAsLong();
         jobs.schedule("task-alerts", TaskAlerts.INTERVAL, () -> {
+            rejections.resume(
+                    alertManager.unresolved(AlertKind.ENDPOINT_REFUSES_EVERYTHING),
+                    Duration.ofNanos(runtime.nanos().getAsLong() - openedNanos));
             taskAlerts.update();
             refusedTypes.update(health.refusedTypes(), taskAlerts.failing());
             rules.failureCaps(health.recentFailures());

@@ -207,6 +207,10 @@ public final class CallbackIntake implements RequestHandler {
         return table;
     }
 
+    public RejectionMonitors rejectionMonitors() {
+        return monitors;
+    }
+
     public Reverification reverification() {
         return new Reverification(
                 submitter, metrics, runtime.nanos(), name -> router.find(EndpointTable.PREFIX + name), rejected);

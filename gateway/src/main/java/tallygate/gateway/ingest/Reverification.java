@@ -110,6 +110,9 @@ public final class Reverification {
         ReverificationResult verified = verifyAndStore(active.get(), rejection);
         finalResult(verified).ifPresent(result -> store.markVerifiedAgain(kept.id(), result, actor));
         count(rejection.endpoint(), verified);
+        if (verified instanceof ReverificationResult.Taken) {
+            active.get().monitor().endIfUnconfirmed();
+        }
         return verified;
     }
 

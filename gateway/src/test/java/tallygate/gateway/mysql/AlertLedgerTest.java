@@ -134,6 +134,20 @@ class AlertLedgerTest {
     }
 
     @Test
+    void anAlertThatIsRaisedAgainAfterARestartIsNeverResolved() throws Exception {
+        one.alertManager.raise(backlog("orders"));
+        one.pass();
+        expireNode(1);
+
+        two.pass();
+        two.alertManager.raise(backlog("orders"));
+        two.alertManager.round(); // before its next exchange with the other nodes
+        two.pass();
+
+        assertThat(sent).singleElement().matches(message -> message.resolved().isEmpty());
+    }
+
+    @Test
     void nextNotifierSendsUndeliveredAlert() throws Exception {
         isDown = true;
         one.alertManager.raise(backlog("orders"));

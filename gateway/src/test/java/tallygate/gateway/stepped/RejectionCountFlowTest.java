@@ -1,5 +1,8 @@
 package tallygate.gateway.stepped;
 
+import java.util.List;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
@@ -13,6 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 class RejectionCountFlowTest {
     private static final String RIGHT_SECRET = "whsec_cmlnaHRyaWdodHJpZ2h0cmlnaHQ";
+    private static final String ALERT = "endpoint-refuses-everything";
     private static final String CONFIG = """
         endpoints: [{ name: shop, provider: stripe, secrets: [%s], route: orders }]
         routes: { orders: { handler: { kind: http, url: "RECEIVER/orders" } } }
@@ -45,6 +49,38 @@ class RejectionCountFlowTest {
                             .out())
                     .isEqualToIgnoringWhitespace("0 re-verified, 0 accepted");
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"a valid webhook", "rejected verify", "an hour without rejections"})
+    void theAlertOutlastsARestartUntil(String end, @TempDir Path folder) throws Exception {
+        String config = CONFIG + "alerts: { channels: [{ name: ops, kind: webhook, url: RECEIVER/alerts }] }\n";
+        try (var gateway = new SteppedGateway(folder, config.formatted("SECRET"))) {
+            for (int i = 0; i < 10; i++) {
+                gateway.pass(Duration.ofSeconds(40));
+                gateway.stripe(gateway.node(), "shop", gateway.payment("A" + i, 100), RIGHT_SECRET);
+            }
+            gateway.advance(Duration.ofMinutes(1)).writeConfig(config.formatted(RIGHT_SECRET));
+            gateway.crashAndRestart().advance(Duration.ofMinutes(1)).advance(Duration.ofMinutes(2));
+            assertThat(sent(gateway, "alerts")).containsOnlyOnce(ALERT);
+            assertThat(sent(gateway, "resolved")).doesNotContain(ALERT);
+            assertThat(gateway.get("/api/v1/alerts").body()).contains(ALERT);
+
+            switch (end) {
+                case "a valid webhook" ->
+                    gateway.stripe(gateway.node(), "shop", gateway.payment("B", 100), RIGHT_SECRET);
+                case "rejected verify" -> gateway.command("rejected", "verify", "--endpoint", "shop");
+                default -> gateway.skip(Duration.ofHours(1));
+            }
+            gateway.advance(Duration.ofMinutes(1));
+            assertThat(sent(gateway, "resolved")).containsOnlyOnce(ALERT);
+        }
+    }
+
+    private static List<String> sent(SteppedGateway gateway, String list) {
+        return gateway.receiver().requests("/alerts").stream()
+                .flatMap(message -> message.json().path(list).findValuesAsText("kind").stream())
+                .toList();
     }
 
     @Test

@@ -34,6 +34,12 @@ public final class RejectionMonitor {
     private volatile boolean isRaised;
     private volatile boolean hasRejectedOwn;
 
+    /** Since the start, no callback was valid and no key has changed, so an earlier streak may still go on. */
+    private volatile boolean mayResume = true;
+
+    /** The alert was raised before the start, and no rejection has confirmed it since. */
+    private boolean isUnconfirmed;
+
     RejectionMonitor(String endpoint, RejectionLimits.Alarm limits, Alerts alerts, MeterRegistry registry) {
         this.endpoint = endpoint;
         this.limits = limits;
@@ -46,7 +52,7 @@ public final class RejectionMonitor {
 
     /** Records a valid callback, whether or not it could be stored. */
     public void recordVerified() {
-        if (consecutive != 0) {
+        if (consecutive != 0 || mayResume) {
             endStreak();
         }
     }
@@ -79,8 +85,26 @@ public final class RejectionMonitor {
         }
     }
 
+    /** Raises an alert again that was open before this node started, unless its streak is known to have ended. */
+    synchronized void resume(Alert earlier) {
+        if (mayResume && !isRaised) {
+            isRaised = true;
+            isUnconfirmed = consecutive == 0;
+            alerts.raise(earlier);
+        }
+    }
+
+    /** Ends a resumed alert if nothing was rejected since the start, which may have brought the right key. */
+    public synchronized void endIfUnconfirmed() {
+        if (isUnconfirmed) {
+            endStreak();
+        }
+    }
+
     private synchronized void endStreak() {
         consecutive = 0;
+        mayResume = false;
+        isUnconfirmed = false;
         if (isRaised) {
             isRaised = false;
             alerts.resolve(AlertKind.ENDPOINT_REFUSES_EVERYTHING, endpoint);
@@ -89,6 +113,7 @@ public final class RejectionMonitor {
 
     /** @param nanos now, by the monotonic clock */
     public synchronized void recordRejected(Reason reason, long nanos) {
+        isUnconfirmed = false;
         if (consecutive == 0) {
             firstNanos = nanos;
         }

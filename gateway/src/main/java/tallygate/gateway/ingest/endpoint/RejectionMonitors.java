@@ -1,5 +1,9 @@
 package tallygate.gateway.ingest.endpoint;
 
+import java.time.Duration;
+import java.util.Collection;
+import java.util.Optional;
+import tallygate.gateway.alert.Alert;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.util.Map;
 import java.util.Set;
@@ -8,6 +12,12 @@ import tallygate.gateway.alert.Alerts;
 
 /** One {@link RejectionMonitor} per endpoint, kept across reloads. */
 public final class RejectionMonitors {
+    /** By then a node has learnt which alerts were open. A later one is another node's, which ends it. */
+    private static final Duration RESUME_WITHIN = Duration.ofMinutes(2);
+
+    /** A node that gets no webhooks could otherwise never end a resumed alert. */
+    private static final Duration UNCONFIRMED_MAX = Duration.ofHours(1);
+
     private final RejectionLimits.Alarm limits;
     private final Alerts alerts;
     private final MeterRegistry registry;
@@ -21,6 +31,20 @@ public final class RejectionMonitors {
 
     public RejectionMonitor of(String endpoint) {
         return byName.computeIfAbsent(endpoint, name -> new RejectionMonitor(name, limits, alerts, registry));
+    }
+
+    /**
+     * Keeps a restart from ending the alerts about endpoints that reject everything. Call it periodically.
+     *
+     * @param unresolved such alerts that were sent and not resolved
+     */
+    public void resume(Collection<Alert> unresolved, Duration uptime) {
+        if (uptime.compareTo(RESUME_WITHIN) <= 0) {
+            unresolved.forEach(alert ->
+                    Optional.ofNullable(byName.get(alert.subject())).ifPresent(monitor -> monitor.resume(alert)));
+        } else if (uptime.compareTo(UNCONFIRMED_MAX) >= 0) {
+            byName.values().forEach(RejectionMonitor::endIfUnconfirmed);
+        }
     }
 
     /**
