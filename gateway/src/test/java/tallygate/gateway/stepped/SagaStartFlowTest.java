@@ -57,6 +57,20 @@ class SagaStartFlowTest {
     }
 
     @Test
+    void theTimelineKeepsTheOrderOfWhatHappenedInOneMillisecond() throws Exception {
+        gateway.reload(config(2, "/refused")
+                .replace("steps: [", "steps: [{ name: stock, participant: shop, action: /s, compensation: /undo }, "));
+        gateway.receiver().respond("/refused", 409);
+        start("A");
+        gateway.runUntilIdle();
+        String saga = gateway.get("/api/v1/sagas").json().at("/items/0/sagaId").asText();
+
+        assertThat(gateway.get("/api/v1/sagas/" + saga).json().path("timeline"))
+                .extracting(line -> line.path("what").asText() + " " + line.path("step").asText())
+                .containsSubsequence("sent stock", "sent ship", "failed ship", "turn ", "sent stock");
+    }
+
+    @Test
     void aVersionThatWasTakenBackStartsNoMoreSagas() throws Exception {
         gateway.reload(config(2, "/broken")).reload(config(1, "/ship"));
         start("A");

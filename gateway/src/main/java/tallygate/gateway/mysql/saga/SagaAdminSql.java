@@ -55,26 +55,34 @@ final class SagaAdminSql {
 
     static final String OPEN_LETTERS_OF = LETTER + " WHERE saga_id = ? AND status = {letter.open} ORDER BY id";
 
+    /**
+     * Several things happen within a millisecond, so the order of the sends decides between equal times. A request's
+     * update may be stamped a millisecond ahead ({@link JdbcSession#TOUCH}), which sorting takes off again.
+     */
     static final String TIMELINE = """
-        SELECT created_at, 'sent' AS kind, request_id, step_name, 1 AS number, '' AS outcome, '' AS detail, '' AS actor, '' AS response
+        SELECT created_at, 'sent' AS kind, request_id, step_name, 1 AS number, '' AS outcome, '' AS detail, '' AS actor, '' AS response,
+               created_at AS sort_time, 3 * mark AS place
           FROM saga_log
          WHERE saga_id = ?
          UNION ALL
         SELECT updated_at,
                CASE action_status WHEN {step.sent} THEN 'waits' WHEN {step.done} THEN 'done' WHEN {step.failed} THEN 'failed' WHEN {step.compensated} THEN 'compensated'
                                   WHEN {step.compensation_failed} THEN 'compensation-failed' ELSE 'unknown' END,
-               request_id, step_name, tries, '', COALESCE(last_error, ''), '', CONVERT(COALESCE(response, '') USING utf8mb4)
+               request_id, step_name, tries, '', COALESCE(last_error, ''), '', CONVERT(COALESCE(response, '') USING utf8mb4),
+               GREATEST(created_at, updated_at - INTERVAL 1000 MICROSECOND), 3 * mark + 1
           FROM saga_log
          WHERE saga_id = ?
          UNION ALL
-        SELECT at, kind, request_id, '', number, outcome, detail, '', ''
-          FROM saga_note
+        SELECT at, kind, request_id, '', number, outcome, detail, '', '', at,
+               COALESCE((SELECT MIN(IF(n.kind = 'turn', 3 * l.mark - 1, 3 * l.mark + 1)) FROM saga_log l
+                          WHERE l.saga_id = n.saga_id AND (l.request_id = n.request_id OR n.kind = 'turn' AND l.request_id LIKE '%:c:%')), 1000000)
+          FROM saga_note n
          WHERE saga_id = ?
          UNION ALL
-        SELECT at, action, '', '', 0, after_state, reason, actor, ''
+        SELECT at, action, '', '', 0, after_state, reason, actor, '', at, 1000000
           FROM audit_log
          WHERE object_type = 'saga' AND object_id = ?
-         ORDER BY 1
+         ORDER BY sort_time, place
          LIMIT 2000
         """;
 

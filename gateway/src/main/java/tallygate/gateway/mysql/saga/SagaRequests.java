@@ -37,19 +37,19 @@ final class SagaRequests {
 
     private SagaRequests() {}
 
-    /** @throws GuardFailed if a request is not in its expected state */
-    static void write(JdbcSession session, List<Transition.Write> writes) throws SQLException {
-        List<Transition.Write> added = new ArrayList<>();
+    /**
+     * Writes those of the requests that exist.
+     *
+     * @throws GuardFailed if one is not in its expected state
+     */
+    static void updateExisting(JdbcSession session, List<Transition.Write> writes) throws SQLException {
         Map<Change, List<SagaLogEntry>> changes = new LinkedHashMap<>();
         for (Transition.Write write : writes) {
             SagaLogEntry after = write.after();
             write.before()
                     .map(before -> new Change(
                             State.of(before), State.of(after), after.sequence(), after.statusUrl(), after.error()))
-                    .ifPresentOrElse(
-                            change -> changes.computeIfAbsent(change, _ -> new ArrayList<>())
-                                    .add(after),
-                            () -> added.add(write));
+                    .ifPresent(change -> changes.computeIfAbsent(change, _ -> new ArrayList<>()).add(after));
         }
         for (var change : changes.entrySet()) {
             List<SagaLogEntry> entries = change.getValue();
@@ -60,7 +60,6 @@ final class SagaRequests {
                         entries.subList(from, Math.min(entries.size(), from + MultiRowSql.MAX)));
             }
         }
-        insert(session, added);
     }
 
     private static void update(JdbcSession session, Change change, List<SagaLogEntry> entries) throws SQLException {
@@ -85,9 +84,15 @@ final class SagaRequests {
         }
     }
 
-    private static void insert(JdbcSession session, List<Transition.Write> writes) throws SQLException {
+    /**
+     * Writes those of the requests that are new.
+     *
+     * @throws GuardFailed if one exists already
+     */
+    static void insertNew(JdbcSession session, List<Transition.Write> writes) throws SQLException {
+        List<Transition.Write> added = writes.stream().filter(write -> write.before().isEmpty()).toList();
         try {
-            Batches.update(session, SagaSql.INSERT_ENTRIES, writes, (params, write) -> {
+            Batches.update(session, SagaSql.INSERT_ENTRIES, added, (params, write) -> {
                 SagaLogEntry entry = write.after();
                 State.of(entry).bind(params);
                 params.addAll(

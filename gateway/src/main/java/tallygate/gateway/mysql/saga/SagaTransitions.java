@@ -91,11 +91,13 @@ final class SagaTransitions {
                 blocked.add(move.getValue().getFirst().lease().row());
             }
         }
-        SagaRequests.write(
-                session, made.stream().flatMap(one -> one.writes().stream()).toList());
+        // In the order in which the timeline shows them: the results, what follows from them, and the next sends.
+        List<Transition.Write> writes = made.stream().flatMap(one -> one.writes().stream()).toList();
+        SagaRequests.updateExisting(session, writes);
         for (Transition transition : made) {
             writeDetails(transition);
         }
+        SagaRequests.insertNew(session, writes);
         UndoneSagas.watch(session, rows(made, one -> one.to().isRolledBack()));
         List<TransitionResult> results = new ArrayList<>();
         for (Transition transition : transitions) {
