@@ -1,6 +1,5 @@
 package tallygate.gateway.bootstrap;
 
-import tallygate.gateway.ingest.endpoint.RejectionMonitors;
 import java.net.URI;
 import java.time.Duration;
 import java.util.HashMap;
@@ -29,6 +28,7 @@ import tallygate.gateway.alert.OutageRules;
 import tallygate.gateway.alert.RecentDeliveries;
 import tallygate.gateway.bootstrap.factory.OwnClasses;
 import tallygate.gateway.bootstrap.jobs.WaitingMoney;
+import tallygate.gateway.ingest.endpoint.RejectionMonitors;
 import tallygate.gateway.local.ClassPathJars;
 import tallygate.gateway.local.JarConflict;
 import tallygate.gateway.mysql.MySqlStores;

@@ -66,7 +66,8 @@ class SagaStartFlowTest {
         String saga = gateway.get("/api/v1/sagas").json().at("/items/0/sagaId").asText();
 
         assertThat(gateway.get("/api/v1/sagas/" + saga).json().path("timeline"))
-                .extracting(line -> line.path("what").asText() + " " + line.path("step").asText())
+                .extracting(line ->
+                        line.path("what").asText() + " " + line.path("step").asText())
                 .containsSubsequence("sent stock", "sent ship", "failed ship", "turn ", "sent stock");
     }
 

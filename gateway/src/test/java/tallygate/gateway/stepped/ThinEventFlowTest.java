@@ -179,6 +179,9 @@ class ThinEventFlowTest {
         gateway.receiver().respond("/v1/events/evt_2", status);
         send(refund);
         send(thin);
+        String inquiry =
+                "/tasks/" + gateway.number("SELECT id FROM async_task WHERE event_type = 'thin-event' AND status <> 2");
+        assertThat(gateway.get(inquiry).body()).contains("not booked yet").doesNotContain("nothing to book");
         for (int starts = 0; starts < 2; starts++) {
             assertThat(open()).singleElement().asString().contains("v1.refund.created", "fetch");
             assertThat(alerts())

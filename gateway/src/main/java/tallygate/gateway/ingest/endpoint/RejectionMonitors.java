@@ -1,13 +1,13 @@
 package tallygate.gateway.ingest.endpoint;
 
+import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Duration;
 import java.util.Collection;
-import java.util.Optional;
-import tallygate.gateway.alert.Alert;
-import io.micrometer.core.instrument.MeterRegistry;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import tallygate.gateway.alert.Alert;
 import tallygate.gateway.alert.Alerts;
 
 /** One {@link RejectionMonitor} per endpoint, kept across reloads. */

@@ -49,7 +49,8 @@ final class SagaRequests {
             write.before()
                     .map(before -> new Change(
                             State.of(before), State.of(after), after.sequence(), after.statusUrl(), after.error()))
-                    .ifPresent(change -> changes.computeIfAbsent(change, _ -> new ArrayList<>()).add(after));
+                    .ifPresent(change -> changes.computeIfAbsent(change, _ -> new ArrayList<>())
+                            .add(after));
         }
         for (var change : changes.entrySet()) {
             List<SagaLogEntry> entries = change.getValue();
@@ -90,7 +91,8 @@ final class SagaRequests {
      * @throws GuardFailed if one exists already
      */
     static void insertNew(JdbcSession session, List<Transition.Write> writes) throws SQLException {
-        List<Transition.Write> added = writes.stream().filter(write -> write.before().isEmpty()).toList();
+        List<Transition.Write> added =
+                writes.stream().filter(write -> write.before().isEmpty()).toList();
         try {
             Batches.update(session, SagaSql.INSERT_ENTRIES, added, (params, write) -> {
                 SagaLogEntry entry = write.after();

@@ -92,7 +92,8 @@ final class SagaTransitions {
             }
         }
         // In the order in which the timeline shows them: the results, what follows from them, and the next sends.
-        List<Transition.Write> writes = made.stream().flatMap(one -> one.writes().stream()).toList();
+        List<Transition.Write> writes =
+                made.stream().flatMap(one -> one.writes().stream()).toList();
         SagaRequests.updateExisting(session, writes);
         for (Transition transition : made) {
             writeDetails(transition);

@@ -14,6 +14,7 @@ import tallygate.gateway.order.PaymentState;
 import tallygate.gateway.order.PaymentSummary;
 import tallygate.gateway.payment.LedgerRow.Delivery;
 import tallygate.gateway.saga.OrderSagaState;
+import tallygate.gateway.task.InquiryTasks;
 
 /** How the console words a payment or an order: "Charged back · net EUR 0.00 · delivered to games". */
 public final class PaymentWording {
@@ -41,7 +42,13 @@ public final class PaymentWording {
             return context.text("payments.closed");
         }
         if (task.deltaMinor().orElse(0) == 0) {
-            return context.text(task.deltaMinor().isEmpty() ? "payments.not-booked-yet" : "payments.nothing-to-book");
+            // Whether an event moves money is unknown until the provider has answered its inquiry.
+            boolean isUnanswered = task.route().startsWith(InquiryTasks.ROUTE)
+                    && !task.status().equals("success");
+            return context.text(
+                    task.deltaMinor().isEmpty() || isUnanswered
+                            ? "payments.not-booked-yet"
+                            : "payments.nothing-to-book");
         }
         return context.money(task.deltaMinor(), context.truncate(task.currency().orElse(""), 16));
     }
