@@ -77,18 +77,40 @@ public final class HandPlanner {
                 bookings(payment),
                 pair -> answers.isSame(pair, payment.tasksOf(pair.movement())));
         Map<String, List<Movement>> series = planned.stream()
+                .sorted(Comparator.comparing(movement -> !movement.effect().collects()))
                 .collect(Collectors.groupingBy(Movement::series, LinkedHashMap::new, Collectors.toList()));
-        List<Movement> counting = new ArrayList<>();
+        List<Movement> waiting = new ArrayList<>();
         for (List<Movement> own : series.values()) {
-            counting.addAll(own);
-            counting.removeAll(compareSeries(payment, own, old));
+            waiting.addAll(compareSeries(payment, own, old, awaitsOrder(payment, own, waiting)));
         }
+        List<Movement> counting =
+                planned.stream().filter(movement -> !waiting.contains(movement)).toList();
         entered.put(payment, counting);
         counting.forEach(movement -> keepFromNewRoutes(payment, movement));
     }
 
-    /** Movements whose amounts depend on each other wait together, for one question at a time. Returns those that wait. */
-    private List<Movement> compareSeries(PlannedPayment payment, List<Movement> series, List<Movement> old) {
+    /**
+     * Whether the series waits, and so does its payment, for which several orders are named. Example: a payment of
+     * order A was adjusted on A7. Until that question is answered, a refund would be entered on A7, although its own
+     * question has promised A.
+     */
+    private static boolean awaitsOrder(PlannedPayment payment, List<Movement> series, List<Movement> waiting) {
+        Movement first = series.getFirst();
+        return !first.effect().collects()
+                && series.stream().anyMatch(movement -> isWaiting(payment, movement))
+                && waiting.stream()
+                        .anyMatch(other -> other.effect().collects()
+                                && other.links().ids().equals(first.links().ids())
+                                && other.links().orders().size() > 1);
+    }
+
+    /**
+     * Movements whose amounts depend on each other wait together, for one question at a time. Returns those that wait.
+     *
+     * @param awaitsOrder their answers are stored, but applied only with the one about their payment
+     */
+    private List<Movement> compareSeries(
+            PlannedPayment payment, List<Movement> series, List<Movement> old, boolean awaitsOrder) {
         List<HandBooking> bookings = bookings(payment);
         Predicate<Movement> isOld = movement -> !isWaiting(payment, movement)
                 && old.stream().anyMatch(known -> known.effect().equals(movement.effect()));
@@ -119,7 +141,7 @@ public final class HandPlanner {
         pairs.forEach(pair -> answers.read(pair, payment.tasksOf(pair.movement())));
         var settlement = new HandSettlement(payment, drafts, answers, actions);
         Optional<HandPair> open = settlement.firstOpen(pairs);
-        if (open.isEmpty() && settlement.canApply(pairs)) {
+        if (open.isEmpty() && !awaitsOrder && settlement.canApply(pairs)) {
             settlement.apply(pairs);
             return List.of();
         }
@@ -129,12 +151,11 @@ public final class HandPlanner {
                 .filter(movement -> holdsOld || !isOld.test(movement))
                 .toList();
         waiting.forEach(movement -> payment.unsentTasksOf(movement).forEach(actions::hold));
-        open.ifPresentOrElse(
-                pair -> answers.ask(
-                        pair,
-                        payment.unsentTasksOf(pair.movement()).getFirst().id().value(),
-                        settlement.outcomeWith(pair)),
-                () -> actions.postponed.add(payment.tasks().getFirst().id()));
+        open.ifPresent(pair -> answers.ask(
+                pair, payment.unsentTasksOf(pair.movement()).getFirst().id().value(), settlement.outcomeWith(pair)));
+        if (open.isEmpty() && !awaitsOrder) {
+            actions.postponed.add(payment.tasks().getFirst().id());
+        }
         return waiting;
     }
 

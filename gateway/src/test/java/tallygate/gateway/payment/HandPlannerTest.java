@@ -63,6 +63,8 @@ class HandPlannerTest {
         an answer gives a later total the order of an acceptance | accept a refunded:1 10 A, accept b refunded:2 20 A; event t refunded:1 10 total, event u refunded:3 60 total; same t | 3=2? REPLACE_AND_CHECK | nothing; main has A=-30
         or an earlier total | accept a refunded:x 10 A, accept b refunded:2 20 A; event t refunded:1 10 total, event u refunded:2 30 total; same u | 1=x? REPLACE | nothing; main has A=-30
         or a refund that is no total | accept a paid:p 100 A, accept b refunded:x 7 A; event pay paid:p 100, event r refunded:1 7; same pay | 1=x? REPLACE | A=100; main has A=93
+        a refund's answer waits while its payment's order is in question | adjust h paid:p 100 B; settle; accept a refunded:1 7 A; event pay paid:p 100 A, event r refunded:1 7; same r | p=p? CORRECT | B=100; main has A=-7 B=100
+        and is applied with the payment's | adjust h paid:p 100 B; settle; accept a refunded:1 7 A; event pay paid:p 100 A, event r refunded:1 7; same r; same pay | '' | A=93
         another movement does not wait for the adjustment's attempt | PAID; adjust h refunded:h 7 A; event r refunded:1 7; start h, release r; refuse h | '' | A=86
         a recovered refund with the adjustment's key goes on waiting | PAID; adjust h refunded:1 7 A; settle; recovered s refunded:1 9; event z refunded:2 30 | 1=1? CORRECT; 2=1? CORRECT | A=93
         so does one without an amount, until it is answered | PAID; adjust h refunded:1 7 A; settle; recovered s refunded:1; same s | '' | A=93

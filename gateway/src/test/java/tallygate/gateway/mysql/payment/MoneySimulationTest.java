@@ -173,6 +173,7 @@ class MoneySimulationTest {
         an entered total waits for the question about a later one | RUNNING_TOTALS | HTTP | false | MISTYPE 674293, MISTYPE 618064, BOOK_DUE 356512, SEND 753735
         the same for an acceptance | RUNNING_TOTALS | HTTP | false | ACCEPT 655510, SEND_UNBOOKED 76891, ANSWER 412931
         an answer releases a total that includes another acceptance | RUNNING_TOTALS | HTTP | false | ADJUST 981072, ACCEPT 28904, MISTYPE 146737, SEND 415028, SEND_UNBOOKED 804614, ANSWER 49037
+        a refund is answered before its payment on a mistyped order | CHECKOUT | HTTP | false | MISTYPE 510997, CORRECT 430963, MISTYPE 734669
         an adjustment has given the payment another order | CHECKOUT | HTTP | true | MISTYPE 265342, MISTYPE 831397, SEND 1036060, ANSWER 552581
         an older record of a voided adjustment without a payment | CHECKOUT | HTTP | true | MISTYPE 122893, DELIVER_ALL 951982, CORRECT 505121, REBUILD 898250
         the same on the right order | RUNNING_TOTALS | HTTP | false | MISTYPE 734359, MISTYPE 441841, REBUILD 219471, CORRECT 58879, REBUILD 336227
