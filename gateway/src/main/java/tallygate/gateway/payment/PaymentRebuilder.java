@@ -2,6 +2,7 @@ package tallygate.gateway.payment;
 
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -127,16 +128,22 @@ public final class PaymentRebuilder {
 
     /**
      * Corrections that cancel out, such as a void and its undo, leave no trace in the tasks. Without them, a later correction would get a
-     * key that an operator has booked already.
+     * key that an operator has booked already. Lost corrections that were reported one by one cannot be entered again
+     * either: booking would list them all in the first discrepancy, so the others would ask for the same money twice.
      *
      * @param undelivered the references of the payment's {@link LedgerFindings#UNDELIVERED} discrepancies, open or not
      */
     public static void requireReportedCorrections(Payment rebuilt, Collection<String> undelivered) throws Refusal {
         List<Entry> booked = afterBooking(rebuilt);
+        Set<EffectKey> lost = new HashSet<>();
         for (String reference : undelivered) {
             EffectKey key = LedgerFindings.undeliveredKey(reference);
-            if (EntryRules.correctionNumber(key) > 0
-                    && booked.stream().noneMatch(entry -> entry.key().equals(key))) {
+            if (rebuilt.dueEntries().stream().anyMatch(entry -> entry.key().equals(key))) {
+                lost.add(key);
+            }
+            boolean isForgotten = EntryRules.correctionNumber(key) > 0
+                    && booked.stream().noneMatch(entry -> entry.key().equals(key));
+            if (isForgotten || lost.size() > 1) {
                 throw new Refusal("rebuild.correction-lost", EntryRules.correctedEffect(key));
             }
         }
