@@ -57,7 +57,9 @@ public sealed interface Outcome {
             return new Park(EARLY + ": " + detail, delay);
         }
 
-        /** Whether a task's last error stems from an {@link #early} outcome. The worker may have put words before it. */
+        /**
+         * Whether a task's last error stems from an {@link #early} outcome. The worker may have put words before it.
+         */
         public static boolean isEarly(String lastError) {
             return lastError.contains(EARLY) || lastError.contains(FORMER_EARLY);
         }

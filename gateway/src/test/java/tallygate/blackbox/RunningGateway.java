@@ -25,8 +25,8 @@ import tallygate.gateway.rendering.RenderingFaults;
 import tallygate.project.TestPorts;
 
 /**
- * {@code tallygate serve} as a child process in its own process group. It can be killed, stopped, and restarted with the same ports
- * and data.
+ * {@code tallygate serve} as a child process in its own process group. It can be killed, stopped, and restarted with
+ * the same ports and data.
  */
 public final class RunningGateway implements AutoCloseable {
     private static final Duration READY_MAX = Duration.ofSeconds(240);
@@ -59,7 +59,9 @@ public final class RunningGateway implements AutoCloseable {
         this(folder, rest, environment, errors, List.of("env", "--default-signal=HUP", "setsid"));
     }
 
-    /** @param through a command that runs the launcher: {@code setsid}, or one that also takes something away from it */
+    /**
+     * @param through a command that runs the launcher: {@code setsid}, or one that also takes something away from it
+     */
     public RunningGateway(Path folder, String rest, Map<String, String> environment, Path errors, List<String> through)
             throws IOException {
         this.folder = folder;

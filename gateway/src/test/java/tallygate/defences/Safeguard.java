@@ -3,8 +3,8 @@ package tallygate.defences;
 import java.nio.file.Path;
 
 /**
- * A safeguard, the source patch that removes it, and the test that must then fail. {@code docs/testing/defences.txt} says what each is
- * for, and also lists those that only a running gateway or a simulation can check.
+ * A safeguard, the source patch that removes it, and the test that must then fail. {@code docs/testing/defences.txt}
+ * says what each is for, and also lists those that only a running gateway or a simulation can check.
  */
 public enum Safeguard {
     TIMESTAMP_WINDOW(

@@ -243,7 +243,10 @@ class ArchitectureTest {
             .should()
             .dependOnClassesThat(resideInAPackage("io.netty.."));
 
-    /** Every URL passes the guard of {@code callback.outbound}; only handlers' URLs, which the operator configures, are trusted. */
+    /**
+     * Every URL passes the guard of {@code callback.outbound}; only handlers' URLs, which the operator configures, are
+     * trusted.
+     */
     @ArchTest
     @ArchTag("T-07")
     @ArchTag("T-08")

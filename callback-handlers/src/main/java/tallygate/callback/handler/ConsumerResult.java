@@ -10,7 +10,10 @@ import java.util.Map;
 import java.util.Optional;
 import tallygate.callback.Outcome;
 
-/** A message on the result queue: a JSON object with {@code taskId}, {@code resultToken} and {@code result}, or {@code heartbeat}. */
+/**
+ * A message on the result queue: a JSON object with {@code taskId}, {@code resultToken} and {@code result}, or
+ * {@code heartbeat}.
+ */
 sealed interface ConsumerResult {
     int BYTES_MAX = 16 * 1024;
     Duration RETRY_AFTER_MAX = Duration.ofHours(1);

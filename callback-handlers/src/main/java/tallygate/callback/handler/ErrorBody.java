@@ -19,8 +19,9 @@ public final class ErrorBody {
     private ErrorBody() {}
 
     /**
-     * Names the code but never quotes the body; empty if the body reports no error. A message may be null, as an exception's often is.
-     * Parsing stops once both fields are seen, so a stack trace that runs past the size limit hides nothing.
+     * Names the code but never quotes the body; empty if the body reports no error. A message may be null, as an
+     * exception's often is. Parsing stops once both fields are seen, so a stack trace that runs past the size limit
+     * hides nothing.
      */
     public static Optional<String> describe(Called.Answered answer) {
         if (!hasErrorCodeDigits(answer.body())) {

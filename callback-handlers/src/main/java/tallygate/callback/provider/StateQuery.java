@@ -22,8 +22,9 @@ public interface StateQuery {
     }
 
     /**
-     * Whether a stored or queried event says that the payment is unpaid after a failure, cancellation or expiry. A provider
-     * whose webhooks have the types of its queried states, and whose failures are final, need not implement this.
+     * Whether a stored or queried event says that the payment is unpaid after a failure, cancellation or expiry. A
+     * provider whose webhooks have the types of its queried states, and whose failures are final, need not implement
+     * this.
      *
      * @param content empty if it is no longer available
      */
@@ -144,7 +145,9 @@ public interface StateQuery {
         return false;
     }
 
-    /** Reads a notification that the provider sends unsigned although it signs its others. The query must confirm it. */
+    /**
+     * Reads a notification that the provider sends unsigned although it signs its others. The query must confirm it.
+     */
     default Optional<PaymentEvent> unsignedClaim(RawRequest request) {
         return Optional.empty();
     }

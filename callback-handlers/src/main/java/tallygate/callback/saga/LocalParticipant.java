@@ -71,7 +71,9 @@ public final class LocalParticipant implements Participant {
         this.problems = problems.stream().distinct().toList();
     }
 
-    /** Loads the steps on the class path. Those that fail to load or share a name are left out; see {@link #problems}. */
+    /**
+     * Loads the steps on the class path. Those that fail to load or share a name are left out; see {@link #problems}.
+     */
     public static LocalParticipant found() {
         Map<String, LocalStep> byName = new HashMap<>();
         List<String> ambiguous = new ArrayList<>();

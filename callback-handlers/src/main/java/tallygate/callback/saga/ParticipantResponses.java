@@ -25,7 +25,9 @@ final class ParticipantResponses {
         };
     }
 
-    /** Applies the participant's {@code success-when}. A 202 still means "running" if only the range 2xx includes it. */
+    /**
+     * Applies the participant's {@code success-when}. A 202 still means "running" if only the range 2xx includes it.
+     */
     static Reply ofSend(Called.Answered answer, HttpConfig.SuccessWhen success) {
         String body = new String(answer.body(), StandardCharsets.UTF_8)
                 .replaceFirst("^\uFEFF", "")

@@ -51,7 +51,9 @@ public final class AlertManager implements Alerts {
                 .register(meters);
     }
 
-    /** Replaces the channels. New channels receive the active alerts; one that keeps its name does not get them again. */
+    /**
+     * Replaces the channels. New channels receive the active alerts; one that keeps its name does not get them again.
+     */
     public void channels(List<AlertChannel> channels, AlertIntervals intervals) {
         nextNotifiers.set(channels.stream()
                 .map(channel -> new ChannelNotifier(channel, intervals, meters))

@@ -15,7 +15,9 @@ import tallygate.config.value.DurationText;
 import tallygate.gateway.ledger.Money;
 import tallygate.gateway.text.OutcomeWordings;
 
-/** Words an alert for people, the same way for channels and the console. The log and the API keep its English summary. */
+/**
+ * Words an alert for people, the same way for channels and the console. The log and the API keep its English summary.
+ */
 public record AlertWording(Language language) {
     /** The fact that holds the amounts which a route has not delivered. */
     public static final String WAITING = "waiting";
@@ -48,7 +50,10 @@ public record AlertWording(Language language) {
         return messages().has("kind." + kind) ? messages().get("kind." + kind) : kind;
     }
 
-    /** What has happened, and the money that waits. A wording quotes the summary where that is a diagnosis, and a newer node's kind has only that. */
+    /**
+     * What has happened, and the money that waits. A wording quotes the summary where that is a diagnosis, and a newer
+     * node's kind has only that.
+     */
     public String describe(String kind, String subject, String summary, Map<String, String> facts) {
         return orPlain(kind, () -> description(kind, subject, summary, facts), summary);
     }

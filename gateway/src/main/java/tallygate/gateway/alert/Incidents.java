@@ -8,8 +8,9 @@ import java.util.Optional;
 import tallygate.gateway.alert.ChannelNotifier.ActiveAlert;
 
 /**
- * Tells causes from their symptoms, so that one outage is one incident. A symptom stays open and gets the fact {@value #CAUSE};
- * channels and pages leave it out. A cause is never less severe than its symptoms, so no channel loses both. Not thread-safe.
+ * Tells causes from their symptoms, so that one outage is one incident. A symptom stays open and gets the fact
+ * {@value #CAUSE}; channels and pages leave it out. A cause is never less severe than its symptoms, so no channel loses
+ * both. Not thread-safe.
  */
 public final class Incidents {
     /** The fact that marks a symptom. It names the kind of the alert that explains it. */
@@ -24,7 +25,10 @@ public final class Incidents {
     /** For how long a symptom may {@link AlertKind#outlastsItsCause outlast its cause}. */
     private static final Duration AFTERMATH = Duration.ofMinutes(15);
 
-    /** An open breaker usually precedes {@code route-failing}, which takes a minute and says more. It may also close that much later. */
+    /**
+     * An open breaker usually precedes {@code route-failing}, which takes a minute and says more. It may also close
+     * that much later.
+     */
     private static final Duration BREAKER_WAIT = Duration.ofSeconds(75);
 
     private static final String ANY_SUBJECT = "";

@@ -11,7 +11,10 @@ import java.util.Map;
 import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 
-/** Raises alerts for outages that show only in this node's metrics: stale jobs, unread queues and callbacks that are not stored. */
+/**
+ * Raises alerts for outages that show only in this node's metrics: stale jobs, unread queues and callbacks that are not
+ * stored.
+ */
 public final class OutageRules {
     public static final Duration INTERVAL = Duration.ofSeconds(5);
 
@@ -103,7 +106,10 @@ public final class OutageRules {
         acknowledgedBefore = acknowledged;
     }
 
-    /** A broker that does not count consumers is judged by whether its queue ever shrinks. An unreachable one changes nothing. */
+    /**
+     * A broker that does not count consumers is judged by whether its queue ever shrinks. An unreachable one changes
+     * nothing.
+     */
     private void checkQueues(long now) {
         Map<String, Double> consumers = readings("consumers");
         readings("ready").forEach((route, depth) -> {

@@ -431,7 +431,10 @@ public final class Gateway {
                 alerts::recentDeliveries);
     }
 
-    /** The commits, deliveries and sagas in progress. Work that waits for its time or for a background job does not count. */
+    /**
+     * The commits, deliveries and sagas in progress. Work that waits for its time or for a background job does not
+     * count.
+     */
     public int activeWork() {
         Worker current = worker;
         return intake.activeCommits()

@@ -173,7 +173,9 @@ public final class ConfirmationHandler implements Handler {
         };
     }
 
-    /** A burst of thin events meets the provider's rate limit. Waiting is no failed attempt, which would be reported. */
+    /**
+     * A burst of thin events meets the provider's rate limit. Waiting is no failed attempt, which would be reported.
+     */
     private Outcome retry(Delivery delivery, String why, Optional<Duration> notBefore) {
         Duration age =
                 Duration.between(delivery.receivedAt(), client.tools().clock().instant());
@@ -182,7 +184,9 @@ public final class ConfirmationHandler implements Handler {
                 : new Outcome.Retry(why, notBefore);
     }
 
-    /** A shop behind {@code format: original} has had the thin event, and gets nothing that the provider did not send. */
+    /**
+     * A shop behind {@code format: original} has had the thin event, and gets nothing that the provider did not send.
+     */
     private Outcome storeFetched(Delivery delivery, Endpoint endpoint, byte[] body) throws InterruptedException {
         RawRequest request = ThinEvents.request(endpoint.name(), body);
         List<PaymentEvent> events = endpoint.bound().readProven(request).stream()

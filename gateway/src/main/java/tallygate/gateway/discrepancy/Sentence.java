@@ -20,7 +20,8 @@ import tallygate.gateway.json.PlainJson;
  * stored and later shown in each reader's language. Sentences nest. One with an empty key is its plain text,
  * followed by its arguments.
  *
- * <p>Findings are stored as {@link #toJson JSON}, approvals and bulk jobs as {@link #encode lines}. Earlier versions read both.
+ * <p>Findings are stored as {@link #toJson JSON}, approvals and bulk jobs as {@link #encode lines}. Earlier versions
+ * read both.
  */
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 public record Sentence(String key, String text, List<Sentence> arguments) {
@@ -117,7 +118,10 @@ public record Sentence(String key, String text, List<Sentence> arguments) {
                 .collect(Collectors.joining("\n"));
     }
 
-    /** Falls back to the stored English text, which is what was audited, unless the keys and arguments reproduce it exactly. */
+    /**
+     * Falls back to the stored English text, which is what was audited, unless the keys and arguments reproduce it
+     * exactly.
+     */
     public static Sentence decode(@Nullable String encoded, String english) {
         try {
             return (encoded == null ? "" : encoded)

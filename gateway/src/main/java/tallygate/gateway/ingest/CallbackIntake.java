@@ -27,7 +27,10 @@ import tallygate.gateway.task.IntakeStore;
 import tallygate.gateway.task.RejectedStore;
 import tallygate.signature.RawRequest;
 
-/** Entry point for callbacks: route, verify, deduplicate, commit, acknowledge. Runs on event loops and never blocks them. */
+/**
+ * Entry point for callbacks: route, verify, deduplicate, commit, acknowledge. Runs on event loops and never blocks
+ * them.
+ */
 public final class CallbackIntake implements RequestHandler {
     /** How long shutdown waits for a hung store call. */
     private static final Duration LAST_CALL_TIMEOUT = Duration.ofSeconds(5);

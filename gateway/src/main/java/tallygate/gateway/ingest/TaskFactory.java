@@ -30,7 +30,8 @@ record TaskFactory(Endpoint endpoint, Instant at, Duration memory, String hold) 
     private static final int COPIED_BYTES_MAX = 32 << 10;
 
     /**
-     * The rows for a request: one per event for the main route, in the order of the events, then those of additional routes.
+     * The rows for a request: one per event for the main route, in the order of the events, then those of additional
+     * routes.
      *
      * @param request without card verification values
      */

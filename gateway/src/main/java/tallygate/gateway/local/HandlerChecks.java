@@ -46,7 +46,9 @@ public record HandlerChecks(List<Problem> problems, List<Problem> unreachable, L
         return ofChanged(config, Map.of());
     }
 
-    /** Leaves out the handlers that already run like this, so that a broken one cannot block a reload of other settings. */
+    /**
+     * Leaves out the handlers that already run like this, so that a broken one cannot block a reload of other settings.
+     */
     public static HandlerChecks ofChanged(GatewayConfig config, Map<String, RouteConfig> running) {
         var found = new HandlerChecks(new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
         config.routes().forEach((name, route) -> {

@@ -11,11 +11,16 @@ import java.util.Properties;
 import java.util.Set;
 import tallygate.config.HandlerDatabaseConfig;
 
-/** The pool of connections to a local handler's database. It connects on demand, so the database may be down at first. */
+/**
+ * The pool of connections to a local handler's database. It connects on demand, so the database may be down at first.
+ */
 final class HandlerDatabase implements AutoCloseable {
     private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(3);
     private static final Set<String> NO_SUCH_TABLE = Set.of("42S02", "42P01");
-    /** Without the first, Connector/J asks the server before every write whether it is read-only. The URL overrides these. */
+    /**
+     * Without the first, Connector/J asks the server before every write whether it is read-only. The URL overrides
+     * these.
+     */
     private static final Map<String, String> MYSQL_DEFAULTS = Map.of(
             "useLocalSessionState", "true",
             "cachePrepStmts", "true",
@@ -82,7 +87,9 @@ final class HandlerDatabase implements AutoCloseable {
         return DriverManager.getConnection(url, properties(url, config));
     }
 
-    /** @throws HandlerSetupException if a statement on {@code applied_effect} has failed because that table is missing */
+    /**
+     * @throws HandlerSetupException if a statement on {@code applied_effect} has failed because that table is missing
+     */
     static void rethrowIfTableIsMissing(SQLException e) {
         if (NO_SUCH_TABLE.contains(String.valueOf(e.getSQLState()))) {
             String type = "42P01".equals(e.getSQLState()) ? "BYTEA" : "VARBINARY(128)";

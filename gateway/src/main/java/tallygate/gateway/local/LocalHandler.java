@@ -27,8 +27,8 @@ import tallygate.config.LocalHandlerConfig;
 import tallygate.config.value.DurationText;
 
 /**
- * Runs a route's calls on platform threads. The operating system preempts those, whereas user code that spins on virtual
- * threads would stop every other route. A call keeps its slot until its thread returns, also after its timeout.
+ * Runs a route's calls on platform threads. The operating system preempts those, whereas user code that spins on
+ * virtual threads would stop every other route. A call keeps its slot until its thread returns, also after its timeout.
  */
 final class LocalHandler implements NonBlockingHandler {
     private static final Logger log = LoggerFactory.getLogger(LocalHandler.class);
@@ -83,7 +83,9 @@ final class LocalHandler implements NonBlockingHandler {
         });
     }
 
-    /** Why the user's object cannot be opened; empty if it is open, takes longer than this, or waits for its database. */
+    /**
+     * Why the user's object cannot be opened; empty if it is open, takes longer than this, or waits for its database.
+     */
     Optional<String> awaitOpenFailure(Duration wait) {
         return opened.thenApply(outcome -> outcome instanceof Outcome.Misconfigured(String error)
                         ? Optional.of(error)

@@ -137,7 +137,10 @@ import tallygate.gateway.task.TaskId;
 import tallygate.gateway.task.TaskImport;
 import tallygate.gateway.task.WorkStore;
 
-/** Creates all stores for one MySQL or MariaDB database. Connections are opened lazily, so the gateway can start without it. */
+/**
+ * Creates all stores for one MySQL or MariaDB database. Connections are opened lazily, so the gateway can start without
+ * it.
+ */
 public final class MySqlStores implements AutoCloseable {
     private static final Duration WORK_TIMEOUT = Duration.ofSeconds(5);
     private static final DiscrepancyWriter DISCREPANCIES = MySqlDiscrepancyStore.WRITER;

@@ -21,7 +21,10 @@ import tallygate.gateway.task.TaskId;
 import tallygate.gateway.task.TaskRow;
 import tallygate.gateway.task.TaskStatus;
 
-/** Completes a task just before it is delivered: an amount or order that only the provider knows, and a payload that is stored elsewhere. */
+/**
+ * Completes a task just before it is delivered: an amount or order that only the provider knows, and a payload that is
+ * stored elsewhere.
+ */
 public final class DeliveryPreparer {
     private static final Logger log = LoggerFactory.getLogger(DeliveryPreparer.class);
     /** How long an event waits for a provider's API before it is delivered without its effect. */

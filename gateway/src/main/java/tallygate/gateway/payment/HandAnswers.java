@@ -13,7 +13,10 @@ import tallygate.gateway.ledger.HandPair;
 import tallygate.gateway.payment.HandQuestion.Answer;
 import tallygate.gateway.payment.HandQuestion.Outcome;
 
-/** The questions of one booking: takes in the answers that operators have given, asks new ones, and closes those that are outdated. */
+/**
+ * The questions of one booking: takes in the answers that operators have given, asks new ones, and closes those that
+ * are outdated.
+ */
 public final class HandAnswers {
     /**
      * @param resolved the references of those whose discrepancy an operator has resolved
@@ -113,7 +116,9 @@ public final class HandAnswers {
                 .findFirst();
     }
 
-    /** "Same money" lapses if an order or amount changes before it is applied, since it would then do something else. */
+    /**
+     * "Same money" lapses if an order or amount changes before it is applied, since it would then do something else.
+     */
     Answer to(HandPair pair) {
         return questions.values().stream()
                 .filter(question -> question.answer().isSame()

@@ -24,8 +24,8 @@ import tallygate.gateway.payment.HandQuestion.Outcome;
 import tallygate.gateway.task.PaymentInfo;
 
 /**
- * Keeps a booking from delivering what a person has booked by hand, without I/O. Of a {@link HandPair}, whichever came second
- * waits for an answer. {@link HandSettlement} says what "same money" does.
+ * Keeps a booking from delivering what a person has booked by hand, without I/O. Of a {@link HandPair}, whichever came
+ * second waits for an answer. {@link HandSettlement} says what "same money" does.
  */
 public final class HandPlanner {
     private final HandActions actions = new HandActions();
@@ -36,7 +36,10 @@ public final class HandPlanner {
     /** Each payment's movements that count after this booking. */
     private final Map<PlannedPayment, List<Movement>> entered = new LinkedHashMap<>();
 
-    /** @param payments with all their tasks, planned as if none waited for an answer. They include those of the adjustments */
+    /**
+     * @param payments with all their tasks, planned as if none waited for an answer. They include those of the
+     *     adjustments
+     */
     public HandPlanner(List<PlannedPayment> payments, Collection<HandBooking> bookings, HandAnswers.Stored questions) {
         this.payments = payments;
         this.drafts = bookings.stream()

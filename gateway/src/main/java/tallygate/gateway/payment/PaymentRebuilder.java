@@ -30,8 +30,9 @@ import tallygate.gateway.task.TaskId;
 import tallygate.gateway.task.TaskStatus;
 
 /**
- * Puts a damaged payment together again, without I/O. Its tasks decide. The record and the rows of {@code ledger_entry} count where
- * they agree with the tasks, or where those have expired. The result calls for no delivery that was made already.
+ * Puts a damaged payment together again, without I/O. Its tasks decide. The record and the rows of {@code ledger_entry}
+ * count where they agree with the tasks, or where those have expired. The result calls for no delivery that was made
+ * already.
  */
 public final class PaymentRebuilder {
 
@@ -100,7 +101,10 @@ public final class PaymentRebuilder {
         return payment;
     }
 
-    /** An entry keeps the order that a voided event gave it. An older copy of the entry lacks it, and booking cannot supply it again. */
+    /**
+     * An entry keeps the order that a voided event gave it. An older copy of the entry lacks it, and booking cannot
+     * supply it again.
+     */
     private void requireOrdersOfTasks(Payment payment) throws Refusal {
         for (Entry entry : EntryRules.standing(afterBooking(payment)).values()) {
             for (PaymentTask carrier : evidence.carriers(entry.key())) {
@@ -114,7 +118,10 @@ public final class PaymentRebuilder {
         }
     }
 
-    /** A correction that no task carries was left to an operator. Entered again, it could be booked by hand a second time. */
+    /**
+     * A correction that no task carries was left to an operator. Entered again, it could be booked by hand a second
+     * time.
+     */
     private void requireKnownCorrections(Payment payment, List<Entry> recordedDue) throws Refusal {
         List<Entry> lost = payment.dueEntries().stream()
                 .filter(due -> due.isReversal() && !recordedDue.contains(due))
@@ -127,9 +134,10 @@ public final class PaymentRebuilder {
     }
 
     /**
-     * Corrections that cancel out, such as a void and its undo, leave no trace in the tasks. Without them, a later correction would get a
-     * key that an operator has booked already. Lost corrections that were reported one by one cannot be entered again
-     * either: booking would list them all in the first discrepancy, so the others would ask for the same money twice.
+     * Corrections that cancel out, such as a void and its undo, leave no trace in the tasks. Without them, a later
+     * correction would get a key that an operator has booked already. Lost corrections that were reported one by one
+     * cannot be entered again either: booking would list them all in the first discrepancy, so the others would ask for
+     * the same money twice.
      *
      * @param undelivered the references of the payment's {@link LedgerFindings#UNDELIVERED} discrepancies, open or not
      */
@@ -222,7 +230,10 @@ public final class PaymentRebuilder {
         return facts.all();
     }
 
-    /** An event that comes during the last attempt at a voided adjustment names it as its carrier, but does not share its void. */
+    /**
+     * An event that comes during the last attempt at a voided adjustment names it as its carrier, but does not share
+     * its void.
+     */
     private static boolean wasVoidedAlone(PaymentTask carrier, PaymentTask sibling) {
         return carrier.fact().isAdjustment()
                 && carrier.info().isVoided()
@@ -272,7 +283,9 @@ public final class PaymentRebuilder {
         }
     }
 
-    /** A void has stopped the carrier, or the provider's event has replaced its adjustment. No task has such a reversal. */
+    /**
+     * A void has stopped the carrier, or the provider's event has replaced its adjustment. No task has such a reversal.
+     */
     private boolean needsNoReversal(PaymentTask carrier) {
         return carrier.fact().report().isEmpty()
                 || (carrier.progress().status() == TaskStatus.COMPENSATED && !isDueForBooking());
@@ -328,7 +341,10 @@ public final class PaymentRebuilder {
         return carriers;
     }
 
-    /** Where a route has tasks for an effect but none for one of its entries, that entry has expired or was booked by hand. */
+    /**
+     * Where a route has tasks for an effect but none for one of its entries, that entry has expired or was booked by
+     * hand.
+     */
     private Collection<Carrier> carriers(String scope, Map<EffectKey, TaskId> own) {
         Map<EffectKey, Carrier> carriers = new LinkedHashMap<>();
         own.forEach((key, task) -> carriers.put(key, new Carrier(scope, key, Optional.of(task), false)));
@@ -376,8 +392,9 @@ public final class PaymentRebuilder {
     }
 
     /**
-     * An ended carrier does not show whether an operator resolved it or a void stopped it. In doubt it counts as resolved, so
-     * that a later entry goes to an operator instead of being booked twice. A route that took a correction was not in that state.
+     * An ended carrier does not show whether an operator resolved it or a void stopped it. In doubt it counts as
+     * resolved, so that a later entry goes to an operator instead of being booked twice. A route that took a correction
+     * was not in that state.
      */
     private static boolean mayBeBookedByHand(PaymentTask task, Entry entry, Set<EffectKey> carried) {
         return task.info().hasFinalAmount()

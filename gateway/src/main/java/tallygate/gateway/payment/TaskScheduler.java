@@ -10,7 +10,10 @@ import tallygate.gateway.payment.TaskChange.Action;
 import tallygate.gateway.task.TaskId;
 import tallygate.gateway.task.TaskStatus;
 
-/** Once a route's carriers are chosen, gives each task its order and decides whether it runs, waits or ends as a sibling. */
+/**
+ * Once a route's carriers are chosen, gives each task its order and decides whether it runs, waits or ends as a
+ * sibling.
+ */
 final class TaskScheduler {
 
     private final BookingPlanner payment;
@@ -49,7 +52,9 @@ final class TaskScheduler {
         }
     }
 
-    /** An event that delivers no entry keeps the reference that it names, unless that is a refund's or dispute's own. */
+    /**
+     * An event that delivers no entry keeps the reference that it names, unless that is a refund's or dispute's own.
+     */
     private static boolean takesPaymentsOrder(TaskDraft draft) {
         if (draft.isCarrier()) {
             return !draft.info().hasFinalAmount();

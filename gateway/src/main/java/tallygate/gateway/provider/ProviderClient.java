@@ -97,7 +97,8 @@ public final class ProviderClient {
     }
 
     /**
-     * Adds the alert to a call. A key may have only some permissions, so only an answer to the same kind of query ends it.
+     * Adds the alert to a call. A key may have only some permissions, so only an answer to the same kind of query ends
+     * it.
      *
      * @param kind one of a few names, such as {@code order}
      */

@@ -185,7 +185,9 @@ public interface StatementStore {
     /** The account's bookings by effect key without the account, including voided ones. */
     Map<String, LocalPayment> byEffects(String source, Collection<String> effects);
 
-    /** Whether an event that the main route did not select reports the effect. Recovery must not deliver that unasked. */
+    /**
+     * Whether an event that the main route did not select reports the effect. Recovery must not deliver that unasked.
+     */
     boolean isIgnored(String source, String effect);
 
     /** The account's bookings, and its tasks without an effect, by order number. */
@@ -217,7 +219,10 @@ public interface StatementStore {
     /** Whether a task that was stored in this time is still being booked or delivered. Held tasks do not count. */
     boolean hasUnfinishedTasks(String source, Instant storedFrom, Instant storedUntil);
 
-    /** Removes those of the oldest bookings that the ledger has since voided or given to another task; returns their days by effect. */
+    /**
+     * Removes those of the oldest bookings that the ledger has since voided or given to another task; returns their
+     * days by effect.
+     */
     Map<String, LocalDate> removeCorrectedFromPool(String source, int limit);
 
     /** Oldest first. */

@@ -17,9 +17,9 @@ import tallygate.gateway.saga.OrderMoney.Delivered;
 import tallygate.gateway.task.EffectKeys;
 
 /**
- * Shares out an order's payments in one currency among its claims and acceptances, oldest first. The deliveries say which
- * payments a saga may use. The ledger says what is left of each, because it also knows the refunds that a route does not
- * select, or has not delivered yet.
+ * Shares out an order's payments in one currency among its claims and acceptances, oldest first. The deliveries say
+ * which payments a saga may use. The ledger says what is left of each, because it also knows the refunds that a route
+ * does not select, or has not delivered yet.
  *
  * <p>A claim shrinks when the payments behind it are refunded. Example: an order of 50.00 is paid, completed and
  * refunded. A new payment of 50.00 then pays a second saga, although the net money is no more than the first one took.

@@ -54,8 +54,8 @@ public record OrderMoney(
     }
 
     /**
-     * Whether the money that a saga has claimed was refunded in full, or is short because of a dispute. If the order was
-     * paid twice, one refund leaves the saga its money.
+     * Whether the money that a saga has claimed was refunded in full, or is short because of a dispute. If the order
+     * was paid twice, one refund leaves the saga its money.
      */
     public boolean hasGoneBack(Claim claim) {
         var shares = new MoneyShares(this, claim.sagaType(), claim.amount().currency());
@@ -96,7 +96,9 @@ public record OrderMoney(
         return deliveredTo(otherType).anyMatch(entry -> keys.contains(entry.ledgerKey()));
     }
 
-    /** How much of one payment the order still holds. A refund counts whether it names the payment or only the order. */
+    /**
+     * How much of one payment the order still holds. A refund counts whether it names the payment or only the order.
+     */
     Money leftOf(String effectKey, Money paid) {
         Optional<String> payment = booked.stream()
                 .filter(entry -> entry.effectKey().equals(effectKey))

@@ -17,8 +17,8 @@ import tallygate.gateway.ledger.Money;
 import tallygate.gateway.task.EffectKeys;
 
 /**
- * The step {@code await-payment}. The planner sees a participant that is still working and wants to be asked again at the
- * deadline, so the saga is released until then. A delivered payment makes that question due at once.
+ * The step {@code await-payment}. The planner sees a participant that is still working and wants to be asked again at
+ * the deadline, so the saga is released until then. A delivered payment makes that question due at once.
  */
 public final class PaymentStep {
     private static final Logger log = LoggerFactory.getLogger(PaymentStep.class);
@@ -75,8 +75,8 @@ public final class PaymentStep {
     }
 
     /**
-     * The pivot is checked while no earlier send can have taken effect; without a pivot, the last stage is. A step before
-     * it is checked only when it is repeated, so a saga that runs smoothly is checked once.
+     * The pivot is checked while no earlier send can have taken effect; without a pivot, the last stage is. A step
+     * before it is checked only when it is repeated, so a saga that runs smoothly is checked once.
      */
     private static boolean isCheckedBefore(SagaDefinition definition, PlannedCall call) {
         SagaLogEntry entry = call.entry();

@@ -41,8 +41,8 @@ final class ReplyClassifier {
     }
 
     /**
-     * A step that responds 202 is asked again with backoff, without spending attempts, until the time limit. A compensation
-     * may only begin then, so it gets as long again. After that the retry schedule applies.
+     * A step that responds 202 is asked again with backoff, without spending attempts, until the time limit. A
+     * compensation may only begin then, so it gets as long again. After that the retry schedule applies.
      */
     static SagaLogEntry stillRunning(
             PlannedCall call, String statusUrl, Duration retryAfter, Duration sagaAge, Duration timeLimit) {
@@ -84,7 +84,9 @@ final class ReplyClassifier {
                 : missed;
     }
 
-    /** Like {@link #unavailable}, but the send may have taken effect, so a step is compensated if the saga rolls back. */
+    /**
+     * Like {@link #unavailable}, but the send may have taken effect, so a step is compensated if the saga rolls back.
+     */
     private static SagaLogEntry unanswered(
             SagaLogEntry entry, String error, RetryDelays delays, Duration sagaAge, Duration timeLimit) {
         if (entry.direction() == Direction.FORWARD && entry.isFirstAttempt()) {

@@ -120,8 +120,8 @@ public interface SagaAdminStore {
     List<Letter> openDeadLetters(SagaId id);
 
     /**
-     * Retries all open dead letters of a saga, or resumes a held saga that has none. Retrying only one resumes the saga,
-     * which then refuses the next.
+     * Retries all open dead letters of a saga, or resumes a held saga that has none. Retrying only one resumes the
+     * saga, which then refuses the next.
      */
     ActionResult retryDeadLetters(SagaId id, Actor actor, String reason);
 
@@ -134,12 +134,14 @@ public interface SagaAdminStore {
     /** Rolls back a new or running saga. STALE if its pivot is done, or may have run and has no compensation. */
     ActionResult compensate(SagaId id, Actor actor, String reason);
 
-    /** Rolls back a held saga, once a person has checked that its pivot did not take effect. STALE if the pivot is done. */
+    /**
+     * Rolls back a held saga, once a person has checked that its pivot did not take effect. STALE if the pivot is done.
+     */
     ActionResult compensateAfterCheck(SagaId id, Actor actor, String reason);
 
     /**
-     * Starts {@link SagaId#rerun()} with the payload of a compensated saga and the newest definition. It has to be a new
-     * saga, because participants refuse request ids that they have compensated.
+     * Starts {@link SagaId#rerun()} with the payload of a compensated saga and the newest definition. It has to be a
+     * new saga, because participants refuse request ids that they have compensated.
      *
      * @return STALE unless the saga is compensated and has not been run again
      */

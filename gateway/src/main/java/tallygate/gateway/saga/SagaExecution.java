@@ -94,7 +94,9 @@ final class SagaExecution {
         }
     }
 
-    /** A slow database is no crash. A transition that it refuses does count as one, so that the saga is held in the end. */
+    /**
+     * A slow database is no crash. A transition that it refuses does count as one, so that the saga is held in the end.
+     */
     private Next giveBack() {
         try {
             if (!isRefused) {

@@ -54,7 +54,9 @@ public record SagaLogEntry(
         return withCounts(attempts - 1, misses, 1, sequence).unknown(nextDue, why);
     }
 
-    /** Takes the last send out of the count. Misses stay below attempts, which records that the request may have run. */
+    /**
+     * Takes the last send out of the count. Misses stay below attempts, which records that the request may have run.
+     */
     SagaLogEntry uncounted() {
         return withCounts(attempts - 1, Math.min(misses, attempts - 2), queries, sequence);
     }

@@ -22,7 +22,9 @@ import tallygate.gateway.alert.Alerts;
 import tallygate.gateway.alert.Incidents;
 import tallygate.gateway.runtime.JobScheduler;
 
-/** Saga housekeeping. Every node adapts step timeouts; one node alerts on sagas that need an operator or stay unclaimed. */
+/**
+ * Saga housekeeping. Every node adapts step timeouts; one node alerts on sagas that need an operator or stay unclaimed.
+ */
 public final class SagaMaintenance {
     private static final Logger log = LoggerFactory.getLogger(SagaMaintenance.class);
     private static final int OPEN_MAX = 1_000;
@@ -84,7 +86,9 @@ public final class SagaMaintenance {
         reminderTimes = List.copyOf(times);
     }
 
-    /** Raises an alert for a committed transition. It is resolved even if the saga is repaired before the next update. */
+    /**
+     * Raises an alert for a committed transition. It is resolved even if the saga is repaired before the next update.
+     */
     public void raise(Alert alert) {
         alerts.raise(alert);
         raisedByWorker.add(new AlertKey(alert.kind(), alert.subject()));

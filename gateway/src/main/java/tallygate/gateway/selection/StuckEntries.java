@@ -42,7 +42,8 @@ public final class StuckEntries {
     private static final String COPY_HELD = DiscrepancyKind.COPY_HELD.code();
 
     /**
-     * What decides about an endpoint's entries. Each value of a setting is a cause of its own, so accepting one does not hide a later mistake.
+     * What decides about an endpoint's entries. Each value of a setting is a cause of its own, so accepting one does
+     * not hide a later mistake.
      *
      * @param events the {@code events} of its routes, as text
      * @param orderField its {@code order-field}, as text
@@ -161,7 +162,10 @@ public final class StuckEntries {
                 task, Payment.EMPTY, effect, amount, endpoint, finding(COPY_HELD, task, task.lastError(), cause)));
     }
 
-    /** A plugin hears of the money by other events if its route excludes this type, and a recovered copy has a report of its own. */
+    /**
+     * A plugin hears of the money by other events if its route excludes this type, and a recovered copy has a report of
+     * its own.
+     */
     private boolean isWithheldFromPlugin(TaskRow task, Endpoint endpoint) {
         return task.payment().forwardsOriginal()
                 && (endpoint.routing().main().events().excludes(task.eventType())
@@ -245,7 +249,9 @@ public final class StuckEntries {
         return order.isPresent() && store.assign(stuck.task().id(), order.get());
     }
 
-    /** Stores an ignored event that reports the entry again, for each route that selects it now. Booking does the rest. */
+    /**
+     * Stores an ignored event that reports the entry again, for each route that selects it now. Booking does the rest.
+     */
     private boolean route(Stuck stuck, TaskRow task, TaskContent content) {
         Optional<PaymentEvent> event = stuck.payment().facts().stream()
                 .filter(fact -> task.payment().isIgnored()

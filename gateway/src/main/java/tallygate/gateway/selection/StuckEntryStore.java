@@ -6,7 +6,10 @@ import java.util.function.Consumer;
 import tallygate.gateway.ledger.Money;
 import tallygate.gateway.task.TaskId;
 
-/** Stores which entries each report of {@link StuckEntriesJob} covers. Every method may throw {@link tallygate.gateway.task.StoreException}. */
+/**
+ * Stores which entries each report of {@link StuckEntriesJob} covers. Every method may throw
+ * {@link tallygate.gateway.task.StoreException}.
+ */
 public interface StuckEntryStore {
     /**
      * An entry that is watched.
@@ -20,8 +23,9 @@ public interface StuckEntryStore {
     record Total(long entries, Money amount) {}
 
     /**
-     * Hands over the next tasks that are ignored or have no order although they carry an entry, or that wait to be booked. The first call
-     * on a database starts at its own time, so that the tasks of earlier versions are left alone.
+     * Hands over the next tasks that are ignored or have no order although they carry an entry, or that wait to be
+     * booked. The first call on a database starts at its own time, so that the tasks of earlier versions are left
+     * alone.
      *
      * @return whether there may be more
      */

@@ -2,8 +2,8 @@ package tallygate.gateway.task;
 
 /**
  * How the tasks that query a provider about a notification are stored. One that is refused waits until an operator
- * corrects the API credentials. The alert follows from its stored error, so neither a restart nor the success of another
- * inquiry ends it.
+ * corrects the API credentials. The alert follows from its stored error, so neither a restart nor the success of
+ * another inquiry ends it.
  */
 public final class InquiryTasks {
     /** How the name of each of their routes begins. */

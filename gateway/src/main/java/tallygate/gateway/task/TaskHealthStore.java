@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Bounded queries for tasks that need an operator's attention. A {@link RefusedType} never makes its route fail, and its
- * failed tasks count only if they concern money.
+ * Bounded queries for tasks that need an operator's attention. A {@link RefusedType} never makes its route fail, and
+ * its failed tasks count only if they concern money.
  */
 public interface TaskHealthStore {
     /** For each route with failed tasks, the one that failed last. */
@@ -29,7 +29,10 @@ public interface TaskHealthStore {
         return failing(period).routes();
     }
 
-    /** As found by the last calls of {@link #latestFailed} and {@link #failingFor}, so that a healthy route costs no query. */
+    /**
+     * As found by the last calls of {@link #latestFailed} and {@link #failingFor}, so that a healthy route costs no
+     * query.
+     */
     List<RefusedType> refusedTypes();
 
     /** Likewise, for each route with a refused type, the failures of the last ten minutes that count. */

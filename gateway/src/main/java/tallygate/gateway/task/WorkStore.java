@@ -40,8 +40,8 @@ public interface WorkStore {
     }
 
     /**
-     * In a lane that is ordered by payment, makes the parked tasks that are related to these due now. A store that does not
-     * order by payment has none.
+     * In a lane that is ordered by payment, makes the parked tasks that are related to these due now. A store that does
+     * not order by payment has none.
      *
      * @return whether any is due now
      */

@@ -20,8 +20,8 @@ import tallygate.config.value.DurationText;
  * English, so a message's English wording is also the pattern that recognises it. Other text, such as a receiver's own
  * reason, stays as it is. For display only: no decision may depend on it.
  *
- * <p>The messages are those of the {@code outcomes} bundle, and {@code saga-error.*} of {@code findings}. Most writers are
- * in a module without bundles, so {@code OutcomeTextTest} checks that the sources and the messages agree.
+ * <p>The messages are those of the {@code outcomes} bundle, and {@code saga-error.*} of {@code findings}. Most writers
+ * are in a module without bundles, so {@code OutcomeTextTest} checks that the sources and the messages agree.
  */
 public final class OutcomeWordings {
     private static final Pattern ISO_DURATION =

@@ -25,7 +25,10 @@ import tallygate.gateway.worker.limit.RouteLimiter;
 import tallygate.gateway.worker.policy.WorkConfig;
 import tallygate.gateway.worker.policy.WorkRoute;
 
-/** Tracks each leased task until its outcome is committed, and each route's capacity. Thread-safe; no I/O runs under its lock. */
+/**
+ * Tracks each leased task until its outcome is committed, and each route's capacity. Thread-safe; no I/O runs under its
+ * lock.
+ */
 final class InFlightTasks {
     private static final Logger log = LoggerFactory.getLogger(InFlightTasks.class);
 
@@ -208,7 +211,9 @@ final class InFlightTasks {
         return new CallEnd(isLost ? CallEnd.Disposition.LOST : CallEnd.Disposition.WRITE, breakerChange);
     }
 
-    /** Interrupts calls over their run limit and frees their slots. The caller records the returned tasks as unknown. */
+    /**
+     * Interrupts calls over their run limit and frees their slots. The caller records the returned tasks as unknown.
+     */
     synchronized List<InFlightTask> abandonOverdue() {
         long now = nanos.getAsLong();
         List<InFlightTask> overdue = running.stream()

@@ -76,8 +76,8 @@ public final class LateResultHandler implements LateResults {
     }
 
     /**
-     * The ledger counts one attempt as not applied for each record that starts as "early" does. A result that answers no
-     * attempt must not be counted, or it would make up for a later attempt that times out.
+     * The ledger counts one attempt as not applied for each record that starts as "early" does. A result that answers
+     * no attempt must not be counted, or it would make up for a later attempt that times out.
      */
     private static Outcome asRepeat(Outcome outcome) {
         return outcome instanceof Outcome.Park park

@@ -22,8 +22,8 @@ import tallygate.gateway.task.TaskRow;
 import tallygate.gateway.task.TaskStatus;
 
 /**
- * Keeps the alerts about tasks in line with the database. They therefore last as long as their cause, whichever node or path
- * changed the task, and survive restarts.
+ * Keeps the alerts about tasks in line with the database. They therefore last as long as their cause, whichever node or
+ * path changed the task, and survive restarts.
  */
 public final class TaskAlerts {
     public static final Duration INTERVAL = Duration.ofSeconds(5);

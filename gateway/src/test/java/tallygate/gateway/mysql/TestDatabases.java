@@ -18,8 +18,8 @@ import tallygate.gateway.mysql.jdbc.ConnectionFactory;
 import tallygate.gateway.mysql.jdbc.DatabaseSettings;
 
 /**
- * Empty, migrated databases for tests, each its own: {@code TestDatabases.embedded()}. {@link DatabaseScopes} releases each when its
- * test or class ends, and a later test gets it emptied.
+ * Empty, migrated databases for tests, each its own: {@code TestDatabases.embedded()}. {@link DatabaseScopes} releases
+ * each when its test or class ends, and a later test gets it emptied.
  */
 public final class TestDatabases {
     private static final AtomicInteger made = new AtomicInteger();
@@ -54,7 +54,9 @@ public final class TestDatabases {
             return new ConnectionFactory(withoutTls(root)).connect(Duration.ofSeconds(30));
         }
 
-        /** Tests open thousands of these connections, and on MySQL a TLS handshake would be most of the cost of each. */
+        /**
+         * Tests open thousands of these connections, and on MySQL a TLS handshake would be most of the cost of each.
+         */
         private static DatabaseSettings withoutTls(DatabaseSettings old) {
             if (!old.url().matches("jdbc:mysql://127\\.0\\.0\\.1:\\d+/\\w+")) {
                 return old;

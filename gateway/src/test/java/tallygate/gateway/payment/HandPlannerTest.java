@@ -25,7 +25,10 @@ import tallygate.gateway.ledger.HandPair;
 import tallygate.gateway.ledger.Money;
 import tallygate.gateway.ledger.Movement;
 
-/** Plays {@code booking/by-hand.txt}. Each line has operations, the open discrepancies, and the sums once all is delivered. */
+/**
+ * Plays {@code booking/by-hand.txt}. Each line has operations, the open discrepancies, and the sums once all is
+ * delivered.
+ */
 class HandPlannerTest {
     static List<Named<List<String>>> tables() throws IOException {
         return BookingPlannerTest.read("by-hand");

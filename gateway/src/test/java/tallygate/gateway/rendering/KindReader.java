@@ -32,7 +32,10 @@ import tallygate.gateway.identity.Role;
 import tallygate.gateway.mysql.TestDatabases;
 import tallygate.gateway.mysql.TestDatabases.TestDatabase;
 
-/** Reads an alert or a discrepancy as people do: in the console in both languages, in the API and in a channel's message. */
+/**
+ * Reads an alert or a discrepancy as people do: in the console in both languages, in the API and in a channel's
+ * message.
+ */
 final class KindReader implements AutoCloseable {
     private static final String CONSOLE = "https://console.example";
     private static final Pattern PLACEHOLDER = Pattern.compile("\\{\\d+[|}]");

@@ -12,7 +12,9 @@ import org.slf4j.helpers.MessageFormatter;
 import tallygate.gateway.alert.Alert;
 import tallygate.gateway.alert.LoggedAlerts;
 
-/** Picks alerts and rendering faults out of this JVM's log. Unlike an appender, it also sees levels that are turned off. */
+/**
+ * Picks alerts and rendering faults out of this JVM's log. Unlike an appender, it also sees levels that are turned off.
+ */
 final class LogListener extends TurboFilter {
     private static final LogListener INSTANCE = new LogListener();
     private static final Map<Level, Alert.Severity> SEVERITIES = Map.of(

@@ -43,8 +43,8 @@ import tallygate.gateway.stepped.StubReceiver.Reply;
 import tallygate.gateway.task.TaskId;
 
 /**
- * Every order ends paid and fulfilled, or without money and undone, or reported. Each seed is one order. Up to 400 share
- * two nodes, whose crashes and booking delays follow from the first seed. Replay or extend a run with
+ * Every order ends paid and fulfilled, or without money and undone, or reported. Each seed is one order. Up to 400
+ * share two nodes, whose crashes and booking delays follow from the first seed. Replay or extend a run with
  * {@code -Dcheckout.seed=N -Dcheckout.seeds=2000}.
  */
 @Tag("slow")
@@ -211,7 +211,9 @@ class CheckoutSimulationTest {
         gateway.runDueJobs();
     }
 
-    /** Abandoned carts expire while the shop's proxy responds 502, and then their compensations meet a locked database. */
+    /**
+     * Abandoned carts expire while the shop's proxy responds 502, and then their compensations meet a locked database.
+     */
     private void meetDeploymentAndLock() throws SQLException {
         List.of("cart-1", "cart-2", "cart-3").forEach(cart -> checkOut(checkout, cart, cart, SimulatedCheckout.PRICE));
         gateway.runUntilIdle().skip(Duration.ofMinutes(7));
@@ -383,7 +385,9 @@ class CheckoutSimulationTest {
         }
     }
 
-    /** The operator learns of a refused shipment from its dead letter, and checks with the shop that nothing was sent. */
+    /**
+     * The operator learns of a refused shipment from its dead letter, and checks with the shop that nothing was sent.
+     */
     private void rollBackHeldSagas() {
         var sagas = gateway.stores().sagaAdmin();
         for (SagaAdminStore.Letter letter : sagas.deadLetters(true, ORDERS_PER_RUN)) {

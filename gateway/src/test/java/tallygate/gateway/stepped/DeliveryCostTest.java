@@ -18,7 +18,8 @@ import tallygate.gateway.mysql.TestDatabases;
 
 /**
  * Bounds the database's work for each event of a batch, from its ACK until it is done, polls included. On a batched
- * path, one more statement for each event breaks the bound. The counters are the server's, which this JVM has to itself.
+ * path, one more statement for each event breaks the bound. The counters are the server's, which this JVM has to
+ * itself.
  */
 @Tag("slow")
 class DeliveryCostTest {

@@ -27,14 +27,20 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import tallygate.project.Repository;
 
-/** The example shop as a process behind the gateway. Its tables are in the gateway's database, where triggers and locks inject faults. */
+/**
+ * The example shop as a process behind the gateway. Its tables are in the gateway's database, where triggers and locks
+ * inject faults.
+ */
 @Tag("ci")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class ExampleShopTest {
     private SteppedGateway gateway;
     private ShopProcess shop;
 
-    /** The shop checks timestamps by the real clock, so all tests together may advance the gateway's by less than five minutes. */
+    /**
+     * The shop checks timestamps by the real clock, so all tests together may advance the gateway's by less than five
+     * minutes.
+     */
     @BeforeAll
     void start(@TempDir Path folder) throws Exception {
         shop = new ShopProcess(folder);

@@ -29,7 +29,9 @@ import tallygate.callback.receiver.Envelope;
 import tallygate.callback.receiver.Receiver;
 import tallygate.gateway.stepped.ScriptedHandler.Mistake;
 
-/** Locks in the shop's database: between routes, between releases, and after a timeout. Each subclass brings a server. */
+/**
+ * Locks in the shop's database: between routes, between releases, and after a timeout. Each subclass brings a server.
+ */
 abstract class HandlerDatabaseContract {
     /** The name of a Spring receiver that has moved into the handler. */
     private static final String NAME = "shop/payments";

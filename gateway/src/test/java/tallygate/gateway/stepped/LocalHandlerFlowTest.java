@@ -40,7 +40,9 @@ import tallygate.gateway.stepped.ScriptedHandler.Mistake;
 import tallygate.gateway.task.LastOutcome;
 import tallygate.project.TestPorts;
 
-/** The user's own code takes effect once, and its mistakes stay on its route. Every payment also goes to a second route. */
+/**
+ * The user's own code takes effect once, and its mistakes stay on its route. Every payment also goes to a second route.
+ */
 @Tag("mysql")
 @Tag("slow")
 class LocalHandlerFlowTest {

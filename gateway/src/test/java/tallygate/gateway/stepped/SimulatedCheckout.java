@@ -43,14 +43,18 @@ final class SimulatedCheckout {
     /** What else happens to an order whose customer pays the price once, in time. */
     enum Twist {
         NONE,
-        /** The warehouse responds 503 until {@link #TWIST_TICKS} after the payment, and the money goes back meanwhile. */
+        /**
+         * The warehouse responds 503 until {@link #TWIST_TICKS} after the payment, and the money goes back meanwhile.
+         */
         REFUNDED_BEFORE_SHIPPING,
         DISPUTED_BEFORE_SHIPPING,
         PARTLY_REFUNDED_BEFORE_SHIPPING,
         /** The shop refuses to ship, and the customer checks out again without paying again. */
         AGAIN_WHILE_REFUND_IS_PENDING,
         AGAIN_AFTER_ACCEPTANCE,
-        /** The customer of another shop, with another account, pays an order with the same number. This one never pays. */
+        /**
+         * The customer of another shop, with another account, pays an order with the same number. This one never pays.
+         */
         PAID_AT_OTHER_ACCOUNT;
 
         boolean closesWarehouse() {

@@ -37,11 +37,12 @@ import tallygate.gateway.mysql.TestDatabases.TestDatabase;
 import tallygate.gateway.mysql.jdbc.ConnectionFactory;
 
 /**
- * The whole gateway in the test's JVM, on a real database. Time stands still and no background job runs until the test calls
- * {@link #runUntilIdle} or {@link #advance}.
+ * The whole gateway in the test's JVM, on a real database. Time stands still and no background job runs until the test
+ * calls {@link #runUntilIdle} or {@link #advance}.
  *
- * <p>A configuration leaves out {@code server}, {@code database}, {@code data-dir} and {@code mode}. In it, {@code RECEIVER} stands for
- * the URL of {@link #receiver()} and {@code SECRET} for the secret that {@link #stripe} signs with.
+ * <p>A configuration leaves out {@code server}, {@code database}, {@code data-dir} and {@code mode}. In it,
+ * {@code RECEIVER} stands for the URL of {@link #receiver()} and {@code SECRET} for the secret that {@link #stripe}
+ * signs with.
  */
 public final class SteppedGateway implements AutoCloseable {
     public static final String SECRET = "whsec_c3RlcHBlZC1nYXRld2F5LXNlY3JldC0wMTIzNDU2Nzg5";

@@ -89,7 +89,10 @@ public final class StubReceiver implements AutoCloseable {
         rules.put(pathPrefix, rule);
     }
 
-    /** Records calls, but responds to none until {@link #release}. Each counts as one piece of the gateway's active work. */
+    /**
+     * Records calls, but responds to none until {@link #release}. Each counts as one piece of the gateway's active
+     * work.
+     */
     public synchronized void hold() {
         isHolding = true;
     }
@@ -111,8 +114,8 @@ public final class StubReceiver implements AutoCloseable {
     }
 
     /**
-     * The balances of a shop that follows the manual: it adds each delta to the named order, once per idempotency key. A dropped call
-     * is booked too. Orders at zero are left out.
+     * The balances of a shop that follows the manual: it adds each delta to the named order, once per idempotency key.
+     * A dropped call is booked too. Orders at zero are left out.
      */
     public Map<String, Long> orders(String pathPrefix) {
         return orders(request -> request.target().startsWith(pathPrefix));

@@ -14,7 +14,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tallygate.gateway.stepped.StubReceiver.Reply;
 
-/** Money that no route takes, or that has no order, is reported once per cause and goes out when the cause is removed. */
+/**
+ * Money that no route takes, or that has no order, is reported once per cause and goes out when the cause is removed.
+ */
 @Tag("mysql")
 @Tag("slow")
 class StuckEntryFlowTest {

@@ -14,8 +14,8 @@ import tallygate.gateway.node.NodeStore;
 import tallygate.signature.Reason;
 
 /**
- * All stores in memory, for tests and the simulation. Deterministic: the clock is handed in and plays the database's clock, and
- * routes are served in a fixed order. Passes the same contract as the real one.
+ * All stores in memory, for tests and the simulation. Deterministic: the clock is handed in and plays the database's
+ * clock, and routes are served in a fixed order. Passes the same contract as the real one.
  */
 public final class InMemoryStore
         implements IntakeStore, WorkStore, LaneStore, ArrivalStore, RejectedStore, NodeStore, AdminStore {
@@ -72,7 +72,9 @@ public final class InMemoryStore
         lanes = new MemoryLanes(clock, admin);
     }
 
-    /** The next such call throws; with {@code isAfterCommit} only after it has done its work, as a lost connection may. */
+    /**
+     * The next such call throws; with {@code isAfterCommit} only after it has done its work, as a lost connection may.
+     */
     public synchronized void failNext(Call call, StoreException.Kind kind, boolean isAfterCommit) {
         faults.inject(call, kind, isAfterCommit);
     }

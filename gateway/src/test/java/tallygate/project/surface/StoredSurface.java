@@ -20,7 +20,9 @@ import tallygate.gateway.mysql.schema.ReleasedSchema;
 import tallygate.gateway.stepped.SteppedGateway;
 import tallygate.project.Repository;
 
-/** What a version leaves in the database: the schema, and the numbers, names and texts that later versions read back. */
+/**
+ * What a version leaves in the database: the schema, and the numbers, names and texts that later versions read back.
+ */
 final class StoredSurface {
     private static final String GATEWAY = "tallygate.gateway.";
 

@@ -61,8 +61,8 @@ public final class EffectGuard {
      * Applies the effect in a new transaction.
      *
      * @throws SQLException if the outcome is unknown; repeating the call is safe
-     * @deprecated It opens a connection of its own, which MyBatis, JdbcTemplate and JPA do not use. The key and their writes then commit
-     *     apart, so one exception books a payment twice or not at all. Use {@link #inside}.
+     * @deprecated It opens a connection of its own, which MyBatis, JdbcTemplate and JPA do not use. The key and their
+     *     writes then commit apart, so one exception books a payment twice or not at all. Use {@link #inside}.
      */
     @Deprecated
     public Once once(DataSource database, String key, Effect effect) throws SQLException {

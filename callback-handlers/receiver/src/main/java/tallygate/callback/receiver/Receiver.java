@@ -11,7 +11,9 @@ import java.time.Clock;
 import java.util.Optional;
 import tallygate.callback.guard.EffectGuard;
 
-/** Verifies a delivery, and books it once in the caller's transaction. It needs the table of {@link EffectGuard#TABLE}. */
+/**
+ * Verifies a delivery, and books it once in the caller's transaction. It needs the table of {@link EffectGuard#TABLE}.
+ */
 public final class Receiver {
     private static final int ALREADY_DONE = 200;
     private static final int DONE = 204;
@@ -51,7 +53,8 @@ public final class Receiver {
     /**
      * Answers a route's {@code probe} from the table of keys. Call it before {@link #verify}.
      *
-     * @return the JSON to respond with, under status 200; empty if the request is not a probe that Tallygate signed just now
+     * @return the JSON to respond with, under status 200; empty if the request is not a probe that Tallygate signed
+     *     just now
      */
     public Optional<byte[]> answerProbe(Connection connection, WebhookSecret.Headers headers, byte[] body)
             throws SQLException {
@@ -102,11 +105,12 @@ public final class Receiver {
     }
 
     /**
-     * Like {@link #handle}, but other receivers of the event do not wait for the booking. The caller has two more duties:
+     * Like {@link #handle}, but other receivers of the event do not wait for the booking. The caller has two more
+     * duties:
      *
      * <ul>
-     *   <li>Ask {@link #isBooked} first, and respond 200 if so. Use an earlier transaction: in MySQL, a read in this one would fix the
-     *       snapshot that the booking sees, before the booking has locked its order.
+     *   <li>Ask {@link #isBooked} first, and respond 200 if so. Use an earlier transaction: in MySQL, a read in this
+     *       one would fix the snapshot that the booking sees, before the booking has locked its order.
      *   <li>Roll back after an exception. One is thrown if an instance on 0.4.0 has booked the event in the meantime.
      * </ul>
      */

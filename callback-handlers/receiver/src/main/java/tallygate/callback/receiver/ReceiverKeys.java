@@ -12,12 +12,14 @@ import tallygate.callback.guard.Once;
 /**
  * One receiver's keys in {@code applied_effect}. Its own row is a digest of name and key, so both may have any length.
  *
- * <p>Version 0.4.0 stores the bare key, which counts for every receiver. The first receiver to book a key stores it bare too, so that an
- * instance still on 0.4.0 does not book it again, and adds a marker which tells the other receivers that this bare key does not count.
+ * <p>Version 0.4.0 stores the bare key, which counts for every receiver. The first receiver to book a key stores it
+ * bare too, so that an instance still on 0.4.0 does not book it again, and adds a marker which tells the other
+ * receivers that this bare key does not count.
  *
- * <p>All receivers share those two rows, and whoever inserts them holds their locks until it commits. {@link #begin} stores them before
- * the booking, so other receivers of the key wait for it. {@link #beginOwn} and {@link #finish} store them after it, which takes one more
- * statement. Both ways commit the same rows, and exclude each other and every earlier release.
+ * <p>All receivers share those two rows, and whoever inserts them holds their locks until it commits. {@link #begin}
+ * stores them before the booking, so other receivers of the key wait for it. {@link #beginOwn} and {@link #finish}
+ * store them after it, which takes one more statement. Both ways commit the same rows, and exclude each other and every
+ * earlier release.
  */
 public final class ReceiverKeys {
     private final EffectGuard guard = EffectGuard.on("applied_effect");
@@ -42,7 +44,8 @@ public final class ReceiverKeys {
     /**
      * Like {@link #begin}, but locks nothing that another receiver needs. Call {@link #finish} before the commit.
      *
-     * @return false if this receiver booked the key before; a bare key shows only in {@link #finish} and {@link #isBooked}
+     * @return false if this receiver booked the key before; a bare key shows only in {@link #finish} and
+     *     {@link #isBooked}
      */
     public boolean beginOwn(Connection transaction, String key) throws SQLException {
         return guard.beginWith(transaction, digest("booked", name, key));

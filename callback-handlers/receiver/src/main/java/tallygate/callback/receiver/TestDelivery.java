@@ -11,8 +11,8 @@ import java.util.Map;
 import java.util.UUID;
 
 /**
- * A delivery for your tests, as Tallygate would send it. Post its {@link #body} with its {@link #headers} to a receiver,
- * or {@linkplain #deliverTo deliver it} to a {@link CallbackHandler}.
+ * A delivery for your tests, as Tallygate would send it. Post its {@link #body} with its {@link #headers} to a
+ * receiver, or {@linkplain #deliverTo deliver it} to a {@link CallbackHandler}.
  */
 public final class TestDelivery {
     private final ObjectNode envelope;

@@ -38,8 +38,9 @@ public @interface PaymentReceiver {
     boolean everyEvent() default false;
 
     /**
-     * Identifies the receiver's keys. The default is {@code spring.application.name} followed by the path, such as {@code shop/payments}.
-     * Before you change either, set this to the old name, or a delivery that comes again is booked again.
+     * Identifies the receiver's keys. The default is {@code spring.application.name} followed by the path, such as
+     * {@code shop/payments}. Before you change either, set this to the old name, or a delivery that comes again is
+     * booked again.
      */
     String name() default "";
 

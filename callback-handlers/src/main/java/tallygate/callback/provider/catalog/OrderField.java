@@ -20,8 +20,8 @@ import tallygate.callback.provider.read.XmlReader;
 /**
  * The endpoint's {@code order-field}: where the order number is in an event's JSON, XML or form content.
  *
- * <p>A dotted name such as {@code metadata.cart} is searched at every depth, outermost first, because providers wrap the same
- * object differently in each event type and in API responses. A JSON pointer matches from the root only.
+ * <p>A dotted name such as {@code metadata.cart} is searched at every depth, outermost first, because providers wrap
+ * the same object differently in each event type and in API responses. A JSON pointer matches from the root only.
  */
 record OrderField(JsonPath path, boolean isFromRoot) {
     static final String KEY = "order-field";

@@ -89,7 +89,8 @@ public record ProviderNotes(Map<String, String> page, List<String> sources) {
 
     /**
      * The movements that the provider does not notify, or not always. The page says so with {@code not-sent} under
-     * {@code refunds} or {@code chargebacks}, or with {@code refund-notice: optional} if only some refunds are notified.
+     * {@code refunds} or {@code chargebacks}, or with {@code refund-notice: optional} if only some refunds are
+     * notified.
      */
     public Set<EffectKind> optionalNotices() {
         Set<EffectKind> kinds = EnumSet.noneOf(EffectKind.class);

@@ -108,7 +108,8 @@ public final class DiscrepanciesApi {
      * @param version required, for optimistic locking
      * @param reason required to resolve or reopen
      * @param owner the assignee; default: the caller
-     * @param harmless when resolving an unknown event type: report it no more on that endpoint; the reason is then optional
+     * @param harmless when resolving an unknown event type: report it no more on that endpoint; the reason is then
+     *     optional
      */
     public record Step(
             Optional<Integer> version, Optional<String> reason, Optional<String> owner, Optional<Boolean> harmless) {}

@@ -51,7 +51,10 @@ public final class RouteStatusReader {
         return all(store.counts());
     }
 
-    /** Configured routes first, then those known only from other nodes or earlier configurations. An internal one shows only while it has tasks. */
+    /**
+     * Configured routes first, then those known only from other nodes or earlier configurations. An internal one shows
+     * only while it has tasks.
+     */
     List<LaneView> all(TaskCounts counts) {
         LaneView.Snapshot snapshot = new LaneView.Snapshot(counts, lanes.lanes(), nodes.nodes(), failures());
         List<ConfigSummary.RouteFact> configured = config.get().routes();

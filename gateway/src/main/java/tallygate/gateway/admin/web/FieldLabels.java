@@ -8,8 +8,8 @@ import tallygate.config.text.Messages;
 import tallygate.gateway.discrepancy.Sentence;
 
 /**
- * The labels of the console's fields. A field's label is the message {@code field.NAME}, unless the first segment of the
- * path has its own: {@code from} is "From", but on {@code /privacy/revoke} it is {@code field.privacy.from}.
+ * The labels of the console's fields. A field's label is the message {@code field.NAME}, unless the first segment of
+ * the path has its own: {@code from} is "From", but on {@code /privacy/revoke} it is {@code field.privacy.from}.
  */
 final class FieldLabels {
     /** By the pattern of their action, the forms that have their own label for {@code reason}. */

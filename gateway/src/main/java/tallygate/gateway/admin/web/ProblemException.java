@@ -3,7 +3,10 @@ package tallygate.gateway.admin.web;
 import java.util.Optional;
 import tallygate.gateway.discrepancy.Sentence;
 
-/** Ends a request with an error: English problem+json for the API, a translated page in the console. A {@code key} names a message of the console bundle. */
+/**
+ * Ends a request with an error: English problem+json for the API, a translated page in the console. A {@code key} names
+ * a message of the console bundle.
+ */
 public final class ProblemException extends RuntimeException {
     private static final long serialVersionUID = 1;
 

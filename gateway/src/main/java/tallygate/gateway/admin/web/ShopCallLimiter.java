@@ -42,7 +42,9 @@ final class ShopCallLimiter {
         }
     }
 
-    /** @return empty if the call was not run: at once if too many wait, or else because its turn did not come in time */
+    /**
+     * @return empty if the call was not run: at once if too many wait, or else because its turn did not come in time
+     */
     Optional<AdminResponse> run(Supplier<AdminResponse> call) {
         if (!runningOrWaiting.tryAcquire()) {
             return Optional.empty();

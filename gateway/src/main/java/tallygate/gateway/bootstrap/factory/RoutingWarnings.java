@@ -118,8 +118,8 @@ public final class RoutingWarnings {
     }
 
     /**
-     * Most definitions name only the types that concern money. Another type is therefore wrong only if it is one slip away from a
-     * named one, or if every provider of the route has a complete definition that does not match it.
+     * Most definitions name only the types that concern money. Another type is therefore wrong only if it is one slip
+     * away from a named one, or if every provider of the route has a complete definition that does not match it.
      */
     private static Optional<String> unknownType(String type, List<String> names, Providers providers) {
         List<String> patterns = names.stream()

@@ -19,8 +19,8 @@ import tallygate.gateway.saga.SagaPaymentStore.Link;
 import tallygate.gateway.saga.SagaPaymentStore.Recipient;
 
 /**
- * Which accounts pay the sagas of which definitions. A saga keeps the accounts that fed it when it started, so pointing a
- * route at another definition strands no cart. An account that never fed a definition pays none of its sagas.
+ * Which accounts pay the sagas of which definitions. A saga keeps the accounts that fed it when it started, so pointing
+ * a route at another definition strands no cart. An account that never fed a definition pays none of its sagas.
  */
 public final class SagaFeeds {
     private final GatewayConfig config;
@@ -70,8 +70,8 @@ public final class SagaFeeds {
     }
 
     /**
-     * The definitions that get the account's money through any of its routes. One whose routes all have a {@code select}
-     * gets only what they select, since that may tell two shops apart.
+     * The definitions that get the account's money through any of its routes. One whose routes all have a
+     * {@code select} gets only what they select, since that may tell two shops apart.
      */
     public List<Recipient> recipients(String account) {
         Stream<Recipient> current = configured.stream()
@@ -86,7 +86,9 @@ public final class SagaFeeds {
         return Stream.concat(current, former).toList();
     }
 
-    /** The shop may go on starting a definition after its route has moved. No other account can be meant to pay those. */
+    /**
+     * The shop may go on starting a definition after its route has moved. No other account can be meant to pay those.
+     */
     private boolean wasLast(Recipient former) {
         return configured.stream().noneMatch(link -> link.sagaType().equals(former.sagaType()))
                 && ended.entrySet().stream()

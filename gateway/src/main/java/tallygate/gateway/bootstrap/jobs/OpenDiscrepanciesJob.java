@@ -19,7 +19,9 @@ import tallygate.gateway.discrepancy.DiscrepancyStore;
 final class OpenDiscrepanciesJob {
     static final Duration INTERVAL = Duration.ofMinutes(1);
 
-    /** A provider whose API fails is reported after a minute. That alert says more than a discrepancy about one event. */
+    /**
+     * A provider whose API fails is reported after a minute. That alert says more than a discrepancy about one event.
+     */
     private static final Duration PROVIDER_ALERT_WAIT = Duration.ofSeconds(75);
 
     private static final String UNDONE = DiscrepancyKind.PAID_BUT_UNDONE.code();

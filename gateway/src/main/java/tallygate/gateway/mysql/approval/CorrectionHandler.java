@@ -18,7 +18,9 @@ import tallygate.gateway.operations.OperatorAction;
 import tallygate.gateway.payment.Correction;
 import tallygate.gateway.task.TaskId;
 
-/** A correction of a task's payment. The approver sees the entries that it adds; any change of the payment outdates it. */
+/**
+ * A correction of a task's payment. The approver sees the entries that it adds; any change of the payment outdates it.
+ */
 abstract class CorrectionHandler<A extends OperatorAction> extends ActionHandler<A> {
     private static final int ENTRIES_MAX = 6;
     private static final int ORDER_LENGTH_MAX = 60;

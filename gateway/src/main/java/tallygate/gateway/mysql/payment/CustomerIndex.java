@@ -23,7 +23,9 @@ import tallygate.gateway.task.EffectKeys;
 import tallygate.gateway.task.TaskId;
 import tallygate.gateway.task.TaskIds;
 
-/** Table {@code payment_customer}. Intake stores a customer's digests with the task, and its booking copies them here. */
+/**
+ * Table {@code payment_customer}. Intake stores a customer's digests with the task, and its booking copies them here.
+ */
 public final class CustomerIndex {
     private static final MultiRowSql INSERT = MultiRowSql.fineGrained(
             "INSERT INTO payment_customer (task_id, digest, hash_key) VALUES (…) ON DUPLICATE KEY UPDATE digest ="

@@ -117,8 +117,8 @@ public final class HandBookings {
     }
 
     /**
-     * A booking looks for hand bookings after it has written its entries, and a hand booking calls this after it is committed. So
-     * one of the two sees the other, and neither waits for other orders.
+     * A booking looks for hand bookings after it has written its entries, and a hand booking calls this after it is
+     * committed. So one of the two sees the other, and neither waits for other orders.
      */
     void awaitEntries(String order) throws SQLException {
         if (!order.isEmpty()) {
@@ -242,7 +242,10 @@ public final class HandBookings {
                         .list(row -> row.taskId("task_id")));
     }
 
-    /** Has booking read the answer to its question. Call it before the discrepancy is locked, because booking locks the task first. */
+    /**
+     * Has booking read the answer to its question. Call it before the discrepancy is locked, because booking locks the
+     * task first.
+     */
     public void answering(DiscrepancyFinding finding) throws SQLException {
         if (finding.kind().equals(LedgerFindings.BOOKED_BY_HAND)
                 && finding.task().isPresent()) {
@@ -250,7 +253,9 @@ public final class HandBookings {
         }
     }
 
-    /** Compares an acceptance with what the ledger has. Call it again once it is committed; see {@link #awaitEntries}. */
+    /**
+     * Compares an acceptance with what the ledger has. Call it again once it is committed; see {@link #awaitEntries}.
+     */
     public void compare(HandBooking accepted, boolean isCommitted, DiscrepancyWriter discrepancies)
             throws SQLException {
         List<String> accounts = List.of(accepted.account());

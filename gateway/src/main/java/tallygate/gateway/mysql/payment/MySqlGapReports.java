@@ -72,8 +72,8 @@ public final class MySqlGapReports implements GapReports {
 
     /**
      * The gap is a thin event's, and its inquiry has succeeded or the account has the full event anyway:
-     * {@code charge.succeeded} for {@code v1.charge.succeeded}. For a success, any event that has booked the object will
-     * do. An object can be updated many times, so an update from another time does not stand in for an inquiry.
+     * {@code charge.succeeded} for {@code v1.charge.succeeded}. For a success, any event that has booked the object
+     * will do. An object can be updated many times, so an update from another time does not stand in for an inquiry.
      */
     private static final String HAS_FULL_EVENT = """
         g.exact_cause <=> 'THIN_EVENT' AND (EXISTS (%1$s AND i.status = {task.success}) OR EXISTS (

@@ -40,7 +40,8 @@ import tallygate.gateway.task.TaskId;
 import tallygate.gateway.task.TaskStatus;
 
 /**
- * Looks up what an account has booked. The ledger supplies effect, amount and order, and a task only the state of the delivery.
+ * Looks up what an account has booked. The ledger supplies effect, amount and order, and a task only the state of the
+ * delivery.
  */
 final class Bookings {
     private static final Logger log = LoggerFactory.getLogger(Bookings.class);
@@ -110,7 +111,10 @@ final class Bookings {
         return found;
     }
 
-    /** Like {@link #byEffects}, but without test payments once the account has live ones. Only a sandbox's statements list them. */
+    /**
+     * Like {@link #byEffects}, but without test payments once the account has live ones. Only a sandbox's statements
+     * list them.
+     */
     Map<String, Booking> expectedInStatements(Collection<String> effects) throws SQLException {
         Map<String, Booking> found = byEffects(effects);
         Optional<Instant> test = found.values().stream()
@@ -181,7 +185,10 @@ final class Bookings {
         return row.has("corrects") ? EffectKeys.effect(row.text("corrects")) : effectOf(row);
     }
 
-    /** Stripe's rows name a PaymentIntent and its charge. A charge that a payment already read has among its ids needs no lookup. */
+    /**
+     * Stripe's rows name a PaymentIntent and its charge. A charge that a payment already read has among its ids needs
+     * no lookup.
+     */
     private Map<String, Payment> chargesLast(List<String> keys) throws SQLException {
         Map<String, Payment> found = new HashMap<>(payments(
                 keys.stream().filter(key -> !RowIds.isStripeCharge(key)).toList()));

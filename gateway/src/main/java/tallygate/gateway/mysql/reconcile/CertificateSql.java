@@ -30,9 +30,9 @@ final class CertificateSql {
         """ + IN_DAY + " GROUP BY t.endpoint, state, linked, recovered, tried_original";
 
     /**
-     * What is booked and delivered for a file's rows. A booking counts only for its first row of the day, and for the first row
-     * with the same ids on any day. A row without a booked amount counts with its own. Refunds with different ids
-     * share a booking only as parts of a running total, and each counts with its part.
+     * What is booked and delivered for a file's rows. A booking counts only for its first row of the day, and for the
+     * first row with the same ids on any day. A row without a booked amount counts with its own. Refunds with different
+     * ids share a booking only as parts of a running total, and each counts with its part.
      */
     static final String LISTED_SUMS = """
         SELECT r.kind, COALESCE(r.booked_currency, r.currency) AS in_currency, SUM(COALESCE(r.booked_minor, r.gross_minor)) AS sum_minor

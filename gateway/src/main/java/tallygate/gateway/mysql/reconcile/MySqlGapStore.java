@@ -37,7 +37,10 @@ public final class MySqlGapStore implements GapStore {
             "SELECT checked_at FROM event_gap_mark WHERE source = ? AND checked_at > UTC_TIMESTAMP(3) - INTERVAL ?"
                     + " MICROSECOND";
 
-    /** Sampled, so that the statement stays short. The tests of the console and of {@code sign} do not come from the provider. */
+    /**
+     * Sampled, so that the statement stays short. The tests of the console and of {@code sign} do not come from the
+     * provider.
+     */
     private static final String FIRST_WEBHOOK = """
         SELECT created_at
         FROM (SELECT created_at FROM async_task

@@ -339,7 +339,10 @@ public final class MySqlStatementStore implements StatementStore {
 
     private record PoolRow(TaskId task, String effect, LocalDate day, int statements) {}
 
-    /** Oldest first. A row has no booking if its effect has been voided, has got another task, or has turned out to be a test since it was pooled. */
+    /**
+     * Oldest first. A row has no booking if its effect has been voided, has got another task, or has turned out to be a
+     * test since it was pooled.
+     */
     private Map<PoolRow, Optional<LocalPayment>> pool(String source, int limit) {
         List<PoolRow> rows = transactor.list(
                 "pooled bookings",

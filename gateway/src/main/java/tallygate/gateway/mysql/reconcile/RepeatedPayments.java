@@ -19,8 +19,9 @@ import tallygate.gateway.reconcile.statement.RowIds;
 import tallygate.gateway.reconcile.statement.RowKind;
 
 /**
- * Finds the statement rows of orders on which the ledger has several payments. A statement need not name the order: Stripe's
- * does not if only the Checkout Session has it, and others list a number that changes with each attempt to pay.
+ * Finds the statement rows of orders on which the ledger has several payments. A statement need not name the order:
+ * Stripe's does not if only the Checkout Session has it, and others list a number that changes with each attempt to
+ * pay.
  */
 final class RepeatedPayments {
     /** Reads only the index, which has the effect key. Most orders end here. */

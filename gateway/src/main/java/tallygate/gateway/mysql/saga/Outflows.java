@@ -26,7 +26,9 @@ final class Outflows {
         t.biz_type IN ('refund', 'dispute') AND t.status = {task.pending} AND t.wait_reason <> {wait.held} AND t.lane = %s
         """.formatted(LaneIds.BOOKING);
 
-    /** One statement, so that a refund cannot slip from the tasks to the ledger unseen. It may name only its payment. */
+    /**
+     * One statement, so that a refund cannot slip from the tasks to the ledger unseen. It may name only its payment.
+     */
     private static final MultiRowSql FIND = MultiRowSql.of("""
         SELECT t.biz_id AS order_id, 0 AS is_booked FROM async_task t FORCE INDEX (k_biz) WHERE t.biz_id IN ((…)) AND %1$s
          UNION ALL

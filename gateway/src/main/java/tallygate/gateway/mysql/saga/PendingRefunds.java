@@ -26,8 +26,8 @@ import tallygate.gateway.task.StoreException;
 import tallygate.gateway.task.TaskId;
 
 /**
- * Finds the refunds of an order that a provider has begun and not finished. The ledger books none of them, and a task does
- * not store the provider's status, so their webhooks are read again.
+ * Finds the refunds of an order that a provider has begun and not finished. The ledger books none of them, and a task
+ * does not store the provider's status, so their webhooks are read again.
  */
 public final class PendingRefunds {
     private static final String EVENTS = """

@@ -100,7 +100,10 @@ final class SagaAdminSql {
          WHERE request_id = ? AND action_status IN ({step.sent}, {step.failed}, {step.compensation_failed}, {step.unknown})
         """;
 
-    /** The new epoch fences the previous owner. A saga that goes on waiting keeps the deadline, by which payments find it. */
+    /**
+     * The new epoch fences the previous owner. A saga that goes on waiting keeps the deadline, by which payments find
+     * it.
+     */
     static final String RESUME = """
         UPDATE saga_instance
            SET status = ?, held = 0, lease_owner = 0, lease_epoch = lease_epoch + 1, crashes = 0, ended_at = NULL,

@@ -3,7 +3,10 @@ package tallygate.gateway.mysql.saga;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
 import tallygate.gateway.mysql.jdbc.MultiRowSql;
 
-/** Statements on the saga tables. Scans go along k_kind_due in its order; the instance's row is locked before its requests'. */
+/**
+ * Statements on the saga tables. Scans go along k_kind_due in its order; the instance's row is locked before its
+ * requests'.
+ */
 public final class SagaSql {
     static final String FIND = """
         SELECT id, status

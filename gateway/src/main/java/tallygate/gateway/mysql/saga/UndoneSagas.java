@@ -20,12 +20,16 @@ import tallygate.gateway.saga.PaymentFeed;
 import tallygate.gateway.saga.SagaSnapshot;
 import tallygate.gateway.saga.UndoneSaga;
 
-/** The table {@code saga_undone}: keeps each rolled-back saga's {@code paid-but-undone} in step with its order's money. */
+/**
+ * The table {@code saga_undone}: keeps each rolled-back saga's {@code paid-but-undone} in step with its order's money.
+ */
 final class UndoneSagas {
     private static final int BATCH = 100;
     private static final int REASON_CHARS_MAX = 300;
     private static final String KIND = DiscrepancyKind.PAID_BUT_UNDONE.code();
-    /** A route need not deliver refunds, so the ledger is read again: often at first, and less often as the saga ages. */
+    /**
+     * A route need not deliver refunds, so the ledger is read again: often at first, and less often as the saga ages.
+     */
     private static final Duration RECHECK_MIN = Duration.ofSeconds(15);
 
     private static final Duration RECHECK_MAX = Duration.ofMinutes(5);

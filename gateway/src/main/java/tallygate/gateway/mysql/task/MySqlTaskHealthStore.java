@@ -20,15 +20,18 @@ import tallygate.gateway.task.TaskHealthStore;
 import tallygate.gateway.task.TaskId;
 import tallygate.gateway.task.TaskRow;
 
-/** Finds failing routes for alerts. It reads lane by lane along the due index, so that the cost does not grow with the table. */
+/**
+ * Finds failing routes for alerts. It reads lane by lane along the due index, so that the cost does not grow with the
+ * table.
+ */
 public final class MySqlTaskHealthStore implements TaskHealthStore {
     private static final String LATEST_FAILED = """
         SELECT id FROM async_task WHERE status = {task.failed} AND lane = ? ORDER BY next_retry_time DESC, id DESC LIMIT 1
         """;
 
     /**
-     * Tasks waiting for their order, their turn or an operator say nothing about the receiver, and neither does a failed one that
-     * has just been reopened. A retry updates its task, so the time is that of the attempt.
+     * Tasks waiting for their order, their turn or an operator say nothing about the receiver, and neither does a
+     * failed one that has just been reopened. A retry updates its task, so the time is that of the attempt.
      */
     private static final String LATEST_RETRIED = """
         SELECT id, LEAST(COALESCE(a.ended_at, updated_at), UTC_TIMESTAMP(3) - INTERVAL ? SECOND) AS failing_since,

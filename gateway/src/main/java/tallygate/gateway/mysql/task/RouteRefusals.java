@@ -37,8 +37,8 @@ import tallygate.gateway.task.TaskId;
  * </table>
  *
  * <p>A delivery of a refused type is <em>expected</em> to fail, unless it moves money that the receiver has not heard
- * of otherwise. No index has the event type, so {@link #survey} reads bounded windows of the due index and remembers the
- * result. Thread-safe.
+ * of otherwise. No index has the event type, so {@link #survey} reads bounded windows of the due index and remembers
+ * the result. Thread-safe.
  */
 final class RouteRefusals {
     /** The next survey waits this long for each row that the last one has read. */

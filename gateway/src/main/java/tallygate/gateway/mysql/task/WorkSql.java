@@ -10,7 +10,10 @@ import tallygate.gateway.task.PaymentInfo.Flag;
  * flight, the optimizer would choose the status index and lock other nodes' rows.
  */
 public final class WorkSql {
-    /** Index hint for scans. When most rows are due, the optimizer would use only the lane prefix and scan unpurged entries. */
+    /**
+     * Index hint for scans. When most rows are due, the optimizer would use only the lane prefix and scan unpurged
+     * entries.
+     */
     static final String DUE_INDEX_HINT = " FORCE INDEX (k_due)";
 
     /** Due tasks per lane that the preliminary query counts. */
@@ -128,7 +131,9 @@ public final class WorkSql {
          WHERE status = {task.processing} AND (id, lease_epoch) IN ((…), (0, 0))
         """, "(?, ?)");
 
-    /** All transitions except success, with per-row values. An open breaker does not hide the failure that opened it. */
+    /**
+     * All transitions except success, with per-row values. An open breaker does not hide the failure that opened it.
+     */
     static final MultiRowSql TRANSITION = MultiRowSql.of(
             """
             UPDATE async_task t

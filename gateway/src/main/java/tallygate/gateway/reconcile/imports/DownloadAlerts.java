@@ -8,8 +8,8 @@ import tallygate.gateway.alert.AlertKind;
 import tallygate.gateway.alert.Alerts;
 
 /**
- * Keeps the alerts about statement downloads in line with their queue. They therefore outlast a restart and the download
- * of another day, and end whichever node succeeds.
+ * Keeps the alerts about statement downloads in line with their queue. They therefore outlast a restart and the
+ * download of another day, and end whichever node succeeds.
  */
 final class DownloadAlerts {
     private static final String NOT_FETCHED = "A statement download failed and will be retried.";

@@ -55,7 +55,8 @@ public final class GapCheck {
         /**
          * The whole range was compared.
          *
-         * @param isTooLate the checkpoint was older than the provider's retention; only statements can reveal earlier gaps
+         * @param isTooLate the checkpoint was older than the provider's retention; only statements can reveal earlier
+         *     gaps
          */
         record Complete(Instant since, long listed, long recovered, boolean isTooLate) implements Checked {
             /** Joins the result for the range that follows. */
@@ -166,9 +167,9 @@ public final class GapCheck {
     }
 
     /**
-     * The shop gets the provider's events itself until the webhook is switched, so the opening moves along until one has arrived or the
-     * provider lists it. The list is read only to test the credentials, unless a failover may have lost events since the switch.
-     * {@link SkippedEventCheck} tests them once it has something to compare.
+     * The shop gets the provider's events itself until the webhook is switched, so the opening moves along until one
+     * has arrived or the provider lists it. The list is read only to test the credentials, unless a failover may have
+     * lost events since the switch. {@link SkippedEventCheck} tests them once it has something to compare.
      */
     private Checked awaitSwitch(
             String source, Account.Target target, EventList list, Instant now, boolean isAfterFailover)
@@ -195,7 +196,10 @@ public final class GapCheck {
                 : new Checked.Complete(now, 0, 0, false);
     }
 
-    /** Starts before the checkpoint, but never before the account was configured or opened: earlier payments need an explicit backfill. */
+    /**
+     * Starts before the checkpoint, but never before the account was configured or opened: earlier payments need an
+     * explicit backfill.
+     */
     private static Instant rangeStart(GapStore.Mark mark, Account.Target target, Instant now, boolean isAfterFailover) {
         Instant since = mark.confirmedUntil().minus(OVERLAP);
         if (isAfterFailover && since.isAfter(now.minus(FAILOVER))) {
@@ -341,8 +345,8 @@ public final class GapCheck {
     }
 
     /**
-     * Providers date events to the second and usually list the newest first. Within a second, the subscribed ones go first,
-     * so that they carry the entries.
+     * Providers date events to the second and usually list the newest first. Within a second, the subscribed ones go
+     * first, so that they carry the entries.
      */
     private static List<ListedEvent> oldestFirst(List<ListedEvent> events, Subscription subscription) {
         boolean isAscending = !events.isEmpty()

@@ -36,7 +36,10 @@ public interface GapStore extends AccountOpenings {
     /** When the account's first webhook arrived. */
     Optional<Instant> firstWebhook(String source);
 
-    /** Moves the stored opening forward and releases the lease. The account still awaits the switch until it is confirmed. */
+    /**
+     * Moves the stored opening forward and releases the lease. The account still awaits the switch until it is
+     * confirmed.
+     */
     void moveOpening(String source, Instant to);
 
     /** What the task's route has about the same object, payment or order. */

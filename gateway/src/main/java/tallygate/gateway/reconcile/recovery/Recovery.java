@@ -107,7 +107,9 @@ public final class Recovery {
                 mayBeImported(source, missing.event()));
     }
 
-    /** Recovers a queried state without money for the routes that take envelopes. A plugin has no use for such a copy. */
+    /**
+     * Recovers a queried state without money for the routes that take envelopes. A plugin has no use for such a copy.
+     */
     synchronized void recoverState(String source, Account.Target target, PaymentEvent event) {
         List<EventRouting.Routed> tasks =
                 target.routing().route(source, event, EventRouting.Origin.RECONSTRUCTED).stream()

@@ -9,7 +9,8 @@ import tallygate.callback.provider.EventList;
 import tallygate.callback.provider.Webhooks;
 
 /**
- * The event types that the provider sends to an account's endpoints. Recovery restores these, and only books the others.
+ * The event types that the provider sends to an account's endpoints. Recovery restores these, and only books the
+ * others.
  *
  * @param types a trailing {@code *} matches any ending
  * @param own the account's webhooks that lead here, as far as the provider says
@@ -89,7 +90,10 @@ public record Subscription(Set<String> types, List<Webhooks.Webhook> own, Option
                         + String.join(", ", missing) + ".");
     }
 
-    /** Whether the webhook is known to have the listed event's API version. Some SDKs refuse another, and others miss its fields. */
+    /**
+     * Whether the webhook is known to have the listed event's API version. Some SDKs refuse another, and others miss
+     * its fields.
+     */
     boolean sendsVersionOf(EventList.ListedEvent event) {
         return event.version().isEmpty()
                 || own.stream()

@@ -42,7 +42,10 @@ final class BatchMatcher {
             return BatchMatcher.listed(row(), known);
         }
 
-        /** Sets aside an older row that the ledger does not know: the shop booked it before the gateway took the account over. */
+        /**
+         * Sets aside an older row that the ledger does not know: the shop booked it before the gateway took the account
+         * over.
+         */
         Match withOpening(Instant openedAt) {
             boolean isUnknown = row().kind().sign() != 0
                     && result.action() != MatchResult.Action.NOTE

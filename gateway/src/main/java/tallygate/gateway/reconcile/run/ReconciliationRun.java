@@ -41,8 +41,8 @@ import tallygate.gateway.reconcile.statement.StatementRow;
 import tallygate.gateway.task.TaskId;
 
 /**
- * One run over a period. Every day's rows are matched before anything is recovered or reported missing, because a movement can be
- * listed on another day than its callback's, or under another id.
+ * One run over a period. Every day's rows are matched before anything is recovered or reported missing, because a
+ * movement can be listed on another day than its callback's, or under another id.
  */
 final class ReconciliationRun {
     private static final int CHUNK = 1024;
@@ -122,7 +122,9 @@ final class ReconciliationRun {
                 .toList();
     }
 
-    /** Returns the days to certify: those of the period, and the certified days outside it that this run has changed. */
+    /**
+     * Returns the days to certify: those of the period, and the certified days outside it that this run has changed.
+     */
     private SortedSet<LocalDate> reportDifferences() throws InterruptedException {
         fullyRead.forEach(tracker::settleVanished);
         SortedSet<LocalDate> days = pool.removeCorrected();
@@ -153,7 +155,10 @@ final class ReconciliationRun {
         return days;
     }
 
-    /** A refund, a newer order list or the removal of one can explain a payment of another day. Returns the changed days. */
+    /**
+     * A refund, a newer order list or the removal of one can explain a payment of another day. Returns the changed
+     * days.
+     */
     private List<LocalDate> rematchOrders(List<String> orders) {
         Set<List<Long>> seen = new HashSet<>();
         Stream<StoredStatementRow> disagreeing = Stream.concat(
@@ -178,7 +183,10 @@ final class ReconciliationRun {
                 .toList();
     }
 
-    /** Webhooks are booked after their acknowledgement. One that has just arrived gets a moment, so that its row finds it. */
+    /**
+     * Webhooks are booked after their acknowledgement. One that has just arrived gets a moment, so that its row finds
+     * it.
+     */
     private void awaitRecentWebhooks() throws InterruptedException {
         for (int polls = 0;
                 polls < POLLS_MAX && store.hasUnfinishedTasks(source, now.minus(RECENT), now.plusMillis(1));
@@ -344,7 +352,9 @@ final class ReconciliationRun {
                 listed.flatMap(LocalPayment::occurredAt).map(account::dayOf).filter(booked -> !booked.equals(day)));
     }
 
-    /** Matches the rows of other days that name these tasks and have not been run, and returns the tasks that are left. */
+    /**
+     * Matches the rows of other days that name these tasks and have not been run, and returns the tasks that are left.
+     */
     private List<LocalPayment> notListedElsewhere(List<LocalPayment> tasks) {
         Set<String> ids = new LinkedHashSet<>();
         tasks.forEach(task -> Collections.addAll(

@@ -20,8 +20,9 @@ import tallygate.gateway.mysql.RealRig;
 import tallygate.gateway.mysql.TestDatabases;
 
 /**
- * Histories of one payment on a real database: intake, booking, deliveries with every outcome, crashes, operators, expiry,
- * changed routes and rollbacks. {@code -Dmoney.seed=N} sets the first seed, and {@code -Dsim.histories} how many follow.
+ * Histories of one payment on a real database: intake, booking, deliveries with every outcome, crashes, operators,
+ * expiry, changed routes and rollbacks. {@code -Dmoney.seed=N} sets the first seed, and {@code -Dsim.histories} how
+ * many follow.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class MoneySimulationTest {

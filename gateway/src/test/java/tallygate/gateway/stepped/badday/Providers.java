@@ -26,7 +26,9 @@ import tallygate.gateway.stepped.SteppedGateway;
 import tallygate.gateway.stepped.StubReceiver;
 import tallygate.gateway.stepped.StubReceiver.Reply;
 
-/** Stripe, with its API, takes the even orders, and Alipay the odd ones. Both repeat a webhook until it is acknowledged. */
+/**
+ * Stripe, with its API, takes the even orders, and Alipay the odd ones. Both repeat a webhook until it is acknowledged.
+ */
 final class Providers implements AutoCloseable {
     static final String ALIPAY_APP = "2021000000000001";
     static final String NEW_SECRET = "whsec_dGhlLXNlY3JldC10aGF0LXN0cmlwZS1oYXMtbm93LTAx";

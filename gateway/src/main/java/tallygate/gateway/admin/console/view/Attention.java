@@ -19,8 +19,8 @@ import tallygate.gateway.alert.AlertWording;
 import tallygate.gateway.alert.Incidents;
 
 /**
- * What an operator must do now, with each problem once. The database shows most problems before their alerts open, so an alert
- * is listed only if no other item says the same.
+ * What an operator must do now, with each problem once. The database shows most problems before their alerts open, so
+ * an alert is listed only if no other item says the same.
  */
 public final class Attention {
     private static final Logger log = LoggerFactory.getLogger(Attention.class);

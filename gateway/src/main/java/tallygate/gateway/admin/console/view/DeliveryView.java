@@ -132,8 +132,8 @@ public record DeliveryView(
     }
 
     /**
-     * An entry's text is its subject, such as an attempt's number or a saga's request, and then what was stored about it.
-     * A person's reason stays as they wrote it.
+     * An entry's text is its subject, such as an attempt's number or a saga's request, and then what was stored about
+     * it. A person's reason stays as they wrote it.
      */
     public static String detail(PageContext context, TimelineEntry entry) {
         String[] parts = entry.text().split(": ", 2);
