@@ -289,6 +289,29 @@ class AlipayShopFlowTest {
         gateway.writeConfig(config());
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aLostPaymentThatIsHeldForThePluginReachesAnotherRouteOnceAndIsNeverReversed(boolean isResent) throws Exception {
+        listPayment("A");
+        importBill();
+        reconcile();
+        assertThat(gateway.column("SELECT delta_minor FROM ledger_entry")).isEmpty();
+        assertThat(open()).extracting(report -> report.path("kind").asText()).containsExactly("copy-held");
+
+        if (isResent) {
+            notify("A", "TRADE_SUCCESS", Map.of("gmt_payment", day + " 10:00:00"));
+        } else {
+            post("/api/v1/tasks/" + gateway.number("SELECT id FROM async_task WHERE route = 'plugin'") + "/release");
+        }
+        gateway.advance(Duration.ofMinutes(1));
+
+        assertThat(gateway.column("SELECT delta_minor FROM ledger_entry")).containsExactly("5000");
+        assertThat(gateway.receiver().requests("/books"))
+                .filteredOn(call -> call.json().has("effect"))
+                .extracting(call -> call.key() + " " + call.json().at("/effect/deltaMinor"))
+                .containsExactly("shop:paid:2026A 5000");
+    }
+
     @Test
     void acceptingOneLostPaymentHidesNoLaterOne() throws Exception {
         listPayment("A");

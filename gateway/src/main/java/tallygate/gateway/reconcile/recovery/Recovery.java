@@ -1,11 +1,11 @@
 package tallygate.gateway.reconcile.recovery;
 
+import java.util.Comparator;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Set;
-import java.util.function.Function;
 import java.util.function.Supplier;
 import tallygate.callback.PaymentEvent;
 import tallygate.gateway.reconcile.Account;
@@ -126,28 +126,27 @@ public final class Recovery {
                 && imported.mayHaveBooked(source, event, event.occurredAt().orElse(Instant.EPOCH));
     }
 
+    /**
+     * Inserts an event's tasks together, as for a webhook. Booked without the main route's task, an event that is held
+     * there would first count, and then be reversed.
+     */
     private Result insertAll(
-            List<EventRouting.Routed> tasks, Account.Target target, RawRequest request, boolean isInDoubt) {
-        Function<EventRouting.Routed, NewTask.Start> start =
-                task -> isInDoubt ? new NewTask.Start.Held("an imported task may have booked it already") : start(task);
-        // The main route's task goes last: once it exists the event counts as known and is not recovered again.
-        tasks.subList(1, tasks.size()).forEach(task -> insert(task, target, request, start.apply(task)));
-        return insert(tasks.getFirst(), target, request, start.apply(tasks.getFirst()));
-    }
-
-    private Result insert(EventRouting.Routed routed, Account.Target target, RawRequest request, NewTask.Start start) {
-        NewTask task = new NewTask(
-                ids.get(),
-                routed.source(),
-                target.endpoint(),
-                target.provider(),
-                routed.route(),
-                routed.event(),
-                routed.effectKey(),
-                request,
-                start,
-                routed.payment());
-        return switch (store.insert(List.of(task), 0, LEASE).getFirst()) {
+            List<EventRouting.Routed> routed, Account.Target target, RawRequest request, boolean isInDoubt) {
+        List<NewTask> tasks = routed.stream()
+                .map(task -> new NewTask(
+                        ids.get(),
+                        task.source(),
+                        target.endpoint(),
+                        target.provider(),
+                        task.route(),
+                        task.event(),
+                        task.effectKey(),
+                        request,
+                        isInDoubt ? new NewTask.Start.Held("an imported task may have booked it already") : start(task),
+                        task.payment()))
+                .toList();
+        List<NewTask> batch = tasks.stream().sorted(Comparator.comparing(NewTask::key)).toList();
+        return switch (store.insert(batch, 0, LEASE).get(batch.indexOf(tasks.getFirst()))) {
             case Insertion.Fresh fresh -> new Result.Fresh(fresh.task());
             case Insertion.Earlier earlier -> new Result.Fresh(earlier.task());
             case Insertion.Unbooked waiting -> new Result.Fresh(waiting.task());
