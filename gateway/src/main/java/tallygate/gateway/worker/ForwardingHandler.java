@@ -181,7 +181,7 @@ public final class ForwardingHandler extends HandlerDecorator {
 
     private void report(Delivery delivery, String defect) {
         String detail = "The receiver responded with success to " + defect + ". Some plugins refuse a request that way."
-                + " Check that the order was processed; if not, see \"An existing webhook script\" in the manual and"
+                + " Check that the order was processed; if not, see \"Signatures after an outage\" in the manual and"
                 + " resend the task.";
         String task = Long.toString(delivery.taskId());
         log.warn("task={} route={} success in response to {}", task, delivery.route(), defect);

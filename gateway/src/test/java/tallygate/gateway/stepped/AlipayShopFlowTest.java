@@ -291,7 +291,8 @@ class AlipayShopFlowTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    void aLostPaymentThatIsHeldForThePluginReachesAnotherRouteOnceAndIsNeverReversed(boolean isResent) throws Exception {
+    void aLostPaymentThatIsHeldForThePluginReachesAnotherRouteOnceAndIsNeverReversed(boolean isResent)
+            throws Exception {
         listPayment("A");
         importBill();
         reconcile();

@@ -1,9 +1,9 @@
 package tallygate.gateway.reconcile.recovery;
 
-import java.util.Comparator;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Supplier;
@@ -145,7 +145,8 @@ public final class Recovery {
                         isInDoubt ? new NewTask.Start.Held("an imported task may have booked it already") : start(task),
                         task.payment()))
                 .toList();
-        List<NewTask> batch = tasks.stream().sorted(Comparator.comparing(NewTask::key)).toList();
+        List<NewTask> batch =
+                tasks.stream().sorted(Comparator.comparing(NewTask::key)).toList();
         return switch (store.insert(batch, 0, LEASE).get(batch.indexOf(tasks.getFirst()))) {
             case Insertion.Fresh fresh -> new Result.Fresh(fresh.task());
             case Insertion.Earlier earlier -> new Result.Fresh(earlier.task());
