@@ -151,11 +151,11 @@ class AlipayShopFlowTest {
         rows.setLength(0);
     }
 
-    /** The second run finds what the first has recovered. */
+    /** The second run finds what the first has recovered. Meanwhile even an idle node reports what is held. */
     private JsonNode reconcile() {
         gateway.advance(Duration.ofSeconds(30));
         gateway.post("/api/v1/statements/shop/" + day + "/run", "{}");
-        gateway.advance(Duration.ofSeconds(30));
+        gateway.advance(Duration.ofMinutes(2));
         return gateway.post("/api/v1/statements/shop/" + day + "/run", "{}").json();
     }
 
