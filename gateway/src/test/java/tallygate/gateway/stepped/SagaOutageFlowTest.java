@@ -20,6 +20,7 @@ class SagaOutageFlowTest {
         endpoints: [{ name: shop, provider: stripe, secrets: [SECRET], route: checkout }]
         routes: { checkout: { handler: { kind: saga, saga: checkout } } }
         sagas:
+          report-at: %s
           participants: { store: { url: "RECEIVER" } }
           definitions:
             checkout:
@@ -28,7 +29,7 @@ class SagaOutageFlowTest {
                 - { name: stock, participant: store, action: /freeze, compensation: /unfreeze }
                 - { name: pay, await-payment: { within: 30m, amount: /payload/amountMinor, currency: USD } }
                 - { name: ship, participant: store, action: /ship, pivot: true }
-        """;
+        """.formatted(SteppedGateway.reportInTwelveHours());
 
     private SteppedGateway gateway;
 

@@ -18,6 +18,8 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.LocalTime;
+import java.time.ZoneOffset;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
@@ -79,6 +81,11 @@ public final class SteppedGateway implements AutoCloseable {
     private HttpClient client = newClient();
     private IntSupplier hangingCalls = () -> 0;
     private int nodesStarted;
+
+    /** A value for {@code sagas.report-at} that keeps the daily reminder out of a test, whenever it is run. */
+    public static String reportInTwelveHours() {
+        return "[\"" + LocalTime.now(ZoneOffset.UTC).plusHours(12).truncatedTo(ChronoUnit.HOURS) + "\"]";
+    }
 
     public SteppedGateway(Path folder, String config) throws IOException, SQLException {
         this(folder, config, TestDatabases.embedded());

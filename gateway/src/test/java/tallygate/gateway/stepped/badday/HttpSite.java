@@ -6,6 +6,7 @@ import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.regex.Pattern;
+import tallygate.gateway.stepped.SteppedGateway;
 import tallygate.gateway.stepped.StubReceiver;
 import tallygate.gateway.stepped.StubReceiver.Reply;
 import tallygate.gateway.stepped.StubReceiver.Request;
@@ -49,13 +50,17 @@ final class HttpSite extends Site {
                 ? ""
                 : """
                 sagas:
+                  report-at: %3$s
                   participants: { to-saga: { url: "%1$s" } }
                   definitions:
                     to-saga:
                       steps:
                         - { name: stock, participant: to-saga, action: /stock, compensation: /stock/undo%2$s }
                         - { name: ship, participant: to-saga, action: /ship, pivot: true%2$s }
-                """.formatted(server.url(), coming == Fault.HANGS ? ", timeout: " + SHORT_TIMEOUT : "");
+                """.formatted(
+                                server.url(),
+                                coming == Fault.HANGS ? ", timeout: " + SHORT_TIMEOUT : "",
+                                SteppedGateway.reportInTwelveHours());
     }
 
     @Override
