@@ -17,10 +17,10 @@ public enum Defence {
             "gateway:gateway/mysql/task/WorkSql",
             "         WHERE status = {task.processing} AND (id, lease_epoch) IN ((…), (0, 0))\n"
                     + "        \"\"\", \"(?, ?)\");\n\n"
-                    + "    /** All",
+                    + "    /**\n     * All transitions",
             "         WHERE status = {task.processing} AND (id, 0 * lease_epoch) IN ((…), (0, 0))\n"
                     + "        \"\"\", \"(?, 0 * ?)\");\n\n"
-                    + "    /** All"),
+                    + "    /**\n     * All transitions"),
     UNIQUE_KEY("I1", "", "", ""),
     STABLE_IDEMPOTENCY_KEY(
             "I3",
