@@ -1,18 +1,20 @@
 package tallygate.gateway.stepped;
 
-import static org.junit.jupiter.api.Assumptions.assumeFalse;
-
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
 import tallygate.gateway.mysql.TestDatabases;
 import tallygate.gateway.mysql.TestDatabases.TestDatabase;
 
 @Tag("mysql")
 @Tag("ci")
+@DisabledIfSystemProperty(
+        named = "tallygate.test.on-mysql",
+        matches = "true",
+        disabledReason = "HandlerOnMySqlTest runs the same contract on MySQL")
 class HandlerOnMariaDbTest extends HandlerDatabaseContract {
     /** With the default of MariaDB 11.6.2 and later. */
     @Override
     Server server() {
-        assumeFalse(Boolean.getBoolean("tallygate.test.on-mysql"));
         return of(TestDatabases.embedded(), "&sessionVariables=innodb_snapshot_isolation=ON");
     }
 
