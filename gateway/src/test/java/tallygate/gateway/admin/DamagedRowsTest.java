@@ -5,6 +5,7 @@ import static tallygate.gateway.admin.AdminRig.body;
 
 import java.time.Instant;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import tallygate.gateway.identity.Role;
@@ -12,6 +13,7 @@ import tallygate.gateway.task.TaskId;
 
 /** A corrupt row is reported on its page and does not hide other rows. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("slow")
 class DamagedRowsTest {
     private final AdminRig rig = new AdminRig();
     private final Browser boss = rig.signIn("boss", Role.ADMIN);

@@ -8,6 +8,7 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -22,6 +23,7 @@ import tallygate.signature.Header;
 import tallygate.signature.RawRequest;
 import tallygate.signature.Reason;
 
+@Tag("slow")
 class EndpointSettingsTest {
     static Stream<SampleEndpoint> endpoints() {
         return Stream.concat(RecipeEndpoints.all().stream(), CodeEndpoints.all().stream());

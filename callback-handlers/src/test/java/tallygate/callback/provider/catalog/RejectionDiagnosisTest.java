@@ -21,6 +21,7 @@ import tallygate.signature.Header;
 import tallygate.signature.RawRequest;
 
 /** Applies common in-transit changes to every provider and checks the diagnosis. */
+@Tag("slow")
 class RejectionDiagnosisTest {
     static Stream<SampleEndpoint> signed() {
         return ConformanceTest.signed();

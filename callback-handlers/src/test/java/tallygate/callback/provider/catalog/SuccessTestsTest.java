@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -16,6 +17,7 @@ import tallygate.signature.Header;
 import tallygate.signature.RawRequest;
 
 /** Which response bodies each provider takes for success. */
+@Tag("slow")
 class SuccessTestsTest {
     private static ProviderFixture fixture(String provider) {
         return ConformanceTest.all().stream()

@@ -38,6 +38,7 @@ import tallygate.callback.provider.read.CompactJws;
 import tallygate.signature.RawRequest;
 
 /** Event list paging and status queries. */
+@Tag("slow")
 class EventListsTest {
     private static final Span DAY =
             new Span(Instant.parse("2026-11-29T00:00:00Z"), Instant.parse("2026-11-30T00:00:00Z"));

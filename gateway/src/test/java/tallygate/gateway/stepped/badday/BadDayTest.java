@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tallygate.config.HandlerConfig;
@@ -21,6 +22,7 @@ class BadDayTest {
     }
 
     @Test
+    @Tag("slow")
     void aLocalHandlerAndAReceiverThrowForAnHour(@TempDir Path folder) throws Exception {
         BadDay.play(folder, Fault.THROWS, BadDay.AN_HOUR, List.of(Destination.LOCAL, Destination.ENVELOPE), Map.of());
     }
