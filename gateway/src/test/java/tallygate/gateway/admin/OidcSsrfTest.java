@@ -12,6 +12,7 @@ import org.junit.jupiter.api.TestInstance;
 /** SSRF: internal URLs in a discovery document are never called. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Tag("T-08")
+@Tag("slow")
 class OidcSsrfTest {
     private final OidcFixture scene = new OidcFixture();
     private final FakeProvider provider = scene.provider;

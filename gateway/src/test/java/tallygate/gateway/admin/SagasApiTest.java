@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import tallygate.gateway.http.codec.HttpReply;
@@ -12,6 +13,7 @@ import tallygate.gateway.identity.Role;
 import tallygate.gateway.saga.DefinitionText;
 
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("slow")
 class SagasApiTest {
     private final AdminRig rig = new AdminRig();
 

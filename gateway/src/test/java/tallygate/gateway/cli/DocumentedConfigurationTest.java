@@ -16,6 +16,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
@@ -27,6 +28,7 @@ import tallygate.project.Repository;
 import tallygate.project.TestPorts;
 
 /** Every YAML example in the documentation passes {@code check-config}, once what a fragment leaves out is filled in. */
+@Tag("slow")
 class DocumentedConfigurationTest {
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final Pattern YAML_BLOCK = Pattern.compile("(?s)```ya?ml\n(.*?)```");

@@ -37,6 +37,7 @@ import tallygate.gateway.http.tls.TlsFilesException;
 
 /** TLS ends at the listener. */
 @ExtendWith(NoBufferLeaks.class)
+@Tag("slow")
 class TlsTest {
     private static final String GET = "GET /a HTTP/1.1\r\nHost: a\r\n\r\n";
 

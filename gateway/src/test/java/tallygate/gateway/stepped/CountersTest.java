@@ -13,12 +13,14 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tallygate.gateway.stepped.StubReceiver.Reply;
 import tallygate.gateway.stepped.StubReceiver.Request;
 
 /** After a mixed load, the ingest and worker counters agree with the tables, the sender and the receiver. */
+@Tag("slow")
 class CountersTest {
     /** One time for all, so that copies are copies. */
     private final long created = Instant.now().getEpochSecond();

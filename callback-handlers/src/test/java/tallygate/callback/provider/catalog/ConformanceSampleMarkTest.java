@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -21,6 +22,7 @@ import tallygate.signature.Hmac;
 import tallygate.signature.RawRequest;
 
 /** For every provider: a generated webhook is a test, and only a secret can mark a genuine one as such. */
+@Tag("slow")
 class ConformanceSampleMarkTest {
     private static final String HEADER = "Tallygate-Sample";
 

@@ -32,6 +32,7 @@ import tallygate.callback.provider.query.ApiSimulator.Reply;
  * provider's address is followed.
  */
 @Tag("T-08")
+@Tag("slow")
 class InsideLinksTest {
     @TempDir
     private Path folder;

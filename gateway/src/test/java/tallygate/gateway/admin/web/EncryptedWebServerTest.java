@@ -24,6 +24,7 @@ import tallygate.deploy.BalancerTls;
 import tallygate.gateway.http.tls.ReloadingTls;
 import tallygate.gateway.http.tls.TlsFiles;
 
+@Tag("slow")
 class EncryptedWebServerTest {
     @TempDir
     private Path folder;

@@ -32,6 +32,7 @@ import tallygate.gateway.reconcile.statement.StatementFormat;
 
 /** Fund statements against trade statements, on a real database. */
 @Tag("mysql")
+@Tag("slow")
 class FundCheckTest extends ReconcileRig {
     private static final String[] NOTHING = {"0", "0.00", "0.00", "0.00", "0.00", "0.00", "0.00"};
     private static final String PAID =
