@@ -25,6 +25,8 @@ class DocsTest {
     private static final Pattern CODE = Pattern.compile("```.*?```", Pattern.DOTALL);
     private static final Pattern LINK = Pattern.compile("\\]\\(([^)\\s]+)\\)");
     private static final Pattern HEAD = Pattern.compile("^#+ (.*)$", Pattern.MULTILINE);
+    private static final Pattern TABLE = Pattern.compile("(?:^\\|.*\\R)++", Pattern.MULTILINE);
+    private static final Pattern UNESCAPED_BAR = Pattern.compile("(?<!\\\\)\\|");
 
     private static List<Path> pages(Path folder) {
         return Repository.filesIn(folder)
@@ -70,6 +72,27 @@ class DocsTest {
             }
         }
         assertThat(broken).isEmpty();
+    }
+
+    /** A bar ends a cell even inside a code span, and cells beyond the header's are not shown. */
+    @Test
+    void everyTableRowHasTheCellsOfItsHeader() {
+        List<String> broken = new ArrayList<>();
+        for (Path file : Repository.files(".md")) {
+            String text = CODE.matcher(Repository.text(Repository.root().resolve(file)))
+                    .replaceAll("");
+            TABLE.matcher(text).results().forEach(table -> {
+                List<String> rows = table.group().lines().toList();
+                rows.stream()
+                        .filter(row -> bars(row) != bars(rows.getFirst()))
+                        .forEach(row -> broken.add(file + ": " + row));
+            });
+        }
+        assertThat(broken).isEmpty();
+    }
+
+    private static long bars(String row) {
+        return UNESCAPED_BAR.matcher(row).results().count();
     }
 
     @Test

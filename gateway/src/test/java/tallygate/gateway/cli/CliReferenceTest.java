@@ -59,7 +59,7 @@ class CliReferenceTest {
                 assertThat(label(argument)).as(name).doesNotContain("<arg");
                 page.append("| `%s`%s | %s |\n"
                         .formatted(
-                                label(argument),
+                                label(argument).replace("|", "\\|"),
                                 !argument.required() ? "" : isChinese ? "（必填）" : " (required)",
                                 text(argument.description())));
             }
