@@ -3,7 +3,12 @@ package tallygate.gateway.stepped;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
+import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -84,6 +89,39 @@ class KeyChangeTest {
         assertThat(again.out()).contains("0 re-verified, 0 accepted");
         assertThat(gateway.receiver().orders("/events")).containsOnlyKeys("1", "2", "3");
         assertThat(gateway.metric("tallygate_rejected_verified_total", "")).isEqualTo(4);
+    }
+
+    @Test
+    void aTrialOfKeysCountsOnlyWebhooks() throws Exception {
+        String config =
+                config("secrets: [" + OLD + "]") + "statements: { shop: { format: stripe, recover: statement } }";
+        gateway.writeConfig(config);
+        Path file = gateway.configFile();
+        Files.writeString(
+                file, Files.readString(file).replace("server: {", "server: { management: { approvals: 'off' },"));
+        gateway.restart().runUntilIdle().writeConfig(config);
+        LocalDate day = LocalDate.ofInstant(gateway.now(), ZoneOffset.UTC).plusDays(2);
+        gateway.skip(Duration.ofDays(4));
+
+        assertThat(send("1", OLD)).isEqualTo(200);
+        gateway.post("/api/v1/statements/shop/" + day, """
+            balance_transaction_id,created_utc,currency,gross,fee,net,reporting_category,source_id,payment_intent_id,payment_metadata[order_id]
+            txn_2,%s 10:00:00,usd,20.00,0.00,20.00,charge,ch_2,pi_2,lost
+            """.formatted(day));
+        gateway.post("/api/v1/statements/shop/" + day + "/run", "{}");
+        command("ledger adjust --endpoint shop --order typo --kind paid --amount 7 --currency USD --reason test"
+                .split(" "));
+        gateway.advance(Duration.ofSeconds(15));
+        CommandResult voided = command("ledger void typo --reason test".split(" "));
+        assertThat(voided.exit()).as(voided.err()).isZero();
+        gateway.advance(Duration.ofSeconds(15));
+        assertThat(gateway.receiver().orders("/events")).isEqualTo(Map.of("1", 1099L, "lost", 2000L));
+        assertThat(gateway.receiver().requests("/events")).hasSize(4);
+
+        CommandResult trial = command("keys", "try", "--endpoint", "shop");
+
+        assertThat(trial.out()).startsWith("SAFE").contains("0 of 1 accepted webhook would be rejected");
+        assertThat(trial.exit()).isZero();
     }
 
     @Test

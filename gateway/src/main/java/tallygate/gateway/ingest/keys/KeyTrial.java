@@ -11,6 +11,7 @@ import tallygate.callback.provider.Judgement;
 import tallygate.gateway.ingest.UnsignedNotifications;
 import tallygate.gateway.privacy.CvvRedactor;
 import tallygate.gateway.task.AdminStore;
+import tallygate.gateway.task.RecoveredRequests;
 import tallygate.gateway.task.RejectedRequest;
 import tallygate.gateway.task.RejectedStore;
 import tallygate.gateway.task.TaskContent;
@@ -75,7 +76,7 @@ public final class KeyTrial {
         List<TaskRow> rows = newest(endpoint, limit);
         int stored = 0;
         for (TaskRow row : rows) {
-            Optional<RawRequest> request = request(row);
+            Optional<RawRequest> request = request(row).filter(KeyTrial::isWebhook);
             if (request.isPresent()) {
                 stored++;
                 switch (verify(next, request.get(), row.createdAt())) {
@@ -144,6 +145,11 @@ public final class KeyTrial {
         return row.provider().isEmpty() || row.eventId().startsWith(UnsignedNotifications.PREFIX)
                 ? Optional.empty()
                 : tasks.content(row.id()).map(TaskContent::request);
+    }
+
+    /** False for an adjustment, a correction and a recovered event, which no provider has signed. */
+    private static boolean isWebhook(RawRequest request) {
+        return !request.method().isEmpty() && !request.remoteAddress().startsWith(RecoveredRequests.MARK);
     }
 
     private List<TaskRow> newest(String endpoint, int limit) {
