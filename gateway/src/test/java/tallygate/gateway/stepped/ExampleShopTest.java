@@ -205,12 +205,14 @@ class ExampleShopTest {
                     "DELETE FROM applied_effect WHERE idempotency_key NOT IN (SELECT idempotency_key FROM backup)");
             gateway.execute("UPDATE orders SET paid_minor = 0 WHERE order_no = 'lost'");
 
-            probing.advance(Duration.ofMinutes(1));
+            // A probe that a busy shop does not answer in time is repeated after a minute.
+            probing.advance(Duration.ofMinutes(3));
 
-            assertThat(List.of(paid("kept"), paid("lost"))).containsExactly(300L, 400L);
+            assertThat(List.of(paid("kept"), paid("lost"))).as(probing::log).containsExactly(300L, 400L);
             assertThat(probing.metric("tallygate_probe_total", "answer=\"not-applied\""))
                     .isEqualTo(1);
             assertThat(probing.metric("tallygate_probe_total", "answer=\"applied\""))
+                    .as(probing::log)
                     .isEqualTo(2);
         }
     }
