@@ -26,6 +26,7 @@ public enum AlertKind {
             LANE_PAUSED,
             RECEIVER_AWAY,
             DELIVERY_FAILING),
+    UNKNOWN_ROUTE(Runbook.BACKLOG),
     TASK_FAILED(Runbook.DELIVERIES),
     EVENT_TYPE_REFUSED(Runbook.DELIVERIES),
     HANDLER_STUCK(Runbook.DELIVERIES),
@@ -33,7 +34,11 @@ public enum AlertKind {
     ORDER_BLOCKED(Runbook.DELIVERIES),
     EARLY_OVERDUE(Runbook.DELIVERIES),
     EFFECT_MISSING(Runbook.DELIVERIES),
+    PROXY_NOT_TRUSTED(Runbook.WEBHOOKS),
+    ENDPOINT_UNREACHABLE(Runbook.WEBHOOKS),
     ENDPOINT_REFUSES_EVERYTHING(Runbook.WEBHOOKS),
+    GAP_FOUND(Runbook.WEBHOOKS),
+    CERTIFICATE_ENDS(Runbook.WEBHOOKS),
     KEY_ENDS(Runbook.WEBHOOKS),
     CERTIFICATES_NOT_FETCHED(Runbook.WEBHOOKS),
     PROVIDER_NOT_ASKED(Runbook.WEBHOOKS),
@@ -49,6 +54,8 @@ public enum AlertKind {
     CLOCK_SKEW(Runbook.NODES),
     CLOCK_STOPS_WORK(Runbook.NODES),
     LANE_ORDER_UNKNOWN(Runbook.NODES),
+    CONFIG_DRIFT(Runbook.NODES),
+    ALERTS_NOT_DELIVERED(Runbook.NODES),
     TEST(Runbook.NODES),
     STATE_UNEXPLAINED(Runbook.INTEGRITY),
     ILLEGAL_MOVE(Runbook.INTEGRITY),
@@ -142,6 +149,7 @@ public enum AlertKind {
             case DISCREPANCIES_OPEN, DISCREPANCIES_CAPPED -> "/discrepancies";
             case NOT_RECONCILED -> "/books";
             case EVENT_CONFLICT -> "/conflicts";
+            case CONFIG_DRIFT -> "/nodes";
             case ENDPOINT_REFUSES_EVERYTHING, OWN_MERCHANT_REJECTED -> "/rejected";
             case SAGA_DEAD_LETTER, SAGA_PATROL -> "/dead-letters";
             case PARTICIPANT_FAILING -> facts.getOrDefault("dead_letters", "").isEmpty() ? "/sagas" : "/dead-letters";

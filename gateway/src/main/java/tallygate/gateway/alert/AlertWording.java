@@ -25,6 +25,9 @@ public record AlertWording(Language language) {
     /** The fact that holds the host which a route delivers to. */
     public static final String RECEIVER = "receiver";
 
+    /** The fact that holds a code for the cause. A kind may have a text of its own for each code. */
+    public static final String REASON = "reason";
+
     public static final String EVENT_TYPE = "event_type";
 
     /** The fact that holds a line for the route's configuration. */
@@ -73,6 +76,8 @@ public record AlertWording(Language language) {
         // An inquiry's route has no receiver to blame.
         boolean isOfInquiries = subject.startsWith(Incidents.INQUIRY_ROUTES) && messages.has("inquiry." + kind);
         String key = (isOfInquiries ? "inquiry." : "incident.") + kind;
+        String keyOfReason = key + "." + facts.getOrDefault(REASON, "");
+        key = messages.has(keyOfReason) ? keyOfReason : key;
         String text = messages.has(key) ? messages.get(key, subject, summary) : summary;
         String setting = facts.get(SETTING);
         text = setting == null

@@ -28,6 +28,8 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.IntSupplier;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import tallygate.blackbox.StripeCallback;
 import tallygate.gateway.admin.Management;
@@ -44,7 +46,7 @@ import tallygate.gateway.mysql.jdbc.ConnectionFactory;
  *
  * <p>A configuration leaves out {@code server}, {@code database}, {@code data-dir} and {@code mode}. In it,
  * {@code RECEIVER} stands for the URL of {@link #receiver()} and {@code SECRET} for the secret that {@link #stripe}
- * signs with.
+ * signs with. A line such as {@code callbacks: { proxy-protocol: optional }} adds to {@code server.callbacks}.
  */
 public final class SteppedGateway implements AutoCloseable {
     public static final String SECRET = "whsec_c3RlcHBlZC1nYXRld2F5LXNlY3JldC0wMTIzNDU2Nzg5";
@@ -53,6 +55,7 @@ public final class SteppedGateway implements AutoCloseable {
     /** Four of these cover every poll interval, and stay below the first retry delay. */
     private static final Duration TICK = Duration.ofMillis(130);
 
+    private static final Pattern CALLBACKS = Pattern.compile("(?m)^callbacks: \\{(.+)}$");
     private static final int IDLE_TICKS = 4;
     private static final int ADVANCE_STEPS_MAX = 10;
 
@@ -122,19 +125,25 @@ public final class SteppedGateway implements AutoCloseable {
 
     /** Takes effect at the next start of a node. */
     public void writeConfig(String config) throws IOException {
+        Matcher callbacks = CALLBACKS.matcher(config);
+        String listener = callbacks.find() ? ", " + callbacks.group(1) : "";
         Files.writeString(
                 configFile(),
                 """
                 mode: development
                 data-dir: "%s"
-                server: { callbacks: { bind: "127.0.0.1:0" }, drain: { delay: 0s } }
+                server: { callbacks: { bind: "127.0.0.1:0"%s }, drain: { delay: 0s } }
                 database: { url: "%s", username: %s, password: "%s" }
                 """.formatted(
                                         folder.resolve("data").toAbsolutePath(),
+                                        listener,
                                         database.settings().url(),
                                         database.settings().username(),
                                         database.settings().password())
-                        + config.replaceAll("\\bSECRET\\b", SECRET).replaceAll("\\bRECEIVER\\b", receiver.url()));
+                        + callbacks
+                                .replaceFirst("")
+                                .replaceAll("\\bSECRET\\b", SECRET)
+                                .replaceAll("\\bRECEIVER\\b", receiver.url()));
     }
 
     public SteppedGateway reload(String config) throws IOException {
