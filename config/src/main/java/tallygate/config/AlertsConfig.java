@@ -8,6 +8,7 @@ import tallygate.config.key.Group;
 import tallygate.config.key.Key;
 import tallygate.config.key.Kinds;
 import tallygate.config.key.Section;
+import tallygate.config.value.Secret;
 
 /**
  * Alert thresholds and channels.
@@ -15,6 +16,7 @@ import tallygate.config.key.Section;
  * @param failedPercent the threshold for the task failure rate over ten minutes
  * @param backlogAge the threshold for how long a due task has waited
  * @param delay the threshold for mean delivery latency over ten minutes
+ * @param heartbeatUrl secret, because whoever knows it can hide an outage
  */
 public record AlertsConfig(
         List<AlertChannelConfig> channels,
@@ -23,7 +25,8 @@ public record AlertsConfig(
         Duration remind,
         int failedPercent,
         Duration backlogAge,
-        Duration delay) {
+        Duration delay,
+        Optional<Secret> heartbeatUrl) {
     /** The language of titles and labels. */
     public enum Language {
         EN,
@@ -42,15 +45,45 @@ public record AlertsConfig(
     private static final Key<Duration> DELAY =
             Key.of("alerts.delay", Kinds.duration("1s", "7d")).or("1m");
 
+    private static final Key<Secret> HEARTBEAT_URL = Key.optional(
+                    "alerts.heartbeat-url", BrokerUrl.kind(List.of("https", "http")))
+            .since("0.9.0");
+
     static final Group GROUP = Group.of(
-                    "alerts", "alerts.section", CONSOLE_URL, LANGUAGE, REMIND, FAILED_PERCENT, BACKLOG_AGE, DELAY)
+                    "alerts",
+                    "alerts.section",
+                    HEARTBEAT_URL,
+                    CONSOLE_URL,
+                    LANGUAGE,
+                    REMIND,
+                    FAILED_PERCENT,
+                    BACKLOG_AGE,
+                    DELAY)
             .with(Group.Branch.list("channels", AlertChannelConfig.GROUP));
 
     public AlertsConfig {
         channels = List.copyOf(channels);
     }
 
+    /** Without a heartbeat. */
+    public AlertsConfig(
+            List<AlertChannelConfig> channels,
+            Optional<URI> consoleUrl,
+            Language language,
+            Duration remind,
+            int failedPercent,
+            Duration backlogAge,
+            Duration delay) {
+        this(channels, consoleUrl, language, remind, failedPercent, backlogAge, delay, Optional.empty());
+    }
+
     static AlertsConfig from(Section section) {
+        Optional<Secret> heartbeatUrl = section.optional(HEARTBEAT_URL);
+        if (heartbeatUrl
+                .filter(url -> url.reveal().matches("\\w+://[^/?]*@.*|.*#.*"))
+                .isPresent()) {
+            section.problem("heartbeat-url", "must have neither a user nor a #fragment");
+        }
         return new AlertsConfig(
                 section.list("channels", AlertChannelConfig::from),
                 section.optional(CONSOLE_URL),
@@ -58,6 +91,7 @@ public record AlertsConfig(
                 section.value(REMIND),
                 section.value(FAILED_PERCENT),
                 section.value(BACKLOG_AGE),
-                section.value(DELAY));
+                section.value(DELAY),
+                heartbeatUrl);
     }
 }

@@ -1,5 +1,6 @@
 package tallygate.config;
 
+import java.net.URI;
 import java.util.List;
 import java.util.Optional;
 import tallygate.config.key.Group;
@@ -10,13 +11,18 @@ import tallygate.config.key.Section;
 import tallygate.config.value.BindAddress;
 import tallygate.config.value.Cidr;
 
-/** The listener that providers call. */
+/**
+ * The listener that providers call.
+ *
+ * @param publicUrl the URL below which they reach the endpoints; it turns the check of those URLs on
+ */
 public record CallbacksConfig(
         BindAddress bind,
         Optional<TlsConfig> tls,
         ProxyProtocol proxyProtocol,
         List<Cidr> trustedProxies,
-        LimitsConfig limits) {
+        LimitsConfig limits,
+        Optional<URI> publicUrl) {
     private static final Key<BindAddress> BIND = Key.of("callbacks.bind", Kinds.bind())
             .or("0.0.0.0:8080")
             .atRestart()
@@ -27,7 +33,11 @@ public record CallbacksConfig(
     private static final Key<List<Cidr>> TRUSTED_PROXIES =
             Key.of("callbacks.trusted-proxies", Kinds.cidrs()).or("[]");
 
-    static final Group GROUP = Group.of("server.callbacks", "callbacks.section", BIND, PROXY_PROTOCOL, TRUSTED_PROXIES)
+    private static final Key<URI> PUBLIC_URL =
+            Key.optional("callbacks.public-url", Kinds.serviceUrl()).since("0.9.0");
+
+    static final Group GROUP = Group.of(
+                    "server.callbacks", "callbacks.section", BIND, PUBLIC_URL, PROXY_PROTOCOL, TRUSTED_PROXIES)
             .with(Group.Branch.one("tls", TlsConfig.LIVE.group()), Group.Branch.one("limits", LimitsConfig.GROUP));
 
     public CallbacksConfig {
@@ -38,7 +48,21 @@ public record CallbacksConfig(
                         "needs trusted-proxies, because PROXY headers are accepted only from those",
                         "proxy-protocol",
                         "trusted-proxies")
+                .must(
+                        publicUrl.map(URI::getRawQuery).isEmpty(),
+                        "must have no query, because each endpoint's path is appended to it",
+                        "public-url")
                 .hold();
+    }
+
+    /** Without a public URL. */
+    public CallbacksConfig(
+            BindAddress bind,
+            Optional<TlsConfig> tls,
+            ProxyProtocol proxyProtocol,
+            List<Cidr> trustedProxies,
+            LimitsConfig limits) {
+        this(bind, tls, proxyProtocol, trustedProxies, limits, Optional.empty());
     }
 
     /** The defaults. */
@@ -52,7 +76,9 @@ public record CallbacksConfig(
         ProxyProtocol proxyProtocol = section.value(PROXY_PROTOCOL);
         List<Cidr> trustedProxies = section.value(TRUSTED_PROXIES);
         LimitsConfig limits = section.one("limits", LimitsConfig::from);
+        Optional<URI> publicUrl = section.optional(PUBLIC_URL);
         return section.make(
-                () -> new CallbacksConfig(bind, tls, proxyProtocol, trustedProxies, limits), CallbacksConfig::standard);
+                () -> new CallbacksConfig(bind, tls, proxyProtocol, trustedProxies, limits, publicUrl),
+                CallbacksConfig::standard);
     }
 }

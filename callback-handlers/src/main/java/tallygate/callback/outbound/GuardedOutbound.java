@@ -4,6 +4,7 @@ import io.netty.util.NetUtil;
 import java.io.OutputStream;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
+import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -13,6 +14,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import tallygate.signature.Header;
 
@@ -46,16 +48,24 @@ public final class GuardedOutbound implements Outbound {
 
     @Override
     public OutboundAnswer send(OutboundRequest request) throws InterruptedException {
-        return send(request, Optional.empty());
+        return send(request, _ -> {});
+    }
+
+    /** @param onCertificate gets the server's certificate, if a TLS handshake succeeded */
+    public OutboundAnswer send(OutboundRequest request, Consumer<X509Certificate> onCertificate)
+            throws InterruptedException {
+        return send(request, Optional.empty(), onCertificate);
     }
 
     @Override
     public OutboundAnswer download(OutboundRequest request, OutputStream into, long bytesMax)
             throws InterruptedException {
-        return send(request, Optional.of(new BodySink(into, bytesMax)));
+        return send(request, Optional.of(new BodySink(into, bytesMax)), _ -> {});
     }
 
-    private OutboundAnswer send(OutboundRequest request, Optional<BodySink> into) throws InterruptedException {
+    private OutboundAnswer send(
+            OutboundRequest request, Optional<BodySink> into, Consumer<X509Certificate> onCertificate)
+            throws InterruptedException {
         long startNanos = nanos.getAsLong();
         HttpTarget target;
         HttpCall call;
@@ -68,7 +78,7 @@ public final class GuardedOutbound implements Outbound {
         boolean isAddress = NetUtil.isValidIpV4Address(target.host()) || NetUtil.isValidIpV6Address(target.host());
         boolean isForeign = request.to() instanceof Destination.Foreign;
         if (options.proxyFor(target).isPresent() && !isForeign && !isAddress) {
-            return exchange(call, List.of(), false, request.limits(), into);
+            return exchange(call, List.of(), false, request.limits(), into, onCertificate);
         }
         List<InetAddress> addresses;
         try {
@@ -83,7 +93,7 @@ public final class GuardedOutbound implements Outbound {
         if (left.toMillis() < 1) {
             return new OutboundAnswer.NotSent("looking up host " + target.host() + " timed out", false);
         }
-        return exchange(call, addresses, isForeign, request.limits().withTotal(left), into);
+        return exchange(call, addresses, isForeign, request.limits().withTotal(left), into, onCertificate);
     }
 
     private OutboundAnswer exchange(
@@ -91,12 +101,15 @@ public final class GuardedOutbound implements Outbound {
             List<InetAddress> addresses,
             boolean pinsAddress,
             OutboundLimits limits,
-            Optional<BodySink> into)
+            Optional<BodySink> into,
+            Consumer<X509Certificate> onCertificate)
             throws InterruptedException {
         var bounds = new HttpCalls.Limits(limits.connect(), limits.total(), limits.total(), limits.bodyBytesMax());
         String host = call.target().authority();
         try (var calls = new HttpCalls(bounds, options, nanos, _ -> addresses, pinsAddress)) {
-            return switch (calls.call(call, limits.total(), into)) {
+            Called called = calls.call(call, limits.total(), into);
+            calls.lastCertificate().ifPresent(onCertificate);
+            return switch (called) {
                 case Called.Answered answer
                 when answer.isCut() ->
                     new OutboundAnswer.Unknown(

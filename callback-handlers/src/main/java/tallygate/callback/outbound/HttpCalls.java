@@ -8,6 +8,8 @@ import java.net.UnknownHostException;
 import java.security.cert.CertPathBuilderException;
 import java.security.cert.CertPathValidatorException;
 import java.security.cert.CertificateException;
+import java.security.cert.CertificateExpiredException;
+import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -123,6 +125,10 @@ public final class HttpCalls implements Closeable {
                         : Optional.of(checkProxyResponse(result, proxy)));
     }
 
+    Optional<X509Certificate> lastCertificate() {
+        return connector.lastCertificate();
+    }
+
     private static Called checkProxyResponse(Called result, Optional<ServerAddress> proxy) {
         return proxy.isPresent() && result instanceof Called.Answered response && response.status() == 407
                 ? new Called.NotSent("the proxy rejected our credentials (HTTP 407)", true)
@@ -151,6 +157,9 @@ public final class HttpCalls implements Closeable {
         String reason = HttpConnector.reason(e);
         return switch (e) {
             case UnknownHostException _ -> new Called.NotSent("the host name is not known", true);
+            case SSLException _
+            when hasCause(e, CertificateExpiredException.class) ->
+                new Called.NotSent("TLS handshake failed: the server's certificate has expired", true);
             case SSLException _
             when hasCause(e, CertPathBuilderException.class) ->
                 new Called.NotSent(

@@ -23,6 +23,7 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.security.cert.CertificateException;
+import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Iterator;
@@ -62,6 +63,7 @@ final class HttpConnector {
     private final boolean pinsAddress;
     private final LongSupplier nanos;
     private volatile @Nullable Resolved lastResolved;
+    private volatile @Nullable X509Certificate lastCertificate;
     private @Nullable SSLContext tls;
 
     private record Resolved(List<InetAddress> addresses, long atNanos) {}
@@ -236,6 +238,14 @@ final class HttpConnector {
         if (!handshake.isSuccess()) {
             throw asIoException(handshake.cause());
         }
+        if (engine.getSession().getPeerCertificates()[0] instanceof X509Certificate certificate) {
+            lastCertificate = certificate;
+        }
+    }
+
+    /** The server's certificate in the latest handshake that succeeded. */
+    Optional<X509Certificate> lastCertificate() {
+        return Optional.ofNullable(lastCertificate);
     }
 
     /** On its own, the JDK sends no server name for a host without a dot, such as a container's. */

@@ -9,12 +9,20 @@ import java.util.TreeMap;
 /** Keeps an alert open while any of its causes lasts, and shows the most severe. Thread-safe. */
 final class AlertCauses {
     private final Alerts alerts;
+    private final Listener listener;
 
     /** By the alert's key, what each cause has raised. */
     private final Map<String, Map<String, Alert>> open = new HashMap<>();
 
-    AlertCauses(Alerts alerts) {
+    /** Hears of every resolution, since it may concern an alert that a stopped node raised. */
+    @FunctionalInterface
+    interface Listener {
+        void resolved(String kind, String subject, String cause);
+    }
+
+    AlertCauses(Alerts alerts, Listener listener) {
         this.alerts = alerts;
+        this.listener = listener;
     }
 
     /** See {@link Alerts#forCause}. */
@@ -27,6 +35,7 @@ final class AlertCauses {
 
             @Override
             public void resolve(String kind, String subject) {
+                listener.resolved(kind, subject, cause);
                 remove(cause, kind, subject);
             }
         };

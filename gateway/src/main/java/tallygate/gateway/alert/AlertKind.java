@@ -16,7 +16,7 @@ public enum AlertKind {
     ROUTE_FAILING(Runbook.DELIVERIES, CONSUMERS_GONE),
     RECEIVER_AWAY(Runbook.DELIVERIES, ROUTE_FAILING),
     DELIVERY_FAILING(Runbook.DELIVERIES, ROUTE_FAILING),
-    FAILED_TASK_RATIO(Runbook.DELIVERIES, ROUTE_FAILING),
+    FAILED_TASK_RATIO(Runbook.DELIVERIES, ROUTE_FAILING, LANE_PAUSED),
     BACKLOG_AGE(Runbook.BACKLOG, DATABASE_DOWN, CONSUMERS_GONE, ROUTE_FAILING, LANE_PAUSED),
     WORK_DELAY(
             Runbook.BACKLOG,
@@ -35,9 +35,9 @@ public enum AlertKind {
     EARLY_OVERDUE(Runbook.DELIVERIES),
     EFFECT_MISSING(Runbook.DELIVERIES),
     PROXY_NOT_TRUSTED(Runbook.WEBHOOKS),
-    ENDPOINT_UNREACHABLE(Runbook.WEBHOOKS),
-    ENDPOINT_REFUSES_EVERYTHING(Runbook.WEBHOOKS),
-    GAP_FOUND(Runbook.WEBHOOKS),
+    ENDPOINT_UNREACHABLE(Runbook.WEBHOOKS, PROXY_NOT_TRUSTED),
+    ENDPOINT_REFUSES_EVERYTHING(Runbook.WEBHOOKS, ENDPOINT_UNREACHABLE),
+    GAP_FOUND(Runbook.WEBHOOKS, DATABASE_DOWN, PROXY_NOT_TRUSTED, ENDPOINT_UNREACHABLE, ENDPOINT_REFUSES_EVERYTHING),
     CERTIFICATE_ENDS(Runbook.WEBHOOKS),
     KEY_ENDS(Runbook.WEBHOOKS),
     CERTIFICATES_NOT_FETCHED(Runbook.WEBHOOKS),
@@ -126,11 +126,6 @@ public enum AlertKind {
         return causes;
     }
 
-    /** The backlog has to drain, and delays are averaged over ten minutes. */
-    boolean outlastsItsCause() {
-        return this == BACKLOG_AGE || this == WORK_DELAY;
-    }
-
     /** Its subject is a route whose deliveries are kept waiting. */
     public boolean delaysRoute() {
         return runbook == Runbook.BACKLOG || this == ROUTE_FAILING || this == RECEIVER_AWAY || this == LANE_PAUSED;
@@ -149,6 +144,7 @@ public enum AlertKind {
             case DISCREPANCIES_OPEN, DISCREPANCIES_CAPPED -> "/discrepancies";
             case NOT_RECONCILED -> "/books";
             case EVENT_CONFLICT -> "/conflicts";
+            case ENDPOINT_UNREACHABLE -> "/";
             case CONFIG_DRIFT -> "/nodes";
             case ENDPOINT_REFUSES_EVERYTHING, OWN_MERCHANT_REJECTED -> "/rejected";
             case SAGA_DEAD_LETTER, SAGA_PATROL -> "/dead-letters";

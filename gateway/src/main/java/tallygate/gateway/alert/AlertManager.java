@@ -2,11 +2,14 @@ package tallygate.gateway.alert;
 
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
+import java.time.Duration;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.LongSupplier;
@@ -27,14 +30,21 @@ public final class AlertManager implements Alerts {
     /** Admitted beyond that limit, so that a flood of one kind cannot hide another. */
     private static final int RESERVED_PER_KIND = 20;
 
+    /** A round takes longer only if several channels time out. */
+    private static final Duration ROUND_MAX = Duration.ofMinutes(2);
+
+    private static final String ORDER = "biz_id";
+    private static final String FIRST_ORDER = "first_order";
+
     private final Alerts log;
     private final LongSupplier nanos;
     private final MeterRegistry meters;
     private final Map<String, ActiveAlert> open = new LinkedHashMap<>();
-    private final AlertCauses causes = new AlertCauses(this);
+    private final AlertCauses causes = new AlertCauses(this, this::recordResolution);
     private final Incidents incidents = new Incidents();
     private final AtomicReference<@Nullable List<ChannelNotifier>> nextNotifiers = new AtomicReference<>();
     private List<ChannelNotifier> notifiers = List.of();
+    private volatile OptionalLong allSentNanos = OptionalLong.empty();
     private volatile Map<String, String> receivers = Map.of();
     private volatile Optional<ClusterAlertCoordinator> shared = Optional.empty();
 
@@ -62,7 +72,7 @@ public final class AlertManager implements Alerts {
 
     /** Starts coordinating notifications with the other nodes. */
     public void share(AlertLedger ledger) {
-        shared = Optional.of(new ClusterAlertCoordinator(ledger, nanos));
+        shared = Optional.of(new ClusterAlertCoordinator(ledger, nanos, incidents));
     }
 
     /** Sets the host of each route's receiver, which alerts about the route then name. */
@@ -87,16 +97,27 @@ public final class AlertManager implements Alerts {
             if (before != null
                     || open.size() < OPEN_MAX
                     || openOfKind(alert.kind()).count() < RESERVED_PER_KIND) {
-                String waiting = before == null ? null : before.alert().facts().get(AlertWording.WAITING);
                 open.put(
                         alert.key(),
-                        new ActiveAlert(
-                                waiting == null || alert.facts().containsKey(AlertWording.WAITING)
-                                        ? alert
-                                        : alert.withFact(AlertWording.WAITING, waiting),
-                                before == null ? nanos.getAsLong() : before.sinceNanos()));
+                        before == null
+                                ? new ActiveAlert(alert, nanos.getAsLong())
+                                : new ActiveAlert(withFactsOf(before.alert(), alert), before.sinceNanos()));
             }
         }
+    }
+
+    /** Keeps the undelivered money, and the order that failed first, since the alert moves on to the latest. */
+    private static Alert withFactsOf(Alert before, Alert alert) {
+        Map<String, String> facts = new HashMap<>(alert.facts());
+        Optional.ofNullable(before.facts().get(AlertWording.WAITING))
+                .ifPresent(waiting -> facts.putIfAbsent(AlertWording.WAITING, waiting));
+        if (alert.kind().equals(AlertKind.TASK_FAILED.code())) {
+            Optional.ofNullable(before.facts()
+                            .getOrDefault(FIRST_ORDER, before.facts().get(ORDER)))
+                    .filter(first -> !first.equals(facts.get(ORDER)))
+                    .ifPresent(first -> facts.put(FIRST_ORDER, first));
+        }
+        return alert.withFacts(facts);
     }
 
     @Override
@@ -105,6 +126,11 @@ public final class AlertManager implements Alerts {
         synchronized (open) {
             open.remove(Alert.key(kind, subject));
         }
+        recordResolution(kind, subject, "");
+    }
+
+    private void recordResolution(String kind, String subject, String cause) {
+        shared.ifPresent(coordinator -> coordinator.resolved(kind, subject, cause));
     }
 
     @Override
@@ -173,15 +199,45 @@ public final class AlertManager implements Alerts {
                                 .equals(notifier.channel().name()))
                         .forEach(before -> notifier.sentAlerts(before.sent()));
             }
+            notifiers.stream()
+                    .map(before -> before.channel().name())
+                    .filter(name -> next.stream()
+                            .noneMatch(kept -> kept.channel().name().equals(name)))
+                    .forEach(removed -> resolve(AlertKind.ALERTS_NOT_DELIVERED, removed));
             notifiers = next;
         }
+        Map<String, ActiveAlert> active = send(own);
+        notifiers.forEach(notifier -> notifier.reportTo(this));
+        long now = nanos.getAsLong();
+        allSentNanos = active.values().stream().anyMatch(alert -> isUnsent(alert, now))
+                ? OptionalLong.empty()
+                : OptionalLong.of(now);
+    }
+
+    /** Returns the alerts that the channels should have. */
+    private Map<String, ActiveAlert> send(Map<String, ActiveAlert> own) throws InterruptedException {
         Optional<ClusterAlertCoordinator> coordinator = shared;
         if (coordinator.isPresent()) {
-            coordinator.get().round(own, notifiers);
-            return;
+            return coordinator.get().round(own, notifiers);
         }
         for (ChannelNotifier notifier : notifiers) {
             notifier.round(own, _ -> true, nanos.getAsLong());
         }
+        return own;
+    }
+
+    private boolean isUnsent(ActiveAlert active, long nowNanos) {
+        List<ChannelNotifier> takers = notifiers.stream()
+                .filter(notifier -> notifier.takes(active.alert()))
+                .toList();
+        return Incidents.isWorthSending(active, nowNanos)
+                && !takers.isEmpty()
+                && takers.stream()
+                        .allMatch(notifier -> notifier.sentAbout(active.alert()).isEmpty());
+    }
+
+    /** Whether, as of a recent round, every open alert has reached one of the channels that should take it. */
+    public boolean hasSentAll() {
+        return allSentNanos.stream().anyMatch(at -> nanos.getAsLong() - at <= ROUND_MAX.toNanos());
     }
 }

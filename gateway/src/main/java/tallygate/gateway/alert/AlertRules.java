@@ -16,6 +16,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 import tallygate.gateway.alert.Alert.Severity;
 
 /**
@@ -33,6 +34,8 @@ public final class AlertRules {
     private final LongSupplier nanos;
     private final String node;
     private final Map<String, SlidingWindow> windows = new HashMap<>();
+    private final Set<String> raised = new HashSet<>();
+    private volatile Predicate<String> hasFailedTasks = _ -> true;
     private volatile Limits limits = new Limits(1, Duration.ofMinutes(5), Duration.ofMinutes(1));
     private volatile Map<String, Long> failureCaps = Map.of();
     private volatile RecentDeliveries recent = RecentDeliveries.NONE;
@@ -61,6 +64,11 @@ public final class AlertRules {
     /** Caps the failures that count for these routes, because the metric includes refusals of unwanted event types. */
     public void failureCaps(Map<String, Long> byRoute) {
         failureCaps = Map.copyOf(byRoute);
+    }
+
+    /** Sets the routes that still have failed tasks. The failure ratio of the others needs nobody any more. */
+    public void routesWithFailedTasks(Set<String> routes) {
+        hasFailedTasks = Set.copyOf(routes)::contains;
     }
 
     /** As of the last evaluation. Any thread may call this. */
@@ -103,6 +111,10 @@ public final class AlertRules {
         failedByRoute.forEach((route, failed) -> {
             double ended = failed + done.getOrDefault(route, 0.0);
             double percent = ended == 0 ? 0 : 100 * failed / ended;
+            if (!hasFailedTasks.test(route)) {
+                alerts.resolve(AlertKind.FAILED_TASK_RATIO, route);
+                return;
+            }
             update(
                     percent > limits.failedPercent() && failed >= FAILED_MIN,
                     new Alert(
@@ -203,8 +215,10 @@ public final class AlertRules {
 
     private void update(boolean isActive, Alert alert) {
         if (isActive) {
+            raised.add(alert.key());
             alerts.raise(alert);
-        } else {
+        } else if (raised.remove(alert.key())) {
+            // An empty window says nothing about what was raised before a restart.
             alerts.resolve(alert.kind(), alert.subject());
         }
     }

@@ -5,12 +5,17 @@ import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.Deque;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -19,7 +24,7 @@ final class ChannelNotifier {
     private static final Logger log = LoggerFactory.getLogger(ChannelNotifier.class);
     private static final Duration RETRY_FIRST = Duration.ofSeconds(10);
     private static final Duration RETRY_MAX = Duration.ofMinutes(10);
-    private static final Duration UPDATE_INTERVAL = Duration.ofMinutes(1);
+    private static final int FAILURES_TO_ALERT = 3;
     private static final long HOUR_NANOS = Duration.ofHours(1).toNanos();
 
     private final AlertChannel channel;
@@ -31,12 +36,14 @@ final class ChannelNotifier {
 
     private final Deque<Long> sentNanos = new ArrayDeque<>();
     private int failures;
+    private String lastError = "";
+    private boolean hasDelivered;
     private long retryNanos;
 
     /** An active alert. */
     record ActiveAlert(Alert alert, long sinceNanos) {}
 
-    record SentAlert(Alert alert, long atNanos) {}
+    record SentAlert(Alert alert, String incident, long atNanos) {}
 
     /** What one round sent. */
     record SentBatch(List<Alert> raised, List<Alert> ended) {
@@ -86,31 +93,33 @@ final class ChannelNotifier {
         if (failures > 0 && nowNanos - retryNanos < 0) {
             return SentBatch.NOTHING;
         }
-        List<Map.Entry<String, ActiveAlert>> due = due(active, nowNanos);
-        List<Map.Entry<String, SentAlert>> resolved = sentAlerts.entrySet().stream()
-                .filter(sent -> !active.containsKey(sent.getKey()) && mayResolve.test(sent.getKey()))
-                .map(Map.Entry::copyOf)
+        List<Alert> due = due(active, nowNanos);
+        Set<String> openIncidents = active.values().stream()
+                .map(ActiveAlert::alert)
+                .filter(alert -> !Incidents.isSymptom(alert.facts()))
+                .map(Incidents::incidentOf)
+                .collect(Collectors.toSet());
+        List<Alert> resolved = sentAlerts.values().stream()
+                .filter(sent -> !openIncidents.contains(sent.incident()))
+                .map(SentAlert::alert)
+                .filter(alert -> !active.containsKey(alert.key()) && mayResolve.test(alert.key()))
                 .toList();
         if ((due.isEmpty() && resolved.isEmpty()) || sentInLastHour(nowNanos) >= intervals.messagesPerHour()) {
             return SentBatch.NOTHING;
         }
         var raised = due.subList(0, Math.min(due.size(), intervals.alertsPerMessage()));
         var ended = resolved.subList(0, Math.min(resolved.size(), intervals.alertsPerMessage()));
-        AlertMessage message = new AlertMessage(
-                raised.stream().map(entry -> entry.getValue().alert()).toList(),
-                ended.stream().map(entry -> entry.getValue().alert()).toList(),
-                due.size() - raised.size() + resolved.size() - ended.size());
+        var message = new AlertMessage(raised, ended, due.size() - raised.size() + resolved.size() - ended.size());
         return switch (send(message)) {
             case AlertChannel.SendResult.Delivered _ -> {
                 failures = 0;
+                hasDelivered = true;
                 delivered.increment();
                 sentNanos.add(nowNanos);
-                due.forEach(entry -> sentAlerts.put(
-                        entry.getKey(), new SentAlert(entry.getValue().alert(), nowNanos)));
-                resolved.forEach(entry -> sentAlerts.remove(entry.getKey()));
-                yield new SentBatch(
-                        due.stream().map(entry -> entry.getValue().alert()).toList(),
-                        resolved.stream().map(entry -> entry.getValue().alert()).toList());
+                due.forEach(alert ->
+                        sentAlerts.put(alert.key(), new SentAlert(alert, Incidents.incidentOf(alert), nowNanos)));
+                resolved.forEach(alert -> sentAlerts.remove(alert.key()));
+                yield new SentBatch(due, resolved);
             }
             case AlertChannel.SendResult.Failed(String why) -> {
                 failed(why, nowNanos);
@@ -136,16 +145,9 @@ final class ChannelNotifier {
                         && alert.summary().equals(before.alert().summary()));
     }
 
-    /** The task-failed alert stays open for days, so it is sent again when it names another task, within half the hourly limit. */
-    private boolean namesAnotherTask(Alert alert, SentAlert before, long nowNanos) {
-        return alert.kind().equals(AlertKind.TASK_FAILED.code())
-                && !alert.summary().equals(before.alert().summary())
-                && nowNanos - before.atNanos() >= UPDATE_INTERVAL.toNanos()
-                && sentInLastHour(nowNanos) < intervals.messagesPerHour() / 2;
-    }
-
     private void failed(String why, long nowNanos) {
         failed.increment();
+        lastError = why;
         Duration pause = RETRY_FIRST.multipliedBy(1L << Math.min(failures, 10));
         retryNanos = nowNanos + (pause.compareTo(RETRY_MAX) < 0 ? pause : RETRY_MAX).toNanos();
         failures++;
@@ -156,29 +158,83 @@ final class ChannelNotifier {
                 why);
     }
 
-    /** New alerts whose grouping window has passed, and those due for a reminder. */
-    private List<Map.Entry<String, ActiveAlert>> due(Map<String, ActiveAlert> active, long nowNanos) {
-        List<Map.Entry<String, ActiveAlert>> due = new ArrayList<>();
+    /** One alert for each incident that is new and has been gathered, or is due for a reminder. */
+    private List<Alert> due(Map<String, ActiveAlert> active, long nowNanos) {
+        Map<String, List<ActiveAlert>> incidents = active.values().stream()
+                .filter(each -> takes(each.alert()) && Incidents.isWorthSending(each, nowNanos))
+                .collect(Collectors.groupingBy(
+                        each -> Incidents.incidentOf(each.alert()), LinkedHashMap::new, Collectors.toList()));
+        List<Alert> due = new ArrayList<>();
         boolean isGroupDue = false;
-        for (Map.Entry<String, ActiveAlert> each : active.entrySet()) {
-            if (each.getValue().alert().severity().compareTo(channel.minSeverity()) < 0
-                    || !Incidents.isWorthSending(each.getValue(), nowNanos)) {
-                continue;
-            }
-            SentAlert before = sentAlerts.get(each.getKey());
-            if (before == null) {
-                due.add(each);
-                isGroupDue |= nowNanos - each.getValue().sinceNanos()
-                        >= intervals.gather().toNanos();
-            } else if (needsReminder(each.getValue().alert(), before, nowNanos)
-                    || namesAnotherTask(each.getValue().alert(), before, nowNanos)) {
-                due.add(each);
+        for (List<ActiveAlert> incident : incidents.values()) {
+            ActiveAlert lead = Collections.max(
+                    incident,
+                    Comparator.comparing((ActiveAlert each) -> each.alert().severity())
+                            .thenComparing(
+                                    each -> sentAlerts.containsKey(each.alert().key())));
+            Optional<SentAlert> before = sentAbout(lead.alert());
+            if (before.isEmpty()) {
+                due.add(withOtherRoutes(lead.alert(), incident));
+                isGroupDue |= nowNanos - lead.sinceNanos() >= intervals.gather().toNanos();
+            } else if (needsReminder(lead.alert(), before.get(), nowNanos)) {
+                due.add(withOtherRoutes(lead.alert(), incident));
                 isGroupDue = true;
             }
         }
         // A message lists only so many alerts, so the most urgent come first.
-        due.sort(Comparator.comparing(entry -> entry.getValue().alert().severity(), Comparator.reverseOrder()));
+        due.sort(Comparator.comparing(Alert::severity).reversed());
         return isGroupDue ? due : List.of();
+    }
+
+    private static Alert withOtherRoutes(Alert lead, List<ActiveAlert> incident) {
+        String others = incident.stream()
+                .map(ActiveAlert::alert)
+                .filter(alert -> !alert.equals(lead) && alert.facts().containsKey(AlertWording.RECEIVER))
+                .map(Alert::subject)
+                .collect(Collectors.joining(Incidents.SEPARATOR));
+        return others.isEmpty() ? lead : lead.withFact("other_routes", others);
+    }
+
+    /** A channel gets the alert about its own failure in any case, since only a message shows that it works again. */
+    boolean takes(Alert alert) {
+        return alert.severity().compareTo(channel.minSeverity()) >= 0
+                || alert.key().equals(failureKey());
+    }
+
+    /** The last message about this alert, or else about another of its incident that was at least as severe. */
+    Optional<SentAlert> sentAbout(Alert alert) {
+        String incident = Incidents.incidentOf(alert);
+        return Optional.ofNullable(sentAlerts.get(alert.key()))
+                .or(() -> sentAlerts.values().stream()
+                        .filter(sent -> sent.incident().equals(incident)
+                                && sent.alert().severity().compareTo(alert.severity()) >= 0)
+                        .max(Comparator.comparingLong(SentAlert::atNanos)));
+    }
+
+    private String failureKey() {
+        return Alert.key(AlertKind.ALERTS_NOT_DELIVERED.code(), channel.name());
+    }
+
+    /** Called while another node sends. Its success ends this node's failures. */
+    void standBy() {
+        if (sentAlerts.containsKey(failureKey())) {
+            failures = 0;
+        }
+    }
+
+    /** Raises the alert about this channel after three failures in a row, and resolves it once a message has arrived. */
+    void reportTo(Alerts alerts) {
+        if (failures >= FAILURES_TO_ALERT) {
+            alerts.raise(new Alert(
+                    AlertKind.ALERTS_NOT_DELIVERED,
+                    channel.name(),
+                    Alert.Severity.WARNING,
+                    "An alert channel takes no messages. Check its URL and secret. The messages are retried.",
+                    Map.of("error", lastError)));
+        } else if (failures == 0 && (hasDelivered || sentAlerts.containsKey(failureKey()))) {
+            hasDelivered = false;
+            alerts.resolve(AlertKind.ALERTS_NOT_DELIVERED, channel.name());
+        }
     }
 
     private int sentInLastHour(long nowNanos) {

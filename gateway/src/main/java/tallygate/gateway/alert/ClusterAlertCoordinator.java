@@ -33,22 +33,33 @@ final class ClusterAlertCoordinator {
 
     private final AlertLedger ledger;
     private final LongSupplier nanos;
+    private final Incidents incidents;
+    private final OrphanedAlerts orphans = new OrphanedAlerts();
     private final List<Unwritten> unwritten = new ArrayList<>();
     private final Set<String> seenWhileSettling = new HashSet<>();
     private long settlingSinceNanos;
     private volatile Optional<AlertLedger.ClusterState> cluster = Optional.empty();
     private Map<String, ActiveAlert> clusterAlerts = Map.of();
+    private List<Alert> endedOrphans = List.of();
     private long exchangedNanos;
     private boolean hasExchanged;
 
     private record Unwritten(String channel, SentBatch batch) {}
 
-    ClusterAlertCoordinator(AlertLedger ledger, LongSupplier nanos) {
+    ClusterAlertCoordinator(AlertLedger ledger, LongSupplier nanos, Incidents incidents) {
+        this.incidents = incidents;
         this.ledger = ledger;
         this.nanos = nanos;
     }
 
-    void round(Map<String, ActiveAlert> own, List<ChannelNotifier> notifiers) throws InterruptedException {
+    /** Any thread may call this. */
+    void resolved(String kind, String subject, String cause) {
+        orphans.resolved(kind, subject, cause, nanos.getAsLong());
+    }
+
+    /** Returns the alerts that the channels should have: the cluster's, or this node's while the database is down. */
+    Map<String, ActiveAlert> round(Map<String, ActiveAlert> own, List<ChannelNotifier> notifiers)
+            throws InterruptedException {
         long now = nanos.getAsLong();
         if (!hasExchanged) {
             recordEarlierMessages(notifiers);
@@ -68,14 +79,17 @@ final class ClusterAlertCoordinator {
             exchange(own, notifiers, now);
         }
         boolean isAlone = cluster.isEmpty();
+        // A cause on one node explains its symptoms on the others.
+        Map<String, ActiveAlert> active = isAlone ? own : incidents.mark(clusterAlerts, now);
         if (!isAlone && !cluster.get().isLeader()) {
-            return;
+            notifiers.forEach(ChannelNotifier::standBy);
+            return active;
         }
         for (ChannelNotifier notifier : notifiers) {
             // Until the other nodes have reported, a missing alert does not prove that its cause is gone. One that this
             // node has raised since the last exchange is missing too.
             SentBatch batch = notifier.round(
-                    isAlone ? own : clusterAlerts,
+                    active,
                     key -> !isAlone && !own.containsKey(key) && (isSettled || seenWhileSettling.contains(key)),
                     now);
             if (!batch.isNothing() && unwritten.size() < UNWRITTEN_MAX) {
@@ -83,13 +97,15 @@ final class ClusterAlertCoordinator {
                 write();
             }
         }
+        return active;
     }
 
     private boolean isQuiet(Map<String, ActiveAlert> own) {
         return own.isEmpty()
                 && unwritten.isEmpty()
-                && cluster.filter(found ->
-                                found.active().isEmpty() && found.sent().isEmpty())
+                && cluster.filter(found -> found.active().isEmpty()
+                                && found.orphans().isEmpty()
+                                && found.sent().isEmpty())
                         .isPresent();
     }
 
@@ -117,14 +133,19 @@ final class ClusterAlertCoordinator {
     private void exchange(Map<String, ActiveAlert> own, List<ChannelNotifier> notifiers, long now) {
         write();
         cluster = unwritten.isEmpty()
-                ? ledger.exchange(own.values().stream()
-                        .map(active ->
-                                new AlertLedger.Aged(active.alert(), Duration.ofNanos(now - active.sinceNanos())))
-                        .toList())
+                ? ledger.exchange(
+                        own.values().stream()
+                                .map(active -> new AlertLedger.Aged(
+                                        active.alert(), Duration.ofNanos(now - active.sinceNanos())))
+                                .toList(),
+                        endedOrphans)
                 : Optional.empty();
+        endedOrphans = cluster.map(found -> orphans.ended(found, now)).orElse(List.of());
         cluster.ifPresent(found -> {
             Map<String, ActiveAlert> active = new LinkedHashMap<>();
-            found.active()
+            Stream.concat(
+                            found.active().stream(),
+                            found.orphans().stream().filter(orphan -> !endedOrphans.contains(orphan.alert())))
                     .forEach(aged -> active.put(
                             aged.alert().key(),
                             new ActiveAlert(aged.alert(), now - aged.age().toNanos())));
@@ -138,10 +159,12 @@ final class ClusterAlertCoordinator {
         Map<String, SentAlert> alerts = new HashMap<>();
         cluster.sent().stream()
                 .filter(sent -> sent.channel().equals(channel))
-                .map(AlertLedger.Sent::alert)
-                .forEach(aged -> alerts.put(
-                        aged.alert().key(),
-                        new SentAlert(aged.alert(), now - aged.age().toNanos())));
+                .forEach(sent -> alerts.put(
+                        sent.alert().alert().key(),
+                        new SentAlert(
+                                sent.alert().alert(),
+                                sent.incident(),
+                                now - sent.alert().age().toNanos())));
         return alerts;
     }
 

@@ -1,20 +1,27 @@
 package tallygate.gateway.alert;
 
 import java.time.Duration;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import tallygate.gateway.alert.ChannelNotifier.ActiveAlert;
 
 /**
  * Tells causes from their symptoms, so that one outage is one incident. A symptom stays open and gets the fact
- * {@value #CAUSE}; channels and pages leave it out. A cause is never less severe than its symptoms, so no channel loses
- * both. Not thread-safe.
+ * {@value #CAUSE}; channels and pages leave it out. A cause becomes as severe as its symptoms, so no channel loses both.
+ * Not thread-safe.
  */
 public final class Incidents {
     /** The fact that marks a symptom. It names the kind of the alert that explains it. */
     public static final String CAUSE = "cause";
+
+    /** The fact that lists the endpoints whose symptoms an alert explains, separated by {@value #SEPARATOR}. */
+    public static final String ENDPOINTS = "endpoints";
+
+    public static final String SEPARATOR = ", ";
 
     /** How the routes begin whose tasks query a provider. */
     public static final String INQUIRY_ROUTES = "tallygate:confirm";
@@ -22,14 +29,23 @@ public final class Incidents {
     /** Set by {@link #explainedBy}, and gone before anyone sees the alert. */
     private static final String POSSIBLE_CAUSE = "possible_cause";
 
-    /** For how long a symptom may {@link AlertKind#outlastsItsCause outlast its cause}. */
+    /** The backlog has to drain, and delays are averaged over ten minutes. */
     private static final Duration AFTERMATH = Duration.ofMinutes(15);
+
+    /** After webhooks can arrive again, a provider may take this long to retry. */
+    private static final Duration PROVIDER_RETRY = Duration.ofHours(6);
+
+    /** The gap check leaves an event five minutes, and runs every ten. */
+    private static final Duration GAP_CHECK_LAG = Duration.ofMinutes(20);
 
     /**
      * An open breaker usually precedes {@code route-failing}, which takes a minute and says more. It may also close
      * that much later.
      */
     private static final Duration BREAKER_WAIT = Duration.ofSeconds(75);
+
+    /** Configurations differ during every rollout. */
+    private static final Duration ROLLOUT = Duration.ofMinutes(15);
 
     private static final String ANY_SUBJECT = "";
 
@@ -51,32 +67,86 @@ public final class Incidents {
         return alert.withFact(POSSIBLE_CAUSE, cause.code());
     }
 
+    /**
+     * Is equal for alerts that have one cause although none explains the others, so that a channel gets only one of
+     * them: the same alert on several routes to one receiver, or the alerts about one order's saga.
+     */
+    public static String incidentOf(Alert alert) {
+        String receiver = alert.facts().getOrDefault(AlertWording.RECEIVER, "");
+        String order = alert.facts().getOrDefault("biz_id", "");
+        boolean isOfOneSaga = switch (AlertKind.of(alert.kind()).orElse(null)) {
+            case SAGA_HELD, SAGA_DEAD_LETTER, SAGA_ROLLED_BACK -> true;
+            // It names an order only if all discrepancies are about rolled-back sagas.
+            case DISCREPANCIES_OPEN -> "1".equals(alert.facts().get("open"));
+            case null, default -> false;
+        };
+        if (isOfOneSaga && !order.isEmpty()) {
+            return "saga of order " + order;
+        }
+        // Each paused route has to be resumed.
+        return receiver.isEmpty() || alert.kind().equals(AlertKind.LANE_PAUSED.code())
+                ? alert.key()
+                : alert.kind() + " at " + receiver;
+    }
+
     static boolean isWorthSending(ActiveAlert active, long nowNanos) {
-        Alert alert = active.alert();
-        return !isSymptom(alert.facts())
-                && (!alert.kind().equals(AlertKind.RECEIVER_AWAY.code())
-                        || nowNanos - active.sinceNanos() >= BREAKER_WAIT.toNanos());
+        Duration wait = switch (AlertKind.of(active.alert().kind()).orElse(null)) {
+            case RECEIVER_AWAY -> BREAKER_WAIT;
+            case CONFIG_DRIFT -> ROLLOUT;
+            case null, default -> Duration.ZERO;
+        };
+        return !isSymptom(active.alert().facts()) && nowNanos - active.sinceNanos() >= wait.toNanos();
+    }
+
+    /** Takes note of open alerts, which may explain others. */
+    private void observe(Collection<ActiveAlert> open, long nowNanos) {
+        lastOpenNanos.values().removeIf(at -> nowNanos - at > PROVIDER_RETRY.toNanos());
+        for (ActiveAlert active : open) {
+            lastOpenNanos.put(key(active.alert().kind(), ANY_SUBJECT), nowNanos);
+            subjects(active.alert())
+                    .forEach(subject -> lastOpenNanos.put(key(active.alert().kind(), subject), nowNanos));
+        }
+    }
+
+    private static List<String> subjects(Alert alert) {
+        return List.of(alert.facts().getOrDefault(ENDPOINTS, alert.subject()).split(SEPARATOR, -1));
     }
 
     /** Returns the open alerts with their symptoms marked. */
     Map<String, ActiveAlert> mark(Map<String, ActiveAlert> open, long nowNanos) {
-        lastOpenNanos.values().removeIf(at -> nowNanos - at > AFTERMATH.toNanos());
-        for (ActiveAlert active : open.values()) {
-            lastOpenNanos.put(key(active.alert().kind(), active.alert().subject()), nowNanos);
-            lastOpenNanos.put(key(active.alert().kind(), ANY_SUBJECT), nowNanos);
-        }
+        observe(open.values(), nowNanos);
         Map<String, ActiveAlert> marked = new LinkedHashMap<>();
-        open.forEach((key, active) ->
-                marked.put(key, new ActiveAlert(mark(active.alert(), nowNanos), active.sinceNanos())));
+        Map<String, Alert.Severity> ofSymptoms = new HashMap<>();
+        open.forEach((key, active) -> {
+            Alert alert = mark(active, nowNanos);
+            marked.put(key, new ActiveAlert(alert, active.sinceNanos()));
+            Optional.ofNullable(alert.facts().get(CAUSE))
+                    .ifPresent(
+                            cause -> ofSymptoms.merge(key(cause, alert.subject()), alert.severity(), Incidents::max));
+        });
+        marked.replaceAll((_, active) -> {
+            Alert alert = active.alert();
+            Alert.Severity severity = subjects(alert).stream()
+                    .map(subject -> ofSymptoms.getOrDefault(key(alert.kind(), subject), alert.severity()))
+                    .reduce(alert.severity(), Incidents::max);
+            return new ActiveAlert(
+                    new Alert(alert.kind(), alert.subject(), severity, alert.summary(), alert.facts()),
+                    active.sinceNanos());
+        });
         return marked;
     }
 
-    private Alert mark(Alert alert, long nowNanos) {
+    private static Alert.Severity max(Alert.Severity one, Alert.Severity other) {
+        return one.compareTo(other) >= 0 ? one : other;
+    }
+
+    private Alert mark(ActiveAlert active, long nowNanos) {
+        Alert alert = active.alert();
         Map<String, String> facts = new HashMap<>(alert.facts());
         Optional.ofNullable(facts.remove(POSSIBLE_CAUSE))
                 .or(() -> Optional.of(AlertKind.PROVIDER_NOT_ASKED.code()).filter(_ -> delaysInquiries(alert)))
-                .filter(cause -> lastOpenNanos.containsKey(key(cause, ANY_SUBJECT)))
-                .or(() -> AlertKind.of(alert.kind()).flatMap(kind -> cause(kind, alert.subject(), nowNanos)))
+                .filter(cause -> wasOpenWithin(AFTERMATH, key(cause, ANY_SUBJECT), nowNanos))
+                .or(() -> AlertKind.of(alert.kind()).flatMap(kind -> cause(kind, active, nowNanos)))
                 .ifPresent(cause -> facts.put(CAUSE, cause));
         return alert.withFacts(facts);
     }
@@ -88,19 +158,32 @@ public final class Incidents {
                         .isPresent();
     }
 
-    private Optional<String> cause(AlertKind symptom, String subject, long nowNanos) {
+    private Optional<String> cause(AlertKind symptom, ActiveAlert active, long nowNanos) {
         return symptom.causes().stream()
                 .map(AlertKind::code)
                 .filter(cause -> {
-                    Long lastOpen = lastOpenNanos.get(key(cause, subject));
-                    return lastOpen != null
-                            && (symptom.outlastsItsCause() || nowNanos - lastOpen <= BREAKER_WAIT.toNanos());
+                    String key = key(cause, active.alert().subject());
+                    // The last two end only with the next webhook, but one that begins long after the cause is new.
+                    return switch (symptom) {
+                        case BACKLOG_AGE, WORK_DELAY -> wasOpenWithin(AFTERMATH, key, nowNanos);
+                        case GAP_FOUND -> wasOpenWithin(GAP_CHECK_LAG, key, active.sinceNanos());
+                        case ENDPOINT_REFUSES_EVERYTHING -> wasOpenWithin(BREAKER_WAIT, key, active.sinceNanos());
+                        default -> wasOpenWithin(BREAKER_WAIT, key, nowNanos);
+                    };
                 })
                 .findFirst();
     }
 
-    /** A database outage explains the symptoms of every subject. */
+    /** Whether the alert was open at most this long before the moment, or after it. */
+    private boolean wasOpenWithin(Duration time, String key, long momentNanos) {
+        Long lastOpen = lastOpenNanos.get(key);
+        return lastOpen != null && momentNanos - lastOpen <= time.toNanos();
+    }
+
+    /** A database outage or an untrusted load balancer explains the symptoms of every subject. */
     private static String key(String kind, String subject) {
-        return Alert.key(kind, kind.equals(AlertKind.DATABASE_DOWN.code()) ? ANY_SUBJECT : subject);
+        boolean explainsAll =
+                kind.equals(AlertKind.DATABASE_DOWN.code()) || kind.equals(AlertKind.PROXY_NOT_TRUSTED.code());
+        return Alert.key(kind, explainsAll ? ANY_SUBJECT : subject);
     }
 }

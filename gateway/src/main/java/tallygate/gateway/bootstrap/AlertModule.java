@@ -6,26 +6,21 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import tallygate.callback.outbound.HttpTarget;
 import tallygate.callback.outbound.Outbound;
-import tallygate.config.AlertChannelConfig;
 import tallygate.config.AlertsConfig;
 import tallygate.config.GatewayConfig;
 import tallygate.config.HttpHandlerConfig;
-import tallygate.config.text.Language;
-import tallygate.config.value.Secret;
-import tallygate.gateway.alert.Alert;
-import tallygate.gateway.alert.AlertChannel;
 import tallygate.gateway.alert.AlertIntervals;
 import tallygate.gateway.alert.AlertKind;
+import tallygate.gateway.alert.AlertLedger;
 import tallygate.gateway.alert.AlertManager;
 import tallygate.gateway.alert.AlertRules;
-import tallygate.gateway.alert.AlertText;
-import tallygate.gateway.alert.ChatKind;
-import tallygate.gateway.alert.HttpAlertChannel;
-import tallygate.gateway.alert.MailAlertChannel;
+import tallygate.gateway.alert.Heartbeat;
 import tallygate.gateway.alert.OutageRules;
 import tallygate.gateway.alert.RecentDeliveries;
+import tallygate.gateway.bootstrap.factory.AlertChannelFactory;
 import tallygate.gateway.bootstrap.factory.OwnClasses;
 import tallygate.gateway.bootstrap.jobs.WaitingMoney;
 import tallygate.gateway.ingest.endpoint.RejectionMonitors;
@@ -35,6 +30,7 @@ import tallygate.gateway.mysql.MySqlStores;
 import tallygate.gateway.node.DatabaseHealth;
 import tallygate.gateway.node.ProcessInfo;
 import tallygate.gateway.runtime.JobScheduler;
+import tallygate.gateway.runtime.NextRun;
 import tallygate.gateway.runtime.RuntimeContext;
 import tallygate.gateway.worker.RefusedTypeAlerts;
 import tallygate.gateway.worker.TaskAlerts;
@@ -51,6 +47,7 @@ final class AlertModule implements AutoCloseable {
     private final JobScheduler jobs;
     private final DatabaseHealth database;
     private final ClassPathJars jars = ClassPathJars.ofThisProcess();
+    private volatile Optional<URI> heartbeatUrl = Optional.empty();
 
     AlertModule(GatewayConfig config, RuntimeContext runtime) {
         this.runtime = runtime;
@@ -77,6 +74,10 @@ final class AlertModule implements AutoCloseable {
         return rules.recentDeliveries();
     }
 
+    AlertManager manager() {
+        return alertManager;
+    }
+
     DatabaseHealth database() {
         return database;
     }
@@ -87,8 +88,14 @@ final class AlertModule implements AutoCloseable {
     }
 
     /** Adds what needs the database: coordination with other nodes, and the alerts about tasks. */
-    void open(MySqlStores stores, long incarnation, RejectionMonitors rejections) {
-        alertManager.share(stores.alertLedger(incarnation));
+    void open(MySqlStores stores, long incarnation, RejectionMonitors rejections, BooleanSupplier isReady) {
+        AlertLedger ledger = stores.alertLedger(incarnation);
+        alertManager.share(ledger);
+        var heartbeat = new Heartbeat(ledger, outbound, () -> isReady.getAsBoolean() && alertManager.hasSentAll());
+        jobs.schedulePaced("alert-heartbeat", Heartbeat.INTERVAL, () -> {
+            Optional<URI> url = heartbeatUrl;
+            return url.isPresent() ? heartbeat.run(url.get()) : NextRun.after(Heartbeat.INTERVAL);
+        });
         var health = stores.taskHealth();
         var taskAlerts = new TaskAlerts(health, stores.admin(), alertManager);
         var money = new WaitingMoney(stores.backoff(), stores.operations());
@@ -99,6 +106,7 @@ final class AlertModule implements AutoCloseable {
                     Duration.ofNanos(runtime.nanos().getAsLong() - openedNanos));
             taskAlerts.update();
             refusedTypes.update(health.refusedTypes(), taskAlerts.failing());
+            rules.routesWithFailedTasks(taskAlerts.routesWithFailedTasks());
             rules.failureCaps(health.recentFailures());
             money.addTo(alertManager);
         });
@@ -122,44 +130,12 @@ final class AlertModule implements AutoCloseable {
                         .toList());
         AlertsConfig config = gateway.alerts();
         rules.limits(new AlertRules.Limits(config.failedPercent(), config.backlogAge(), config.delay()));
-        AlertText text = new AlertText(
-                ProcessInfo.nodeName(),
-                config.consoleUrl(),
-                config.language() == AlertsConfig.Language.ZH ? Language.CHINESE : Language.ENGLISH);
+        heartbeatUrl = config.heartbeatUrl().map(url -> URI.create(url.reveal()));
         AlertIntervals standard = AlertIntervals.STANDARD;
         alertManager.channels(
-                config.channels().stream()
-                        .map(channel -> channel(channel, text))
-                        .toList(),
+                AlertChannelFactory.channels(config, outbound, runtime.clock()),
                 new AlertIntervals(
                         standard.gather(), config.remind(), standard.messagesPerHour(), standard.alertsPerMessage()));
-    }
-
-    private AlertChannel channel(AlertChannelConfig channel, AlertText text) {
-        Alert.Severity minSeverity = Alert.Severity.valueOf(channel.severity().name());
-        URI url = URI.create(channel.url().reveal());
-        if (channel.kind() == AlertChannelConfig.Kind.EMAIL) {
-            var channelSettings = new MailAlertChannel.Settings(
-                    channel.name(), minSeverity, url, channel.from().orElseThrow(), channel.to());
-            return new MailAlertChannel(channelSettings, text, runtime.clock());
-        }
-        String secret = channel.secret().map(Secret::reveal).orElse("");
-        return new HttpAlertChannel(
-                new HttpAlertChannel.Settings(channel.name(), minSeverity, url, secret),
-                chat(channel.kind()),
-                text,
-                outbound,
-                runtime.clock());
-    }
-
-    private static Optional<ChatKind> chat(AlertChannelConfig.Kind kind) {
-        return switch (kind) {
-            case WEBHOOK, EMAIL -> Optional.empty();
-            case SLACK -> Optional.of(ChatKind.SLACK);
-            case DINGTALK -> Optional.of(ChatKind.DINGTALK);
-            case FEISHU -> Optional.of(ChatKind.FEISHU);
-            case WECOM -> Optional.of(ChatKind.WECOM);
-        };
     }
 
     @Override

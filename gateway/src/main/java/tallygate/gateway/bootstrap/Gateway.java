@@ -52,6 +52,7 @@ import tallygate.gateway.http.tls.TlsFilesException;
 import tallygate.gateway.ingest.CallbackIntake;
 import tallygate.gateway.ingest.keys.KeyExpiryMonitor;
 import tallygate.gateway.ingest.keys.KeyService;
+import tallygate.gateway.ingest.publicurl.CheckProtocol;
 import tallygate.gateway.local.HandlerChecks;
 import tallygate.gateway.local.LocalHandlers;
 import tallygate.gateway.mysql.MySqlStores;
@@ -99,6 +100,7 @@ public final class Gateway {
     private volatile @Nullable Worker worker;
     private volatile @Nullable BookingJobs bookingJobs;
     private volatile @Nullable MaintenanceJobs maintenance;
+    private volatile @Nullable PublicUrlModule publicUrls;
     private volatile boolean isWarmingUp;
     private volatile boolean isLoadingHistory;
     private volatile boolean isDraining;
@@ -176,6 +178,8 @@ public final class Gateway {
      */
     public void open() {
         stores.lanes().register(loaded.config().routes().keySet());
+        var checks = new CheckProtocol(stores.resultKey());
+        intake.respondToChecks(checks);
         NodeLease lease = node.start();
         sagas.open(loaded.config(), lease.incarnation());
 
@@ -214,8 +218,18 @@ public final class Gateway {
                 new ConfiguredAccounts(this::currentConfig, this::bindings),
                 runtime);
         maintenance = jobs;
-        alerts.open(stores, lease.incarnation(), intake.rejectionMonitors());
+        alerts.open(stores, lease.incarnation(), intake.rejectionMonitors(), this::isServing);
         jobs.start(lease.incarnation(), () -> isLoadingHistory);
+        var urlChecks = new PublicUrlModule(
+                stores.publicUrls(),
+                checks,
+                () -> EndpointFactory.publicUrls(currentConfig(), bindings),
+                Optional::empty,
+                this::isServing,
+                alerts.manager(),
+                runtime);
+        publicUrls = urlChecks;
+        urlChecks.start();
         activity.start(stores.nodes());
         stores.connectAll();
     }
@@ -279,8 +293,11 @@ public final class Gateway {
         parts.put("clock", clock.state());
         parts.put("drain", isDraining ? "draining" : "no");
         parts.put("warm-up", isWarmingUp ? "not finished" : "finished");
-        boolean ready = !isWarmingUp && !isDraining && current != null && listens;
-        return new Health(listens && loopsRun, ready, parts);
+        return new Health(listens && loopsRun, isServing() && listens, parts);
+    }
+
+    private boolean isServing() {
+        return !isWarmingUp && !isDraining && worker != null;
     }
 
     /** Applies the settings that can change at runtime and reports those that need a restart. */
@@ -340,6 +357,7 @@ public final class Gateway {
         loaded = running;
         Optional.ofNullable(maintenance).ifPresent(MaintenanceJobs::configurationChanged);
         certificatesChanged();
+        Optional.ofNullable(publicUrls).ifPresent(PublicUrlModule::configurationChanged);
         alerts.configure(running.config());
         node.configDigest(running.effective().digest());
         List<String> changes = new ArrayList<>();
@@ -462,6 +480,7 @@ public final class Gateway {
     public void drain() throws InterruptedException {
         isDraining = true;
         activity.close();
+        Optional.ofNullable(publicUrls).ifPresent(PublicUrlModule::close);
         Duration wait = loaded.config().server().drain().shutdownWait();
         Duration all = loaded.config().server().drain().delay().plus(wait).plusSeconds(1);
         TimeLeft ingestBudget = new TimeLeft(runtime.nanos(), all);

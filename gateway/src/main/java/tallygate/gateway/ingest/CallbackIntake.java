@@ -12,11 +12,13 @@ import org.slf4j.LoggerFactory;
 import tallygate.callback.saga.Reply;
 import tallygate.gateway.http.LogThrottle;
 import tallygate.gateway.http.RequestHandler;
+import tallygate.gateway.http.codec.HttpReply;
 import tallygate.gateway.ingest.endpoint.Endpoint;
 import tallygate.gateway.ingest.endpoint.EndpointMeters;
 import tallygate.gateway.ingest.endpoint.EndpointTable;
 import tallygate.gateway.ingest.endpoint.RejectionLimits;
 import tallygate.gateway.ingest.endpoint.RejectionMonitors;
+import tallygate.gateway.ingest.publicurl.CheckProtocol;
 import tallygate.gateway.runtime.Meters;
 import tallygate.gateway.runtime.RuntimeContext;
 import tallygate.gateway.runtime.TimeLeft;
@@ -54,6 +56,7 @@ public final class CallbackIntake implements RequestHandler {
     private final VerifyPool verifyPool;
     private volatile EndpointRouter router;
     private volatile EndpointTable table;
+    private volatile Optional<CheckProtocol> checks = Optional.empty();
 
     /**
      * @param stores creates one store per commit thread
@@ -173,6 +176,12 @@ public final class CallbackIntake implements RequestHandler {
             reply.send(CallbackResponses.otherMethod(request.method(), endpoint.methods()));
             return;
         }
+        Optional<HttpReply> toCheck =
+                CheckProtocol.tokenOf(request).flatMap(token -> respondToCheck(token, endpoint, request));
+        if (toCheck.isPresent()) {
+            reply.send(toCheck.get());
+            return;
+        }
         CallbackExchange exchange = new CallbackExchange(
                 metrics,
                 runtime.nanos(),
@@ -195,6 +204,19 @@ public final class CallbackIntake implements RequestHandler {
         } else {
             verifier.verify(exchange);
         }
+    }
+
+    /** Lets this node respond to the checks of the public URLs. Their key is in the database. */
+    public void respondToChecks(CheckProtocol protocol) {
+        checks = Optional.of(protocol);
+    }
+
+    /** Empty for a forged token, so that the request is verified and rejected like any other. */
+    private Optional<HttpReply> respondToCheck(String token, Endpoint endpoint, RawRequest request) {
+        Optional<CheckProtocol> protocol = checks;
+        return protocol.isEmpty()
+                ? Optional.of(CallbackResponses.NOT_OPEN)
+                : protocol.get().respond(token, endpoint.name(), request.body()).map(CallbackResponses::toCheck);
     }
 
     public boolean hasAcknowledgedAny() {

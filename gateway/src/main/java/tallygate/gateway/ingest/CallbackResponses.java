@@ -1,5 +1,6 @@
 package tallygate.gateway.ingest;
 
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -11,12 +12,18 @@ import tallygate.signature.Header;
 /** Builds HTTP responses, including those for a provider's {@link Answer}. */
 final class CallbackResponses {
     static final HttpReply NOT_FOUND = HttpReply.empty(404);
+    static final HttpReply NOT_OPEN = HttpReply.empty(503);
     static final HttpReply LOOP = HttpReply.empty(DeliveryMark.LOOP_STATUS);
 
     private CallbackResponses() {}
 
     static HttpReply of(Answer answer) {
         return new HttpReply(answer.status(), List.of(), answer.contentType(), answer.body());
+    }
+
+    /** The response to a check of the public URL. */
+    static HttpReply toCheck(String body) {
+        return new HttpReply(200, List.of(), "text/plain", body.getBytes(StandardCharsets.US_ASCII));
     }
 
     static HttpReply retryLater(Answer answer, int seconds) {

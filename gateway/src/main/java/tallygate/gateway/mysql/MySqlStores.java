@@ -16,6 +16,7 @@ import tallygate.gateway.identity.IdempotencyStore;
 import tallygate.gateway.identity.IdentityStore;
 import tallygate.gateway.identity.TokenStore;
 import tallygate.gateway.identity.oidc.LoginAttemptStore;
+import tallygate.gateway.ingest.publicurl.PublicUrlStore;
 import tallygate.gateway.mysql.approval.MySqlApprovalStore;
 import tallygate.gateway.mysql.audit.MySqlAuditChainStore;
 import tallygate.gateway.mysql.encryption.AttemptResponses;
@@ -32,6 +33,7 @@ import tallygate.gateway.mysql.ingest.LiveAccounts;
 import tallygate.gateway.mysql.ingest.MySqlAccounts;
 import tallygate.gateway.mysql.ingest.MySqlDuplicateStore;
 import tallygate.gateway.mysql.ingest.MySqlIntakeStore;
+import tallygate.gateway.mysql.ingest.MySqlPublicUrlStore;
 import tallygate.gateway.mysql.ingest.MySqlRejectedStore;
 import tallygate.gateway.mysql.jdbc.ConnectionFactory;
 import tallygate.gateway.mysql.jdbc.ConnectionPool;
@@ -319,6 +321,10 @@ public final class MySqlStores implements AutoCloseable {
 
     public SagaAdminStore sagaAdmin() {
         return new MySqlSagaAdminStore(pool);
+    }
+
+    public PublicUrlStore publicUrls() {
+        return new MySqlPublicUrlStore(pool);
     }
 
     public NodeStore nodes() {

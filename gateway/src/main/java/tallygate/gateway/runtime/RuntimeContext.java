@@ -11,7 +11,6 @@ import tallygate.callback.handler.ResultTokens;
 import tallygate.callback.outbound.ClientOptions;
 import tallygate.callback.outbound.GuardedOutbound;
 import tallygate.callback.outbound.InsideHosts;
-import tallygate.callback.outbound.Outbound;
 import tallygate.callback.provider.QueryTools;
 import tallygate.config.TracingConfig;
 import tallygate.gateway.alert.Alerts;
@@ -77,7 +76,7 @@ public record RuntimeContext(
     }
 
     /** A client behind the SSRF guard. */
-    public Outbound outbound() {
+    public GuardedOutbound outbound() {
         return GuardedOutbound.of(InsideHosts.NONE, clientDefaults, nanos);
     }
 }

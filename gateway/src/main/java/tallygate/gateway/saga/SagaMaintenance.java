@@ -169,11 +169,15 @@ public final class SagaMaintenance {
         Optional<Instant> due = due(now);
         boolean isOurs = due.isPresent() && monitor.tryClaimRun("saga-patrol", due.get());
         last = now;
+        boolean isClear = open.letters().isEmpty() && open.held().isEmpty();
+        if (due.isPresent() || isClear) {
+            // On every node, since another may have raised the previous one.
+            alerts.resolve(AlertKind.SAGA_PATROL, "sagas");
+        }
         if (!isOurs) {
             return;
         }
-        alerts.resolve(AlertKind.SAGA_PATROL, "sagas");
-        if (open.letters().isEmpty() && open.held().isEmpty()) {
+        if (isClear) {
             log.info("Saga check: no open sagas");
             return;
         }

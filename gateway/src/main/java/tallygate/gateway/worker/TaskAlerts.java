@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import tallygate.gateway.alert.Alert;
 import tallygate.gateway.alert.AlertKind;
@@ -39,6 +40,7 @@ public final class TaskAlerts {
     private final Map<String, TaskRow> failingRoutes = new HashMap<>();
 
     private Set<String> failingEndpoints = Set.of();
+    private Set<String> routesWithFailedTasks = Set.of();
 
     public TaskAlerts(TaskHealthStore health, AdminStore tasks, AlertManager alerts) {
         this.health = health;
@@ -47,9 +49,11 @@ public final class TaskAlerts {
     }
 
     public void update() {
+        List<TaskRow> failed = health.latestFailed();
+        routesWithFailedTasks = failed.stream().map(TaskRow::route).collect(Collectors.toSet());
         alerts.replace(
                 AlertKind.TASK_FAILED,
-                health.latestFailed().stream().map(TaskAlerts::taskFailed).toList());
+                failed.stream().map(TaskAlerts::taskFailed).toList());
         TaskHealthStore.Failing failing = health.failing(FAILING_PERIOD);
         updateFailingRoutes(failing.routes());
         updateFailingDeliveries(failing.deliveries());
@@ -67,6 +71,11 @@ public final class TaskAlerts {
         keepWhile(AlertKind.ORDER_BLOCKED, task -> task.status() == TaskStatus.FAILED);
         keepWhile(AlertKind.EARLY_OVERDUE, TaskAlerts::isUnsettled);
         keepWhile(AlertKind.EFFECT_MISSING, this::isEffectInDoubt);
+    }
+
+    /** As of the last update. */
+    public Set<String> routesWithFailedTasks() {
+        return routesWithFailedTasks;
     }
 
     /** A task of each route that the last update found failing. */

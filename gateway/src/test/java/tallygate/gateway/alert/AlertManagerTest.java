@@ -168,7 +168,7 @@ class AlertManagerTest {
     }
 
     @Test
-    void sendsTaskFailedAgainOnlyWhenItNamesAnotherTask() throws Exception {
+    void furtherFailedTasksWaitForTheReminder() throws Exception {
         alertManager.channels(List.of(channel), AlertIntervals.STANDARD);
         for (String summary : List.of("Task 1.", "Task 1.", "Task 2.")) {
             alertManager.raise(
@@ -179,7 +179,12 @@ class AlertManagerTest {
         assertThat(channel.messages)
                 .flatMap(AlertMessage::raised)
                 .extracting(Alert::summary)
-                .containsExactly("Task 1.", "Task 2.");
+                .containsExactly("Task 1.");
+
+        pass(AlertIntervals.STANDARD.remind());
+        assertThat(channel.messages.getLast().raised())
+                .extracting(Alert::summary)
+                .containsExactly("Task 2.");
     }
 
     @Test

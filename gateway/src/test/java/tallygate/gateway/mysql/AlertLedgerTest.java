@@ -41,7 +41,8 @@ class AlertLedgerTest {
 
         Node(long incarnation) {
             alertManager.channels(
-                    List.of(new Recorded()), new AlertIntervals(Duration.ZERO, Duration.ofHours(4), 60, 20));
+                    List.of(new Recorded(Alert.Severity.NOTICE, "ops")),
+                    new AlertIntervals(Duration.ZERO, Duration.ofHours(4), 60, 20));
             alertManager.share(stores.alertLedger(incarnation));
         }
 
@@ -52,14 +53,22 @@ class AlertLedgerTest {
     }
 
     private final class Recorded implements AlertChannel {
+        private final Alert.Severity minSeverity;
+        private final String name;
+
+        Recorded(Alert.Severity minSeverity, String name) {
+            this.minSeverity = minSeverity;
+            this.name = name;
+        }
+
         @Override
         public String name() {
-            return "ops";
+            return name;
         }
 
         @Override
         public Alert.Severity minSeverity() {
-            return Alert.Severity.NOTICE;
+            return minSeverity;
         }
 
         @Override
@@ -120,7 +129,11 @@ class AlertLedgerTest {
                 .isEqualTo(2);
         expireNode(1);
         two.pass();
+        two.nanos += Duration.ofSeconds(90).toNanos();
         two.pass();
+        assertThat(sent)
+                .as("the node may be restarting")
+                .allMatch(message -> message.resolved().isEmpty());
         two.pass();
         assertThat(sent.stream().flatMap(message -> message.resolved().stream()).toList())
                 .extracting(Alert::subject)
@@ -145,6 +158,54 @@ class AlertLedgerTest {
         two.pass();
 
         assertThat(sent).singleElement().matches(message -> message.resolved().isEmpty());
+    }
+
+    @Test
+    void theResultOfAReconciliationOutlivesItsNodeUntilThatDayIsRunAgain() throws Exception {
+        var day = Map.of("day", "2026-05-01");
+        one.alertManager
+                .forCause("2026-05-01")
+                .raise(new Alert(AlertKind.DISCREPANCIES_CAPPED, "shop", Alert.Severity.WARNING, "Capped.", day));
+        one.alertManager.raise(new Alert(AlertKind.STATEMENT_TEST_ROWS, "shop", Alert.Severity.WARNING, "Test.", day));
+        one.pass();
+
+        expireNode(1);
+        two.pass();
+        two.alertManager.forCause("2026-05-02").resolve(AlertKind.DISCREPANCIES_CAPPED, "shop");
+        two.nanos += Duration.ofDays(1).toNanos();
+        two.pass();
+        assertThat(sent).singleElement().matches(message -> message.raised().size() == 2);
+        assertThat(two.stores.openAlerts())
+                .extracting(aged -> aged.alert().facts())
+                .containsExactly(day, day);
+
+        two.alertManager.forCause("2026-05-01").resolve(AlertKind.DISCREPANCIES_CAPPED, "shop");
+        two.alertManager.resolve(AlertKind.STATEMENT_TEST_ROWS, "shop");
+        two.pass();
+        two.pass();
+        assertThat(sent).hasSize(2).last().matches(message -> message.resolved().size() == 2);
+        assertThat(two.stores.openAlerts()).isEmpty();
+    }
+
+    @Test
+    void aCauseOnOneNodeExplainsASymptomOnAnotherAndTakesItsSeverity() throws Exception {
+        one.alertManager.raise(
+                new Alert(AlertKind.ENDPOINT_REFUSES_EVERYTHING, "shop", Alert.Severity.WARNING, "Rejects.", Map.of()));
+        two.alertManager.raise(new Alert(AlertKind.GAP_FOUND, "shop", Alert.Severity.CRITICAL, "Gap.", Map.of()));
+        bothPass();
+
+        assertThat(sent)
+                .flatMap(AlertMessage::raised)
+                .extracting(Alert::summary)
+                .containsExactly("Rejects.");
+        assertThat(one.stores.openAlerts())
+                .extracting(aged -> aged.alert().facts().get("cause"))
+                .containsExactlyInAnyOrder(null, "endpoint-refuses-everything");
+
+        var pager = new Recorded(Alert.Severity.CRITICAL, "pager");
+        one.alertManager.channels(List.of(pager), AlertIntervals.STANDARD);
+        one.pass();
+        assertThat(sent).hasSize(2).last().matches(message -> message.severity() == Alert.Severity.CRITICAL);
     }
 
     @Test

@@ -37,7 +37,7 @@ class RenderingFaultsTest {
     private void raise(String dueFor) {
         var alert =
                 new Alert(AlertKind.BACKLOG_AGE, "orders", Alert.Severity.CRITICAL, "Late.", Map.of("due_for", dueFor));
-        rig.stores().alertLedger(1).exchange(List.of(new AlertLedger.Aged(alert, Duration.ZERO)));
+        rig.stores().alertLedger(1).exchange(List.of(new AlertLedger.Aged(alert, Duration.ZERO)), List.of());
     }
 
     private String page(String path) {

@@ -28,6 +28,7 @@ import tallygate.gateway.ingest.endpoint.Endpoint;
 import tallygate.gateway.ingest.endpoint.EndpointTable;
 import tallygate.gateway.ingest.endpoint.IpAllowList;
 import tallygate.gateway.ingest.endpoint.RejectionLimits;
+import tallygate.gateway.ingest.publicurl.PublicUrl;
 import tallygate.gateway.operations.AdjustmentTasks;
 import tallygate.gateway.task.EventRouting;
 import tallygate.gateway.task.EventSelector;
@@ -67,6 +68,21 @@ public final class EndpointFactory {
                 endpoint.clientNames().stream()
                         .map(name -> name.toLowerCase(Locale.ROOT))
                         .collect(Collectors.toSet()));
+    }
+
+    /** Where each endpoint's provider calls it. Empty unless {@code server.callbacks.public-url} is set. */
+    public static List<PublicUrl> publicUrls(GatewayConfig config, EndpointBindings bindings) {
+        return config.server().callbacks().publicUrl().stream()
+                .map(base -> base.toString().replaceFirst("/+$", ""))
+                .flatMap(base -> config.endpoints().stream()
+                        .map(endpoint -> new PublicUrl(
+                                endpoint.name(),
+                                PublicUrl.withoutUser(Optional.ofNullable(
+                                                bindings.bound().get(endpoint.name()))
+                                        .flatMap(BoundProvider::publicUrl)
+                                        .orElse(base
+                                                + endpoint.path().orElse(EndpointTable.PREFIX + endpoint.name()))))))
+                .toList();
     }
 
     public static AdjustmentTasks adjustments(Supplier<GatewayConfig> configuration, Supplier<TaskId> newIds) {

@@ -37,6 +37,7 @@ import tallygate.gateway.cli.support.ConfigFiles;
 import tallygate.gateway.cli.support.Distribution;
 import tallygate.gateway.cli.support.Exit;
 import tallygate.gateway.cli.support.Terminal;
+import tallygate.gateway.ingest.publicurl.PublicUrl;
 
 /** Writes a configuration, or adds providers to one, and prints what to do next. */
 @Command(name = "init", mixinStandardHelpOptions = true)
@@ -72,7 +73,7 @@ public final class InitCommand extends BaseCommand implements Callable<Integer> 
     private Format format = Format.ENVELOPE;
 
     @Option(names = "--public-url", paramLabel = "URL")
-    private URI publicUrl = URI.create("https://YOUR-HOST");
+    private Optional<URI> publicUrl = Optional.empty();
 
     @Option(names = "--config", paramLabel = "FILE")
     private Path file = Path.of("tallygate.yaml");
@@ -135,7 +136,7 @@ public final class InitCommand extends BaseCommand implements Callable<Integer> 
                             ? message("init.exists", exists.getFile())
                             : message("init.unwritable", file, e)));
         }
-        printNextSteps(config.isNew(), usesEmbeddedSchema, endpoints, adopted);
+        printNextSteps(config.isNew(), config.lacksPublicUrl(), usesEmbeddedSchema, endpoints, adopted);
         return Exit.OK;
     }
 
@@ -154,7 +155,8 @@ public final class InitCommand extends BaseCommand implements Callable<Integer> 
     }
 
     private String callbackUrl(EndpointKeys keys) {
-        return publicUrl.toString().replaceFirst("/+$", "") + "/callbacks/" + keys.provider();
+        return publicUrl.map(URI::toString).orElse("https://YOUR-HOST").replaceFirst("/+$", "") + "/callbacks/"
+                + keys.provider();
     }
 
     private Installation installation() {
@@ -166,7 +168,8 @@ public final class InitCommand extends BaseCommand implements Callable<Integer> 
                 isProduction,
                 dataDir.map(Path::toAbsolutePath).orElse(usualDataDir),
                 alerts.map(kind -> kind.name().toLowerCase(Locale.ROOT)),
-                approvals.equals(Optional.of(Approvals.REQUIRED)));
+                approvals.equals(Optional.of(Approvals.REQUIRED)),
+                publicUrl.map(url -> PublicUrl.withoutUser(url.toString())));
     }
 
     private List<EndpointKeys> endpoints(SecureRandom random) throws IOException {
@@ -240,12 +243,16 @@ public final class InitCommand extends BaseCommand implements Callable<Integer> 
 
     private void printNextSteps(
             boolean isNew,
+            boolean lacksPublicUrl,
             boolean usesEmbeddedSchema,
             List<EndpointKeys> endpoints,
             Map<EndpointKeys, ExistingEndpoint> adopted) {
         out().println(isNew ? message("init.written", file, file.resolveSibling("secrets")) : text("init.added", file));
         if (isNew && !installation().requiresApprovals()) {
             out().println(text("init.approvals-off"));
+        }
+        if (lacksPublicUrl) {
+            installation().publicUrl().ifPresent(url -> out().println(text("init.add-public-url", url, file)));
         }
         var steps = new NextSteps(out(), file);
         if (isShadow) {
@@ -294,16 +301,23 @@ public final class InitCommand extends BaseCommand implements Callable<Integer> 
         if (alerts.isPresent() && !Files.exists(file.resolveSibling(StarterConfig.ALERT_URL))) {
             throw usageError(text("init.no-alert-url", file.resolveSibling(StarterConfig.ALERT_URL)));
         }
-        if (!ApiAccess.isHttp(publicUrl)) {
+        if (publicUrl.filter(url -> !ApiAccess.isHttp(url)).isPresent()) {
             throw usage("option.not-http", "--public-url");
         }
+        installation()
+                .publicUrl()
+                .ifPresent(url -> validate(
+                        "--public-url", "server: { callbacks: { public-url: " + ConfigFiles.scalar(url) + " } }"));
         receivers.forEach(url -> validateHandler("--forward-to", "kind: http, url: " + ConfigFiles.scalar(url)));
         handler.ifPresent(name -> validateHandler("--handler", "kind: local, class: " + ConfigFiles.scalar(name)));
     }
 
     private void validateHandler(String option, String keys) {
-        String route = "routes: { new: { handler: { " + keys + " } } }";
-        if (GatewayConfig.parse(route, Path.of("."), Map.of()) instanceof Loading.Broken broken) {
+        validate(option, "routes: { new: { handler: { " + keys + " } } }");
+    }
+
+    private void validate(String option, String yaml) {
+        if (GatewayConfig.parse(yaml, Path.of("."), Map.of()) instanceof Loading.Broken broken) {
             throw usageError(option + " " + broken.problems().getFirst().text());
         }
     }

@@ -1,5 +1,6 @@
 package tallygate.gateway.cli.init;
 
+import java.net.URI;
 import java.nio.file.Path;
 import java.util.Optional;
 
@@ -9,4 +10,9 @@ import java.util.Optional;
  * @param isProduction uses the database server, encrypts payloads and trusts a proxy on this host
  * @param alertKind of the channel whose URL is in {@link StarterConfig#ALERT_URL}
  */
-record Installation(boolean isProduction, Path dataDir, Optional<String> alertKind, boolean requiresApprovals) {}
+record Installation(
+        boolean isProduction,
+        Path dataDir,
+        Optional<String> alertKind,
+        boolean requiresApprovals,
+        Optional<URI> publicUrl) {}

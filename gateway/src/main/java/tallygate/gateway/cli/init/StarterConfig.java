@@ -31,6 +31,7 @@ final class StarterConfig {
     static final String RECEIVER_SECRET = "secrets/receiver";
     static final String HANDLER_PASSWORD = "secrets/handler-database-password";
     static final String ALERT_URL = "secrets/alert-url";
+    static final String HEARTBEAT_URL = "secrets/heartbeat-url";
     static final String PAYLOAD_KEY = "secrets/payload-key";
     static final String DATABASE_SCRIPT = "secrets/database.sql";
     static final String GRANT =
@@ -197,6 +198,12 @@ final class StarterConfig {
         return isNew;
     }
 
+    /** Only a new configuration gets the key. */
+    boolean lacksPublicUrl() {
+        return GatewayConfig.load(file, System.getenv()) instanceof Loading.Loaded loaded
+                && loaded.config().server().callbacks().publicUrl().isEmpty();
+    }
+
     static String text(String key, Object... arguments) {
         return Messages.of("golive", Terminal.language()).get(key, arguments);
     }
@@ -267,9 +274,10 @@ final class StarterConfig {
         String host = Distribution.isImage() ? "0.0.0.0" : "127.0.0.1";
         String channels = "channels: [{ name: on-call, kind: %s, url: \"${file:%s}\" }]"
                 .formatted(installation.alertKind().orElse("slack"), ALERT_URL);
+        String heartbeat = "heartbeat-url: ${file:" + HEARTBEAT_URL + "}  # " + text("init.comment.heartbeat");
         return """
             server:
-              callbacks: { %sbind: "%s:8080" }  # %s
+              callbacks: { %s%sbind: "%s:8080" }  # %s
               management: { bind: "%s:8081", approvals: %s }  # %s
             data-dir: %s
 
@@ -282,10 +290,15 @@ final class StarterConfig {
             %s
             alerts:
               %s
+              %s
               console-url: http://127.0.0.1:8081  # %s
               remind: 4h
             %s\
             """.formatted(
+                installation
+                        .publicUrl()
+                        .map(url -> "public-url: " + ConfigFiles.scalar(url) + ", ")
+                        .orElse(""),
                 isProduction ? "trusted-proxies: [127.0.0.1/32], " : "",
                 host,
                 message("init.comment.bind"),
@@ -303,6 +316,7 @@ final class StarterConfig {
                 installation.alertKind().isPresent()
                         ? channels
                         : "# " + text("init.comment.alerts") + "\n  # " + channels,
+                Files.exists(file.resolveSibling(HEARTBEAT_URL)) ? heartbeat : "# " + heartbeat,
                 text("init.comment.console-url"),
                 isProduction ? "\nprivacy: { keys: [{ id: first, key: \"${file:" + PAYLOAD_KEY + "}\" }] }\n" : "");
     }

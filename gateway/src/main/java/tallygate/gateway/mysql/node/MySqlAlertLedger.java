@@ -2,18 +2,18 @@ package tallygate.gateway.mysql.node;
 
 import java.sql.SQLException;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import tallygate.gateway.alert.Alert;
 import tallygate.gateway.alert.AlertLedger;
+import tallygate.gateway.alert.Incidents;
 import tallygate.gateway.mysql.encryption.RequestBytes;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
 import tallygate.gateway.mysql.jdbc.Row;
@@ -27,6 +27,7 @@ public final class MySqlAlertLedger implements AlertLedger {
     private static final int SUBJECT_MAX = 255;
     private static final int SUMMARY_MAX = 1_000;
     private static final int FACT_MAX = 2_000;
+    private static final int INCIDENT_MAX = 400;
 
     private static final String LEASE = """
         UPDATE alert_teller
@@ -45,34 +46,47 @@ public final class MySqlAlertLedger implements AlertLedger {
 
     private static final String ENDED = "DELETE FROM alert_open WHERE incarnation = ? AND round <> ?";
 
-    /** Deletes the alerts of nodes that are gone. */
-    private static final String SWEEP = "DELETE FROM alert_open WHERE seen_at < UTC_TIMESTAMP(3) - INTERVAL 1 MINUTE";
+    private static final String DELETE_ORPHAN =
+            "DELETE FROM alert_open WHERE kind = ? AND subject = ? AND seen_at < UTC_TIMESTAMP(3) - INTERVAL 20 SECOND";
 
     /** Live nodes refresh their alerts every three seconds. */
-    private static final String ACTIVE = """
-        SELECT kind, subject, severity, summary, facts, TIMESTAMPDIFF(MICROSECOND, since, UTC_TIMESTAMP(3)) AS age_micros
+    private static final String OPEN = """
+        SELECT kind, subject, severity, summary, facts, TIMESTAMPDIFF(MICROSECOND, since, UTC_TIMESTAMP(3)) AS age_micros,
+               seen_at < UTC_TIMESTAMP(3) - INTERVAL 20 SECOND AS is_orphan
           FROM alert_open
-         WHERE seen_at >= UTC_TIMESTAMP(3) - INTERVAL 20 SECOND
-         ORDER BY since, incarnation
+         ORDER BY is_orphan, since, incarnation
         """;
 
     private static final String SENT = """
-        SELECT channel, kind, subject, severity, summary, TIMESTAMPDIFF(MICROSECOND, told_at, UTC_TIMESTAMP(3)) AS age_micros
+        SELECT channel, kind, subject, severity, summary, incident,
+               TIMESTAMPDIFF(MICROSECOND, told_at, UTC_TIMESTAMP(3)) AS age_micros
           FROM alert_told
         """;
 
     private static final String RECORD_SENT = """
-        INSERT INTO alert_told (channel, kind, subject, severity, summary)
-        VALUES (?, ?, ?, ?, ?)
-            ON DUPLICATE KEY UPDATE severity = VALUES(severity), summary = VALUES(summary), told_at = UTC_TIMESTAMP(3)
+        INSERT INTO alert_told (channel, kind, subject, severity, summary, incident)
+        VALUES (?, ?, ?, ?, ?, ?)
+            ON DUPLICATE KEY UPDATE severity = VALUES(severity), summary = VALUES(summary), incident = VALUES(incident),
+               told_at = UTC_TIMESTAMP(3)
         """;
 
     private static final String DELETE_SENT = "DELETE FROM alert_told WHERE channel = ? AND kind = ? AND subject = ?";
 
+    /** A time in the future means that the clock has gone back. */
+    private static final String CLAIM_HEARTBEAT = """
+        UPDATE alert_teller
+           SET heartbeat_at = UTC_TIMESTAMP(3)
+         WHERE id = 1
+           AND (heartbeat_at IS NULL OR heartbeat_at <= UTC_TIMESTAMP(3) - INTERVAL ? SECOND
+                OR heartbeat_at > UTC_TIMESTAMP(3) + INTERVAL 1 MINUTE)
+        """;
+
+    private static final String RELEASE_HEARTBEAT = "UPDATE alert_teller SET heartbeat_at = NULL WHERE id = 1";
+
     private final Transactor transactor;
     private final long incarnation;
     private long round;
-    private boolean isUnavailable;
+    private volatile boolean isUnavailable;
 
     public MySqlAlertLedger(Transactor transactor, long incarnation) {
         this.transactor = transactor;
@@ -80,9 +94,9 @@ public final class MySqlAlertLedger implements AlertLedger {
     }
 
     @Override
-    public Optional<ClusterState> exchange(List<Aged> own) {
+    public Optional<ClusterState> exchange(List<Aged> own, List<Alert> endedOrphans) {
         try {
-            ClusterState state = transactor.transaction("alerts", session -> exchange(session, own));
+            ClusterState state = transactor.transaction("alerts", session -> exchange(session, own, endedOrphans));
             isUnavailable = false;
             return Optional.of(state);
         } catch (StoreException e) {
@@ -102,7 +116,8 @@ public final class MySqlAlertLedger implements AlertLedger {
                             alert.kind(),
                             TextColumns.truncate(alert.subject(), SUBJECT_MAX),
                             alert.severity().name(),
-                            TextColumns.truncate(alert.summary(), SUMMARY_MAX));
+                            TextColumns.truncate(alert.summary(), SUMMARY_MAX),
+                            TextColumns.truncate(Incidents.incidentOf(alert), INCIDENT_MAX));
                 }
                 for (Alert alert : ended) {
                     session.update(
@@ -116,6 +131,25 @@ public final class MySqlAlertLedger implements AlertLedger {
         }
     }
 
+    @Override
+    public boolean claimHeartbeat(Duration spacing) {
+        return update("claim heartbeat", CLAIM_HEARTBEAT, spacing.toSeconds());
+    }
+
+    @Override
+    public void releaseHeartbeat() {
+        update("release heartbeat", RELEASE_HEARTBEAT);
+    }
+
+    private boolean update(String what, String sql, Object... values) {
+        try {
+            return transactor.transaction(what, session -> session.update(sql, values) == 1);
+        } catch (StoreException e) {
+            failed(e);
+            return false;
+        }
+    }
+
     private void failed(StoreException e) {
         if (!isUnavailable) {
             log.warn("kind={} alert coordination is unavailable; each node sends its own alerts", e.kind());
@@ -123,7 +157,7 @@ public final class MySqlAlertLedger implements AlertLedger {
         isUnavailable = true;
     }
 
-    private ClusterState exchange(JdbcSession session, List<Aged> own) throws SQLException {
+    private ClusterState exchange(JdbcSession session, List<Aged> own, List<Alert> endedOrphans) throws SQLException {
         session.update(LEASE, incarnation, incarnation);
         boolean isLeader = session.prepare(NOTIFIER)
                 .first(row -> row.getLong("owner") == incarnation)
@@ -143,28 +177,38 @@ public final class MySqlAlertLedger implements AlertLedger {
                     round);
         }
         session.update(ENDED, incarnation, round);
-        if (isLeader) {
-            session.update(SWEEP);
+        for (Alert orphan : endedOrphans) {
+            session.update(DELETE_ORPHAN, orphan.kind(), orphan.subject());
         }
-        List<Aged> active = active(session);
-        List<Sent> sent = session.prepare(SENT).list(row -> new Sent(row.getString("channel"), aged(row, Map.of())));
-        return new ClusterState(isLeader, active, sent);
+        List<OpenRow> open = session.prepare(OPEN).list(MySqlAlertLedger::openRow);
+        return new ClusterState(
+                isLeader,
+                distinct(open.stream().filter(row -> !row.isOrphan())),
+                distinct(open.stream().filter(OpenRow::isOrphan)),
+                session.prepare(SENT)
+                        .list(row ->
+                                new Sent(row.getString("channel"), aged(row, Map.of()), row.getString("incident"))));
     }
 
     /** Reads without taking part in the exchange. */
     public static List<Aged> open(Transactor transactor) {
-        return transactor.read("open alerts", MySqlAlertLedger::active);
+        return transactor.read(
+                "open alerts", session -> distinct(session.prepare(OPEN).list(MySqlAlertLedger::openRow).stream()));
     }
 
-    private static List<Aged> active(JdbcSession session) throws SQLException {
-        List<Aged> active = new ArrayList<>();
-        Set<String> seen = new HashSet<>();
-        session.prepare(ACTIVE).forEach(row -> {
-            if (seen.add(row.getString("kind") + '\n' + row.getString("subject"))) {
-                active.add(aged(row, facts(row.getString("facts"))));
-            }
-        });
-        return active;
+    private record OpenRow(Aged aged, boolean isOrphan) {}
+
+    private static OpenRow openRow(Row row) throws SQLException {
+        return new OpenRow(aged(row, facts(row.getString("facts"))), row.getBoolean("is_orphan"));
+    }
+
+    /** Keeps the first row of each alert. */
+    private static List<Aged> distinct(Stream<OpenRow> rows) {
+        Map<List<String>, Aged> first = new LinkedHashMap<>();
+        rows.map(OpenRow::aged)
+                .forEach(aged -> first.putIfAbsent(
+                        List.of(aged.alert().kind(), aged.alert().subject()), aged));
+        return List.copyOf(first.values());
     }
 
     private static Aged aged(Row row, Map<String, String> facts) throws SQLException {

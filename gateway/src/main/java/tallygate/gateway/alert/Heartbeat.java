@@ -1,0 +1,65 @@
+package tallygate.gateway.alert;
+
+import java.net.URI;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import tallygate.callback.outbound.Destination;
+import tallygate.callback.outbound.Outbound;
+import tallygate.callback.outbound.OutboundAnswer;
+import tallygate.callback.outbound.OutboundRequest;
+import tallygate.gateway.runtime.NextRun;
+
+/**
+ * Calls {@code alerts.heartbeat-url} about once a minute for the whole cluster. The service behind it reports when the
+ * calls stop, which covers what the gateway cannot report: that it is down, or that its alerts reach nobody.
+ */
+public final class Heartbeat {
+    public static final Duration INTERVAL = Duration.ofMinutes(1);
+
+    /** A node whose own interval has just passed must find the call due. */
+    private static final Duration SPACING = INTERVAL.minusSeconds(5);
+
+    /** A short interruption, such as an alert on its way, must not cost a whole interval. */
+    private static final Duration WHILE_UNHEALTHY = Duration.ofSeconds(5);
+
+    private static final Logger log = LoggerFactory.getLogger(Heartbeat.class);
+
+    private final AlertLedger ledger;
+    private final Outbound outbound;
+    private final BooleanSupplier isHealthy;
+
+    /** @param isHealthy whether this node is ready, and alerts reach their channels */
+    public Heartbeat(AlertLedger ledger, Outbound outbound, BooleanSupplier isHealthy) {
+        this.ledger = ledger;
+        this.outbound = outbound;
+        this.isHealthy = isHealthy;
+    }
+
+    /** The claim is a write, so a node that cannot write makes no call. */
+    public NextRun run(URI url) throws InterruptedException {
+        if (!isHealthy.getAsBoolean()) {
+            return NextRun.after(WHILE_UNHEALTHY);
+        }
+        if (ledger.claimHeartbeat(SPACING)) {
+            call(url).ifPresent(why -> {
+                log.warn("the call of alerts.heartbeat-url failed: {}", why);
+                // Another node may be able to reach it.
+                ledger.releaseHeartbeat();
+            });
+        }
+        return NextRun.after(INTERVAL);
+    }
+
+    /** Returns why it failed, without the URL's path, which is a secret. */
+    private Optional<String> call(URI url) throws InterruptedException {
+        return switch (outbound.send(OutboundRequest.get(new Destination.Configured(url)))) {
+            case OutboundAnswer.Answered response ->
+                response.isSuccess() ? Optional.empty() : Optional.of("HTTP " + response.status());
+            case OutboundAnswer.NotSent(String why, boolean _) -> Optional.of(why);
+            case OutboundAnswer.Unknown(String why) -> Optional.of(why);
+        };
+    }
+}

@@ -1,0 +1,5 @@
+/** The check that requests to each endpoint's public URL reach this installation unchanged. */
+@NullMarked
+package tallygate.gateway.ingest.publicurl;
+
+import org.jspecify.annotations.NullMarked;
