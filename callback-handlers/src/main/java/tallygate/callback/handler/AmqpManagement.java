@@ -61,7 +61,7 @@ final class AmqpManagement implements AutoCloseable {
         try {
             return switch (calls.call(request)) {
                 case Called.Answered response when response.status() == 200 -> read(response.body());
-                case Called.Answered response -> unavailable("HTTP " + response.status());
+                case Called.Answered response -> unavailable("HTTP " + response.status() + response.redirectNote());
                 case Called.NotSent(String why, boolean _) -> unavailable(why);
                 case Called.NoAnswer(String why) -> unavailable(why);
             };

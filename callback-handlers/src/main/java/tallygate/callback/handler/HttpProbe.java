@@ -80,7 +80,7 @@ public final class HttpProbe implements OutcomeProbe {
             case Called.Answered answer
             when answer.status() == OK && !answer.isCut() ->
                 ErrorBody.describe(answer).map(this::noResults).orElseGet(() -> read(answer.body(), questions));
-            case Called.Answered answer -> noResults("HTTP " + answer.status());
+            case Called.Answered answer -> noResults("HTTP " + answer.status() + answer.redirectNote());
             case Called.NotSent notSent -> noResults(notSent.why());
             case Called.NoAnswer(String why) -> noResults(why);
         };

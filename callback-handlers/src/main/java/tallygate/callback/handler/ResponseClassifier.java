@@ -46,10 +46,10 @@ final class ResponseClassifier {
             return Optional.of(new Outcome.Done("HTTP " + status + ", which this route reads as already done"));
         }
         if (answers.permanent().contains(status)) {
-            return Optional.of(new Outcome.Permanent(describe(answer)));
+            return Optional.of(new Outcome.Permanent(describe(answer) + answer.redirectNote()));
         }
         if (answers.retry().contains(status)) {
-            return Optional.of(new Outcome.Retry(describe(answer), retryAfter(answer)));
+            return Optional.of(new Outcome.Retry(describe(answer) + answer.redirectNote(), retryAfter(answer)));
         }
         if (!success.statuses().contains(status)) {
             return Optional.empty();
@@ -82,7 +82,8 @@ final class ResponseClassifier {
                 ? ": an HTML page, such as a login or maintenance page"
                 : "";
         return new Outcome.Unknown(
-                ErrorBody.describe(answer).orElse(describe(answer) + ", which does not match success-when" + page));
+                ErrorBody.describe(answer).orElse(describe(answer) + ", which does not match success-when" + page)
+                        + answer.redirectNote());
     }
 
     private Outcome byDefault(Called.Answered answer) {
@@ -108,8 +109,8 @@ final class ResponseClassifier {
         return switch (answer.status() / 100) {
             case 2 -> notSuccess(answer);
             case 3 ->
-                new Outcome.Misconfigured(
-                        describe(answer) + ", redirects are not followed: the url must be the final one");
+                new Outcome.Misconfigured(describe(answer)
+                        + ", redirects are not followed: the url must be the final one" + answer.redirectNote());
             case 4 -> new Outcome.Permanent(describe(answer));
             default -> new Outcome.Unknown(describe(answer));
         };

@@ -14,8 +14,13 @@ import tallygate.callback.outbound.Called;
  * @param outcome what the route would make of the response
  * @param status 0 if there was no response
  * @param body stripped; it may echo credentials
+ * @param redirectNote see {@link Called.Answered#redirectNote}
  */
-public record TrialDelivery(Outcome outcome, int status, String body) {
+public record TrialDelivery(Outcome outcome, int status, String body, String redirectNote) {
+    public TrialDelivery(Outcome outcome, int status, String body) {
+        this(outcome, status, body, "");
+    }
+
     public static TrialDelivery send(HttpConfig config, HandlerTools tools, Delivery delivery)
             throws InterruptedException {
         return send(config, tools, delivery, Optional.empty());
@@ -31,7 +36,8 @@ public record TrialDelivery(Outcome outcome, int status, String body) {
             Called.Answered answer = response.get();
             return answer == null
                     ? new TrialDelivery(outcome, 0, "")
-                    : new TrialDelivery(outcome, answer.status(), ResponseClassifier.trimmedBody(answer));
+                    : new TrialDelivery(
+                            outcome, answer.status(), ResponseClassifier.trimmedBody(answer), answer.redirectNote());
         }
     }
 

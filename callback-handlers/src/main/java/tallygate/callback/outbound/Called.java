@@ -13,6 +13,8 @@ public sealed interface Called {
      * @param isCut whether the body exceeded the limit
      */
     record Answered(int status, List<Header> headers, byte[] body, boolean isCut) implements Called {
+        private static final int TARGET_CHARS_MAX = 120;
+
         public Answered {
             headers = List.copyOf(headers);
         }
@@ -22,6 +24,26 @@ public sealed interface Called {
                     .filter(header -> header.isNamed(name))
                     .map(Header::value)
                     .findFirst();
+        }
+
+        /**
+         * What to append to an error about a redirect, such as {@code ; Location: /login}; empty for other responses.
+         * It omits the parts that may hold a secret: user information, path parameters, query and fragment.
+         */
+        public String redirectNote() {
+            String target = header("Location")
+                    .filter(_ -> status / 100 == 3)
+                    .orElse("")
+                    .strip()
+                    .replaceFirst("(?s)[?#].*", "")
+                    .replaceFirst("^((?:[A-Za-z]+:)?[/\\\\]{2,}+)[^/]*@", "$1")
+                    .replaceAll(";[^/]*", "")
+                    .replaceAll("[^!-~]", "_");
+            if (target.isEmpty()) {
+                return "";
+            }
+            return "; Location: "
+                    + (target.length() > TARGET_CHARS_MAX ? target.substring(0, TARGET_CHARS_MAX) + "..." : target);
         }
     }
 

@@ -59,7 +59,9 @@ final class ParticipantResponses {
                 switch (status / 100) {
                     case 2 -> errorInBody(answer).orElseGet(() -> done(answer));
                     case 4 -> new Reply.Failed(reason(description, answer), json(answer));
-                    case 3 -> new Reply.Later(description + ", redirects are not followed", Duration.ZERO);
+                    case 3 ->
+                        new Reply.Later(
+                                description + ", redirects are not followed" + answer.redirectNote(), Duration.ZERO);
                     default -> new Reply.Unknown(description);
                 };
         };
@@ -126,7 +128,7 @@ final class ParticipantResponses {
             return new Reply.Accepted("", pollInterval);
         }
         if (answer.status() != 200) {
-            String error = "HTTP " + answer.status() + " to a status query";
+            String error = "HTTP " + answer.status() + " to a status query" + answer.redirectNote();
             return answer.status() >= 502 && answer.status() <= 504
                     ? Reply.Unknown.unavailable(error)
                     : new Reply.Unknown(error);

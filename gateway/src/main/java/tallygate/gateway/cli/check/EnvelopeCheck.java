@@ -189,7 +189,7 @@ final class EnvelopeCheck {
 
     private static String http(TrialDelivery response) {
         boolean saysEnough = response.status() >= 300 || isTaken(response);
-        return saysEnough ? "HTTP " + response.status() : response.summary();
+        return saysEnough ? "HTTP " + response.status() + response.redirectNote() : response.summary();
     }
 
     private TrialDelivery send(Delivery delivery) throws InterruptedException {

@@ -85,6 +85,7 @@ final class PluginCheck {
     }
 
     private static String shown(TrialDelivery response) {
-        return "HTTP " + response.status() + (words(response).isEmpty() ? "" : " \"" + words(response) + "\"");
+        return "HTTP " + response.status() + (words(response).isEmpty() ? "" : " \"" + words(response) + "\"")
+                + response.redirectNote();
     }
 }
