@@ -44,6 +44,7 @@ public final class CallbackIntake implements RequestHandler {
     private final IngestMetrics metrics;
     private final DedupCache cache;
     private final DuplicateCounter duplicateCounter;
+    private final StoreBreaker breaker;
     private final CommitThreads writers;
     private final EventSubmitter submitter;
     private final UnsignedNotifications unsignedNotifications;
@@ -76,7 +77,7 @@ public final class CallbackIntake implements RequestHandler {
         metrics = IngestMetrics.in(runtime.meters(), runtime.spans());
         cache = new DedupCache(limits.cacheBytes());
         duplicateCounter = new DuplicateCounter(duplicates, metrics.duplicatesDropped(), runtime.nanos());
-        var breaker = new StoreBreaker(limits.responseTimeout());
+        breaker = new StoreBreaker(limits.responseTimeout());
         List<CommitThread> threads = new ArrayList<>();
         for (int i = 0; i < Math.max(limits.writers(), CommitThreads.COUNT_MIN); i++) {
             var committer = new GroupCommitter(
@@ -204,6 +205,11 @@ public final class CallbackIntake implements RequestHandler {
     /** The writers that have rows to commit, or committed rows to hand over. */
     public int activeCommits() {
         return writers.active();
+    }
+
+    /** Why the latest insert failed; empty if it succeeded. */
+    public Optional<String> storeError() {
+        return breaker.lastError();
     }
 
     public EndpointTable table() {

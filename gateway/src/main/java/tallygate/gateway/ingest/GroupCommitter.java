@@ -241,6 +241,7 @@ final class GroupCommitter {
 
     private void handleStoreFailure(Batch batch, StoreException e) {
         long now = nanos.getAsLong();
+        breaker.recordError(why(e));
         switch (e.kind()) {
             case TRANSIENT -> {
                 metrics.insertRetries().increment();
@@ -269,6 +270,7 @@ final class GroupCommitter {
      * batch, and sheds a failing single row at once so that it does not block the queue.
      */
     private void handleUnexpectedError(Batch batch, RuntimeException e) {
+        breaker.recordError("an unexpected error; see the log");
         if (!batch.isInDoubt()) {
             log.error(
                     "rows={} unexpected store error; splitting the batch. Please report this bug",

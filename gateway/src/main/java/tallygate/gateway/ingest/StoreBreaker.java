@@ -1,7 +1,9 @@
 package tallygate.gateway.ingest;
 
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -23,6 +25,8 @@ final class StoreBreaker {
     private final AtomicLong retryAt = new AtomicLong(CLOSED);
     /** Written by commit threads only. */
     private volatile int failures;
+
+    private volatile @Nullable String lastError;
 
     /** @param probeTime how long to wait for a probe's result before allowing another */
     StoreBreaker(Duration probeTime) {
@@ -61,7 +65,18 @@ final class StoreBreaker {
         }
     }
 
+    /** Remembers why an insert failed, whether or not that opens the breaker. */
+    void recordError(String error) {
+        lastError = error;
+    }
+
+    /** Empty if no insert has failed since the last success. */
+    Optional<String> lastError() {
+        return Optional.ofNullable(lastError);
+    }
+
     void succeeded() {
+        lastError = null;
         if (isOpen()) {
             close();
         }

@@ -60,7 +60,11 @@ public final class DatabaseHealth {
                     "database",
                     Alert.Severity.CRITICAL,
                     "The database is unreachable or accepts no writes. Callbacks get 503 and no tasks run.",
-                    Map.of("error", error == null ? "no response" : error, "node", ProcessInfo.nodeName())));
+                    Map.of(
+                            "error",
+                            error == null ? StoreException.NO_RESPONSE : error,
+                            "node",
+                            ProcessInfo.nodeName())));
         }
     }
 

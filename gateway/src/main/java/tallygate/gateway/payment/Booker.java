@@ -6,6 +6,8 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import tallygate.gateway.payment.BookingStore.Booked;
@@ -51,6 +53,7 @@ public final class Booker {
     private final BookingQueue queue;
     private long fullScanDueNanos;
     private int capacityPauses;
+    private volatile @Nullable String lastError;
 
     /** In the last batch. Several events often report one movement, and only its delivery needs the worker's capacity. */
     private double eventsPerDelivery = 1;
@@ -171,6 +174,20 @@ public final class Booker {
 
     /** Books one batch of what other nodes, operators or earlier versions have left in the database. */
     public NextRun bookDue() {
+        try {
+            return bookDueBatch();
+        } catch (StoreException e) {
+            lastError = e.getMessage();
+            throw e;
+        }
+    }
+
+    /** Why {@link #bookDue} last failed; empty once it has caught up. */
+    public Optional<String> lastError() {
+        return Optional.ofNullable(lastError);
+    }
+
+    private NextRun bookDueBatch() {
         long now = runtime.nanos().getAsLong();
         boolean isFullScan = now - fullScanDueNanos >= 0;
         List<TaskId> due = shared.due(isFullScan ? FULL_LOOK_BACK : SHORT_LOOK_BACK);
@@ -180,6 +197,9 @@ public final class Booker {
             fullScanDueNanos = now + FULL_SCAN_INTERVAL.toNanos();
         }
         Booked booked = due.isEmpty() ? Booked.NOTHING : shared.book(due);
+        if (isFullScan || !due.isEmpty()) {
+            lastError = null;
+        }
         committed(booked, 0);
         return due.size() >= BATCH_SIZE && !booked.changes().isEmpty() ? NextRun.NOW : NextRun.after(POLL_INTERVAL);
     }

@@ -1,6 +1,7 @@
 package tallygate.gateway.payment;
 
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -79,7 +80,8 @@ public final class LedgerMonitor {
         });
     }
 
-    public void watchBooking() {
+    /** @param error why booking last failed on this node */
+    public void watchBooking(Optional<String> error) {
         Duration delay = store.bookingDelay();
         if (delay.compareTo(DELAY_MAX) < 0) {
             runtime.alerts().resolve(AlertKind.BOOKING_STALLED, SUBJECT);
@@ -88,12 +90,14 @@ public final class LedgerMonitor {
         String cause = ledger.state() == LedgerState.WAITING_FOR_OLDER_NODES
                 ? "Booking starts once the last node of a version before 0.3.0 has left."
                 : "The log of the jobs ledger-booking and payment-linking names the cause.";
+        Map<String, String> facts = new HashMap<>(Map.of("waiting_seconds", Long.toString(delay.toSeconds())));
+        error.ifPresent(text -> facts.put("error", text));
         runtime.alerts()
                 .raise(new Alert(
                         AlertKind.BOOKING_STALLED,
                         SUBJECT,
                         Alert.Severity.CRITICAL,
                         "Payments are acknowledged and stored, but not booked or delivered. " + cause,
-                        Map.of("waiting_seconds", Long.toString(delay.toSeconds()))));
+                        facts));
     }
 }

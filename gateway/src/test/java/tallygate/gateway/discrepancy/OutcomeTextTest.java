@@ -57,6 +57,9 @@ class OutcomeTextTest {
         Alipay returned 40004 ACQ.SYSTEM_ERROR                                    | 支付宝返回 40004 ACQ.SYSTEM_ERROR
         Square returned HTTP 404 without the payment; check api-url, the proxy and the API key | Square 返回 HTTP 404，但缺少支付信息；请检查 api-url、代理和 API 密钥
         The task succeeded, but its receiver reports that it was not applied.     | 投递已成功，但接收方报告未生效。
+        HTTP 302, redirects are not followed; Location: /login                    | HTTP 302，不跟随重定向；重定向目标：/login
+        HTTP 301 (empty), which does not match success-when; Location: /a         | HTTP 301（空响应），不符合 success-when；重定向目标：/a
+        insert: the disk or a table is full (error 1114, SQLState HY000)          | insert：磁盘或表已满（错误 1114，SQLState HY000）
         out of stock (3 bytes)                                                    | out of stock (3 bytes)
         """)
     void translatesOnlyTheGatewaysOwnWords(String stored, String chinese) {

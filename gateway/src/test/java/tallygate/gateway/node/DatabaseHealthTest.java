@@ -42,5 +42,6 @@ class DatabaseHealthTest {
 
         health.recordSuccess();
         assertThat(alertsAfter(20)).extracting(Alert::kind).containsExactly("database-down");
+        assertThat(alertsAfter(1).getFirst().facts().get("error")).contains("disk");
     }
 }

@@ -70,7 +70,7 @@ public final class BookingJobs {
                 LedgerMonitor.INTERVAL,
                 () -> gaps.update() ? NextRun.NOW : NextRun.after(LedgerMonitor.INTERVAL));
         jobs.schedule("ledger-sweep", LedgerMonitor.INTERVAL, monitor::sweep);
-        jobs.schedule("booking-delay", LedgerMonitor.INTERVAL, monitor::watchBooking);
+        jobs.schedule("booking-delay", LedgerMonitor.INTERVAL, () -> monitor.watchBooking(booker.lastError()));
     }
 
     private NextRun enterHistory() {

@@ -5,9 +5,7 @@ import com.zaxxer.hikari.HikariDataSource;
 import com.zaxxer.hikari.HikariPoolMXBean;
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
-import tallygate.gateway.task.StoreException;
 
 /** A small connection pool for everything off the hot path. */
 public final class ConnectionPool implements Transactor, AutoCloseable {
@@ -90,21 +88,8 @@ public final class ConnectionPool implements Transactor, AutoCloseable {
             }
             return connection;
         } catch (SQLException e) {
-            throw new StoreException(
-                    StoreException.Kind.UNAVAILABLE,
-                    what + ": no connection to the database within " + source.getConnectionTimeout() / 1000 + " s"
-                            + why(e),
-                    e);
+            throw SqlErrorClassifier.ofBorrowing(what, source.getConnectionTimeout() / 1000, e);
         }
-    }
-
-    /** Includes the last connection error; otherwise a wrong password would look like an outage. */
-    private static String why(SQLException error) {
-        return Optional.ofNullable(error.getCause())
-                .map(Throwable::getMessage)
-                .flatMap(message -> message.lines().findFirst())
-                .map(line -> ": " + line)
-                .orElse("");
     }
 
     @Override

@@ -1,6 +1,7 @@
 package tallygate.gateway.mysql.jdbc;
 
 import java.sql.SQLException;
+import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -18,14 +19,6 @@ public final class SqlErrorClassifier {
     /** Invalid data: too long, bad encoding, out of range, missing value, check constraint, bad date or null. */
     private static final Set<Integer> REFUSED =
             Set.of(1406, 1366, 1264, 1265, 1292, 1364, 1411, 1048, 1690, 3819, 4025, 1300, 1118, 3140, 1139);
-
-    /**
-     * The server did not execute the statement: not primary, read-only, too many connections, disk full, out of memory,
-     * timed out or killed, missing table or missing privilege.
-     */
-    private static final Set<Integer> NOT_EXECUTED = Set.of(
-            1047, 1290, 1792, 1836, 3100, 1040, 1203, 1226, 1114, 1021, 1030, 1026, 1041, 1038, 1969, 3024, 1317, 1146,
-            1054, 1142, 1143, 1044, 1045, 1049, 1153);
 
     /** The server closed the session, so a commit in progress has an unknown outcome. */
     private static final Set<Integer> SESSION_ENDED = Set.of(1053, 1077, 1079, 1927, 4031, 1158, 1159, 1160, 1161);
@@ -47,10 +40,19 @@ public final class SqlErrorClassifier {
             log.warn("call=\"{}\" lock wait timed out; to find the holder, see runbooks/database.md#lock-waits", what);
         }
         Kind kind = kind(error, mayBeCommitted);
-        String message = "%s: %s (error %d, SQLState %s)"
-                .formatted(what, conclusion(kind), error.getErrorCode(), error.getSQLState());
+        String message = message(what, kind, error);
         // The server's message quotes the rejected value, which may be personal data.
         return kind == Kind.REFUSED ? new StoreException(kind, message) : new StoreException(kind, message, error);
+    }
+
+    /** Why the pool got no connection. Without the last error, a wrong password would look like an outage. */
+    static StoreException ofBorrowing(String what, long seconds, SQLException timeout) {
+        String message = timeout.getCause() instanceof SQLException last
+                ? message(what, Kind.UNAVAILABLE, last) + ": "
+                        + String.valueOf(last.getMessage()).lines().findFirst().orElse("")
+                : what + ": no connection to the database within " + seconds
+                        + " s; check its load and that its disk is not full";
+        return new StoreException(Kind.UNAVAILABLE, message, timeout);
     }
 
     public static Kind kind(SQLException error, boolean mayBeCommitted) {
@@ -61,7 +63,7 @@ public final class SqlErrorClassifier {
         if (REFUSED.contains(code)) {
             return Kind.REFUSED;
         }
-        if (NOT_EXECUTED.contains(code)) {
+        if (notExecuted(code).isPresent()) {
             return Kind.UNAVAILABLE;
         }
         String state = String.valueOf(error.getSQLState());
@@ -90,11 +92,46 @@ public final class SqlErrorClassifier {
         return error instanceof SQLException answer && answer.getErrorCode() == NO_SUCH_KEY;
     }
 
-    private static String conclusion(Kind kind) {
+    /** The outcomes bundles translate these words. */
+    private static String message(String what, Kind kind, SQLException error) {
+        int code = error.getErrorCode();
+        String cause = notExecuted(code).orElseGet(() -> conclusion(kind, code));
+        return what + ": " + cause + " (error " + code + ", SQLState " + error.getSQLState() + ")";
+    }
+
+    /** Why the server did not execute the statement; empty if the code does not prove that. */
+    private static Optional<String> notExecuted(int code) {
+        return Optional.ofNullable(
+                switch (code) {
+                    case 1290, 1792, 1836 -> "the server is read-only";
+                    case 1047, 3100 -> "the server is not part of a working cluster";
+                    case 1040, 1203 -> "the server has too many connections";
+                    case 1226 -> "the user has too many connections or queries for its limits";
+                    case 1114, 1021 -> "the disk or a table is full";
+                    case 1030, 1026 -> "the server cannot use its files; check that its disk is not full";
+                    case 1041, 1038 -> "the server is out of memory";
+                    case 1969, 3024 -> "the statement timed out; check the load and that the disk is not full";
+                    case QUERY_INTERRUPTED -> "the statement was killed";
+                    case 1146, 1054 -> "a table or column is missing";
+                    case 1142, 1143, 1044 -> "the user lacks a privilege";
+                    case 1045 -> "the server refuses the user name or password";
+                    case 1049 -> "the database does not exist";
+                    case 1153 -> "the statement exceeds max_allowed_packet";
+                    default -> null;
+                });
+    }
+
+    /** A server with a full disk often just waits, which shows as a lock wait or a lost connection. */
+    private static String conclusion(Kind kind, int code) {
         return switch (kind) {
-            case TRANSIENT -> "rolled back by the database; retry";
-            case UNAVAILABLE -> "not executed: the database is unavailable";
-            case UNKNOWN -> "the connection was lost, so the commit outcome is unknown";
+            case TRANSIENT ->
+                code == LOCK_WAIT_TIMEOUT
+                        ? "a lock wait timed out; look for a blocking transaction or a full disk"
+                        : "rolled back by the database; retry";
+            case UNAVAILABLE -> "the database is unavailable; check that it runs and that its disk is not full";
+            case UNKNOWN ->
+                "the connection was lost, so the commit outcome is unknown; check that the database runs and that its"
+                        + " disk is not full";
             case REFUSED -> "the database rejects the data of a row";
         };
     }
