@@ -8,8 +8,11 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import tallygate.gateway.task.StoreException;
 
 /**
  * Raises alerts for outages that show only in this node's metrics: stale jobs, unread queues and callbacks that are not
@@ -36,13 +39,21 @@ public final class OutageRules {
     private final MeterRegistry meters;
     private final LongSupplier nanos;
     private final String node;
+    private final Supplier<Optional<String>> storeError;
     private final Map<String, UnreadQueue> unreadQueues = new HashMap<>();
     private long databaseDownNanos;
     private double shedBefore;
     private long acknowledgedBefore;
     private int sheddingRuns;
 
-    public OutageRules(AlertManager alerts, MeterRegistry meters, LongSupplier nanos, String node) {
+    /** @param storeError why the latest insert of a callback failed */
+    public OutageRules(
+            AlertManager alerts,
+            MeterRegistry meters,
+            LongSupplier nanos,
+            String node,
+            Supplier<Optional<String>> storeError) {
+        this.storeError = storeError;
         this.alerts = alerts;
         this.meters = meters;
         this.nanos = nanos;
@@ -100,7 +111,7 @@ public final class OutageRules {
                     node,
                     Alert.Severity.CRITICAL,
                     "Callbacks keep getting 503 because they cannot be stored, although the database responds.",
-                    Map.of()));
+                    Map.of("error", storeError.get().orElse(StoreException.NO_RESPONSE))));
         }
         shedBefore = shed;
         acknowledgedBefore = acknowledged;

@@ -6,6 +6,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 import tallygate.callback.outbound.HttpTarget;
 import tallygate.callback.outbound.Outbound;
 import tallygate.config.AlertChannelConfig;
@@ -63,13 +64,14 @@ final class AlertModule implements AutoCloseable {
         this.jobs = runtime.newScheduler();
     }
 
-    void start() {
+    void start(Supplier<Optional<String>> storeError) {
         jobs.schedule("database-health", INTERVAL, database::updateAlert);
         jobs.schedule("alert-rules", INTERVAL, rules::round);
         jobs.schedule(
                 "outage-rules",
                 OutageRules.INTERVAL,
-                new OutageRules(alertManager, runtime.meters(), runtime.nanos(), ProcessInfo.nodeName())::evaluate);
+                new OutageRules(alertManager, runtime.meters(), runtime.nanos(), ProcessInfo.nodeName(), storeError)
+                        ::evaluate);
         jobs.schedule("alert-delivery", INTERVAL, alertManager::round);
     }
 

@@ -162,7 +162,7 @@ public final class Gateway {
                 runtime.meters(),
                 runtime.clock(),
                 runtime.nanos());
-        alerts.start();
+        alerts.start(intake::storeError);
         intake.start();
         certificates.start();
         GatewayGauges.register(node, alerts.database(), () -> health().ready(), runtime.meters());

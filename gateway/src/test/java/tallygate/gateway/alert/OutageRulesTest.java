@@ -6,6 +6,7 @@ import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
@@ -14,7 +15,7 @@ class OutageRulesTest {
     private final SimpleMeterRegistry meters = new SimpleMeterRegistry();
     private final AtomicLong nanos = new AtomicLong();
     private final AlertManager alertManager = new AlertManager(new LoggedAlerts(), nanos::get, meters);
-    private final OutageRules rules = new OutageRules(alertManager, meters, nanos::get, "node");
+    private final OutageRules rules = new OutageRules(alertManager, meters, nanos::get, "node", Optional::empty);
 
     private AtomicLong gauge(String name, long initial, String... tags) {
         var value = new AtomicLong(initial);
@@ -66,6 +67,7 @@ class OutageRulesTest {
             meters.counter("tallygate.callbacks.shed", "cause", "deadline").increment();
         }
         assertThat(alertsAfter(5)).containsExactly("callbacks-not-stored node");
+        assertThat(alertManager.open().getFirst().facts().get("error")).contains("disk");
         assertThat(alertsAfter(3_600)).hasSize(1);
 
         meters.timer("tallygate.ack.time").record(Duration.ofMillis(1));
