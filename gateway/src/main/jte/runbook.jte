@@ -4,12 +4,12 @@
 @param PageContext context
 @param String title
 @param List<RunbookText.Block> blocks
-@template.layout(context = context, title = title, content = @`
-<div class="lead"><div><p class="crumb"><a href="/alerts">${context.text("overview.needs-attention")}</a></p><h1>${title}</h1></div></div>
-<section class="card" aria-label="${context.text("alerts.runbook")}"><div class="in flow prose">
+@template.authlayout(context = context, title = title, content = @`
+<section class="flow prose" aria-label="${context.text("alerts.runbook")}">
 @for(var block : blocks)
 @if(block.isVerbatim())<pre class="code">${block.text()}</pre>
 @else!{var spans = block.spans();}<p>@for(int i = 0; i < spans.size(); i++)@if(i % 2 == 0)${spans.get(i)}@else<code>${spans.get(i)}</code>@endif@endfor</p>@endif
 @endfor
-</div></section>
+</section>
+<p class="line"><a class="button" href="/alerts">${context.text("overview.needs-attention")}</a></p>
 `)

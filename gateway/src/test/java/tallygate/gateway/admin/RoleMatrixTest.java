@@ -179,6 +179,8 @@ class RoleMatrixTest {
                         "GET /livez",
                         "GET /readyz",
                         "GET /metrics",
+                        "GET /alerts/runbooks/{kind}",
+                        "GET /alerts/runbooks/discrepancies/{kind}",
                         "GET /login",
                         "POST /login",
                         "GET /assets/console.css",

@@ -22,6 +22,11 @@ public final class Cookies {
         return named(request, "tallygate-zone");
     }
 
+    /** The language of the last page that the browser showed to a signed-in user; unchecked. */
+    public static Optional<String> language(RawRequest request) {
+        return named(request, "tallygate-language");
+    }
+
     /** The cookie of a pending OIDC login. */
     public static Optional<String> attempt(RawRequest request) {
         return named(request, name(request) + ATTEMPT);

@@ -29,8 +29,9 @@ public final class AlertsPage {
     public List<AdminRoute> routes() {
         return List.of(
                 AdminRoute.get("/alerts", Permission.READ, this::list),
-                AdminRoute.get("/alerts/runbooks/{kind}", Permission.READ, this::alertRunbook),
-                AdminRoute.get("/alerts/runbooks/discrepancies/{kind}", Permission.READ, this::discrepancyRunbook));
+                // Public text, which must open while no session can be read from the database.
+                AdminRoute.open("GET", "/alerts/runbooks/{kind}", "", this::alertRunbook),
+                AdminRoute.open("GET", "/alerts/runbooks/discrepancies/{kind}", "", this::discrepancyRunbook));
     }
 
     private AdminResponse list(AdminRequest call) {

@@ -61,7 +61,7 @@ public final class Views {
     private PageContext context(RawRequest request, Caller caller, String address) {
         if (!(caller instanceof Caller.SessionUser person)) {
             return new PageContext(
-                    wantsChinese(request, ""),
+                    wantsChinese(request, Cookies.language(request).orElse("")),
                     PageContext.Reader.NOBODY,
                     NOTHING_KNOWN,
                     "",
