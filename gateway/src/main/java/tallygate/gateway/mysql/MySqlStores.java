@@ -192,6 +192,11 @@ public final class MySqlStores implements AutoCloseable {
         return new MySqlPayloadVault(pool, keys, cipher);
     }
 
+    /** Why the configured keys cannot be used on this database; empty if they can. Writes nothing. */
+    public Optional<String> checkPayloadKeys() {
+        return keys.check();
+    }
+
     /** Migrates the schema and returns the number of migrations that were pending. */
     public int migrate() {
         return Migrations.apply(connector, settings.timeouts().statement());

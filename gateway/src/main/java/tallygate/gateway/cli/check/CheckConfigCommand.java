@@ -21,6 +21,7 @@ import tallygate.gateway.bootstrap.factory.DatabaseSource;
 import tallygate.gateway.bootstrap.factory.EndpointBindings;
 import tallygate.gateway.bootstrap.factory.LocalSteps;
 import tallygate.gateway.bootstrap.factory.OwnClasses;
+import tallygate.gateway.bootstrap.factory.PrivacyFactory;
 import tallygate.gateway.bootstrap.factory.ProviderLoader;
 import tallygate.gateway.bootstrap.factory.RoutingWarnings;
 import tallygate.gateway.bootstrap.factory.SagaDefinitionFactory;
@@ -109,7 +110,8 @@ public final class CheckConfigCommand extends BaseCommand implements Callable<In
             out.println(message("check-config.embedded"));
             return Exit.OK;
         }
-        try (MySqlStores stores = MySqlStores.open(settings.get().forCommand(), System::nanoTime)) {
+        try (MySqlStores stores =
+                MySqlStores.open(settings.get().forCommand(), PrivacyFactory.keys(config), System::nanoTime)) {
             List<Finding> findings = new ArrayList<>(
                     DatabaseReport.check(stores, config, Clock.systemUTC(), Language.fromEnvironment(System.getenv())));
             if (findings.stream().noneMatch(finding -> finding.isFatal() || finding.isReadOnly())) {
@@ -119,9 +121,10 @@ public final class CheckConfigCommand extends BaseCommand implements Callable<In
             if (!DatabaseReport.blocking(findings, config.mode()).isEmpty()) {
                 return Exit.CONFIG;
             }
-            List<String> changed = SagaDefinitionFactory.changed(stores, config);
-            changed.forEach(out::println);
-            return changed.isEmpty() ? Exit.OK : Exit.CONFIG;
+            List<String> problems = new ArrayList<>(SagaDefinitionFactory.changed(stores, config));
+            stores.checkPayloadKeys().ifPresent(fault -> problems.add(message("serve.payload-key", fault)));
+            problems.forEach(out::println);
+            return problems.isEmpty() ? Exit.OK : Exit.CONFIG;
         } catch (StoreException e) {
             out.println(message("check-config.unreachable", String.valueOf(e.getMessage())));
             return Exit.UNAVAILABLE;

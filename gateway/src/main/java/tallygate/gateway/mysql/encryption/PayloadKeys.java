@@ -26,6 +26,8 @@ public final class PayloadKeys {
     private static final String DUTY =
             "INSERT INTO duty (name) VALUES ('payload-key') ON DUPLICATE KEY UPDATE name = name";
     private static final String LOCK_DUTY = "SELECT name FROM duty WHERE name = 'payload-key' FOR UPDATE";
+    private static final String TABLE =
+            "SELECT 1 FROM information_schema.tables WHERE table_schema = DATABASE() AND table_name = 'payload_key'";
     private static final String LAST = "SELECT COALESCE(MAX(id), 0) FROM payload_key";
     private static final String RECENT = """
         SELECT id, wrapped_by, wrapped
@@ -102,12 +104,27 @@ public final class PayloadKeys {
      * @return why payloads must not be written; empty if they may
      */
     Optional<String> prepare() {
+        Optional<String> fault = loadOldest();
+        if (fault.isEmpty() && isEnabled()) {
+            database.update("payload key duty", DUTY);
+            current = database.transaction("payload key of today", this::loadOrCreateCurrent);
+        }
+        return fault;
+    }
+
+    /** What {@link #prepare} would return. Writes nothing, and works before the schema exists. */
+    public Optional<String> check() {
+        boolean hasTable = database.read(
+                "payload key table", session -> session.prepare(TABLE).exists());
+        return hasTable ? loadOldest() : Optional.empty();
+    }
+
+    private Optional<String> loadOldest() {
         List<Wrapped> all = all();
         if (!isEnabled()) {
             return all.isEmpty()
                     ? Optional.empty()
-                    : Optional.of("payloads are encrypted with keys " + wrappers(all)
-                            + ", but privacy.keys is empty: restore those keys");
+                    : Optional.of("payloads are encrypted with keys " + wrappers(all) + ", but privacy.keys is empty");
         }
         DataKey first = null;
         for (Wrapped row : all) {
@@ -122,8 +139,6 @@ public final class PayloadKeys {
             }
         }
         oldest = first;
-        database.update("payload key duty", DUTY);
-        current = database.transaction("payload key of today", this::loadOrCreateCurrent);
         return Optional.empty();
     }
 
