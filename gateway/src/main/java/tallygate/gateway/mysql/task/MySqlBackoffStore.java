@@ -38,11 +38,11 @@ public final class MySqlBackoffStore implements BackoffStore {
     private static final String IN_BACKOFF = NOT_DUE + " AND (" + AFTER_FAILURE + " OR wait_reason = {wait.breaker})";
     private static final String MAY_FOLLOW = AFTER_FAILURE + " AND last_error NOT LIKE 'HTTP 429%'";
 
-    /** Tasks that fail again meanwhile are left alone. */
+    /** Tasks that fail again meanwhile are left alone. A time in the future is from before the clock went back. */
     private static final String BACKOFF_IDS = """
         SELECT id
           FROM async_task FORCE INDEX (k_due)
-         WHERE %s AND %s AND updated_at <= ?
+         WHERE %s AND %s AND (updated_at <= ? OR updated_at > UTC_TIMESTAMP(3))
          LIMIT ?
         """.formatted(LANE, IN_BACKOFF);
 
