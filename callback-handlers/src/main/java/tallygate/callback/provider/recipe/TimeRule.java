@@ -46,11 +46,13 @@ record TimeRule(Source source, boolean isInSignature, TimeUnit unit, Window wind
             return Optional.of(new Fault(
                     Reason.TIMESTAMP_EXPIRED, "signed " + seconds(age) + " s ago, the limit is " + seconds(past)));
         }
-        if (age.negated().compareTo(window.future()) > 0) {
+        // A wider tolerance also admits what arrived while this clock was behind.
+        Duration future =
+                tolerance.filter(wider -> wider.compareTo(window.future()) > 0).orElse(window.future());
+        if (age.negated().compareTo(future) > 0) {
             return Optional.of(new Fault(
                     Reason.TIMESTAMP_IN_FUTURE,
-                    "signed " + seconds(age.negated()) + " s ahead of this clock, the limit is "
-                            + seconds(window.future())));
+                    "signed " + seconds(age.negated()) + " s ahead of this clock, the limit is " + seconds(future)));
         }
         return Optional.empty();
     }

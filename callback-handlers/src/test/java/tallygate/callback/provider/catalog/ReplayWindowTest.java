@@ -79,6 +79,17 @@ class ReplayWindowTest {
         assertThat(tolerance(text)).isInstanceOf(Binding.Refused.class);
     }
 
+    @ParameterizedTest
+    @CsvSource({"1h, 3600", "10s, 300"})
+    void toleranceWidensButNeverNarrowsTheFuture(String text, int limit) {
+        var fixture = new ProviderFixture(((Binding.Bound) tolerance(text)).provider());
+        fixture.genuine(fixture.maker()
+                .genuine(ProviderFixture.EVENT, ProviderFixture.URL, ProviderFixture.NOW.plusSeconds(limit)));
+        RawRequest beyond = fixture.maker()
+                .genuine(ProviderFixture.EVENT, ProviderFixture.URL, ProviderFixture.NOW.plusSeconds(limit + 1));
+        assertThat(fixture.refused(beyond).reason()).isEqualTo(Reason.TIMESTAMP_IN_FUTURE);
+    }
+
     @Test
     void acceptsWiderTolerance() {
         Binding binding = tolerance("1h");
