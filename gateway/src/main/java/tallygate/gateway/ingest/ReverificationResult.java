@@ -6,6 +6,12 @@ import tallygate.signature.Reason;
 
 /** The result of verifying a rejected request again. */
 public sealed interface ReverificationResult {
+    /** Whether only its timestamp was refused. The stored arrival time stays wrong after the clock is corrected. */
+    default boolean needsTolerance() {
+        return this instanceof Refused(Reason reason, String _)
+                && (reason == Reason.TIMESTAMP_EXPIRED || reason == Reason.TIMESTAMP_IN_FUTURE);
+    }
+
     /**
      * The request is valid and all its events are committed.
      *

@@ -13,6 +13,7 @@ import tallygate.gateway.admin.web.AdminResponse;
 import tallygate.gateway.admin.web.AdminRoute;
 import tallygate.gateway.admin.web.Page;
 import tallygate.gateway.admin.web.ProblemException;
+import tallygate.gateway.discrepancy.Sentence;
 import tallygate.gateway.identity.Permission;
 import tallygate.gateway.ingest.ReverificationResult;
 import tallygate.gateway.ingest.keys.KeyService;
@@ -25,6 +26,8 @@ import tallygate.signature.Reason;
 
 /** Lists, diagnoses and re-verifies rejected webhooks. */
 public final class RejectedApi {
+    public static final Sentence RAISE_TOLERANCE = Sentence.of("text.raise-tolerance");
+
     private static final int LIMIT_MAX = 1_000;
 
     private final KeyService keyService;
@@ -79,8 +82,13 @@ public final class RejectedApi {
      * @param outcome {@code taken}, {@code taken-before}, {@code refused}, {@code not-stored}, {@code impossible}
      * @param tasks the tasks of its events
      * @param detail why it was not accepted
+     * @param advice what would accept it; may be empty
      */
-    public record VerifiedView(String id, String outcome, List<String> tasks, String detail) {
+    public record VerifiedView(String id, String outcome, List<String> tasks, String detail, String advice) {
+        private VerifiedView(String id, String outcome, List<String> tasks, String detail) {
+            this(id, outcome, tasks, detail, "");
+        }
+
         static VerifiedView of(long id, ReverificationResult verified) {
             String number = Long.toString(id);
             return switch (verified) {
@@ -93,7 +101,12 @@ public final class RejectedApi {
                 case ReverificationResult.TakenBefore(var result) ->
                     new VerifiedView(number, "taken-before", List.of(), result);
                 case ReverificationResult.Refused(var reason, var detail) ->
-                    new VerifiedView(number, "refused", List.of(), reason.code() + ": " + detail);
+                    new VerifiedView(
+                            number,
+                            "refused",
+                            List.of(),
+                            reason.code() + ": " + detail,
+                            verified.needsTolerance() ? RAISE_TOLERANCE.english() : "");
                 case ReverificationResult.NotStored(var why) -> new VerifiedView(number, "not-stored", List.of(), why);
                 case ReverificationResult.Impossible(var why) -> new VerifiedView(number, "impossible", List.of(), why);
             };

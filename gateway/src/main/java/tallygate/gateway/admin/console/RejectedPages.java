@@ -245,8 +245,9 @@ public final class RejectedPages {
             return switch (keys.reverification().verify(id, call.actor())) {
                 case ReverificationResult.Taken _, ReverificationResult.TakenBefore _ ->
                     Notice.done("notice.verified").showOn(call, "/rejected/" + id);
-                case ReverificationResult.Refused _ ->
-                    Notice.notDone("notice.still-rejected").showOn(call, "/rejected/" + id);
+                case ReverificationResult.Refused refused ->
+                    new Notice(false, withAdvice(Sentence.of("notice.still-rejected"), List.of(refused)))
+                            .showOn(call, "/rejected/" + id);
                 case ReverificationResult.NotStored(var why) ->
                     throw new ProblemException(503, "not-stored", Sentence.of("error.not-stored", why));
                 case ReverificationResult.Impossible(var why) ->
@@ -255,6 +256,12 @@ public final class RejectedPages {
         } catch (InterruptedException e) {
             throw RejectedApi.interrupted();
         }
+    }
+
+    private static Sentence withAdvice(Sentence text, Collection<ReverificationResult> results) {
+        return results.stream().anyMatch(ReverificationResult::needsTolerance)
+                ? text.then(RejectedApi.RAISE_TOLERANCE)
+                : text;
     }
 
     private AdminResponse verifyAll(AdminRequest call) {
@@ -271,7 +278,8 @@ public final class RejectedPages {
             Sentence text = older == 0
                     ? Sentence.of("rejected.re-verified-now-valid", results.size(), taken)
                     : Sentence.of("rejected.re-verified-some", results.size(), taken, older);
-            return new Notice(taken > 0, text).showOn(call, "/rejected?endpoint=" + LocalUrls.encode(endpoint));
+            return new Notice(taken > 0, withAdvice(text, results.values()))
+                    .showOn(call, "/rejected?endpoint=" + LocalUrls.encode(endpoint));
         } catch (InterruptedException e) {
             throw RejectedApi.interrupted();
         }

@@ -6,14 +6,18 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import tallygate.gateway.admin.api.RejectedApi;
 import tallygate.gateway.cli.support.AdminApiMixin;
 import tallygate.gateway.cli.support.BaseCommand;
 import tallygate.gateway.cli.support.Table;
+import tallygate.gateway.cli.support.Terminal;
 import tallygate.gateway.cli.verify.VerdictText;
+import tallygate.gateway.discrepancy.Sentence;
 
 /** Lists, explains and re-verifies rejected webhooks. */
 @Command(name = "rejected", mixinStandardHelpOptions = true)
@@ -58,7 +62,7 @@ public final class RejectedCommand extends BaseCommand {
         if (id.isPresent()) {
             return gateway.run(
                     call -> call.post("/api/v1/rejected/" + id.get() + "/verify", Map.of()),
-                    RejectedCommand::outcome,
+                    response -> outcome(response) + advice(response),
                     RejectedCommand::isAccepted);
         }
         Map<String, Object> selection = new HashMap<>(Map.of("endpoint", endpoint.orElseThrow(), "limit", limit));
@@ -103,7 +107,17 @@ public final class RejectedCommand extends BaseCommand {
         if (notKept > 0) {
             out.append('\n').append(message("rejected.not-kept", notKept));
         }
-        return out.toString();
+        return out + advice(response);
+    }
+
+    /** Once for all results, in the reader's language if this version knows it. */
+    private static String advice(JsonNode response) {
+        Sentence known = RejectedApi.RAISE_TOLERANCE;
+        return response.findValuesAsText("advice").stream()
+                .filter(advice -> !advice.isEmpty())
+                .distinct()
+                .map(advice -> "\n" + (advice.equals(known.english()) ? known.in(Terminal.language()) : advice))
+                .collect(Collectors.joining());
     }
 
     private static String outcome(JsonNode verified) {
