@@ -18,6 +18,7 @@ import java.util.Set;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import tallygate.gateway.admin.Browser;
 import tallygate.gateway.admin.web.AdminDispatcher;
 import tallygate.gateway.admin.web.AdminResponse;
 import tallygate.gateway.admin.web.AdminRoute;
@@ -49,6 +50,7 @@ final class Console {
     private AdminDispatcher dispatcher;
     private int calls;
     private String cookie = "";
+    private String location = "";
 
     Console(SteppedGateway gateway) {
         this.gateway = gateway;
@@ -90,6 +92,7 @@ final class Console {
                 reply.headers().stream()
                         .filter(header -> header.isNamed("Set-Cookie"))
                         .forEach(header -> cookie = header.value().split(";")[0]);
+                location = reply.status() == 303 ? Browser.location(reply) : "";
                 yield new Response(reply.status(), new String(reply.body(), UTF_8));
             }
             case AdminResponse.Chunked file -> {
@@ -101,8 +104,12 @@ final class Console {
         };
     }
 
-    /** Submits the page's first form with this button, and gives a reason. */
-    void press(String page, String button) {
+    /** Submits the page's first form with this button, and gives a reason. Returns the page that follows. */
+    String press(String page, String button) {
+        return press(page, button, "reason=repaired");
+    }
+
+    String press(String page, String button, String input) {
         signIn();
         MatchResult form = FORM.matcher(get(page).body().replace("&amp;", "&"))
                 .results()
@@ -112,11 +119,12 @@ final class Console {
         String fields = HIDDEN.matcher(form.group(2))
                 .results()
                 .map(field -> "&" + field.group(1) + "=" + URLEncoder.encode(field.group(2), UTF_8))
-                .collect(Collectors.joining("", "reason=repaired", ""));
+                .collect(Collectors.joining("", input, ""));
         Response response = send("POST", form.group(1), fields, "en");
         assertThat(response.status())
                 .as("%s on %s: %s", button, page, response.body())
                 .isEqualTo(303);
+        return location;
     }
 
     /** Follows every link from the overview, and returns what is broken. Lists are opened for one date only. */
