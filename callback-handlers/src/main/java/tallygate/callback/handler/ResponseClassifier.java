@@ -2,6 +2,7 @@ package tallygate.callback.handler;
 
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.time.ZonedDateTime;
 import java.time.format.DateTimeFormatter;
@@ -95,10 +96,19 @@ final class ResponseClassifier {
                         : new Outcome.Permanent(describe(answer) + " without Idempotency-Status: done");
             case 425 -> early(answer);
             case 429, 503 -> new Outcome.Retry(describe(answer), retryAfter(answer));
-            case 401, 403, 404 -> new Outcome.Misconfigured(describe(answer));
+            case 401 -> unauthorized(answer);
+            case 403, 404 -> new Outcome.Misconfigured(describe(answer));
             case 408 -> new Outcome.Unknown(describe(answer));
             default -> byClass(answer);
         };
+    }
+
+    private Outcome unauthorized(Called.Answered answer) {
+        return new Outcome.Misconfigured(describe(answer)
+                + answer.header("Date")
+                        .flatMap(ResponseClassifier::parseDate)
+                        .map(date -> ClockNote.of(date, clock.instant()))
+                        .orElse(""));
     }
 
     private Outcome early(Called.Answered answer) {
@@ -122,7 +132,8 @@ final class ResponseClassifier {
         return configured(answer, success, providerTest).orElseGet(() -> switch (answer.status()) {
             case DeliveryMark.LOOP_STATUS ->
                 new Outcome.Misconfigured(describe(answer) + ": the route's url may lead back to the gateway");
-            case 401, 403, 404 -> new Outcome.Misconfigured(describe(answer));
+            case 401 -> unauthorized(answer);
+            case 403, 404 -> new Outcome.Misconfigured(describe(answer));
             case 425, 429, 503 -> new Outcome.Retry(describe(answer), retryAfter(answer));
             default -> notSuccess(answer);
         });
@@ -149,12 +160,15 @@ final class ResponseClassifier {
         if (value.matches("[0-9]{1,9}")) {
             return Optional.of(Duration.ofSeconds(Long.parseLong(value)));
         }
+        return parseDate(value)
+                .map(date -> Duration.between(clock.instant(), date))
+                .map(until -> until.isNegative() ? Duration.ZERO : until);
+    }
+
+    private static Optional<Instant> parseDate(String value) {
         try {
-            Duration until = Duration.between(
-                    clock.instant(),
-                    ZonedDateTime.parse(value, DateTimeFormatter.RFC_1123_DATE_TIME)
-                            .toInstant());
-            return Optional.of(until.isNegative() ? Duration.ZERO : until);
+            return Optional.of(ZonedDateTime.parse(value, DateTimeFormatter.RFC_1123_DATE_TIME)
+                    .toInstant());
         } catch (DateTimeParseException _) {
             return Optional.empty();
         }

@@ -25,6 +25,11 @@ public sealed interface OutboundAnswer {
                     .findFirst();
         }
 
+        /** See {@link Called.Answered#redirectNote}. */
+        public String redirectNote() {
+            return new Called.Answered(status, headers, body, false).redirectNote();
+        }
+
         public boolean isSuccess() {
             return status >= 200 && status < 300;
         }

@@ -16,4 +16,13 @@ public interface AlertChannel {
     Alert.Severity minSeverity();
 
     SendResult send(AlertMessage message) throws InterruptedException;
+
+    /** A channel that throws must not keep the others from being served. Its message could contain the URL's token. */
+    default SendResult trySend(AlertMessage message) throws InterruptedException {
+        try {
+            return send(message);
+        } catch (RuntimeException e) {
+            return new SendResult.Failed(e.getClass().getSimpleName() + "; check the channel's url and secret");
+        }
+    }
 }

@@ -110,7 +110,7 @@ final class ChannelNotifier {
         var raised = due.subList(0, Math.min(due.size(), intervals.alertsPerMessage()));
         var ended = resolved.subList(0, Math.min(resolved.size(), intervals.alertsPerMessage()));
         var message = new AlertMessage(raised, ended, due.size() - raised.size() + resolved.size() - ended.size());
-        return switch (send(message)) {
+        return switch (channel.trySend(message)) {
             case AlertChannel.SendResult.Delivered _ -> {
                 failures = 0;
                 hasDelivered = true;
@@ -126,16 +126,6 @@ final class ChannelNotifier {
                 yield SentBatch.NOTHING;
             }
         };
-    }
-
-    /** A channel that throws must not keep the others from being served. Its message could contain the URL's token. */
-    private AlertChannel.SendResult send(AlertMessage message) throws InterruptedException {
-        try {
-            return channel.send(message);
-        } catch (RuntimeException e) {
-            return new AlertChannel.SendResult.Failed(
-                    e.getClass().getSimpleName() + "; check the channel's url and secret");
-        }
     }
 
     /** A refused type is sent once, and again if it turns out to move money. */

@@ -7,7 +7,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import tallygate.callback.handler.ClockNote;
 import tallygate.gateway.alert.ChannelNotifier.ActiveAlert;
+import tallygate.signature.Reason;
 
 /**
  * Tells causes from their symptoms, so that one outage is one incident. A symptom stays open and gets the fact
@@ -69,7 +71,8 @@ public final class Incidents {
 
     /**
      * Is equal for alerts that have one cause although none explains the others, so that a channel gets only one of
-     * them: the same alert on several routes to one receiver, or the alerts about one order's saga.
+     * them: the same alert on several routes to one receiver, the alerts about one order's saga, or those of a wrong
+     * clock.
      */
     public static String incidentOf(Alert alert) {
         String receiver = alert.facts().getOrDefault(AlertWording.RECEIVER, "");
@@ -83,10 +86,24 @@ public final class Incidents {
         if (isOfOneSaga && !order.isEmpty()) {
             return "saga of order " + order;
         }
+        if (isOfWrongClock(alert)) {
+            return "wrong clock";
+        }
         // Each paused route has to be resumed.
         return receiver.isEmpty() || alert.kind().equals(AlertKind.LANE_PAUSED.code())
                 ? alert.key()
                 : alert.kind() + " at " + receiver;
+    }
+
+    /** A wrong clock makes the gateway reject the providers' signatures, and the receivers reject its own. */
+    private static boolean isOfWrongClock(Alert alert) {
+        return switch (AlertKind.of(alert.kind()).orElse(null)) {
+            case ROUTE_FAILING -> ClockNote.isIn(alert.facts().getOrDefault("error", ""));
+            case ENDPOINT_REFUSES_EVERYTHING ->
+                List.of(Reason.TIMESTAMP_EXPIRED.code(), Reason.TIMESTAMP_IN_FUTURE.code())
+                        .contains(alert.facts().getOrDefault(AlertWording.REASON, ""));
+            case null, default -> false;
+        };
     }
 
     static boolean isWorthSending(ActiveAlert active, long nowNanos) {

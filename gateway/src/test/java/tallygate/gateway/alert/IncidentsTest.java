@@ -54,6 +54,19 @@ class IncidentsTest {
     }
 
     @Test
+    void missingWebhooksAreASymptomOnlyOfTheirOwnEndpointAndOnlyIfFoundSoonAfter() {
+        var unreachable = new Alert(
+                AlertKind.ENDPOINT_UNREACHABLE, "public-url", Alert.Severity.CRITICAL, "", Map.of("endpoints", "a, b"));
+        incidents.mark(Map.of("cause", new ActiveAlert(unreachable, 0)), 0);
+
+        assertThat(sentAtMinute(120, "gap-found b", "gap-found c")).containsExactly("gap-found c");
+
+        long hour = Duration.ofHours(1).toNanos();
+        var later = new ActiveAlert(new Alert(AlertKind.GAP_FOUND, "a", Alert.Severity.CRITICAL, "", Map.of()), hour);
+        assertThat(incidents.mark(Map.of("gap", later), 2 * hour)).containsEntry("gap", later);
+    }
+
+    @Test
     void everyKindIsWordedInChineseAndHasARunbook() {
         List<String> kinds =
                 ResourceBundle.getBundle("tallygate.messages.alerts", Language.ENGLISH.locale()).keySet().stream()

@@ -20,7 +20,7 @@ import tallygate.gateway.discrepancy.DiscrepancyKind;
 /** Every kind has a row in {@link KindTable}, whose test runs in CI. */
 class KindTableTest {
     /** Only earlier versions raise these. A node that shares their database still shows them. */
-    private static final Set<AlertKind> RETIRED = Set.of(AlertKind.RECONCILE, AlertKind.TEST);
+    private static final Set<AlertKind> RETIRED = Set.of(AlertKind.RECONCILE);
 
     private static List<String> listed(KindTable.Type type) {
         return KindTable.ROWS.stream()
@@ -34,7 +34,8 @@ class KindTableTest {
         assertThat(listed(KindTable.Type.ALERT))
                 .as(KindTable.FILE)
                 .hasSameElementsAs(Stream.of(AlertKind.values())
-                        .filter(kind -> !RETIRED.contains(kind))
+                        // A test message is sent without being raised.
+                        .filter(kind -> !RETIRED.contains(kind) && kind != AlertKind.TEST)
                         .map(AlertKind::code)
                         .toList());
     }

@@ -77,6 +77,21 @@ class HeartbeatFlowTest {
     }
 
     @Test
+    void theChecklistSendsATestMessageToEachChannelOnlyIfAsked() throws Exception {
+        gateway.receiver().respond("/mail", 404);
+        assertThat(gateway.command("checklist").out())
+                .contains("[passed] heartbeat")
+                .doesNotContain("test-alerts");
+        assertThat(gateway.receiver().requests("/chat")).isEmpty();
+
+        assertThat(gateway.command("checklist", "--test-alerts").out())
+                .contains("[failed] test-alerts", "chat took it; mail did not take it: HTTP 404", "pager took it")
+                .doesNotContain("hidden");
+        assertThat(sent("/chat", "alerts")).containsExactly("test chat");
+        assertThat(sent("/pager", "alerts")).containsExactly("test pager");
+    }
+
+    @Test
     void aNodeThatIsNotReadyDoesNotCallIt() {
         gateway.nodes().forEach(node -> node.gateway().setWarmingUp(true));
         assertThat(beatsIn(2)).isZero();

@@ -79,8 +79,9 @@ class PublicUrlFlowTest {
         }
     }
 
-    /** So short that the database never seems to be down. */
+    /** A step is as long as three missed heartbeats, which would look like a database outage. */
     private void step() {
+        gateway.nodes().forEach(node -> node.scheduler().suspend("database-health"));
         gateway.pass(Duration.ofSeconds(15));
         gateway.runDueJobs();
     }
@@ -164,7 +165,7 @@ class PublicUrlFlowTest {
         "404, HTTP 404",
         "site, another site responded with HTTP 200",
         "echo, another site responded with HTTP 200",
-        "redirect, 'redirects to https://www.shop.invalid/login,'",
+        "redirect, no redirect; Location: https://www.shop.invalid/login\"",
         "body, changed body",
         "endpoint, another endpoint"
     })
@@ -202,6 +203,8 @@ class PublicUrlFlowTest {
             assertThat(alert.at("/facts/urls").asText()).contains(SHOP, "/front/wc/notify");
         });
 
+        assertThat(gateway.command("checklist").out()).contains("[failed] public-url", "is failing");
+
         gateway.crashAndRestart();
         forward(SHOP, path -> path, body -> body);
         pass(3);
@@ -221,6 +224,8 @@ class PublicUrlFlowTest {
         pass(21);
 
         assertThat(checks(SHOP)).isEqualTo(3);
+        assertThat(gateway.command("checklist").out())
+                .contains("[advised] public-url", SHOP + " is not verified: the URL responded with HTTP 403");
         assertThat(sent("alerts")).isEmpty();
     }
 

@@ -3,7 +3,6 @@ package tallygate.callback.provider.query;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import tallygate.callback.outbound.Called;
 import tallygate.callback.outbound.OutboundAnswer;
 import tallygate.callback.outbound.OutboundAnswer.Answered;
 import tallygate.callback.outbound.OutboundLimits;
@@ -175,8 +174,7 @@ sealed interface ApiResult {
             return new Failure(message, false, retryAfter(answer));
         }
         if (status >= 300 && status < 400) {
-            String note = new Called.Answered(status, answer.headers(), answer.body(), false).redirectNote();
-            return new Failure(message + ", which is not followed" + note, true, Optional.empty());
+            return new Failure(message + ", which is not followed" + answer.redirectNote(), true, Optional.empty());
         }
         return new Response(status, answer.headers(), answer.body());
     }

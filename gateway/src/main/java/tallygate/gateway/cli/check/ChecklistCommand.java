@@ -14,6 +14,8 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import tallygate.config.text.Language;
 import tallygate.gateway.audit.AuditChainStore;
+import tallygate.gateway.bootstrap.factory.AlertChannelFactory;
+import tallygate.gateway.bootstrap.factory.EndpointFactory;
 import tallygate.gateway.cli.drill.LastDrill;
 import tallygate.gateway.cli.reconcile.ReconcileMixin;
 import tallygate.gateway.cli.support.BaseCommand;
@@ -37,6 +39,9 @@ public final class ChecklistCommand extends BaseCommand implements Callable<Inte
 
     @Option(names = "--attest", paramLabel = "POINT=TEXT")
     private Map<String, String> attested = new HashMap<>();
+
+    @Option(names = "--test-alerts")
+    private boolean testsAlerts;
 
     @Override
     public Integer call() throws InterruptedException {
@@ -72,6 +77,16 @@ public final class ChecklistCommand extends BaseCommand implements Callable<Inte
                 .toList();
         points.addAll(new CallbackChecks(database.config(), evidence, audit, attested)
                 .evaluate(LastDrill.read(database.config().dataDir()), operators));
+        points.add(MonitoringChecks.publicUrls(database.stores()
+                .publicUrls()
+                .read(EndpointFactory.publicUrls(database.config(), database.bindings()))));
+        points.add(MonitoringChecks.heartbeat(database.config()));
+        if (testsAlerts) {
+            points.add(MonitoringChecks.testAlerts(
+                    AlertChannelFactory.channels(
+                            database.config().alerts(), database.runtime().outbound(), Clock.systemUTC()),
+                    database.lacksSecret("alerts.channels")));
+        }
         points.addAll(new SagaChecks(database.config(), evidence, attested).evaluate());
         return points;
     }
@@ -87,7 +102,7 @@ public final class ChecklistCommand extends BaseCommand implements Callable<Inte
                     .println("[" + point.verdict().words().in(language) + "] " + point.key() + ": "
                             + point.point().in(language));
             common.out().println("    " + point.evidence().in(language));
-            if (point.hasFailed()) {
+            if (point.hasFailed() || point.verdict() == Checkpoint.Verdict.ADVISED) {
                 common.out().println("    → " + point.remedy().in(language));
             }
         }
@@ -107,11 +122,13 @@ public final class ChecklistCommand extends BaseCommand implements Callable<Inte
         all.put("held", points.stream().noneMatch(Checkpoint::hasFailed));
         ArrayNode list = all.putArray("points");
         for (Checkpoint point : points) {
+            // Programs know three verdicts, and advice must fail none of them.
+            boolean isAdvised = point.verdict() == Checkpoint.Verdict.ADVISED;
+            Checkpoint.Verdict verdict = isAdvised ? Checkpoint.Verdict.NOT_APPLICABLE : point.verdict();
             ObjectNode one = list.addObject()
                     .put("key", point.key())
-                    .put(
-                            "verdict",
-                            point.verdict().name().toLowerCase(Locale.ROOT).replace('_', '-'));
+                    .put("verdict", verdict.name().toLowerCase(Locale.ROOT).replace('_', '-'))
+                    .put("advised", isAdvised);
             put(one, "point", point.point());
             put(one, "evidence", point.evidence());
             put(one, "todo", point.remedy());

@@ -1,5 +1,7 @@
 package tallygate.gateway.cli.check;
 
+import java.util.List;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import tallygate.config.text.Language;
 import tallygate.config.text.Messages;
@@ -15,12 +17,15 @@ record Checkpoint(String key, BilingualText point, Verdict verdict, BilingualTex
     enum Verdict {
         HELD,
         NOT_HELD,
+        /** Recommended, and not required. */
+        ADVISED,
         NOT_APPLICABLE;
 
         BilingualText words() {
             return switch (this) {
                 case HELD -> BilingualText.of("checklist.verdict.passed");
                 case NOT_HELD -> BilingualText.of("checklist.verdict.failed");
+                case ADVISED -> BilingualText.of("checklist.verdict.advised");
                 case NOT_APPLICABLE -> BilingualText.of("checklist.verdict.not-applicable");
             };
         }
@@ -51,6 +56,12 @@ record Checkpoint(String key, BilingualText point, Verdict verdict, BilingualTex
             return new BilingualText(text, text);
         }
 
+        static BilingualText join(List<BilingualText> parts) {
+            return new BilingualText(
+                    parts.stream().map(BilingualText::english).collect(Collectors.joining("; ")),
+                    parts.stream().map(BilingualText::chinese).collect(Collectors.joining("；")));
+        }
+
         String in(Language language) {
             return switch (language) {
                 case ENGLISH -> english;
@@ -64,6 +75,10 @@ record Checkpoint(String key, BilingualText point, Verdict verdict, BilingualTex
         return hasPassed
                 ? new Checkpoint(key, point, Verdict.HELD, evidence, BilingualText.NONE)
                 : new Checkpoint(key, point, Verdict.NOT_HELD, evidence, remedy);
+    }
+
+    static Checkpoint advised(String key, BilingualText point, BilingualText evidence, BilingualText advice) {
+        return new Checkpoint(key, point, Verdict.ADVISED, evidence, advice);
     }
 
     static Checkpoint notApplicable(String key, BilingualText point, BilingualText why) {

@@ -85,11 +85,12 @@ public final class CheckProtocol {
             case OutboundAnswer.Unknown(String why) -> Optional.of(why);
             case OutboundAnswer.Answered response when response.isSuccess() -> verify(token, url, response);
             case OutboundAnswer.Answered response ->
-                Optional.of(response.header("Location")
-                        .filter(_ -> response.status() / 100 == 3)
-                        .map(target -> "the URL redirects to " + shown(target) + ", and providers follow no redirect")
-                        .orElse("the URL responded with HTTP " + response.status()));
+                Optional.of("the URL responded with HTTP " + response.status() + redirect(response));
         };
+    }
+
+    private static String redirect(OutboundAnswer.Answered response) {
+        return response.status() / 100 == 3 ? ", and providers follow no redirect" + response.redirectNote() : "";
     }
 
     private Optional<String> verify(String token, PublicUrl url, OutboundAnswer.Answered response) {
@@ -103,12 +104,6 @@ public final class CheckProtocol {
                 isBody
                         ? "the request arrived at another endpoint"
                         : "another site responded with HTTP " + response.status() + ", and the request did not arrive");
-    }
-
-    /** A login page's query may hold a token. */
-    private static String shown(String location) {
-        String target = location.replaceFirst("(?s)[?#].*", "").replaceFirst("//[^/]*@", "//");
-        return target.substring(0, Math.min(target.length(), 200));
     }
 
     private String endpointMac(String token, String endpoint) {

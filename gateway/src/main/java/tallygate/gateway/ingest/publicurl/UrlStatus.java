@@ -30,9 +30,17 @@ public record UrlStatus(
     private static final Duration WHILE_NEVER_PASSED = Duration.ofMinutes(10);
     private static final Duration WHILE_BUSY = Duration.ofMinutes(59);
 
+    private static final Duration PASS_VALID = WHILE_BUSY.plusMinutes(5);
+
     public static UrlStatus unchecked(PublicUrl url, Instant now) {
         return new UrlStatus(
                 url, now, 0, Optional.empty(), Optional.empty(), Optional.empty(), 0, "", Optional.empty());
+    }
+
+    /** The latest check has passed, and the next is not overdue. */
+    public boolean isVerified() {
+        return failures == 0
+                && passedAt.filter(at -> at.plus(PASS_VALID).isAfter(readAt)).isPresent();
     }
 
     /** It has passed before, and the latest check has not. */

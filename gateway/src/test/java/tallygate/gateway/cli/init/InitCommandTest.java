@@ -105,6 +105,31 @@ class InitCommandTest {
     }
 
     @Test
+    void writesThePublicUrlAndAStoredHeartbeatUrl() throws IOException {
+        Files.createDirectory(folder.resolve("secrets"));
+        Files.writeString(folder.resolve("secrets/heartbeat-url"), "https://hc.example/ping/4f1c\n");
+        String first =
+                run(0, "init", "--provider=stripe", "--forward-to", RECEIVER, "--public-url=https://u:p@pay.example");
+        String added =
+                run(0, "init", "--provider=alipay", "--forward-to", RECEIVER, "--public-url=https://pay.example");
+
+        Path file = folder.resolve("tallygate.yaml");
+        GatewayConfig config = ((Loading.Loaded) GatewayConfig.load(file, Map.of())).config();
+        assertThat(config.server().callbacks().publicUrl().orElseThrow()).hasToString("https://pay.example");
+        assertThat(config.alerts().heartbeatUrl().orElseThrow().reveal()).isEqualTo("https://hc.example/ping/4f1c");
+        assertThat(first + added + Files.readString(file) + run(0, "check-config"))
+                .doesNotContain("4f1c", "add public-url");
+    }
+
+    @Test
+    void saysHowAnExistingConfigurationGetsThePublicUrl() {
+        run(0, "init", "--provider=stripe", "--forward-to", RECEIVER);
+
+        assertThat(run(0, "init", "--provider=alipay", "--forward-to", RECEIVER, "--public-url=https://pay.example"))
+                .contains("add public-url: \"https://pay.example\" under server.callbacks");
+    }
+
+    @Test
     void alertsLinkToTheConsoleAndNotToThePublicUrl() {
         run(0, "init", "--provider=stripe", "--forward-to", RECEIVER, "--public-url=https://pay.example.com");
 

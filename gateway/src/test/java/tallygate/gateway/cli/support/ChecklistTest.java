@@ -145,6 +145,19 @@ class ChecklistTest {
     }
 
     @Test
+    void advisesThePublicUrlAndTheHeartbeatWithoutFailing() throws Exception {
+        measured();
+        Result text = run(ATTESTED[0], ATTESTED[1], ATTESTED[2], ATTESTED[3], "--attest", RESTORED);
+
+        assertThat(text.exit()).isEqualTo(Exit.OK);
+        assertThat(text.out())
+                .contains("[advised] public-url", "→ Set server.callbacks.public-url")
+                .contains("[advised] heartbeat", "→ Set alerts.heartbeat-url");
+        assertThat(JSON.readTree(run(json()).out()).findValuesAsText("verdict"))
+                .isSubsetOf("held", "not-held", "not-applicable");
+    }
+
+    @Test
     void printsInTheChosenLanguage() throws Exception {
         assertThat(run("--lang", "zh").out()).contains("[未通过] restore-tried").contains("项未通过");
         assertThat(run().out()).contains("[failed] restore-tried").contains("checks failed");

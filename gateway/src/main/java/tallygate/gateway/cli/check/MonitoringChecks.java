@@ -1,0 +1,108 @@
+package tallygate.gateway.cli.check;
+
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import tallygate.config.GatewayConfig;
+import tallygate.config.text.Language;
+import tallygate.gateway.alert.Alert;
+import tallygate.gateway.alert.AlertChannel;
+import tallygate.gateway.alert.AlertKind;
+import tallygate.gateway.alert.AlertMessage;
+import tallygate.gateway.cli.check.Checkpoint.BilingualText;
+import tallygate.gateway.ingest.publicurl.UrlStatus;
+import tallygate.gateway.text.OutcomeWordings;
+
+/** The go-live checks of whether a person would hear of a broken proxy, a stopped gateway or a dead alert channel. */
+final class MonitoringChecks {
+    private MonitoringChecks() {}
+
+    /** Only a URL that has passed before can fail the check, since some networks cannot reach themselves. */
+    static Checkpoint publicUrls(List<UrlStatus> urls) {
+        String key = "public-url";
+        BilingualText point = BilingualText.of("checklist.public-url.title");
+        if (urls.isEmpty()) {
+            return Checkpoint.advised(
+                    key,
+                    point,
+                    BilingualText.of("checklist.public-url.missing"),
+                    BilingualText.of("checklist.public-url.advice"));
+        }
+        BilingualText evidence =
+                BilingualText.join(urls.stream().map(MonitoringChecks::describe).toList());
+        BilingualText remedy = BilingualText.of("checklist.public-url.remedy");
+        boolean isUnreachable = urls.stream().anyMatch(UrlStatus::isUnreachable);
+        return isUnreachable || urls.stream().allMatch(UrlStatus::isVerified)
+                ? Checkpoint.evaluated(key, point, !isUnreachable, evidence, remedy)
+                : Checkpoint.advised(key, point, evidence, remedy);
+    }
+
+    private static BilingualText describe(UrlStatus status) {
+        String url = status.url().shown();
+        if (status.failures() > 0) {
+            return BilingualText.of(
+                    status.isFailing() ? "checklist.public-url.failing" : "checklist.public-url.not-verified",
+                    url,
+                    translated(status.error()));
+        }
+        return status.passedAt()
+                .map(at -> BilingualText.of("checklist.public-url.passed", url, at.truncatedTo(ChronoUnit.SECONDS)))
+                .orElseGet(() -> BilingualText.of("checklist.public-url.unchecked", url));
+    }
+
+    static Checkpoint heartbeat(GatewayConfig config) {
+        String key = "heartbeat";
+        BilingualText point = BilingualText.of("checklist.heartbeat.title");
+        return config.alerts().heartbeatUrl().isPresent()
+                ? Checkpoint.evaluated(
+                        key, point, true, BilingualText.of("checklist.heartbeat.set"), BilingualText.NONE)
+                : Checkpoint.advised(
+                        key,
+                        point,
+                        BilingualText.of("checklist.heartbeat.missing"),
+                        BilingualText.of("checklist.heartbeat.advice"));
+    }
+
+    /**
+     * Sends a message to each channel, whatever its minimum severity.
+     *
+     * @param lacksSecrets whether a channel's URL or secret could not be read, so that nothing can be sent
+     */
+    static Checkpoint testAlerts(List<AlertChannel> channels, boolean lacksSecrets) throws InterruptedException {
+        String key = "test-alerts";
+        BilingualText point = BilingualText.of("checklist.test-alerts.title");
+        if (channels.isEmpty() || lacksSecrets) {
+            String problem = "checklist.test-alerts." + (lacksSecrets ? "no-secret" : "no-channel");
+            return Checkpoint.evaluated(
+                    key, point, false, BilingualText.of(problem), BilingualText.of(problem + "-remedy"));
+        }
+        List<BilingualText> results = new ArrayList<>();
+        boolean isEachDelivered = true;
+        for (AlertChannel channel : channels) {
+            var test = new Alert(
+                    AlertKind.TEST,
+                    channel.name(),
+                    Alert.Severity.NOTICE,
+                    "This is a test. The channel works, and no action is needed.",
+                    Map.of());
+            if (channel.trySend(new AlertMessage(List.of(test), List.of(), 0))
+                    instanceof AlertChannel.SendResult.Failed(String why)) {
+                isEachDelivered = false;
+                results.add(BilingualText.of("checklist.test-alerts.failed", channel.name(), translated(why)));
+            } else {
+                results.add(BilingualText.of("checklist.test-alerts.sent", channel.name()));
+            }
+        }
+        return Checkpoint.evaluated(
+                key,
+                point,
+                isEachDelivered,
+                BilingualText.join(results),
+                BilingualText.of("checklist.test-alerts.remedy"));
+    }
+
+    private static BilingualText translated(String error) {
+        return new BilingualText(error, OutcomeWordings.translate(error, Language.CHINESE));
+    }
+}
