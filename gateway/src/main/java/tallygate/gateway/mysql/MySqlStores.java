@@ -73,6 +73,7 @@ import tallygate.gateway.mysql.saga.MySqlSagaPaymentStore;
 import tallygate.gateway.mysql.saga.MySqlSagaStore;
 import tallygate.gateway.mysql.saga.MySqlTimeoutChanges;
 import tallygate.gateway.mysql.saga.PendingRefunds;
+import tallygate.gateway.mysql.saga.SagaPauses;
 import tallygate.gateway.mysql.schema.CommitProbe;
 import tallygate.gateway.mysql.schema.DatabaseChecks;
 import tallygate.gateway.mysql.schema.Evidence;
@@ -326,6 +327,11 @@ public final class MySqlStores implements AutoCloseable {
 
     public SagaAdminStore sagaAdmin() {
         return new MySqlSagaAdminStore(pool);
+    }
+
+    /** Keeps the time since the last node ran out of the sagas' time limits. For a start after a restore. */
+    public void recordDowntime() {
+        pool.transaction("record downtime", SagaPauses::recordDowntime);
     }
 
     public PublicUrlStore publicUrls() {

@@ -76,6 +76,25 @@ public record OrderMoney(
         return Optional.of(renewed).filter(_ -> share == claim.amount().minor());
     }
 
+    /** What sagas of this type were given by a time, as the provider dates it, whatever has gone back since. */
+    public long paidBy(Instant time, String sagaType, String currency) {
+        return sum(
+                deliveredTo(sagaType)
+                        .filter(entry -> entry.amount().minor() > 0
+                                && booked.stream()
+                                        .noneMatch(one -> one.effectKey().equals(entry.ledgerKey())
+                                                && one.time().isAfter(time)))
+                        .map(Delivered::amount),
+                currency);
+    }
+
+    /** Providers date a movement to the second. */
+    public boolean hasLostMoneySince(Instant time) {
+        return booked.stream()
+                .anyMatch(entry -> entry.amount().minor() < 0
+                        && !entry.time().plusSeconds(1).isBefore(time));
+    }
+
     public Optional<Claim> claimOf(long sagaRow) {
         return claims.stream().filter(claim -> claim.sagaRow() == sagaRow).findFirst();
     }

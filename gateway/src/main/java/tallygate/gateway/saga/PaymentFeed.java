@@ -1,11 +1,12 @@
 package tallygate.gateway.saga;
 
+import java.util.Collection;
 import java.util.List;
 
 /**
  * Where the payments for one saga definition come from.
  *
- * @param routes those whose handler names the definition
+ * @param routes the saga routes through which a payment for it may come
  * @param confirmationRoutes the internal routes that confirm their endpoints' unsigned notifications
  * @param hasLiveEndpoint one of their endpoints has {@code environment: live}
  * @param undeclaredAccounts those of their endpoints without an {@code environment}, which are live from their first live event
@@ -14,4 +15,9 @@ public record PaymentFeed(
         List<String> routes,
         List<String> confirmationRoutes,
         boolean hasLiveEndpoint,
-        List<String> undeclaredAccounts) {}
+        List<String> undeclaredAccounts) {
+    /** Whether one of these routes feeds the definition, so that a payment or a refund may be missing. */
+    public boolean isPausedBy(Collection<String> pausedRoutes) {
+        return pausedRoutes.stream().anyMatch(routes::contains);
+    }
+}

@@ -53,54 +53,68 @@ public final class PaymentStep {
     }
 
     /**
-     * Stops a step whose money has gone back, as the last thing before it is sent. The send is committed by then, so a
-     * refund that arrives later finds a pivot that may have taken effect.
+     * Stops or delays a step because of its money, as the last thing before it is sent. The send is committed by then,
+     * so a refund that arrives later finds a pivot that may have taken effect.
+     *
+     * <p>The pivot is checked before every send; without a pivot, the last stage is. A step before it is checked only
+     * when it is repeated, so a saga that runs smoothly is checked once.
      *
      * @return the reply in place of the participant's; empty if the call is to be made
      */
     Optional<Reply> veto(SagaDefinition definition, SagaSnapshot saga, PlannedCall call) {
-        if (!isCheckedBefore(definition, call)) {
+        SagaLogEntry entry = call.entry();
+        int last = definition.pivot().orElse(definition.steps().getLast()).stage();
+        boolean isLast = call.step().stage() == last;
+        boolean isRepeatedBefore = call.step().stage() < last
+                && (entry.attempts() > 1 || !entry.error().isEmpty());
+        if (call.kind() != PlannedCall.Kind.SEND
+                || entry.direction() != Direction.FORWARD
+                || !(isLast || isRepeatedBefore)) {
             return Optional.empty();
         }
         try {
             return switch (standing(definition, saga)) {
                 case KEPT -> Optional.empty();
                 case GONE_BACK -> Optional.of(new Reply.Failed("the payment was refunded or disputed", ""));
-                case BEING_BOOKED -> Optional.of(new Reply.Later("a refund or dispute is being booked", RECHECK_MIN));
+                case GONE_BACK_AFTER_RESTORE -> Optional.of(RestoreDoubt.MONEY_WENT_BACK.reply());
+                case BEING_BOOKED -> Optional.of(SendDelay.BEING_BOOKED.reply());
+                case REFUND_PENDING -> isLast ? Optional.of(awaitRefund(saga)) : Optional.empty();
+                case UNKNOWN_WHILE_PAUSED -> isLast ? Optional.of(SendDelay.ROUTE_PAUSED.reply()) : Optional.empty();
             };
         } catch (RuntimeException e) {
             log.warn("saga={} its payment could not be checked, retrying: {}", saga.id(), e.toString());
-            return Optional.of(new Reply.Later("its payment could not be checked", RECHECK_MIN));
+            return Optional.of(SendDelay.UNCHECKED.reply());
         }
     }
 
-    /**
-     * The pivot is checked while no earlier send can have taken effect; without a pivot, the last stage is. A step
-     * before it is checked only when it is repeated, so a saga that runs smoothly is checked once.
-     */
-    private static boolean isCheckedBefore(SagaDefinition definition, PlannedCall call) {
-        SagaLogEntry entry = call.entry();
-        if (call.kind() != PlannedCall.Kind.SEND || entry.direction() != Direction.FORWARD) {
-            return false;
-        }
-        int last = definition.pivot().orElse(definition.steps().getLast()).stage();
-        return call.step().stage() == last
-                ? entry.attempts() - entry.misses() == 1
-                : call.step().stage() < last
-                        && (entry.attempts() > 1 || !entry.error().isEmpty());
+    private Reply awaitRefund(SagaSnapshot saga) {
+        store.recordRefundWait(saga);
+        return SendDelay.REFUND_PENDING.reply();
     }
 
     private SagaPaymentStore.Standing standing(SagaDefinition definition, SagaSnapshot saga) {
+        PaymentFeed feed = feeds.apply(saga.type());
         Optional<Step> wait = definition.paymentStep();
         if (wait.isPresent()) {
             return saga.hasStatus(Direction.FORWARD, wait.get(), StepStatus.DONE)
-                    ? store.standing(saga, feeds.apply(saga.type()))
+                    ? store.standing(saga, feed)
                     : SagaPaymentStore.Standing.KEPT;
         }
         return StartingPayment.of(saga)
                 .filter(payment -> EffectKeys.collects(payment.effectKey()))
-                .map(payment -> store.standing(saga, payment))
-                .orElse(SagaPaymentStore.Standing.KEPT);
+                .map(payment -> store.standing(saga, feed, payment))
+                .orElseGet(() -> feed.routes().isEmpty() ? SagaPaymentStore.Standing.KEPT : store.standing(saga, feed));
+    }
+
+    /** The part of the saga's working time in which it was paused. Reads the database. */
+    Duration pausedTime(SagaDefinition definition, SagaSnapshot saga) {
+        Optional<SagaLogEntry> wait =
+                definition.paymentStep().flatMap(step -> saga.entry(Direction.FORWARD, step.seq()));
+        return store.pausedTime(
+                saga,
+                feeds.apply(saga.type()),
+                wait.map(SagaLogEntry::requestId).orElse(""),
+                wait.flatMap(entry -> waited(entry.response())).orElse(Duration.ZERO));
     }
 
     /** The price that the saga is waiting for; empty unless its payment step has begun and is open. */
@@ -137,6 +151,7 @@ public final class PaymentStep {
                                 ? left
                                 : Duration.ofMillis(Math.clamp(
                                         -left.toMillis() / 4, RECHECK_MIN.toMillis(), RECHECK_MAX.toMillis())));
+            case SagaPaymentStore.Wait.InDoubt(RestoreDoubt doubt) -> doubt.reply();
             case SagaPaymentStore.Wait.Expired(Money received) ->
                 new Reply.Failed(
                         received.text() + " of " + price.text() + " was paid within "
@@ -145,10 +160,10 @@ public final class PaymentStep {
         };
     }
 
-    /** How long the step with this result has waited. */
-    static Duration waited(String result) {
+    /** How long the step with this result has waited; empty unless it ended with its payment. */
+    static Optional<Duration> waited(String result) {
         String millis = StepInput.read(result).scalarAt("/waitedMillis");
-        return millis.isEmpty() ? Duration.ZERO : Duration.ofMillis(Long.parseLong(millis));
+        return millis.isEmpty() ? Optional.empty() : Optional.of(Duration.ofMillis(Long.parseLong(millis)));
     }
 
     /** The step's pointers that lead to no whole amount, or to no currency code. */

@@ -27,6 +27,7 @@ final class ReplyClassifier {
         return switch (reply) {
             case Reply.Done(String response) -> done(entry, response);
             case Reply.Failed(String reason, String response) -> failed(entry, reason, response, delays);
+            case Reply.Later later when SendDelay.is(later) -> entry.parked(later.notBefore(), later.error());
             case Reply.Later later -> unavailable(entry, later, delays, sagaAge, timeLimit);
             case Reply.Unknown unknown
             when unknown.isUnavailable() -> unanswered(entry, unknown.error(), delays, sagaAge, timeLimit);

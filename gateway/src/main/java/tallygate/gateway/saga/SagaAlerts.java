@@ -3,6 +3,7 @@ package tallygate.gateway.saga;
 import java.util.Map;
 import tallygate.gateway.alert.Alert;
 import tallygate.gateway.alert.AlertKind;
+import tallygate.gateway.alert.AlertWording;
 
 /** The alerts for sagas that need attention. They are derived from stored state, so they survive a restart. */
 final class SagaAlerts {
@@ -34,6 +35,21 @@ final class SagaAlerts {
                 Alert.Severity.CRITICAL,
                 "a saga step failed and needs an operator",
                 facts);
+    }
+
+    static Alert awaitingRefunds(SagaMonitorStore.Stalled sagas) {
+        return new Alert(
+                AlertKind.SAGA_WAITING,
+                sagas.type() + "/" + sagas.step() + "/refund",
+                Alert.Severity.WARNING,
+                "paid sagas are waiting for pending refunds that would return all their money",
+                Map.of(
+                        "sagas",
+                        Long.toString(sagas.count()),
+                        "biz_id",
+                        sagas.bizId(),
+                        AlertWording.REASON,
+                        "refund-pending"));
     }
 
     static Alert stalled(SagaMonitorStore.Stalled sagas) {

@@ -93,13 +93,19 @@ public record SagaDefinition(String name, int version, Duration timeLimit, Lock 
             return saga.age();
         }
         return switch (wait.get().status()) {
-            case DONE -> saga.age().minus(PaymentStep.waited(wait.get().response()));
+            // If an operator has skipped the wait, its length is not known.
+            case DONE ->
+                PaymentStep.waited(wait.get().response()).map(saga.age()::minus).orElse(Duration.ZERO);
             case FAILED ->
                 Collections.max(List.of(
                         Duration.ZERO,
                         saga.age().minus(step(wait.get().seq()).paymentWait().orElseThrow())));
             case SENT, UNKNOWN, COMPENSATED, COMPENSATION_FAILED -> Duration.ZERO;
         };
+    }
+
+    boolean isLate(SagaSnapshot saga) {
+        return workingTime(saga).compareTo(timeLimit) > 0;
     }
 
     Optional<Step> pivot() {
@@ -111,8 +117,14 @@ public record SagaDefinition(String name, int version, Duration timeLimit, Lock 
         return pivot().flatMap(pivot -> saga.entry(Direction.FORWARD, pivot.seq()));
     }
 
-    /** Rollback is impossible once the pivot is done, or if it may have run and has no compensation. */
+    /**
+     * Rollback is impossible once the pivot is done, or if it may have run and has no compensation. A
+     * {@link RestoreDoubt} is left to an operator too.
+     */
     public boolean mayRollBack(SagaSnapshot saga) {
+        if (saga.entries().values().stream().anyMatch(RestoreDoubt::hasFailed)) {
+            return false;
+        }
         Optional<SagaLogEntry> entry = pivotEntry(saga).filter(SagaLogEntry::mayHaveRun);
         return entry.isEmpty()
                 || (entry.get().status() != StepStatus.DONE

@@ -7,6 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import tallygate.callback.saga.Reply;
 
@@ -23,6 +24,11 @@ final class SagaExecutionState {
     private final List<Transition.Note> notes = new ArrayList<>();
     private SagaSnapshot saga;
 
+    /** What has been taken off the saga's age. */
+    private Duration paused = Duration.ZERO;
+
+    private Function<SagaSnapshot, Duration> pausedTime = _ -> Duration.ZERO;
+
     SagaExecutionState(
             SagaDefinition definition,
             SagaSnapshot saga,
@@ -36,6 +42,12 @@ final class SagaExecutionState {
         this.crashesMax = crashesMax;
     }
 
+    /** Keeps pauses out of the time limit. They are read only for a saga that would otherwise be late. */
+    SagaExecutionState withPauses(Function<SagaSnapshot, Duration> source) {
+        pausedTime = source;
+        return this;
+    }
+
     SagaSnapshot saga() {
         return saga;
     }
@@ -46,7 +58,13 @@ final class SagaExecutionState {
 
     /** @param elapsed monotonic time since the previous call */
     Plan plan(Duration elapsed) {
-        saga = saga.advancedBy(elapsed);
+        SagaSnapshot now = saga.advancedBy(elapsed);
+        if (definition.isLate(now)) {
+            Duration total = pausedTime.apply(now);
+            now = now.withAge(now.age().plus(paused).minus(total));
+            paused = total;
+        }
+        saga = now;
         Plan next = SagaPlanner.next(definition, saga, inFlight.keySet(), lease, crashesMax);
         Map<String, Transition.Write> writes = new LinkedHashMap<>(unwritten);
         for (Transition.Write write : next.transition().writes()) {
@@ -80,6 +98,7 @@ final class SagaExecutionState {
     /** Replaces the state with the stored one and discards uncommitted changes. In-flight calls remain. */
     void refresh(SagaSnapshot current) {
         saga = current;
+        paused = Duration.ZERO;
         unwritten.clear();
         notes.clear();
     }
@@ -98,7 +117,12 @@ final class SagaExecutionState {
                         && reportsProgress.test(call.step())
                 ? ReplyClassifier.stillRunning(current, url, wait, definition.workingTime(saga), definition.timeLimit())
                 : ReplyClassifier.after(current, reply, definition.workingTime(saga), definition.timeLimit());
-        note(call, reply, took);
+        // A send that is put off again and again would fill the timeline.
+        if (!(reply instanceof Reply.Later later
+                && SendDelay.is(later)
+                && later.error().equals(before.error()))) {
+            note(call, reply, took);
+        }
         var write = new Transition.Write(Optional.of(before), after, call.step().name());
         unwritten.merge(request, write, Transition.Write::then);
         saga = saga.with(after);

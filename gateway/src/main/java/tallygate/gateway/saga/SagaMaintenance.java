@@ -32,6 +32,7 @@ public final class SagaMaintenance {
     private static final Duration ALERTS_INTERVAL = Duration.ofSeconds(10);
     private static final Duration DUTY_LEASE = Duration.ofSeconds(90);
     private static final Duration OVERDUE_MIN = Duration.ofMinutes(1);
+    private static final Duration REFUND_WAIT_REPORTED = Duration.ofMinutes(10);
     private static final int MAX_ROLLBACK_ALERTS = 100;
 
     private final SagaAdminStore sagaAdmin;
@@ -116,6 +117,7 @@ public final class SagaMaintenance {
         open.held().forEach(saga -> current.add(held(saga, open.letters())));
         sagaAdmin.unreviewedRollbacks(MAX_ROLLBACK_ALERTS).forEach(saga -> current.add(SagaAlerts.rolledBack(saga)));
         monitor.stalled(ParticipantIncidents.STALLED_AFTER).forEach(sagas -> current.add(SagaAlerts.stalled(sagas)));
+        monitor.awaitingRefunds(REFUND_WAIT_REPORTED).forEach(sagas -> current.add(SagaAlerts.awaitingRefunds(sagas)));
         // An incident begins only with one of the alerts above.
         List<Alert> causes =
                 current.isEmpty() && incidents.isQuiet() ? List.of() : incidents.update(monitor.failures(OPEN_MAX));

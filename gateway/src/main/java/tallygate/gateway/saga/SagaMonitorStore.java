@@ -38,6 +38,9 @@ public interface SagaMonitorStore {
     /** Requests first sent longer ago than this that have failed at least once and are not settled. */
     List<Stalled> stalled(Duration minAge);
 
+    /** The sagas whose pivot has waited at least this long for pending refunds, by step. */
+    List<Stalled> awaitingRefunds(Duration minAge);
+
     /**
      * Requests that a participant has failed to carry out: those of a step that are still retried, or one that was
      * given up and awaits an operator. A step's refusal is no failure.

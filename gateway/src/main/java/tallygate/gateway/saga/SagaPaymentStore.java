@@ -59,26 +59,46 @@ public interface SagaPaymentStore {
         KEPT,
         /** Refunded in full, or disputed. */
         GONE_BACK,
+        /** The same, for a saga from before a restore. */
+        GONE_BACK_AFTER_RESTORE,
         /** A refund or dispute is acknowledged, and not yet booked. */
-        BEING_BOOKED
+        BEING_BOOKED,
+        /** It goes back if the pending refunds succeed. */
+        REFUND_PENDING,
+        /** An operator has paused a route that feeds the saga, so the ledger may lack a payment or a refund. */
+        UNKNOWN_WHILE_PAUSED
     }
 
-    /** Of the money that the saga has claimed. Takes one statement if the order has lost no money. */
+    /** Of the money that the saga has claimed. Takes one statement if the order has no refund or dispute. */
     Standing standing(SagaSnapshot saga, PaymentFeed feed);
 
     /** The same for the payment that has started the saga. */
-    Standing standing(SagaSnapshot saga, StartingPayment payment);
+    Standing standing(SagaSnapshot saga, PaymentFeed feed, StartingPayment payment);
+
+    /** Records that the saga waits for a pending refund until its next check. */
+    void recordRefundWait(SagaSnapshot saga);
+
+    /**
+     * For how long the saga was paused: by a route, a pending refund or the downtime before a paused start.
+     *
+     * @param waitRequest the request of its payment step; empty if it has none
+     * @param waited how long that step has waited; this time is left out
+     */
+    Duration pausedTime(SagaSnapshot saga, PaymentFeed feed, String waitRequest, Duration waited);
 
     sealed interface Wait {
         record Paid(Duration waited) implements Wait {}
 
         /**
          * @param left until the next check; negative if the deadline has passed while a payment may still be on its way
-         *     through the gateway
+         *     through the gateway, or missing while a route is paused
          */
         record Open(Duration left) implements Wait {}
 
         record Expired(Money received) implements Wait {}
+
+        /** Only an operator can tell whether the saga should go on. */
+        record InDoubt(RestoreDoubt doubt) implements Wait {}
     }
 
     /** Claims the price for the saga if its order has that much. Idempotent. */

@@ -77,12 +77,7 @@ final class SagaPlanner {
                         + entry.get().attempts() + "): " + entry.get().error());
             }
         }
-        SagaSnapshot saga = builder.saga();
-        boolean isLate = builder.definition()
-                        .workingTime(saga)
-                        .compareTo(builder.definition().timeLimit())
-                > 0;
-        return isLate && !mayPivotHaveRun(builder) && !isAllDone(builder)
+        return builder.definition().isLate(builder.saga()) && !mayPivotHaveRun(builder) && !isAllDone(builder)
                 ? Optional.of("the time limit of "
                         + DurationText.format(builder.definition().timeLimit()) + " for the forward phase was exceeded")
                 : Optional.empty();

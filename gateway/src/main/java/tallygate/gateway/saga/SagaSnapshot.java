@@ -74,6 +74,10 @@ public record SagaSnapshot(
                 lease, id, type, version, bizId, status.to(next), payload, age, crashes, sequence, entries);
     }
 
+    SagaSnapshot withAge(Duration other) {
+        return new SagaSnapshot(lease, id, type, version, bizId, status, payload, other, crashes, sequence, entries);
+    }
+
     /** Advances the age and due times. */
     SagaSnapshot advancedBy(Duration elapsed) {
         Map<String, SagaLogEntry> all = new LinkedHashMap<>();

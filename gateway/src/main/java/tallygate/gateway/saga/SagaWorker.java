@@ -252,11 +252,14 @@ public final class SagaWorker implements AutoCloseable, StepResults {
         var run = new Run(definition, now, releaseSlot);
         run.proceed(new SagaExecution(
                 new SagaExecutionState(
-                        definition,
-                        saga,
-                        now.lease(definition, lease),
-                        isStillRunning ? Integer.MAX_VALUE : crashesMax,
-                        now::reportsProgress),
+                                definition,
+                                saga,
+                                now.lease(definition, lease),
+                                isStillRunning ? Integer.MAX_VALUE : crashesMax,
+                                now::reportsProgress)
+                        .withPauses(late -> now.payments()
+                                .map(payments -> payments.pausedTime(definition, late))
+                                .orElse(Duration.ZERO)),
                 new MeteredSagaStore(store, alerts, metrics, definition.name(), saga.bizId()),
                 run::send,
                 nanos,

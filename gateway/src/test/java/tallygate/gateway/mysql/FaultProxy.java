@@ -71,7 +71,11 @@ public final class FaultProxy implements AutoCloseable {
 
     /** Goes silent at the commit of the next transaction that sends the text. The server is not told, and keeps its locks. */
     public void vanishBeforeCommitOf(String text) {
-        plan.set(new Plan(Cut.SILENT, "COMMIT", 1, text));
+        breakAtCommitOf(Cut.SILENT, text);
+    }
+
+    public void breakAtCommitOf(Cut cut, String text) {
+        plan.set(new Plan(cut, "COMMIT", 1, text));
     }
 
     public void heal() {

@@ -174,6 +174,13 @@ public final class SteppedGateway implements AutoCloseable {
         return this;
     }
 
+    /** Like {@code kill -9} of every node. */
+    void crashAll() throws InterruptedException {
+        while (!nodes.isEmpty()) {
+            nodes.removeFirst().stop(true);
+        }
+    }
+
     /** Does all the work that waits for nothing but a poll. About half a second passes. */
     public SteppedGateway runUntilIdle() {
         runDueJobs();

@@ -55,7 +55,8 @@ public final class SagaFeeds {
                 .toList();
         List<String> routes = config.routes().values().stream()
                 .filter(route -> route.handler() instanceof SagaHandlerConfig)
-                .filter(route -> isFed(route, former)
+                .filter(route -> route.handler().equals(new SagaHandlerConfig(saga))
+                        || isFed(route, former)
                         || (config.sagas().isContinuedBy(route.handler()) && isFed(route, present)))
                 .map(RouteConfig::name)
                 .toList();

@@ -122,6 +122,7 @@ final class DatabaseStartup {
         reportLossWindow(findings);
         if (isPaused) {
             config.routes().keySet().forEach(this::pause);
+            stores.recordDowntime();
         }
         gateway.open();
         return Exit.OK;

@@ -11,11 +11,13 @@ import java.util.Map;
 import java.util.Optional;
 import tallygate.gateway.alert.AlertKind;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
+import tallygate.gateway.mysql.jdbc.Params;
 import tallygate.gateway.mysql.jdbc.Transactor;
 import tallygate.gateway.saga.NewSaga;
 import tallygate.gateway.saga.SagaDefinition;
 import tallygate.gateway.saga.SagaMonitorStore;
 import tallygate.gateway.saga.SagaStatus;
+import tallygate.gateway.saga.SendDelay;
 import tallygate.gateway.saga.Step;
 
 /** Leases monitoring duties to one node and finds unclaimed sagas. */
@@ -29,11 +31,25 @@ public final class MySqlSagaMonitorStore implements SagaMonitorStore {
          GROUP BY saga_type, version
         """;
 
+    /** Waits for a refund or a paused route are no fault of a participant. */
     private static final String FAILING_REQUESTS = """
-        FROM saga_instance s FORCE INDEX (k_active)
-        STRAIGHT_JOIN saga_log l ON l.saga_id = s.saga_id
-        WHERE s.status IN ({saga.running}, {saga.compensating}) AND s.held = 0 AND s.waits_until IS NULL AND l.action_status IN ({step.sent}, {step.unknown})
-          AND (l.request_id LIKE '%:c:%') = (s.status = {saga.compensating}) AND (l.last_error <> '' OR l.tries > 1)
+            FROM saga_instance s FORCE INDEX (k_active)
+            STRAIGHT_JOIN saga_log l ON l.saga_id = s.saga_id
+            WHERE s.status IN ({saga.running}, {saga.compensating}) AND s.held = 0 AND s.waits_until IS NULL AND l.action_status IN ({step.sent}, {step.unknown})
+              AND (l.request_id LIKE '%:c:%') = (s.status = {saga.compensating}) AND (l.last_error <> '' OR l.tries > 1)
+            """
+            + "  AND COALESCE(l.last_error, '') NOT IN ('%s', '%s')%n"
+                    .formatted(SendDelay.REFUND_PENDING.error(), SendDelay.ROUTE_PAUSED.error());
+
+    private static final String AWAITING_REFUNDS = """
+        SELECT s.saga_type, l.step_name, s.status, COUNT(*) AS total, MAX(s.biz_id) AS sample_order, '' AS sample_error
+          FROM saga_instance s FORCE INDEX (k_active)
+          STRAIGHT_JOIN saga_pause p ON p.saga_row = s.id AND p.ended_at > UTC_TIMESTAMP(3) - INTERVAL 5 MINUTE
+          STRAIGHT_JOIN saga_log l ON l.saga_id = s.saga_id
+         WHERE s.status = {saga.running} AND s.held = 0 AND s.waits_until IS NULL
+           AND p.began_at <= UTC_TIMESTAMP(3) - INTERVAL ? MICROSECOND
+           AND l.action_status IN ({step.sent}, {step.unknown}) AND l.last_error = ?
+         GROUP BY s.saga_type, l.step_name, s.status
         """;
 
     private static final String STALLED = """
@@ -175,15 +191,23 @@ public final class MySqlSagaMonitorStore implements SagaMonitorStore {
 
     @Override
     public List<Stalled> stalled(Duration minAge) {
+        return transactor.read("stalled sagas", session -> stalled(session.prepare(STALLED, minAge)));
+    }
+
+    @Override
+    public List<Stalled> awaitingRefunds(Duration minAge) {
         return transactor.read(
-                "stalled sagas",
-                session -> session.prepare(STALLED, minAge)
-                        .list(row -> new Stalled(
-                                row.getString("saga_type"),
-                                row.getString("step_name"),
-                                row.getInt("status") == SagaStatus.COMPENSATING.code(),
-                                row.getLong("total"),
-                                row.text("sample_order"),
-                                row.getString("sample_error"))));
+                "sagas that await refunds",
+                session -> stalled(session.prepare(AWAITING_REFUNDS, minAge, SendDelay.REFUND_PENDING.error())));
+    }
+
+    private static List<Stalled> stalled(Params query) throws SQLException {
+        return query.list(row -> new Stalled(
+                row.getString("saga_type"),
+                row.getString("step_name"),
+                row.getInt("status") == SagaStatus.COMPENSATING.code(),
+                row.getLong("total"),
+                row.text("sample_order"),
+                row.getString("sample_error")));
     }
 }

@@ -3,25 +3,24 @@ package tallygate.gateway.mysql.saga;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import tallygate.callback.LedgerEffect;
-import tallygate.gateway.ledger.EffectKey;
 import tallygate.gateway.ledger.Money;
 import tallygate.gateway.mysql.jdbc.IdColumns;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
 import tallygate.gateway.mysql.jdbc.Transactor;
 import tallygate.gateway.mysql.payment.DiscrepancyWriter;
-import tallygate.gateway.mysql.payment.MySqlLedgerStore;
 import tallygate.gateway.saga.Direction;
 import tallygate.gateway.saga.OrderMoney;
 import tallygate.gateway.saga.PaymentFeed;
+import tallygate.gateway.saga.RestoreDoubt;
 import tallygate.gateway.saga.SagaPaymentStore;
 import tallygate.gateway.saga.SagaSnapshot;
 import tallygate.gateway.saga.SagaStatus;
@@ -52,8 +51,6 @@ public final class MySqlSagaPaymentStore implements SagaPaymentStore {
     private static final String WAIT_UNTIL =
             "UPDATE saga_instance SET waits_until = ? WHERE id = ? AND status = {saga.running}";
 
-    private static final String RENEW_CLAIM =
-            "UPDATE saga_claim SET last_payment = ? WHERE saga_row = ? AND last_payment = ?";
     private static final String RECEIVED =
             "SELECT effect_key FROM saga_payment FORCE INDEX (uk_entry) WHERE biz_id = ? AND SUBSTRING_INDEX(account,"
                     + " '@', 1) = ?";
@@ -70,14 +67,14 @@ public final class MySqlSagaPaymentStore implements SagaPaymentStore {
 
     private final Transactor transactor;
     private final UndoneSagas undone;
-    private final Outflows outflows;
+    private final MoneyStandings standings;
     private final PendingRefunds pendingRefunds;
 
     public MySqlSagaPaymentStore(
             Transactor transactor, DiscrepancyWriter discrepancies, PendingRefunds pendingRefunds) {
         this.transactor = transactor;
         this.undone = new UndoneSagas(transactor, discrepancies);
-        this.outflows = new Outflows(transactor);
+        this.standings = new MoneyStandings(transactor, new Outflows(transactor), pendingRefunds);
         this.pendingRefunds = pendingRefunds;
     }
 
@@ -224,81 +221,72 @@ public final class MySqlSagaPaymentStore implements SagaPaymentStore {
             if (isCovered && price.minor() > 0) {
                 received = pendingRefunds.deduct(money, order, feed, price).unclaimed(saga.type(), price.currency());
             }
-            if (received.minor() >= price.minor() || money.claimOf(row).isPresent()) {
+            Instant deadline = times.waitsSince().plus(step.paymentWait().orElseThrow());
+            boolean hasClaimed = money.claimOf(row).isPresent();
+            if (received.minor() >= price.minor() || hasClaimed) {
                 session.update(CLAIM, row, price.minor(), price.currency(), money.lastDelivered());
                 session.update(WAIT_UNTIL, Optional.empty(), row);
-                return new Wait.Paid(Duration.between(times.waitsSince(), times.now()));
+                // With the claim made, an operator's retry lets the saga go on.
+                return !hasClaimed && wasPaidLateBeforeRestore(session, saga, money, price, deadline)
+                        ? new Wait.InDoubt(RestoreDoubt.PAID_LATE)
+                        : new Wait.Paid(Duration.between(times.waitsSince(), times.now()));
             }
-            Instant deadline = times.waitsSince().plus(step.paymentWait().orElseThrow());
             session.update(WAIT_UNTIL, deadline, row);
             Duration left = Duration.between(times.now(), deadline);
-            return times.now().isBefore(deadline)
-                            || PaymentsUnderWay.exist(order, feed, times.started(), deadline, times.now())
-                    ? new Wait.Open(isCovered && left.compareTo(REFUND_RECHECK) > 0 ? REFUND_RECHECK : left)
-                    : new Wait.Expired(received);
+            // A pause is read first: whatever was recovered during it is under way once it has ended.
+            if (times.now().isBefore(deadline)
+                    || SagaPauses.isPaused(session, feed)
+                    || PaymentsUnderWay.exist(order, feed, times.started(), deadline, times.now())) {
+                return new Wait.Open(isCovered && left.compareTo(REFUND_RECHECK) > 0 ? REFUND_RECHECK : left);
+            }
+            if (mayHaveShippedBeforeRestore(session, saga, money, price, times.started(), isCovered)) {
+                session.update(WAIT_UNTIL, Optional.empty(), row);
+                return new Wait.InDoubt(RestoreDoubt.MONEY_WENT_BACK);
+            }
+            return new Wait.Expired(received);
         });
+    }
+
+    /** A restored saga that finds too little money may have had enough, and shipped, in the time that is missing. */
+    private static boolean mayHaveShippedBeforeRestore(
+            JdbcSession session, SagaSnapshot saga, OrderMoney money, Money price, Instant started, boolean isRefundPending)
+            throws SQLException {
+        boolean hadEnough =
+                money.claims().isEmpty() && money.paidBy(Instant.MAX, saga.type(), price.currency()) >= price.minor();
+        return hadEnough
+                && SagaPauses.lastRestore(session, saga)
+                        .filter(restore -> isRefundPending || money.hasLostMoneySince(Collections.min(List.of(started, restore.from()))))
+                        .isPresent();
+    }
+
+    /** Whether the price was reached only between the deadline and a restore. */
+    private static boolean wasPaidLateBeforeRestore(
+            JdbcSession session, SagaSnapshot saga, OrderMoney money, Money price, Instant deadline)
+            throws SQLException {
+        return money.paidBy(deadline, saga.type(), price.currency()) < price.minor()
+                && SagaPauses.lastRestore(session, saga)
+                        .filter(restore -> money.paidBy(restore.to(), saga.type(), price.currency()) >= price.minor())
+                        .isPresent();
     }
 
     @Override
     public Standing standing(SagaSnapshot saga, PaymentFeed feed) {
-        return standing(
-                saga, () -> transactor.transaction("check saga's claim", session -> hasLostClaim(session, saga, feed)));
-    }
-
-    private static boolean hasLostClaim(JdbcSession session, SagaSnapshot saga, PaymentFeed feed) throws SQLException {
-        long row = saga.lease().row();
-        OrderMoney money = OrderSagas.lock(session, saga).money(feed);
-        Optional<OrderMoney.Claim> lost = money.claimOf(row).filter(money::hasGoneBack);
-        if (lost.isEmpty()) {
-            return false;
-        }
-        Optional<OrderMoney.Claim> renewed = money.renewed(lost.get());
-        return renewed.isEmpty()
-                || session.update(
-                                RENEW_CLAIM,
-                                renewed.get().lastDelivered(),
-                                row,
-                                lost.get().lastDelivered())
-                        != 1;
+        return standings.ofClaim(saga, feed);
     }
 
     @Override
-    public Standing standing(SagaSnapshot saga, StartingPayment payment) {
-        if (saga.bizId().isEmpty()) {
-            return payment.hasGoneBack(transactor.read("read saga's payment", session -> entriesOf(session, payment)))
-                    ? Standing.GONE_BACK
-                    : Standing.KEPT;
-        }
-        return standing(
-                saga,
-                () -> payment.hasGoneBack(transactor.read(
-                        "read saga's order", session -> OrderSagas.booked(session, orderOf(saga), true))));
+    public Standing standing(SagaSnapshot saga, PaymentFeed feed, StartingPayment payment) {
+        return standings.ofStartingPayment(saga, feed, payment);
     }
 
-    private Standing standing(SagaSnapshot saga, BooleanSupplier hasGoneBack) {
-        return switch (outflows.of(orderOf(saga))) {
-            case NONE -> Standing.KEPT;
-            case UNBOOKED -> Standing.BEING_BOOKED;
-            case BOOKED -> hasGoneBack.getAsBoolean() ? Standing.GONE_BACK : Standing.KEPT;
-        };
+    @Override
+    public void recordRefundWait(SagaSnapshot saga) {
+        transactor.transaction("record saga's wait", session -> SagaPauses.extendWait(session, saga));
     }
 
-    private static byte[] orderOf(SagaSnapshot saga) {
-        return IdColumns.column(saga.bizId());
-    }
-
-    private static List<OrderMoney.Booked> entriesOf(JdbcSession session, StartingPayment payment) throws SQLException {
-        String key = EffectKey.parse(EffectKeys.effect(payment.effectKey())).lookupKey();
-        return MySqlLedgerStore.payments(session, EffectKeys.account(payment.source()), List.of(key)).values().stream()
-                .flatMap(found -> found.periodOf(key).entries().stream())
-                .map(entry -> new OrderMoney.Booked(
-                        entry.account(),
-                        entry.publicKey(),
-                        entry.paymentId(),
-                        entry.amount(),
-                        entry.time(),
-                        OrderSagas.isDispute(entry.effect().kind())))
-                .toList();
+    @Override
+    public Duration pausedTime(SagaSnapshot saga, PaymentFeed feed, String waitRequest, Duration waited) {
+        return transactor.read("saga's pauses", session -> SagaPauses.total(session, saga, feed, waitRequest, waited));
     }
 
     @Override

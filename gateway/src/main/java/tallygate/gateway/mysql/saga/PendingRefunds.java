@@ -65,17 +65,26 @@ public final class PendingRefunds {
         this.context = context;
     }
 
-    /** The order's money as it will be if they succeed. One without an amount counts as a refund of the whole price. */
+    /** The order's money as it will be if they succeed. */
     OrderMoney deduct(OrderMoney money, OrderSagas order, PaymentFeed feed, Money price) throws SQLException {
-        List<Event> events = order.session().prepare(OF_ORDER, order.order()).list(PendingRefunds::event);
+        List<Event> events = eventsOf(order.session(), order.order());
         if (events.isEmpty()) {
             return money;
         }
         List<OrderMoney.Booked> pending = pending(order.session(), events, price);
-        // The ledger is read last, so that a refund which is booked meanwhile cannot slip between the two.
         return order.money(feed).with(pending);
     }
 
+    /** Read the ledger afterwards, so that a refund which is booked meanwhile cannot slip between the two. */
+    List<OrderMoney.Booked> of(JdbcSession session, byte[] order, Money price) throws SQLException {
+        return pending(session, eventsOf(session, order), price);
+    }
+
+    private static List<Event> eventsOf(JdbcSession session, byte[] order) throws SQLException {
+        return session.prepare(OF_ORDER, order).list(PendingRefunds::event);
+    }
+
+    /** A refund without an amount counts as one of the whole price. */
     private List<OrderMoney.Booked> pending(JdbcSession session, List<Event> ofOrder, Money price) throws SQLException {
         List<OrderMoney.Booked> pending = new ArrayList<>();
         Set<String> found = new HashSet<>();

@@ -57,6 +57,12 @@ public final class MySqlLaneStore implements LaneStore {
          WHERE lane = ? AND paused_at IS NOT NULL
         """;
 
+    /** The time limit of the route's sagas has not run meanwhile. */
+    private static final String RECORD_PAUSE = """
+        INSERT INTO saga_pause (route, began_at, ended_at)
+        SELECT route, paused_at, UTC_TIMESTAMP(3) FROM lane WHERE lane = ? AND paused_at IS NOT NULL
+        """;
+
     private static final String ORDER = """
         UPDATE lane
            SET ordered = ?
@@ -129,12 +135,10 @@ public final class MySqlLaneStore implements LaneStore {
 
     @Override
     public boolean resume(String route, Actor actor, String why) {
-        return change(
-                route,
-                actor,
-                "lane-resume",
-                why,
-                (session, lane) -> Math.min(1, session.update(RESUME, lane) + session.update(RESUME_VERSIONS, lane)));
+        return change(route, actor, "lane-resume", why, (session, lane) -> {
+            session.update(RECORD_PAUSE, lane);
+            return Math.min(1, session.update(RESUME, lane) + session.update(RESUME_VERSIONS, lane));
+        });
     }
 
     @Override

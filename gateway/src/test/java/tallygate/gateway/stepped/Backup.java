@@ -1,0 +1,64 @@
+package tallygate.gateway.stepped;
+
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import tallygate.gateway.audit.Actor;
+import tallygate.gateway.mysql.MySqlStores;
+import tallygate.gateway.mysql.TestDatabases.TestDatabase;
+import tallygate.gateway.task.LaneStore;
+
+/** A copy of an idle gateway's tables, which stands for a dump without binary logs. */
+final class Backup implements AutoCloseable {
+    private final TestDatabase database;
+    private final Connection root;
+    private final List<String> tables = new ArrayList<>();
+
+    Backup(TestDatabase database) throws SQLException {
+        this.database = database;
+        this.root = database.connectAsRoot();
+    }
+
+    void take() throws SQLException {
+        try (Statement sql = root.createStatement()) {
+            try (ResultSet rows = sql.executeQuery("SHOW FULL TABLES WHERE Table_type = 'BASE TABLE'")) {
+                while (rows.next()) {
+                    tables.add(rows.getString(1));
+                }
+            }
+            for (String table : tables) {
+                sql.execute("CREATE TEMPORARY TABLE copy_%1$s AS SELECT * FROM %1$s".formatted(table));
+            }
+        }
+    }
+
+    /** Kills the nodes, restores the copy after the downtime, and starts one node as {@code serve --paused} does. */
+    void restorePaused(SteppedGateway gateway, Duration downtime) throws SQLException, InterruptedException {
+        gateway.crashAll();
+        gateway.pass(downtime);
+        try (Statement sql = root.createStatement()) {
+            for (String table : tables) {
+                sql.execute("DELETE FROM " + table);
+                sql.execute("INSERT INTO %1$s SELECT * FROM copy_%1$s".formatted(table));
+            }
+        }
+        try (var stores = MySqlStores.open(gateway.clock().drive(database.settings()), gateway.clock()::nanos)) {
+            for (LaneStore.LaneRow lane : stores.lanes().lanes()) {
+                if (!lane.route().startsWith("tallygate:")) {
+                    stores.lanes().pause(lane.route(), new Actor("serve", "test"), "restored");
+                }
+            }
+            stores.recordDowntime();
+        }
+        gateway.addNode();
+    }
+
+    @Override
+    public void close() throws SQLException {
+        root.close();
+    }
+}
