@@ -133,7 +133,11 @@ sealed interface ApiResult {
     /** Reads one page of an account's webhooks. */
     static Webhooks queryWebhooks(OutboundRequest request, QueryTools tools, WebhookReader reader)
             throws InterruptedException {
-        return switch (send(request, tools)) {
+        return readWebhooks(send(request, tools), reader);
+    }
+
+    static Webhooks readWebhooks(ApiResult result, WebhookReader reader) {
+        return switch (result) {
             case Failure failure -> new Webhooks.Unknown(failure.why(), failure.needsOperator());
             case Response response
             when !response.isSuccess() -> new Webhooks.Unknown("the provider returned HTTP " + response.status());

@@ -125,11 +125,15 @@ final class StripeQuery implements StateQuery, EventList {
                 list -> ApiJson.list(list, "data").stream()
                         .map(StripeThinEvents::webhook)
                         .toList());
-        return found instanceof Webhooks.Listed(var webhooks)
-                ? new Webhooks.Listed(Stream.concat(webhooks.stream(), thinEvents.destinations(tools).stream())
+        if (!(found instanceof Webhooks.Listed(var webhooks))) {
+            return found;
+        }
+        Optional<List<Webhooks.Webhook>> thin = thinEvents.destinations(tools);
+        return thin.isEmpty() && webhooks.isEmpty()
+                ? new Webhooks.Unknown("the destinations of thin events could not be listed")
+                : new Webhooks.Listed(Stream.concat(webhooks.stream(), thin.orElse(List.of()).stream())
                         .distinct()
-                        .toList())
-                : found;
+                        .toList());
     }
 
     @Override

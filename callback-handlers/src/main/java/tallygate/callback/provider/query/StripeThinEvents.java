@@ -123,18 +123,25 @@ final class StripeThinEvents {
     }
 
     /**
-     * The account's destinations for thin events, as they were when last listed; none if they never could be. Stripe
-     * allows a small account 10,000 reads in 30 days, which is too few for a third request every ten minutes.
+     * The account's destinations for thin events, as they were when last listed. Stripe allows a small account 10,000
+     * reads in 30 days, which is too few for a third request every ten minutes. So a refusal is kept too, unlike an
+     * outage.
+     *
+     * @return empty if Stripe has never answered
      */
-    List<Webhooks.Webhook> destinations(QueryTools tools) throws InterruptedException {
+    Optional<List<Webhooks.Webhook>> destinations(QueryTools tools) throws InterruptedException {
         Instant now = tools.clock().instant();
         Destinations known = destinations;
         if (now.isBefore(known.askedAt().plus(DESTINATIONS_KEPT))) {
-            return known.webhooks();
+            return Optional.of(known.webhooks());
         }
-        Webhooks found = ApiResult.queryWebhooks(
-                api.get("/v2/core/event_destinations?limit=100&include%5B0%5D=webhook_endpoint.url"),
-                tools,
+        ApiResult result = ApiResult.send(
+                api.get("/v2/core/event_destinations?limit=100&include%5B0%5D=webhook_endpoint.url"), tools);
+        if (result instanceof ApiResult.Failure failure && !failure.needsOperator()) {
+            return known.askedAt().equals(Instant.MIN) ? Optional.empty() : Optional.of(known.webhooks());
+        }
+        Webhooks found = ApiResult.readWebhooks(
+                result,
                 list -> ApiJson.list(list, "data").stream()
                         .filter(destination ->
                                 destination.scalarAt("/event_payload").equals("thin"))
@@ -142,7 +149,7 @@ final class StripeThinEvents {
                         .toList());
         List<Webhooks.Webhook> thin = found instanceof Webhooks.Listed(var webhooks) ? webhooks : known.webhooks();
         destinations = new Destinations(thin, now);
-        return thin;
+        return Optional.of(thin);
     }
 
     /**
