@@ -25,7 +25,8 @@ final class ConfigDigest {
         var secrets = new StringBuilder();
         var open = new StringBuilder();
         for (Setting setting : settings) {
-            if (setting.isOfNode()) {
+            // Nodes that compare digests share a database, by whatever address and account they reach it.
+            if (setting.isOfNode() || setting.path().startsWith("database.")) {
                 continue;
             }
             open.append(field(setting.path()));

@@ -33,6 +33,11 @@ class DigestTest {
         String digest = digest(FILE, "s");
         assertThat(digest(FILE.replace("127.0.0.1:1", "127.0.0.1:2"), "s")).isEqualTo(digest);
         assertThat(digest(FILE + "data-dir: /elsewhere\n", "s")).isEqualTo(digest);
+        String local = FILE + """
+            database: { url: "jdbc:mysql://%1$s/tallygate", username: %1$s, password: x }
+            statements: { a: { format: stripe, folder: /srv/%1$s } }
+            """;
+        assertThat(digest(local.formatted("one"), "s")).isEqualTo(digest(local.formatted("two"), "s"));
     }
 
     @Test

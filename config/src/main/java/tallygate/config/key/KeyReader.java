@@ -1,5 +1,6 @@
 package tallygate.config.key;
 
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import tallygate.config.source.Node;
@@ -47,7 +48,9 @@ record KeyReader(Group group, String path, Node.Mapping node, Reading reading) {
     private <T> void recordSetting(Key<T> key, T value, Origin origin, String exact) {
         String place = Paths.member(path, key.name());
         String shown = key.kind().show(value);
-        reading.add(new Setting(place, shown, new Secret(exact), origin, key.reload(), key.isOfNode()));
+        // A path is resolved against the node's own folders, and says nothing about the file's content.
+        boolean isOfNode = key.isOfNode() || value instanceof Path;
+        reading.add(new Setting(place, shown, new Secret(exact), origin, key.reload(), isOfNode));
     }
 
     private static <T> String exact(Key<T> key, T value, Node written) {

@@ -3,14 +3,25 @@ package tallygate.gateway.node;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import tallygate.gateway.alert.Alert;
+import tallygate.gateway.alert.AlertKind;
+import tallygate.gateway.alert.Alerts;
 
-/** Detects and logs configuration differences between live nodes. */
+/** Reports configuration differences between live nodes. */
 final class ConfigDrift {
     private static final Logger log = LoggerFactory.getLogger(ConfigDrift.class);
 
+    private static final String SUBJECT = "configuration";
+
+    private final Alerts alerts;
     private volatile Map<String, String> others = Map.of();
+
+    ConfigDrift(Alerts alerts) {
+        this.alerts = alerts;
+    }
 
     /**
      * @param own digest of this node's configuration
@@ -37,6 +48,24 @@ final class ConfigDrift {
             }
         }
         others = Map.copyOf(differing);
+        if (differing.isEmpty()) {
+            alerts.resolve(AlertKind.CONFIG_DRIFT, SUBJECT);
+            return;
+        }
+        // Nobody knows which side is right, so every node names them all.
+        String names = nodes.stream()
+                .filter(NodeStore.NodeRow::isAlive)
+                .map(node -> node.name() + " ("
+                        + abbreviated(node.incarnation() == incarnation ? own : node.configDigest()) + ")")
+                .sorted()
+                .collect(Collectors.joining(", "));
+        alerts.raise(new Alert(
+                AlertKind.CONFIG_DRIFT,
+                SUBJECT,
+                Alert.Severity.WARNING,
+                "The nodes on this database have different configurations. Finish the rollout, or stop the node that"
+                        + " does not belong here.",
+                Map.of("nodes", names)));
     }
 
     int nodes() {
@@ -44,6 +73,6 @@ final class ConfigDrift {
     }
 
     private static String abbreviated(String digest) {
-        return digest.substring(0, Math.min(12, digest.length()));
+        return digest.substring(0, Math.min(8, digest.length()));
     }
 }

@@ -34,7 +34,7 @@ public final class NodeMembership implements AutoCloseable {
     private volatile NodeStore.Registration registration;
     private volatile @Nullable Held held;
     private volatile Duration skew = Duration.ZERO;
-    private final ConfigDrift drift = new ConfigDrift();
+    private final ConfigDrift drift;
     private int beats;
     private @Nullable String server;
 
@@ -63,6 +63,7 @@ public final class NodeMembership implements AutoCloseable {
         this.registration = registration;
         this.clock = runtime.clock();
         this.lanes = new RouteLoadReader(runtime.meters());
+        this.drift = new ConfigDrift(runtime.alerts());
         this.listener = listener;
         this.database = database;
         this.heartbeat = runtime.newScheduler().define("node-heartbeat", HEARTBEAT_INTERVAL, this::run);

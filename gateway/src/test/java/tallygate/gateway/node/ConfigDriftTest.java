@@ -6,9 +6,10 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import tallygate.gateway.ingest.RecordingAlerts;
 
 class ConfigDriftTest {
-    private final ConfigDrift drift = new ConfigDrift();
+    private final ConfigDrift drift = new ConfigDrift(new RecordingAlerts());
 
     private static NodeStore.NodeRow node(int number, String digest, boolean isAlive) {
         Instant now = Instant.parse("2026-11-30T12:00:00Z");

@@ -73,13 +73,23 @@ public final class SystemPages {
 
     private AdminResponse nodes(AdminRequest call) {
         PageContext context = views.context(call);
-        List<Row> rows = nodes.nodes().stream()
+        List<NodeStore.NodeRow> all = nodes.nodes();
+        boolean differs = all.stream()
+                        .filter(NodeStore.NodeRow::isAlive)
+                        .map(NodeStore.NodeRow::configDigest)
+                        .distinct()
+                        .count()
+                > 1;
+        Cell up = differs
+                ? Cell.withIcon("warn", context.text("overview.up"), context.text("system.configurations-differ"))
+                : Cell.withIcon("good", context.text("overview.up"));
+        List<Row> rows = all.stream()
                 .map(node -> new Row(
                         node.name(),
                         "",
                         Cell.of(node.name(), node.version() + " · " + context.truncate(node.configDigest(), 8)),
                         node.isAlive()
-                                ? Cell.withIcon("good", context.text("overview.up"))
+                                ? up
                                 : Cell.withIcon(
                                         "failed", context.text("overview.down"), context.ago(node.heartbeatAt())),
                         Cell.of(context.signed(node.clockSkew().toMillis()) + " ms")))
