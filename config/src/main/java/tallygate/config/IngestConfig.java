@@ -19,6 +19,7 @@ import tallygate.config.value.Size;
  * @param refusedAlertTime the minimum time from the first rejection to the alert
  * @param refusedPerSecondOfSource invalid webhooks that are verified per address
  * @param refusedPerSecondOfEndpoint the same limit for all addresses together
+ * @param isRefusedAlertCountSet the count is written in the configuration, so it alone decides
  */
 public record IngestConfig(
         int queueRows,
@@ -30,7 +31,8 @@ public record IngestConfig(
         int refusedAlertCount,
         Duration refusedAlertTime,
         int refusedPerSecondOfSource,
-        int refusedPerSecondOfEndpoint) {
+        int refusedPerSecondOfEndpoint,
+        boolean isRefusedAlertCountSet) {
     private static final Key<Integer> QUEUE_ROWS =
             Key.of("ingest.queue-rows", Kinds.integer(1, 1_000_000)).or("8192").atRestart();
     private static final Key<Size> QUEUE_BYTES = Key.of("ingest.queue-bytes", Kinds.size("1MiB", "16GiB"))
@@ -85,6 +87,32 @@ public record IngestConfig(
                 .hold();
     }
 
+    /** With a count that is set. */
+    public IngestConfig(
+            int queueRows,
+            Size queueBytes,
+            int batchRowsMax,
+            Size batchBytesMax,
+            int verifyThreads,
+            int verifyQueue,
+            int refusedAlertCount,
+            Duration refusedAlertTime,
+            int refusedPerSecondOfSource,
+            int refusedPerSecondOfEndpoint) {
+        this(
+                queueRows,
+                queueBytes,
+                batchRowsMax,
+                batchBytesMax,
+                verifyThreads,
+                verifyQueue,
+                refusedAlertCount,
+                refusedAlertTime,
+                refusedPerSecondOfSource,
+                refusedPerSecondOfEndpoint,
+                true);
+    }
+
     /** The defaults. */
     public static IngestConfig standard() {
         return Section.defaults(GROUP, IngestConfig::from);
@@ -102,7 +130,8 @@ public record IngestConfig(
                         section.value(REFUSED_ALERT_COUNT),
                         section.value(REFUSED_ALERT_TIME),
                         section.value(REFUSED_PER_SOURCE),
-                        section.value(REFUSED_PER_ENDPOINT)),
+                        section.value(REFUSED_PER_ENDPOINT),
+                        section.isWritten(REFUSED_ALERT_COUNT.name())),
                 IngestConfig::standard);
     }
 }

@@ -8,9 +8,11 @@ import io.netty.channel.ChannelOption;
 import io.netty.handler.ssl.SslContext;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.time.Clock;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -18,6 +20,9 @@ import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import tallygate.config.DrainConfig;
+import tallygate.config.ProxyProtocol;
+import tallygate.gateway.http.proxy.Peer;
+import tallygate.gateway.http.proxy.Proxies;
 import tallygate.gateway.http.tls.TlsContexts;
 import tallygate.gateway.http.tls.TlsFilesException;
 
@@ -79,6 +84,18 @@ public final class HttpListener implements AutoCloseable {
     /** Requests that wait for their handler. */
     public int requestsInFlight() {
         return (int) state.inFlight().used();
+    }
+
+    /** The internal addresses that have sent a PROXY header without being trusted, since the last call. */
+    public List<InetAddress> takeUntrustedProxies() {
+        return state.untrustedProxies().take();
+    }
+
+    /** Whether the listener takes PROXY headers, but not from this address. */
+    public boolean refusesProxy(InetAddress address) {
+        Proxies proxies = state.config().proxies();
+        return proxies.protocol() != ProxyProtocol.OFF
+                && !Peer.of(address, false, proxies).isTrusted();
     }
 
     /** How late the slowest event loop is; grows while one is stuck. */

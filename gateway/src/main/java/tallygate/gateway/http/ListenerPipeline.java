@@ -1,11 +1,16 @@
 package tallygate.gateway.http;
 
+import io.netty.buffer.ByteBuf;
+import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelPipeline;
 import io.netty.channel.socket.SocketChannel;
 import io.netty.handler.codec.http.HttpResponseEncoder;
+import io.netty.handler.ssl.NotSslRecordException;
 import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslHandler;
+import java.util.List;
+import javax.net.ssl.SSLException;
 import tallygate.config.ProxyProtocol;
 
 /** Builds the Netty pipeline of a connection. */
@@ -33,7 +38,7 @@ final class ListenerPipeline extends ChannelInitializer<SocketChannel> {
             pipeline.addLast("proxy-header", new ProxyHeaderReader(connection, gate));
         }
         settings.tls().ifPresent(tls -> {
-            pipeline.addLast("tls", tls(tls, channel));
+            pipeline.addLast("tls", tls(tls, channel, connection));
             pipeline.addLast("handshake", new TlsHandshakeHandler(connection));
         });
         pipeline.addLast("encoder", new HttpResponseEncoder());
@@ -42,8 +47,18 @@ final class ListenerPipeline extends ChannelInitializer<SocketChannel> {
     }
 
     /** The deadline for the head bounds the handshake too, so it needs no timer of its own. */
-    private static SslHandler tls(SslContext context, SocketChannel channel) {
-        SslHandler handler = context.newHandler(channel.alloc());
+    private static SslHandler tls(SslContext context, SocketChannel channel, Connection connection) {
+        SslHandler handler = new SslHandler(context.newEngine(channel.alloc())) {
+            @Override
+            protected void decode(ChannelHandlerContext ctx, ByteBuf in, List<Object> out) throws SSLException {
+                try {
+                    super.decode(ctx, in, out);
+                } catch (NotSslRecordException e) {
+                    connection.listener().inspectRefused(in, connection.peer());
+                    throw e;
+                }
+            }
+        };
         handler.setHandshakeTimeoutMillis(0);
         // By default, records that are already decrypted stay in the buffer for 16 reads.
         handler.setDiscardAfterReads(1);

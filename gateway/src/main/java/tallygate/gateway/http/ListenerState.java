@@ -1,5 +1,6 @@
 package tallygate.gateway.http;
 
+import io.netty.buffer.ByteBuf;
 import io.netty.handler.ssl.SslContext;
 import java.time.Instant;
 import java.util.Optional;
@@ -28,6 +29,7 @@ final class ListenerState {
     private final Budget inFlight = new Budget();
     private final Budget bodyBytes = new Budget();
     private final ConnectionCounts counts = new ConnectionCounts();
+    private final UntrustedProxies untrustedProxies = new UntrustedProxies();
     private volatile Settings settings;
     private volatile boolean closing;
 
@@ -96,6 +98,15 @@ final class ListenerState {
                     peer.address().getHostAddress(),
                     detail);
         }
+    }
+
+    UntrustedProxies untrustedProxies() {
+        return untrustedProxies;
+    }
+
+    /** Reports a PROXY header at the start of input that has been refused. */
+    void inspectRefused(ByteBuf input, Peer peer) {
+        untrustedProxies.inspect(input, peer, config().proxies().protocol());
     }
 
     Admission admission() {

@@ -12,6 +12,7 @@ import java.net.InetAddress;
 import java.util.List;
 import tallygate.config.ProxyProtocol;
 import tallygate.gateway.http.codec.HttpRejection;
+import tallygate.gateway.http.proxy.Peer;
 
 /** Decides whether a connection may or must begin with a PROXY header, and then lets Netty's decoder read it. */
 final class ProxyHeaderReader extends ByteToMessageDecoder {
@@ -29,11 +30,14 @@ final class ProxyHeaderReader extends ByteToMessageDecoder {
     @Override
     public void channelActive(ChannelHandlerContext ctx) {
         boolean required = connection.config().proxies().protocol() == ProxyProtocol.REQUIRED;
-        if (!connection.peer().isTrusted() && required) {
+        Peer peer = connection.peer();
+        // An internal peer is refused after its first bytes, which show whether it is a load balancer.
+        if (!peer.isTrusted() && required && !UntrustedProxies.isInternal(peer.address())) {
+            connection.listener().untrustedProxies().logRefusal(peer);
             reject(ctx);
             return;
         }
-        if (!connection.peer().isTrusted()) {
+        if (!peer.isTrusted() && !required) {
             ctx.pipeline().remove(this);
         }
         ctx.fireChannelActive();
@@ -43,12 +47,20 @@ final class ProxyHeaderReader extends ByteToMessageDecoder {
     protected void decode(ChannelHandlerContext ctx, ByteBuf in, List<Object> out) {
         switch (HAProxyMessageDecoder.detectProtocol(in).state()) {
             case NEEDS_MORE_DATA -> {}
-            case DETECTED ->
-                ctx.pipeline()
-                        .addAfter(ctx.name(), "proxy-client", new ClientHandler())
-                        .replace(this, "proxy-decoder", new HAProxyMessageDecoder(MAX_TLV_BYTES));
+            case DETECTED -> {
+                if (connection.peer().isTrusted()) {
+                    ctx.pipeline()
+                            .addAfter(ctx.name(), "proxy-client", new ClientHandler())
+                            .replace(this, "proxy-decoder", new HAProxyMessageDecoder(MAX_TLV_BYTES));
+                } else {
+                    connection.listener().inspectRefused(in, connection.peer());
+                    in.skipBytes(in.readableBytes());
+                    reject(ctx);
+                }
+            }
             case INVALID -> {
-                if (connection.config().proxies().protocol() == ProxyProtocol.REQUIRED) {
+                if (connection.config().proxies().protocol() == ProxyProtocol.REQUIRED
+                        || !connection.peer().isTrusted()) {
                     in.skipBytes(in.readableBytes());
                     reject(ctx);
                 } else {

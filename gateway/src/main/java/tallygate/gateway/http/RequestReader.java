@@ -218,6 +218,9 @@ final class RequestReader extends ChannelInboundHandlerAdapter {
 
     /** The connection is kept only if the body's length is known and small. */
     private boolean reject(ChannelHandlerContext ctx, HttpRejection rejection, Optional<RequestHead> refused) {
+        if (refused.isEmpty()) {
+            listener.inspectRefused(buffer, connection.peer());
+        }
         boolean bodyBegun = body != null;
         dropBody();
         long length = refused.map(h -> h.framing().length()).orElse(0L);

@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.Socket;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -32,6 +34,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import tallygate.config.ClientAuth;
 import tallygate.config.ConnectionLimits;
+import tallygate.config.ProxyProtocol;
+import tallygate.config.value.Cidr;
+import tallygate.gateway.http.proxy.Proxies;
 import tallygate.gateway.http.tls.TlsFiles;
 import tallygate.gateway.http.tls.TlsFilesException;
 
@@ -57,6 +62,21 @@ class TlsTest {
 
     private static Optional<TlsFiles> files(Pem pem) {
         return Optional.of(new TlsFiles(pem.certificate(), pem.key(), Optional.empty(), ClientAuth.NONE));
+    }
+
+    @Test
+    void recognisesAnUntrustedProxyHeaderInPlaceOfTheHello() throws Exception {
+        try (TestListener fixture = TestListener.answering(s -> {
+                    s.tls = files(server);
+                    s.proxies = new Proxies(ProxyProtocol.OPTIONAL, List.of(Cidr.parse("192.0.2.1")));
+                });
+                var socket = new Socket(
+                        InetAddress.getLoopbackAddress(),
+                        fixture.listener.boundAddress().getPort())) {
+            socket.getOutputStream()
+                    .write("PROXY TCP4 203.0.113.7 10.0.0.1 40000 443\r\n".getBytes(StandardCharsets.US_ASCII));
+            await().until(() -> !fixture.listener.takeUntrustedProxies().isEmpty());
+        }
     }
 
     private static Optional<TlsFiles> mutual() {

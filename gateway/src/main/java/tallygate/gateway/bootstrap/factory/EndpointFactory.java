@@ -122,7 +122,8 @@ public final class EndpointFactory {
     public static RejectionLimits rejectionLimits(GatewayConfig config) {
         IngestConfig ingest = config.ingest();
         return RejectionLimits.of(
-                new RejectionLimits.Alarm(ingest.refusedAlertCount(), ingest.refusedAlertTime()),
+                new RejectionLimits.Alarm(
+                        ingest.refusedAlertCount(), ingest.refusedAlertTime(), ingest.isRefusedAlertCountSet()),
                 new RejectionLimits.Rates(ingest.refusedPerSecondOfSource(), ingest.refusedPerSecondOfEndpoint()));
     }
 

@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -30,6 +31,11 @@ import tallygate.gateway.task.StoreException;
 final class GapCheckJob {
     static final Duration INTERVAL = Duration.ofMinutes(10);
     private static final String EVENT_LIST = "event list";
+    private static final String NOTHING_IS_SENT = "nothing-is-sent";
+
+    /** Covers one round of another node, whenever its rounds begin. */
+    private static final Duration TWO_ROUNDS = INTERVAL.multipliedBy(2);
+
     private static final Logger log = LoggerFactory.getLogger(GapCheckJob.class);
 
     private final GapCheck gaps;
@@ -37,6 +43,7 @@ final class GapCheckJob {
     private final Alerts alerts;
     private final Supplier<GatewayConfig> config;
     private final Supplier<Map<String, Account.Target>> eventLists;
+    private final BiConsumer<Account.Target, GapCheck.Checked.Complete> onComplete;
     private final Counter recovered;
     private final AtomicLong failovers = new AtomicLong();
 
@@ -54,11 +61,13 @@ final class GapCheckJob {
             GapStore marks,
             Supplier<GatewayConfig> config,
             Supplier<Map<String, Account.Target>> eventLists,
+            BiConsumer<Account.Target, GapCheck.Checked.Complete> onComplete,
             Alerts alerts,
             MeterRegistry meters) {
         this.gaps = gaps;
         this.marks = marks;
         this.alerts = alerts;
+        this.onComplete = onComplete;
         this.config = config;
         this.eventLists = eventLists;
         this.recovered = Counter.builder("tallygate.gap.found")
@@ -98,25 +107,24 @@ final class GapCheckJob {
 
     /** @return false if the comparison failed */
     private boolean check(String account, Account.Target target) throws InterruptedException {
-        if (isLeftToAnotherNode(account)) {
+        // Nodes share the provider's quota, so one check serves them all. A start, reload or failover needs its own.
+        if (!isAfterFailover(account, failovers.get()) && isCheckedByAnotherNode(account, INTERVAL)) {
             // That node raises the alerts that still apply.
             failing.remove(account);
             alerts.forCause(EVENT_LIST).resolve(AlertKind.PROVIDER_NOT_ASKED, target.endpoint());
             alerts.resolve(AlertKind.WEBHOOK_MISCONFIGURED, account);
             return true;
         }
-        boolean isCompared = compare(account, target);
-        ownChecks.put(account, marks.checkedWithin(account, INTERVAL).orElse(Instant.MIN));
+        boolean isCompared = compare(account, target, isCheckedByAnotherNode(account, TWO_ROUNDS));
+        ownChecks.put(account, marks.checkedWithin(account, TWO_ROUNDS).orElse(Instant.MIN));
         checkWebhook(account, target);
         return isCompared;
     }
 
-    /** Nodes share the provider's quota, so one check serves them all. A start, reload or failover needs its own. */
-    private boolean isLeftToAnotherNode(String account) {
+    private boolean isCheckedByAnotherNode(String account, Duration within) {
         Instant own = ownChecks.get(account);
         return own != null
-                && !isAfterFailover(account, failovers.get())
-                && marks.checkedWithin(account, INTERVAL)
+                && marks.checkedWithin(account, within)
                         .filter(latest -> !latest.equals(own))
                         .isPresent();
     }
@@ -138,19 +146,26 @@ final class GapCheckJob {
             // The provider refuses the event list too, which is already reported.
             return;
         }
+        Map<String, String> facts =
+                subscription.filter(Subscription::sendsNothing).isPresent()
+                        ? Map.of("endpoint", target.endpoint(), "reason", NOTHING_IS_SENT)
+                        : Map.of("endpoint", target.endpoint());
         subscription
                 .flatMap(Subscription::problem)
                 .ifPresentOrElse(
                         problem -> alerts.raise(new Alert(
-                                AlertKind.WEBHOOK_MISCONFIGURED,
-                                account,
-                                Alert.Severity.WARNING,
-                                problem,
-                                Map.of("endpoint", target.endpoint()))),
+                                AlertKind.WEBHOOK_MISCONFIGURED, account, Alert.Severity.WARNING, problem, facts)),
                         () -> alerts.resolve(AlertKind.WEBHOOK_MISCONFIGURED, account));
     }
 
-    private boolean compare(String account, Account.Target target) throws InterruptedException {
+    /** Whether a {@code webhook-misconfigured} alert explains why the endpoint gets no webhook at all. */
+    static boolean saysThatNothingIsSent(Alert alert, String endpoint) {
+        return endpoint.equals(alert.facts().get("endpoint"))
+                && NOTHING_IS_SENT.equals(alert.facts().get("reason"));
+    }
+
+    /** @param isCovered another node reaches the provider, so a failure here loses nothing */
+    private boolean compare(String account, Account.Target target, boolean isCovered) throws InterruptedException {
         long failover = failovers.get();
         Alerts ofEventList = alerts.forCause(EVENT_LIST);
         switch (gaps.check(account, target, isAfterFailover(account, failover))) {
@@ -159,6 +174,7 @@ final class GapCheckJob {
                 failing.remove(account);
                 ofEventList.resolve(AlertKind.PROVIDER_NOT_ASKED, target.endpoint());
                 recovered.increment((double) complete.recovered());
+                onComplete.accept(target, complete);
                 if (complete.isTooLate()) {
                     log.error(
                             "account={} since={} the provider keeps no older events; only statements can reveal"
@@ -169,6 +185,11 @@ final class GapCheckJob {
             }
             case GapCheck.Checked.Failed failure -> {
                 log.warn("account={} gap check failed; retrying in 10 min: {}", account, failure.why());
+                if (isCovered) {
+                    failing.remove(account);
+                    ofEventList.resolve(AlertKind.PROVIDER_NOT_ASKED, target.endpoint());
+                    return true;
+                }
                 boolean hasFailedBefore = !failing.add(account);
                 if (hasFailedBefore || failure.credentialsRefused()) {
                     ofEventList.raise(new Alert(

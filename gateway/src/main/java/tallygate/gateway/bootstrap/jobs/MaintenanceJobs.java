@@ -66,7 +66,13 @@ public final class MaintenanceJobs implements AutoCloseable {
         this.runtime = runtime;
         this.jobs = runtime.newScheduler();
         this.gapCheck = new GapCheckJob(
-                factory.gapCheck(), stores.gaps(), config, accounts::eventLists, runtime.alerts(), runtime.meters());
+                factory.gapCheck(),
+                stores.gaps(),
+                config,
+                accounts::eventLists,
+                new GapAlert(stores.webhookHistory(), stores.lanes(), config, runtime.alerts())::check,
+                runtime.alerts(),
+                runtime.meters());
         this.scheduledGapCheck = jobs.definePaced(OutageRules.GAP_CHECK, POLL_INTERVAL, LONG_RUN, gapCheck::run);
     }
 

@@ -19,8 +19,13 @@ public record RejectionLimits(int queueRows, long queueBytes, Duration keepFor, 
      *
      * @param consecutive consecutive rejections
      * @param over time since the first of them
+     * @param isExplicit the operator has set the count, so nothing else decides; see {@link RejectionMonitor}
      */
-    public record Alarm(int consecutive, Duration over) {
+    public record Alarm(int consecutive, Duration over, boolean isExplicit) {
+        public Alarm(int consecutive, Duration over) {
+            this(consecutive, over, true);
+        }
+
         public Alarm {
             if (consecutive < 1 || over.isNegative()) {
                 throw new IllegalArgumentException(

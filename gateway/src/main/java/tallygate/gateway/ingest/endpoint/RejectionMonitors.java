@@ -2,12 +2,15 @@ package tallygate.gateway.ingest.endpoint;
 
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Collection;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
 import tallygate.gateway.alert.Alert;
+import tallygate.gateway.alert.AlertKind;
 import tallygate.gateway.alert.Alerts;
 
 /** One {@link RejectionMonitor} per endpoint, kept across reloads. */
@@ -34,17 +37,31 @@ public final class RejectionMonitors {
     }
 
     /**
-     * Keeps a restart from ending the alerts about endpoints that reject everything. Call it periodically.
+     * Keeps a restart from ending the alerts about rejections. Call it periodically.
      *
-     * @param unresolved such alerts that were sent and not resolved
+     * @param unresolved the alerts of a kind that were sent and not resolved
      */
-    public void resume(Collection<Alert> unresolved, Duration uptime) {
+    public void resume(Function<AlertKind, Collection<Alert>> unresolved, Instant startedAt, Instant now) {
+        Duration uptime = Duration.between(startedAt, now);
         if (uptime.compareTo(RESUME_WITHIN) <= 0) {
-            unresolved.forEach(alert ->
-                    Optional.ofNullable(byName.get(alert.subject())).ifPresent(monitor -> monitor.resume(alert)));
+            for (Alert alert : unresolved.apply(AlertKind.ENDPOINT_REFUSES_EVERYTHING)) {
+                find(alert).ifPresent(monitor -> monitor.resume(alert));
+            }
+            for (Alert alert : unresolved.apply(AlertKind.OWN_MERCHANT_REJECTED)) {
+                find(alert).ifPresent(monitor -> monitor.ownMerchant().resume(alert, startedAt));
+            }
         } else if (uptime.compareTo(UNCONFIRMED_MAX) >= 0) {
             byName.values().forEach(RejectionMonitor::endIfUnconfirmed);
         }
+    }
+
+    private Optional<RejectionMonitor> find(Alert alert) {
+        return Optional.ofNullable(byName.get(alert.subject()));
+    }
+
+    /** Compares this node's rejections with what all nodes have stored. Call it periodically, from one thread. */
+    public void review(WebhookHistory history, Instant now) {
+        byName.values().forEach(monitor -> monitor.review(history, now));
     }
 
     /**

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import java.util.function.ToLongBiFunction;
@@ -57,8 +58,14 @@ public final class GapCheck {
          *
          * @param isTooLate the checkpoint was older than the provider's retention; only statements can reveal earlier
          *     gaps
+         * @param lastLost when the latest recovered event happened whose webhook should have reached this node
          */
-        record Complete(Instant since, long listed, long recovered, boolean isTooLate) implements Checked {
+        record Complete(Instant since, long listed, long recovered, boolean isTooLate, Optional<Instant> lastLost)
+                implements Checked {
+            Complete(Instant since, long listed, long recovered, boolean isTooLate) {
+                this(since, listed, recovered, isTooLate, Optional.empty());
+            }
+
             /** Joins the result for the range that follows. */
             Checked plus(Checked next) {
                 return next instanceof Complete later
@@ -77,6 +84,14 @@ public final class GapCheck {
     private record Listing(Webhooks webhooks, Instant at) {}
 
     private final Map<String, Listing> listings = new ConcurrentHashMap<>();
+
+    /**
+     * By account, from when a missing event means a lost webhook. One from before this node's start or a failover may
+     * have been received, and then lost with the database.
+     */
+    private final Map<String, Instant> watchedSince = new ConcurrentHashMap<>();
+
+    private final Instant startedAt;
     private final GapStore store;
     private final Recovery recovery;
     private final DiscrepancyStore discrepancies;
@@ -94,6 +109,7 @@ public final class GapCheck {
         this.discrepancies = discrepancies;
         this.providerClients = providerClients;
         this.clock = clock;
+        this.startedAt = clock.instant();
     }
 
     GapStore store() {
@@ -124,6 +140,10 @@ public final class GapCheck {
         }
         listedEvents().resolveArrived(source, target);
         Instant now = clock.instant();
+        if (isAfterFailover) {
+            watchedSince.put(source, now);
+        }
+        watchedSince.putIfAbsent(source, mark.get().confirmedUntil().equals(Instant.EPOCH) ? Instant.EPOCH : startedAt);
         boolean mayMove = target.routing().opened().isEmpty();
         if (mayMove) {
             store.skipped().keepStart(source);
@@ -131,11 +151,14 @@ public final class GapCheck {
         Checked checked = mayMove && mark.get().awaitsSwitch()
                 ? awaitSwitch(source, target, list.get(), now, isAfterFailover)
                 : advance(source, target, list.get(), mark.get(), now, isAfterFailover);
-        return checked instanceof Checked.Failed
-                ? checked
-                : new SkippedEventCheck(this, source, target, list.get(), now)
-                        .run()
-                        .orElse(checked);
+        if (checked instanceof Checked.Failed) {
+            // Another node may be able to reach the provider.
+            store.release(source);
+            return checked;
+        }
+        return new SkippedEventCheck(this, source, target, list.get(), now)
+                .run()
+                .orElse(checked);
     }
 
     private Checked advance(
@@ -157,11 +180,21 @@ public final class GapCheck {
         Instant oldest = now.minus(list.retention()).plus(SETTLE);
         boolean isTooLate = since.isBefore(oldest);
         EventList.Span span = new EventList.Span(isTooLate ? oldest : since, until);
-        Checked checked =
-                compare(source, target, list, span, missing -> listedEvents().recover(source, target, missing));
+        TreeSet<Instant> lost = new TreeSet<>();
+        Checked checked = compare(source, target, list, span, missing -> {
+            boolean isRecovered = listedEvents().recover(source, target, missing);
+            missing.webhookDue().filter(_ -> isRecovered).ifPresent(lost::add);
+            return isRecovered;
+        });
         if (checked instanceof Checked.Complete complete) {
             store.confirm(source, settled);
-            return new Checked.Complete(complete.since(), complete.listed(), complete.recovered(), isTooLate);
+            return new Checked.Complete(
+                    complete.since(),
+                    complete.listed(),
+                    complete.recovered(),
+                    isTooLate,
+                    lost.tailSet(watchedSince.getOrDefault(source, now)).stream()
+                            .max(Comparator.naturalOrder()));
         }
         return checked;
     }
@@ -263,8 +296,14 @@ public final class GapCheck {
      * @param body what its webhook would have carried
      * @param isSubscribed false if the provider would not have sent it, so that only the ledger needs it
      * @param canBeForwarded whether it can be given the form and signature of its webhook
+     * @param webhookDue when it happened, if the provider should have sent it here
      */
-    record Missing(PaymentEvent event, byte[] body, boolean isSubscribed, boolean canBeForwarded) {}
+    record Missing(
+            PaymentEvent event,
+            byte[] body,
+            boolean isSubscribed,
+            boolean canBeForwarded,
+            Optional<Instant> webhookDue) {}
 
     /** @param onMissing gets each missing event, oldest first, and returns whether it became a new task */
     Checked compare(
@@ -281,6 +320,8 @@ public final class GapCheck {
             boolean canBeForwarded = target.routing().forwardsOriginals()
                     && subscription.sendsVersionOf(listed)
                     && providerClients.canSign(target.endpoint(), listed.body(), clock.instant());
+            Optional<Instant> webhookDue =
+                    Optional.of(listed.createdAt()).filter(_ -> subscription.sendsHere(listed.type()));
             long recovered = 0;
             for (PaymentEvent event : OpeningFacts.mark(
                     providerClients.read(target.endpoint(), request),
@@ -290,7 +331,9 @@ public final class GapCheck {
                         subscription.has(event.eventType()) || target.routing().selectsByName(event);
                 boolean isWanted =
                         isSubscribed || event.effect().isPresent() || bookingTypes.contains(event.eventType());
-                if (isWanted && onMissing.test(new Missing(event, listed.body(), isSubscribed, canBeForwarded))) {
+                if (isWanted
+                        && onMissing.test(
+                                new Missing(event, listed.body(), isSubscribed, canBeForwarded, webhookDue))) {
                     recovered++;
                 }
             }

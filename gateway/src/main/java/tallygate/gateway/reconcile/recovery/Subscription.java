@@ -101,6 +101,17 @@ public record Subscription(Set<String> types, List<Webhooks.Webhook> own, Option
                                 webhook.version().isEmpty() || webhook.version().equals(event.version()));
     }
 
+    /** Whether the provider says that no enabled webhook leads here. */
+    public boolean sendsNothing() {
+        return isListed && own.stream().noneMatch(Webhooks.Webhook::isEnabled);
+    }
+
+    boolean sendsHere(String type) {
+        return isListed
+                ? own.stream().anyMatch(webhook -> webhook.isEnabled() && Webhooks.matches(webhook.types(), type))
+                : has(type);
+    }
+
     boolean has(String type) {
         return Webhooks.matches(types, type);
     }

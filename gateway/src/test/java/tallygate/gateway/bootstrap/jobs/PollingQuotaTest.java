@@ -123,6 +123,7 @@ class PollingQuotaTest {
                 marks,
                 () -> config,
                 () -> Map.of("shop", SampleAccounts.target("shop", provider)),
+                (_, _) -> {},
                 new RecordingAlerts(),
                 new SimpleMeterRegistry());
     }

@@ -4,14 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import tallygate.callback.Answer;
-import tallygate.callback.provider.Judgement;
 import tallygate.gateway.alert.Alert;
 import tallygate.gateway.ingest.IntakeRig;
-import tallygate.signature.RawRequest;
 import tallygate.signature.Reason;
 
 /** Alerts when an endpoint rejects everything, but not for occasional forgeries. */
@@ -98,15 +96,14 @@ class RejectionMonitorTest {
     void alertsAtOnceForAnUnsupportedRequestThatNamesItsOwnMerchant() {
         var monitor = new RejectionMonitor("wechat", RejectionLimits.standard().alarm(), rig.alerts, rig.meters);
         byte[] body = "<xml><mch_id>1900000109</mch_id></xml>".getBytes(StandardCharsets.UTF_8);
-        var request = new RawRequest("POST", "https", "h", "/callbacks/wechat", List.of(), body, "");
-        var unsigned = new Judgement.Refused(Reason.SIGNATURE_MISSING, "set api-v2-key", Answer.empty(401));
-        var forged = new Judgement.Refused(Reason.SIGNATURE_MISMATCH, "", Answer.empty(401));
+        var unsigned = Reason.SIGNATURE_MISSING;
+        var forged = Reason.SIGNATURE_MISMATCH;
 
-        monitor.checkOwnMerchant(request, unsigned, List.of("1900000110"));
-        monitor.checkOwnMerchant(request, forged, List.of("1900000109"));
+        monitor.ownMerchant().check(body, unsigned, "", List.of("1900000110"), Instant.EPOCH);
+        monitor.ownMerchant().check(body, forged, "", List.of("1900000109"), Instant.EPOCH);
         assertThat(rig.alerts.raised()).isEmpty();
 
-        monitor.checkOwnMerchant(request, unsigned, List.of("1900000109"));
+        monitor.ownMerchant().check(body, unsigned, "", List.of("1900000109"), Instant.EPOCH);
         monitor.recordVerified();
         assertThat(rig.alerts.raised()).extracting(Alert::kind).containsExactly("own-merchant-rejected");
         assertThat(rig.alerts.resolved()).isEmpty();

@@ -1,0 +1,141 @@
+package tallygate.gateway.bootstrap.jobs;
+
+import java.net.InetAddress;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import tallygate.config.GatewayConfig;
+import tallygate.gateway.alert.Alert;
+import tallygate.gateway.alert.AlertKind;
+import tallygate.gateway.alert.AlertManager;
+import tallygate.gateway.http.HttpListener;
+import tallygate.gateway.ingest.endpoint.RejectionMonitors;
+import tallygate.gateway.ingest.endpoint.WebhookHistory;
+
+/**
+ * Keeps the alerts about webhooks that do not get in in line with the database. Every node takes over those that have
+ * been sent, so they outlast the node that raised them. While nothing is wrong, it runs no statement.
+ */
+public final class IntakeAlertsJob {
+    public static final Duration INTERVAL = Duration.ofSeconds(5);
+
+    private static final String PROXY_SUBJECT = "callbacks";
+    private static final String ADDRESS = "address";
+    private static final int ADDRESSES_MAX = 8;
+
+    /** Time for a webhook to show that another way in works. */
+    private static final Duration PROXY_GRACE = Duration.ofMinutes(1);
+
+    /** Once one has, the alert waits this long, so that it does not return between two webhooks. */
+    private static final Duration PROXY_REST = Duration.ofMinutes(30);
+
+    private final AlertManager alerts;
+    private final WebhookHistory history;
+    private final RejectionMonitors rejections;
+    private final HttpListener listener;
+    private final Supplier<GatewayConfig> config;
+    private final InstantSource clock;
+
+    /** When each untrusted proxy first sent a header that no webhook has followed. */
+    private final Map<InetAddress, Instant> proxies = new HashMap<>();
+
+    private final Instant startedAt;
+    private Instant proxyRestsUntil = Instant.MIN;
+
+    public IntakeAlertsJob(
+            AlertManager alerts,
+            WebhookHistory history,
+            RejectionMonitors rejections,
+            HttpListener listener,
+            Supplier<GatewayConfig> config,
+            InstantSource clock) {
+        this.alerts = alerts;
+        this.history = history;
+        this.rejections = rejections;
+        this.listener = listener;
+        this.config = config;
+        this.clock = clock;
+        this.startedAt = clock.instant();
+    }
+
+    public void run() {
+        Instant now = clock.instant();
+        rejections.resume(alerts::unresolved, startedAt, now);
+        rejections.review(history, now);
+        keepGaps();
+        keepProxies();
+        raiseProxies(now);
+    }
+
+    private void keepGaps() {
+        alerts.replace(
+                AlertKind.GAP_FOUND,
+                alerts.unresolved(AlertKind.GAP_FOUND).stream()
+                        .filter(this::isGapOpen)
+                        .toList());
+    }
+
+    private boolean isGapOpen(Alert gap) {
+        List<String> endpoints = Silence.endpointsOfSameAccount(config.get(), gap.subject());
+        return !endpoints.isEmpty()
+                && !Silence.hasEnded(gap, history, endpoints)
+                && alerts.unresolved(AlertKind.WEBHOOK_MISCONFIGURED).stream()
+                        .noneMatch(other -> GapCheckJob.saysThatNothingIsSent(other, gap.subject()));
+    }
+
+    private void keepProxies() {
+        List<Alert> open = new ArrayList<>();
+        for (Alert alert : alerts.unresolved(AlertKind.PROXY_NOT_TRUSTED)) {
+            if (Stream.of(alert.facts().getOrDefault(ADDRESS, "").split(", "))
+                            .map(InetAddress::ofLiteral)
+                            .anyMatch(listener::refusesProxy)
+                    && !Silence.hasEnded(alert, history, List.of(WebhookHistory.ANY_ENDPOINT))) {
+                open.add(alert);
+            }
+        }
+        alerts.replace(AlertKind.PROXY_NOT_TRUSTED, open);
+    }
+
+    private void raiseProxies(Instant now) {
+        listener.takeUntrustedProxies().stream()
+                .filter(_ -> proxies.size() < ADDRESSES_MAX)
+                .forEach(address -> proxies.putIfAbsent(address, now));
+        proxies.keySet().removeIf(address -> !listener.refusesProxy(address));
+        Optional<Instant> first = proxies.values().stream().min(Instant::compareTo);
+        if (first.isEmpty() || now.isBefore(first.get().plus(PROXY_GRACE)) || now.isBefore(proxyRestsUntil)) {
+            return;
+        }
+        Optional<Instant> last = history.lastWebhook(WebhookHistory.ANY_ENDPOINT, Instant.EPOCH);
+        if (last.filter(at -> !at.isBefore(first.get())).isPresent()) {
+            proxyRestsUntil = now.plus(PROXY_REST);
+        } else {
+            alerts.raise(Silence.since(last, proxyAlert(proxies.keySet())));
+        }
+        proxies.clear();
+    }
+
+    private static Alert proxyAlert(Collection<InetAddress> addresses) {
+        return new Alert(
+                AlertKind.PROXY_NOT_TRUSTED,
+                PROXY_SUBJECT,
+                Alert.Severity.CRITICAL,
+                "A load balancer sends the PROXY header from an address that is not in"
+                        + " server.callbacks.trusted-proxies, and no webhook is accepted. Add the address and reload.",
+                Map.of(
+                        ADDRESS,
+                        addresses.stream()
+                                // The scope of a link-local address names an interface of this node only.
+                                .map(address -> address.getHostAddress().replaceFirst("%.*", ""))
+                                .sorted()
+                                .collect(Collectors.joining(", "))));
+    }
+}

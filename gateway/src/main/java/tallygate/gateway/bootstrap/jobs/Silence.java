@@ -1,0 +1,49 @@
+package tallygate.gateway.bootstrap.jobs;
+
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.Optional;
+import tallygate.config.EndpointConfig;
+import tallygate.config.GatewayConfig;
+import tallygate.gateway.alert.Alert;
+import tallygate.gateway.ingest.endpoint.WebhookHistory;
+
+/** For alerts that the next webhook ends. They name the last one, so that any node can tell when another has come. */
+final class Silence {
+    private static final String LAST_WEBHOOK = "last_webhook";
+
+    private Silence() {}
+
+    static Alert since(Optional<Instant> lastWebhook, Alert alert) {
+        return lastWebhook
+                .map(at -> alert.withFact(
+                        LAST_WEBHOOK, at.truncatedTo(ChronoUnit.SECONDS).toString()))
+                .orElse(alert);
+    }
+
+    static boolean hasEnded(Alert alert, WebhookHistory history, List<String> endpoints) {
+        Instant named = Optional.ofNullable(alert.facts().get(LAST_WEBHOOK))
+                .map(Instant::parse)
+                .orElse(Instant.EPOCH);
+        return lastWebhook(history, endpoints, named)
+                .filter(at -> !at.isBefore(named.plusSeconds(1)))
+                .isPresent();
+    }
+
+    static Optional<Instant> lastWebhook(WebhookHistory history, List<String> endpoints, Instant since) {
+        return endpoints.stream()
+                .flatMap(endpoint -> history.lastWebhook(endpoint, since).stream())
+                .max(Instant::compareTo);
+    }
+
+    /** A provider's list does not say to which of them an event was sent. Empty if the endpoint has been removed. */
+    static List<String> endpointsOfSameAccount(GatewayConfig config, String name) {
+        return config.endpoints().stream()
+                .filter(endpoint -> endpoint.name().equals(name))
+                .flatMap(named -> config.endpoints().stream()
+                        .filter(other -> other.account().equals(named.account())))
+                .map(EndpointConfig::name)
+                .toList();
+    }
+}

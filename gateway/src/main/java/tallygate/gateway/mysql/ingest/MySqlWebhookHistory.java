@@ -1,0 +1,92 @@
+package tallygate.gateway.mysql.ingest;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import tallygate.gateway.ingest.endpoint.WebhookHistory;
+import tallygate.gateway.mysql.jdbc.Transactor;
+import tallygate.gateway.task.EventRouting;
+import tallygate.gateway.task.TaskIds;
+import tallygate.signature.Reason;
+
+/** Finds webhooks by a range of task ids, which are ordered by time. No index leads to an endpoint's tasks. */
+public final class MySqlWebhookHistory implements WebhookHistory {
+    private static final String TASKS = """
+        SELECT id, created_at, remote_address NOT LIKE 'recovered:%%' AS is_webhook
+          FROM (SELECT id, created_at, endpoint, remote_address, event_id, biz_id FROM async_task
+                 WHERE id >= ? AND id < ? ORDER BY id DESC LIMIT 20000) latest
+         WHERE ? IN ('', endpoint) AND remote_address <> '' AND event_id NOT LIKE '%1$s%%' AND biz_id NOT LIKE '%1$s%%'
+        """.formatted(EventRouting.TRIAL_PREFIX);
+
+    private static final String LAST_WEBHOOK = """
+        SELECT COALESCE(c.last_seen, t.created_at) AS arrived_at
+          FROM (%s) t
+          LEFT JOIN callback_copy c ON c.task_id = t.id AND c.last_address NOT LIKE 'recovered:%%'
+         WHERE t.is_webhook OR c.task_id IS NOT NULL
+         ORDER BY arrived_at DESC LIMIT 1
+        """.formatted(TASKS);
+
+    private static final String HAS_WEBHOOK = "SELECT 1 FROM (" + TASKS + ") t WHERE is_webhook LIMIT 1";
+
+    private static final String REJECTIONS = """
+        SELECT reason, arrived_at
+          FROM (SELECT reason, arrived_at, remote_address FROM rejected_callback
+                 WHERE endpoint = ? ORDER BY id DESC LIMIT 200) latest
+         WHERE arrived_at > CAST(? AS DATETIME(3)) AND remote_address <> ''
+        """;
+
+    private static final String ACCEPTED_AGAIN = """
+        SELECT 1
+          FROM (SELECT reason, result, verified_at FROM rejected_callback
+                 WHERE endpoint = ? ORDER BY id DESC LIMIT 1000) latest
+         WHERE reason = ? AND result LIKE 'genuine%' AND verified_at >= CAST(? AS DATETIME(3))
+         LIMIT 1
+        """;
+
+    private final Transactor transactor;
+
+    public MySqlWebhookHistory(Transactor transactor) {
+        this.transactor = transactor;
+    }
+
+    @Override
+    public Optional<Instant> lastWebhook(String endpoint, Instant since) {
+        return transactor.first(
+                "find last webhook",
+                row -> row.instant("arrived_at"),
+                LAST_WEBHOOK,
+                TaskIds.firstOf(since),
+                Long.MAX_VALUE,
+                endpoint);
+    }
+
+    @Override
+    public boolean hasWebhookBetween(String endpoint, Instant from, Instant until) {
+        return transactor.exists(
+                "find earlier webhook", HAS_WEBHOOK, TaskIds.firstOf(from), TaskIds.firstOf(until), endpoint);
+    }
+
+    @Override
+    public List<Rejected> rejections(String endpoint, Instant after) {
+        return transactor.list(
+                "latest rejections",
+                row -> new Rejected(reason(row.getString("reason")), row.instant("arrived_at")),
+                REJECTIONS,
+                endpoint,
+                after);
+    }
+
+    /** A newer node may have stored a reason that this one does not know. */
+    private static Reason reason(String code) {
+        return Stream.of(Reason.values())
+                .filter(reason -> reason.code().equals(code))
+                .findFirst()
+                .orElse(Reason.CONFIG);
+    }
+
+    @Override
+    public boolean hasAcceptedAgain(String endpoint, String reason, Instant since) {
+        return transactor.exists("find reverified request", ACCEPTED_AGAIN, endpoint, reason, since);
+    }
+}

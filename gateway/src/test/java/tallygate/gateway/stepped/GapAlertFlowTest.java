@@ -1,0 +1,181 @@
+package tallygate.gateway.stepped;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.time.Duration.ofMinutes;
+import static java.time.Duration.ofSeconds;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.net.URLDecoder;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import tallygate.gateway.stepped.StubReceiver.Reply;
+
+/** Stripe lists events whose webhooks never arrive. */
+@Tag("mysql")
+@Tag("slow")
+class GapAlertFlowTest {
+    private static final String KIND = "gap-found";
+    private static final String CONFIG = OnCall.CONFIG + """
+        endpoints:
+          - { name: shop, provider: stripe, secrets: [SECRET], api-key: rk_live_1, api-url: RECEIVER, route: orders }
+        routes: { orders: { handler: { kind: http, url: "RECEIVER/orders" } } }
+        """;
+
+    private record Listed(long created, String json) {}
+
+    private final List<Listed> listed = new CopyOnWriteArrayList<>();
+    private SteppedGateway gateway;
+    private OnCall onCall;
+
+    @BeforeEach
+    void start(@TempDir Path folder) throws Exception {
+        gateway = new SteppedGateway(folder, CONFIG.replace("api-key: rk_live_1, api-url: RECEIVER, ", ""));
+        onCall = new OnCall(gateway);
+        gateway.receiver().respond("/v1/events", request -> {
+            String[] range = URLDecoder.decode(request.target(), UTF_8).split("\\[(gte|lt)]=");
+            long since = Long.parseLong(range[1].split("&")[0]);
+            long until = Long.parseLong(range[2].split("&")[0]);
+            return Reply.json("{\"data\":"
+                    + listed.stream()
+                            .filter(event -> event.created() >= since && event.created() < until)
+                            .map(Listed::json)
+                            .toList()
+                    + "}");
+        });
+        webhookIs("/callbacks/shop", "enabled", "*");
+        gateway.reload(CONFIG).stripe("shop", paid("first"));
+        gateway.advance(ofMinutes(21));
+    }
+
+    @AfterEach
+    void stop() throws Exception {
+        gateway.close();
+    }
+
+    private void webhookIs(String path, String status, String type) {
+        gateway.receiver().respond("/v1/webhook_endpoints", _ -> Reply.json("""
+            {"data":[{"url":"https://pay.example%s","status":"%s","enabled_events":["%s"]}]}
+            """.formatted(path, status, type)));
+    }
+
+    private String paid(String order) {
+        String json = gateway.payment(order, 100);
+        listed.add(new Listed(gateway.now().getEpochSecond(), json));
+        return json;
+    }
+
+    private void assertRecoveredWithoutTheAlert() throws Exception {
+        gateway.advance(ofMinutes(30));
+        assertThat(gateway.column("SELECT event_id FROM async_task")).contains("evt_lost");
+        assertThat(onCall.raised()).noneMatch(alert -> alert.startsWith(KIND));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"a new webhook", "the provider's retry", "another URL"})
+    void pagesAcrossRestartsUntil(String end) throws Exception {
+        gateway.addNode();
+        gateway.skip(ofSeconds(2));
+        String lost = paid("lost");
+        gateway.skip(ofMinutes(6)).reload(CONFIG);
+        onCall.waits(ofMinutes(2));
+        assertThat(onCall.raised()).containsExactly(KIND + " critical");
+        assertThat(onCall.first(KIND).path("subject").asText()).isEqualTo("shop");
+
+        for (int i = 0; i < 2; i++) {
+            gateway.restart();
+            onCall.waits(ofSeconds(80));
+        }
+        assertThat(onCall.resolved()).isEmpty();
+
+        if (end.equals("another URL")) {
+            webhookIs("/elsewhere", "enabled", "*");
+            gateway.reload(CONFIG);
+        } else {
+            String event = end.equals("a new webhook") ? paid("next") : lost;
+            gateway.stripe(gateway.nodes().getLast(), "shop", event, SteppedGateway.SECRET);
+        }
+        onCall.waits(ofMinutes(2));
+        assertThat(onCall.resolved()).containsExactly(KIND);
+    }
+
+    @Test
+    void oneLostWebhookAmongOthersPagesNobody() throws Exception {
+        paid("lost");
+        gateway.skip(ofMinutes(1)).stripe("shop", paid("next"));
+        assertRecoveredWithoutTheAlert();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"/elsewhere, enabled, *", "/callbacks/shop, disabled, *", "/callbacks/shop, enabled, charge.refunded"})
+    void aMisconfiguredWebhookHasItsOwnAlert(String path, String status, String type) throws Exception {
+        webhookIs(path, status, type);
+        paid("lost");
+        assertRecoveredWithoutTheAlert();
+        assertThat(onCall.raised()).containsExactly("webhook-misconfigured warning");
+    }
+
+    @Test
+    void isQuietWhileTheRouteIsPaused() throws Exception {
+        gateway.post("/api/v1/lanes/orders/pause", "{\"reason\":\"restore\"}");
+        paid("lost");
+        assertRecoveredWithoutTheAlert();
+    }
+
+    /** After a restore, the database lacks events from before the node's start. */
+    @Test
+    void isQuietAfterARestore() throws Exception {
+        paid("lost");
+        gateway.skip(ofMinutes(1)).restart();
+        assertRecoveredWithoutTheAlert();
+    }
+
+    @Test
+    void aNodeThatCannotReachTheProviderLeavesTheCheckToAnother() throws Exception {
+        try (var blocked = new StubReceiver()) {
+            blocked.respond("/", 502);
+            gateway.writeConfig(CONFIG.replace("api-url: RECEIVER", "api-url: " + blocked.url()));
+            gateway.restart().writeConfig(CONFIG);
+            gateway.addNode();
+            paid("lost");
+            gateway.skip(ofMinutes(1)).stripe("shop", paid("next"));
+            for (int i = 0; i < 5; i++) {
+                gateway.skip(ofMinutes(10)).advance(ofSeconds(5));
+            }
+
+            assertThat(gateway.receiver().orders("/orders")).containsKey("lost");
+            assertThat(onCall.raised()).noneMatch(alert -> alert.endsWith("critical"));
+        }
+    }
+
+    @Test
+    void aSingleNodeThatCannotReachTheProviderPages() {
+        gateway.receiver().respond("/v1/events", 502);
+        gateway.advance(ofMinutes(25));
+        assertThat(onCall.raised()).contains("provider-not-asked critical");
+    }
+
+    @Test
+    void aFailedListingOfThinDestinationsIsRepeated() throws Exception {
+        gateway.receiver().respond("/v1/webhook_endpoints", _ -> Reply.json("{\"data\":[]}"));
+        gateway.receiver().respond("/v2/core/event_destinations", 500);
+        gateway.restart().advance(ofMinutes(5));
+        gateway.receiver().respond("/v2/core/event_destinations", _ -> Reply.json("""
+            {"data":[{"event_payload":"thin","status":"enabled","enabled_events":["*"],
+            "webhook_endpoint":{"url":"https://pay.example/callbacks/shop"}}]}
+            """));
+        int before = gateway.receiver().requests("/v2/core/event_destinations").size();
+        gateway.advance(ofMinutes(15));
+
+        assertThat(gateway.receiver().requests("/v2/core/event_destinations")).hasSize(before + 1);
+        assertThat(gateway.log()).doesNotContain("has no webhook");
+    }
+}

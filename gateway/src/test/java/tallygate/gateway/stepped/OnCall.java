@@ -1,0 +1,48 @@
+package tallygate.gateway.stepped;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** What the person on call has been told through the channel of {@link #CONFIG}. */
+record OnCall(SteppedGateway gateway) {
+    static final String CONFIG = "alerts: { channels: [{ name: ops, kind: webhook, url: RECEIVER/alerts }] }\n";
+
+    /** Lets time pass in steps that are short enough for heartbeats and for the lease of the node that notifies. */
+    void waits(Duration time) {
+        for (long left = time.toSeconds(); left > 0; left -= 5) {
+            gateway.pass(Duration.ofSeconds(5));
+            gateway.runDueJobs();
+        }
+    }
+
+    /** Each alert once, as kind and severity. A jump of the stepped clock can look like a database outage. */
+    List<String> raised() {
+        return items("alerts")
+                .map(alert -> alert.path("kind").asText() + " "
+                        + alert.path("severity").asText())
+                .filter(alert -> !alert.startsWith("database-down"))
+                .distinct()
+                .toList();
+    }
+
+    List<String> resolved() {
+        return items("resolved")
+                .map(alert -> alert.path("kind").asText())
+                .filter(kind -> !kind.equals("database-down"))
+                .toList();
+    }
+
+    JsonNode first(String kind) {
+        return items("alerts")
+                .filter(alert -> alert.path("kind").asText().equals(kind))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    private Stream<JsonNode> items(String list) {
+        return gateway.receiver().requests("/alerts").stream()
+                .flatMap(message -> message.json().path(list).valueStream());
+    }
+}
