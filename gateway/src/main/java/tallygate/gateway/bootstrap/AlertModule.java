@@ -6,6 +6,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 import tallygate.callback.outbound.HttpTarget;
 import tallygate.callback.outbound.Outbound;
 import tallygate.config.AlertChannelConfig;
@@ -27,7 +28,9 @@ import tallygate.gateway.alert.MailAlertChannel;
 import tallygate.gateway.alert.OutageRules;
 import tallygate.gateway.alert.RecentDeliveries;
 import tallygate.gateway.bootstrap.factory.OwnClasses;
+import tallygate.gateway.bootstrap.jobs.IntakeAlertsJob;
 import tallygate.gateway.bootstrap.jobs.WaitingMoney;
+import tallygate.gateway.http.HttpListener;
 import tallygate.gateway.ingest.endpoint.RejectionMonitors;
 import tallygate.gateway.local.ClassPathJars;
 import tallygate.gateway.local.JarConflict;
@@ -87,16 +90,20 @@ final class AlertModule implements AutoCloseable {
     }
 
     /** Adds what needs the database: coordination with other nodes, and the alerts about tasks. */
-    void open(MySqlStores stores, long incarnation, RejectionMonitors rejections) {
+    void open(
+            MySqlStores stores,
+            long incarnation,
+            RejectionMonitors rejections,
+            HttpListener listener,
+            Supplier<GatewayConfig> config) {
         alertManager.share(stores.alertLedger(incarnation));
         var health = stores.taskHealth();
         var taskAlerts = new TaskAlerts(health, stores.admin(), alertManager);
         var money = new WaitingMoney(stores.backoff(), stores.operations());
-        long openedNanos = runtime.nanos().getAsLong();
+        var intake = new IntakeAlertsJob(
+                alertManager, stores.webhookHistory(), rejections, listener, config, runtime.clock());
+        jobs.schedule("intake-alerts", IntakeAlertsJob.INTERVAL, intake::run);
         jobs.schedule("task-alerts", TaskAlerts.INTERVAL, () -> {
-            rejections.resume(
-                    alertManager.unresolved(AlertKind.ENDPOINT_REFUSES_EVERYTHING),
-                    Duration.ofNanos(runtime.nanos().getAsLong() - openedNanos));
             taskAlerts.update();
             refusedTypes.update(health.refusedTypes(), taskAlerts.failing());
             rules.failureCaps(health.recentFailures());

@@ -214,7 +214,7 @@ public final class Gateway {
                 new ConfiguredAccounts(this::currentConfig, this::bindings),
                 runtime);
         maintenance = jobs;
-        alerts.open(stores, lease.incarnation(), intake.rejectionMonitors());
+        alerts.open(stores, lease.incarnation(), intake.rejectionMonitors(), listener(), this::currentConfig);
         jobs.start(lease.incarnation(), () -> isLoadingHistory);
         activity.start(stores.nodes());
         stores.connectAll();

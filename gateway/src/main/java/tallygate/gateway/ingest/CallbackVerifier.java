@@ -119,13 +119,12 @@ final class CallbackVerifier {
             rejections.record(rejection(exchange, refused));
             exchange.activeEndpoint()
                     .monitor()
-                    .recordRejected(refused.reason(), exchange.arrival().nanos());
-            exchange.activeEndpoint()
-                    .monitor()
-                    .checkOwnMerchant(
+                    .recordRejected(
+                            exchange.endpoint(),
                             exchange.request(),
                             refused,
-                            exchange.endpoint().bound().merchantIds());
+                            exchange.arrival().at(),
+                            exchange.arrival().nanos());
             // Fetch the certificate that the request names, so that the provider's retry can be verified.
             exchange.endpoint()
                     .bound()

@@ -16,6 +16,7 @@ import tallygate.gateway.identity.IdempotencyStore;
 import tallygate.gateway.identity.IdentityStore;
 import tallygate.gateway.identity.TokenStore;
 import tallygate.gateway.identity.oidc.LoginAttemptStore;
+import tallygate.gateway.ingest.endpoint.WebhookHistory;
 import tallygate.gateway.mysql.approval.MySqlApprovalStore;
 import tallygate.gateway.mysql.audit.MySqlAuditChainStore;
 import tallygate.gateway.mysql.encryption.AttemptResponses;
@@ -33,6 +34,7 @@ import tallygate.gateway.mysql.ingest.MySqlAccounts;
 import tallygate.gateway.mysql.ingest.MySqlDuplicateStore;
 import tallygate.gateway.mysql.ingest.MySqlIntakeStore;
 import tallygate.gateway.mysql.ingest.MySqlRejectedStore;
+import tallygate.gateway.mysql.ingest.MySqlWebhookHistory;
 import tallygate.gateway.mysql.jdbc.ConnectionFactory;
 import tallygate.gateway.mysql.jdbc.ConnectionPool;
 import tallygate.gateway.mysql.jdbc.DatabaseSettings;
@@ -339,6 +341,10 @@ public final class MySqlStores implements AutoCloseable {
 
     public Function<LeasedTask, Optional<LateState>> lateStates() {
         return task -> pool.read("find newer events", session -> LateStates.find(session, task, cipher));
+    }
+
+    public WebhookHistory webhookHistory() {
+        return new MySqlWebhookHistory(pool);
     }
 
     public GapStore gaps() {
