@@ -40,6 +40,7 @@ class GapAlertFlowTest {
     void start(@TempDir Path folder) throws Exception {
         gateway = new SteppedGateway(folder, CONFIG.replace("api-key: rk_live_1, api-url: RECEIVER, ", ""));
         onCall = new OnCall(gateway);
+        allowJumps(gateway.node());
         gateway.receiver().respond("/v1/events", request -> {
             String[] range = URLDecoder.decode(request.target(), UTF_8).split("\\[(gte|lt)]=");
             long since = Long.parseLong(range[1].split("&")[0]);
@@ -54,6 +55,11 @@ class GapAlertFlowTest {
         webhookIs("/callbacks/shop", "enabled", "*");
         gateway.reload(CONFIG).stripe("shop", paid("first"));
         gateway.advance(ofMinutes(21));
+    }
+
+    /** A jump of the clock looks like a database outage, which would explain the gap. */
+    private static void allowJumps(SteppedNode node) {
+        node.scheduler().suspend("database-health");
     }
 
     @AfterEach
@@ -76,13 +82,13 @@ class GapAlertFlowTest {
     private void assertRecoveredWithoutTheAlert() throws Exception {
         gateway.advance(ofMinutes(30));
         assertThat(gateway.column("SELECT event_id FROM async_task")).contains("evt_lost");
-        assertThat(onCall.raised()).noneMatch(alert -> alert.startsWith(KIND));
+        assertThat(gateway.log()).doesNotContain("alert=" + KIND);
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"a new webhook", "the provider's retry", "another URL"})
     void pagesAcrossRestartsUntil(String end) throws Exception {
-        gateway.addNode();
+        allowJumps(gateway.addNode());
         gateway.skip(ofSeconds(2));
         String lost = paid("lost");
         gateway.skip(ofMinutes(6)).reload(CONFIG);

@@ -92,7 +92,7 @@ class UntrustedProxyFlowTest {
             }
             gateway.advance(ofMinutes(5));
             assertThat(new OnCall(gateway).raised()).isEmpty();
-            assertThat(gateway.log()).contains("server.callbacks." + key);
+            assertThat(gateway.log()).contains("server.callbacks." + key).doesNotContain("alert=" + KIND);
         }
     }
 }

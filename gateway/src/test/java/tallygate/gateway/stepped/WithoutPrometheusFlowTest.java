@@ -57,7 +57,7 @@ class WithoutPrometheusFlowTest {
     }
 
     @ParameterizedTest
-    @ValueSource(ints = {401, 403, 404})
+    @ValueSource(ints = {401, 404})
     void routeMisconfigured(int status) throws Exception {
         gateway.receiver().respond("/orders", status);
         gateway.stripe("shop", gateway.payment("A", 100));

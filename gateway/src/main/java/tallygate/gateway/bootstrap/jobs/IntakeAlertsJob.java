@@ -16,7 +16,9 @@ import java.util.stream.Stream;
 import tallygate.config.GatewayConfig;
 import tallygate.gateway.alert.Alert;
 import tallygate.gateway.alert.AlertKind;
+import tallygate.gateway.alert.AlertLedger;
 import tallygate.gateway.alert.AlertManager;
+import tallygate.gateway.alert.Incidents;
 import tallygate.gateway.http.HttpListener;
 import tallygate.gateway.ingest.endpoint.RejectionMonitors;
 import tallygate.gateway.ingest.endpoint.WebhookHistory;
@@ -39,6 +41,7 @@ public final class IntakeAlertsJob {
     private static final Duration PROXY_REST = Duration.ofMinutes(30);
 
     private final AlertManager alerts;
+    private final Supplier<List<AlertLedger.Aged>> stored;
     private final WebhookHistory history;
     private final RejectionMonitors rejections;
     private final HttpListener listener;
@@ -49,16 +52,20 @@ public final class IntakeAlertsJob {
     private final Map<InetAddress, Instant> proxies = new HashMap<>();
 
     private final Instant startedAt;
+    private boolean hasRun;
     private Instant proxyRestsUntil = Instant.MIN;
 
+    /** @param stored reads the open alerts of all nodes, also of stopped ones */
     public IntakeAlertsJob(
             AlertManager alerts,
+            Supplier<List<AlertLedger.Aged>> stored,
             WebhookHistory history,
             RejectionMonitors rejections,
             HttpListener listener,
             Supplier<GatewayConfig> config,
             InstantSource clock) {
         this.alerts = alerts;
+        this.stored = stored;
         this.history = history;
         this.rejections = rejections;
         this.listener = listener;
@@ -69,33 +76,56 @@ public final class IntakeAlertsJob {
 
     public void run() {
         Instant now = clock.instant();
-        rejections.resume(alerts::unresolved, startedAt, now);
+        rejections.resume(this::unresolved, startedAt, now);
         rejections.review(history, now);
         keepGaps();
         keepProxies();
         raiseProxies(now);
+        hasRun = true;
+    }
+
+    /**
+     * The alerts of a kind that are open here, or that another node has sent, or that were open at this node's start.
+     * The record of a sent alert has no facts, so they are read from the database.
+     */
+    private Collection<Alert> unresolved(AlertKind kind) {
+        Collection<Alert> known = alerts.unresolved(kind);
+        if (hasRun && known.stream().noneMatch(alert -> alert.facts().isEmpty())) {
+            return known;
+        }
+        Map<String, Alert> bySubject = new HashMap<>();
+        Stream.concat(known.stream(), stored.get().stream().map(AlertLedger.Aged::alert))
+                .filter(alert ->
+                        alert.kind().equals(kind.code()) && !alert.facts().isEmpty())
+                .forEach(alert -> bySubject.putIfAbsent(alert.subject(), withoutCause(alert)));
+        return bySubject.values();
+    }
+
+    private static Alert withoutCause(Alert alert) {
+        Map<String, String> facts = new HashMap<>(alert.facts());
+        facts.remove(Incidents.CAUSE);
+        return new Alert(alert.kind(), alert.subject(), alert.severity(), alert.summary(), facts);
     }
 
     private void keepGaps() {
         alerts.replace(
                 AlertKind.GAP_FOUND,
-                alerts.unresolved(AlertKind.GAP_FOUND).stream()
-                        .filter(this::isGapOpen)
-                        .toList());
+                unresolved(AlertKind.GAP_FOUND).stream().filter(this::isGapOpen).toList());
     }
 
     private boolean isGapOpen(Alert gap) {
         List<String> endpoints = Silence.endpointsOfSameAccount(config.get(), gap.subject());
         return !endpoints.isEmpty()
                 && !Silence.hasEnded(gap, history, endpoints)
-                && alerts.unresolved(AlertKind.WEBHOOK_MISCONFIGURED).stream()
+                && unresolved(AlertKind.WEBHOOK_MISCONFIGURED).stream()
                         .noneMatch(other -> GapCheckJob.saysThatNothingIsSent(other, gap.subject()));
     }
 
     private void keepProxies() {
         List<Alert> open = new ArrayList<>();
-        for (Alert alert : alerts.unresolved(AlertKind.PROXY_NOT_TRUSTED)) {
+        for (Alert alert : unresolved(AlertKind.PROXY_NOT_TRUSTED)) {
             if (Stream.of(alert.facts().getOrDefault(ADDRESS, "").split(", "))
+                            .filter(address -> !address.isEmpty())
                             .map(InetAddress::ofLiteral)
                             .anyMatch(listener::refusesProxy)
                     && !Silence.hasEnded(alert, history, List.of(WebhookHistory.ANY_ENDPOINT))) {
