@@ -293,7 +293,7 @@ ingest:
   batch-bytes-max: 4MiB
   verify-threads: 2
   verify-queue: 1024
-  # rejected-alert-count: 10
+  rejected-alert-count: 10   # better left out: once set, ten forgeries raise a critical alert
   rejected-alert-time: 5m
   rejected-per-second-per-source: 20
   rejected-per-second-per-endpoint: 500

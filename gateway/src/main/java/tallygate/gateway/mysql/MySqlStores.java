@@ -16,7 +16,6 @@ import tallygate.gateway.identity.IdempotencyStore;
 import tallygate.gateway.identity.IdentityStore;
 import tallygate.gateway.identity.TokenStore;
 import tallygate.gateway.identity.oidc.LoginAttemptStore;
-import tallygate.gateway.ingest.endpoint.WebhookHistory;
 import tallygate.gateway.ingest.publicurl.PublicUrlStore;
 import tallygate.gateway.mysql.approval.MySqlApprovalStore;
 import tallygate.gateway.mysql.audit.MySqlAuditChainStore;
@@ -139,6 +138,7 @@ import tallygate.gateway.task.RetentionStore;
 import tallygate.gateway.task.TaskHealthStore;
 import tallygate.gateway.task.TaskId;
 import tallygate.gateway.task.TaskImport;
+import tallygate.gateway.task.WebhookHistory;
 import tallygate.gateway.task.WorkStore;
 
 /**

@@ -8,10 +8,10 @@ import tallygate.config.GatewayConfig;
 import tallygate.gateway.alert.Alert;
 import tallygate.gateway.alert.AlertKind;
 import tallygate.gateway.alert.Alerts;
-import tallygate.gateway.ingest.endpoint.WebhookHistory;
 import tallygate.gateway.reconcile.Account;
 import tallygate.gateway.reconcile.recovery.GapCheck;
 import tallygate.gateway.task.LaneStore;
+import tallygate.gateway.task.WebhookHistory;
 
 /** Raises {@code gap-found} if no webhook has arrived since a lost one was due. {@link IntakeAlertsJob} ends it. */
 final class GapAlert {

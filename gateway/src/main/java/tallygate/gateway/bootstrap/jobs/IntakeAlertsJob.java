@@ -21,7 +21,7 @@ import tallygate.gateway.alert.AlertManager;
 import tallygate.gateway.alert.Incidents;
 import tallygate.gateway.http.HttpListener;
 import tallygate.gateway.ingest.endpoint.RejectionMonitors;
-import tallygate.gateway.ingest.endpoint.WebhookHistory;
+import tallygate.gateway.task.WebhookHistory;
 
 /**
  * Keeps the alerts about webhooks that do not get in in line with the database. Every node takes over those that have
@@ -97,14 +97,14 @@ public final class IntakeAlertsJob {
         Stream.concat(known.stream(), stored.get().stream().map(AlertLedger.Aged::alert))
                 .filter(alert ->
                         alert.kind().equals(kind.code()) && !alert.facts().isEmpty())
-                .forEach(alert -> bySubject.putIfAbsent(alert.subject(), withoutCause(alert)));
+                .forEach(alert -> bySubject.putIfAbsent(alert.subject(), withoutCause(kind, alert)));
         return bySubject.values();
     }
 
-    private static Alert withoutCause(Alert alert) {
+    private static Alert withoutCause(AlertKind kind, Alert alert) {
         Map<String, String> facts = new HashMap<>(alert.facts());
         facts.remove(Incidents.CAUSE);
-        return new Alert(alert.kind(), alert.subject(), alert.severity(), alert.summary(), facts);
+        return new Alert(kind, alert.subject(), alert.severity(), alert.summary(), facts);
     }
 
     private void keepGaps() {

@@ -4,10 +4,10 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import tallygate.gateway.ingest.endpoint.WebhookHistory;
 import tallygate.gateway.mysql.jdbc.Transactor;
 import tallygate.gateway.task.EventRouting;
 import tallygate.gateway.task.TaskIds;
+import tallygate.gateway.task.WebhookHistory;
 import tallygate.signature.Reason;
 
 /** Finds webhooks by a range of task ids, which are ordered by time. No index leads to an endpoint's tasks. */

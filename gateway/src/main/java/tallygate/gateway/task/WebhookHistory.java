@@ -1,4 +1,4 @@
-package tallygate.gateway.ingest.endpoint;
+package tallygate.gateway.task;
 
 import java.time.Instant;
 import java.util.List;
