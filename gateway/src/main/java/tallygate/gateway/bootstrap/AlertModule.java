@@ -23,8 +23,8 @@ import tallygate.gateway.alert.OutageRules;
 import tallygate.gateway.alert.RecentDeliveries;
 import tallygate.gateway.bootstrap.factory.AlertChannelFactory;
 import tallygate.gateway.bootstrap.factory.OwnClasses;
+import tallygate.gateway.bootstrap.jobs.IntakeAlertsJob;
 import tallygate.gateway.bootstrap.jobs.WaitingMoney;
-import tallygate.gateway.ingest.endpoint.RejectionMonitors;
 import tallygate.gateway.local.ClassPathJars;
 import tallygate.gateway.local.JarConflict;
 import tallygate.gateway.mysql.MySqlStores;
@@ -90,7 +90,7 @@ final class AlertModule implements AutoCloseable {
     }
 
     /** Adds what needs the database: coordination with other nodes, and the alerts about tasks. */
-    void open(MySqlStores stores, long incarnation, RejectionMonitors rejections, BooleanSupplier isReady) {
+    void open(MySqlStores stores, long incarnation, IntakeAlertsJob intake, BooleanSupplier isReady) {
         AlertLedger ledger = stores.alertLedger(incarnation);
         alertManager.share(ledger);
         var heartbeat = new Heartbeat(ledger, outbound, () -> isReady.getAsBoolean() && alertManager.hasSentAll());
@@ -101,11 +101,8 @@ final class AlertModule implements AutoCloseable {
         var health = stores.taskHealth();
         var taskAlerts = new TaskAlerts(health, stores.admin(), alertManager);
         var money = new WaitingMoney(stores.backoff(), stores.operations());
-        long openedNanos = runtime.nanos().getAsLong();
+        jobs.schedule("intake-alerts", IntakeAlertsJob.INTERVAL, intake::run);
         jobs.schedule("task-alerts", TaskAlerts.INTERVAL, () -> {
-            rejections.resume(
-                    alertManager.unresolved(AlertKind.ENDPOINT_REFUSES_EVERYTHING),
-                    Duration.ofNanos(runtime.nanos().getAsLong() - openedNanos));
             taskAlerts.update();
             refusedTypes.update(health.refusedTypes(), taskAlerts.failing());
             rules.routesWithFailedTasks(taskAlerts.routesWithFailedTasks());

@@ -46,6 +46,7 @@ import tallygate.gateway.bootstrap.factory.SagaDefinitionFactory;
 import tallygate.gateway.bootstrap.factory.WorkRouteFactory;
 import tallygate.gateway.bootstrap.jobs.ActivityWatch;
 import tallygate.gateway.bootstrap.jobs.BookingJobs;
+import tallygate.gateway.bootstrap.jobs.IntakeAlertsJob;
 import tallygate.gateway.bootstrap.jobs.MaintenanceJobs;
 import tallygate.gateway.http.HttpListener;
 import tallygate.gateway.http.tls.TlsFilesException;
@@ -218,7 +219,15 @@ public final class Gateway {
                 new ConfiguredAccounts(this::currentConfig, this::bindings),
                 runtime);
         maintenance = jobs;
-        alerts.open(stores, lease.incarnation(), intake.rejectionMonitors(), this::isServing);
+        var intakeAlerts = new IntakeAlertsJob(
+                alerts.manager(),
+                stores::openAlerts,
+                stores.webhookHistory(),
+                intake.rejectionMonitors(),
+                listener(),
+                this::currentConfig,
+                runtime.clock());
+        alerts.open(stores, lease.incarnation(), intakeAlerts, this::isServing);
         jobs.start(lease.incarnation(), () -> isLoadingHistory);
         var urlChecks = new PublicUrlModule(
                 stores.publicUrls(),
