@@ -9,6 +9,7 @@
 server:
   callbacks:
     bind: 0.0.0.0:8080
+    # public-url: https://pay.example.com      # checks that providers can reach each endpoint; default: no check
     # tls:                                     # terminates TLS at the gateway; default: plain HTTP
     #   certificate: tls/server.crt            # PEM, the server's certificate first
     #   key: tls/server.key                    # PEM, not encrypted
@@ -299,6 +300,7 @@ ingest:
   rejected-per-second-per-endpoint: 500
 
 alerts:
+  # heartbeat-url: https://hc-ping.com/UUID    # gets a GET every minute; default: none
   console-url: https://tallygate.internal      # default: no links
   language: en                                 # or zh
   remind: 4h

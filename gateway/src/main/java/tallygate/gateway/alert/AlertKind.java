@@ -26,7 +26,6 @@ public enum AlertKind {
             LANE_PAUSED,
             RECEIVER_AWAY,
             DELIVERY_FAILING),
-    UNKNOWN_ROUTE(Runbook.BACKLOG),
     TASK_FAILED(Runbook.DELIVERIES),
     EVENT_TYPE_REFUSED(Runbook.DELIVERIES),
     HANDLER_STUCK(Runbook.DELIVERIES),

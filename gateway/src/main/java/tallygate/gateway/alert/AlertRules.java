@@ -39,6 +39,7 @@ public final class AlertRules {
     private volatile Limits limits = new Limits(1, Duration.ofMinutes(5), Duration.ofMinutes(1));
     private volatile Map<String, Long> failureCaps = Map.of();
     private volatile RecentDeliveries recent = RecentDeliveries.NONE;
+    private Set<String> queues = Set.of();
     private long evaluatedNanos;
     private boolean hasEvaluated;
 
@@ -90,7 +91,7 @@ public final class AlertRules {
                 (route, cap) -> failed.computeIfPresent(route, (_, count) -> Math.min(count, cap.doubleValue())));
         failedTasks(done, failed);
         Optional<Duration> meanDelay = delays(now);
-        recent = new RecentDeliveries(sum(done), sum(failed), meanDelay);
+        recent = new RecentDeliveries(sum(done), sum(failed) + sum(finished("retried", now)), meanDelay);
         backlog();
         alertOnAny("tallygate.quarantined", AlertKind.EVENT_QUARANTINED, "endpoint", now);
         alertOnAny("tallygate.provider.faults", AlertKind.PROVIDER_FAULT, "endpoint", now);
@@ -182,6 +183,11 @@ public final class AlertRules {
                                 Map.of("route", route, "waiting_seconds", "%.0f".formatted(gauge.value()))));
             }
         }
+        // The gauge of a route that is no longer configured goes with its last task.
+        queues.stream()
+                .filter(route -> !seen.contains(route))
+                .forEach(gone -> alerts.resolve(AlertKind.BACKLOG_AGE, gone));
+        queues = seen;
     }
 
     private void alertOnAny(String name, AlertKind kind, String label, long now) {

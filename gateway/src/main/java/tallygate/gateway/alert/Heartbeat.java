@@ -10,7 +10,6 @@ import tallygate.callback.outbound.Destination;
 import tallygate.callback.outbound.Outbound;
 import tallygate.callback.outbound.OutboundAnswer;
 import tallygate.callback.outbound.OutboundRequest;
-import tallygate.gateway.runtime.NextRun;
 
 /**
  * Calls {@code alerts.heartbeat-url} about once a minute for the whole cluster. The service behind it reports when the
@@ -38,10 +37,10 @@ public final class Heartbeat {
         this.isHealthy = isHealthy;
     }
 
-    /** The claim is a write, so a node that cannot write makes no call. */
-    public NextRun run(URI url) throws InterruptedException {
+    /** Returns the time until the next run. The claim is a write, so a node that cannot write makes no call. */
+    public Duration run(URI url) throws InterruptedException {
         if (!isHealthy.getAsBoolean()) {
-            return NextRun.after(WHILE_UNHEALTHY);
+            return WHILE_UNHEALTHY;
         }
         if (ledger.claimHeartbeat(SPACING)) {
             call(url).ifPresent(why -> {
@@ -50,7 +49,7 @@ public final class Heartbeat {
                 ledger.releaseHeartbeat();
             });
         }
-        return NextRun.after(INTERVAL);
+        return INTERVAL;
     }
 
     /** Returns why it failed, without the URL's path, which is a secret. */

@@ -146,9 +146,7 @@ public final class Incidents {
             Alert.Severity severity = subjects(alert).stream()
                     .map(subject -> ofSymptoms.getOrDefault(key(alert.kind(), subject), alert.severity()))
                     .reduce(alert.severity(), Incidents::max);
-            return new ActiveAlert(
-                    new Alert(alert.kind(), alert.subject(), severity, alert.summary(), alert.facts()),
-                    active.sinceNanos());
+            return new ActiveAlert(alert.withSeverity(severity), active.sinceNanos());
         });
         return marked;
     }

@@ -97,6 +97,10 @@ public final class OutageRules {
         double shed = meters.find("tallygate.callbacks.shed").tag("cause", STORE_FAILURES::contains).counters().stream()
                 .mapToDouble(Counter::count)
                 .sum();
+        // A stranger's request can make a provider definition throw. That has a warning of its own.
+        shed -= meters.find("tallygate.provider.faults").counters().stream()
+                .mapToDouble(Counter::count)
+                .sum();
         long acknowledged = meters.find("tallygate.ack.time").timers().stream()
                 .mapToLong(Timer::count)
                 .sum();

@@ -5,9 +5,9 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * The deliveries that this node finished in the last ten minutes, on all routes, as {@link AlertRules} counts them.
+ * The attempts that this node finished in the last ten minutes, on all routes, as {@link AlertRules} counts them.
  *
- * @param failed those that failed for good; an attempt that will be retried does not count
+ * @param failed also those that will be retried
  * @param meanDelay from storing a task to its success; empty if none succeeded
  */
 public record RecentDeliveries(long done, long failed, Optional<Duration> meanDelay) {
@@ -17,7 +17,7 @@ public record RecentDeliveries(long done, long failed, Optional<Duration> meanDe
         return done + failed;
     }
 
-    /** Rounded up to one decimal, so that a failure never shows as 0.0. Empty if no delivery has finished. */
+    /** Rounded up to one decimal, so that a failure never shows as 0.0. Empty if no attempt has finished. */
     public Optional<BigDecimal> failedPercent() {
         return finished() == 0
                 ? Optional.empty()

@@ -176,7 +176,14 @@ public final class AdminModule {
                 this::configSummary);
         this.alerts = new AlertsApi(stores::openAlerts, runtime.clock());
         this.overview = new OverviewReader(
-                stores.admin(), stores.operations(), runtime, endpoints, routeStatus, alerts, recentDeliveries);
+                stores.admin(),
+                stores.operations(),
+                runtime,
+                endpoints,
+                routeStatus,
+                alerts,
+                recentDeliveries,
+                () -> stores.publicUrls().read(EndpointFactory.publicUrls(config(), bindings.get())));
         this.views = new Views(
                 stores.operations(),
                 runtime.clock(),

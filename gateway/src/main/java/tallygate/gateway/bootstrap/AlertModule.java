@@ -96,7 +96,7 @@ final class AlertModule implements AutoCloseable {
         var heartbeat = new Heartbeat(ledger, outbound, () -> isReady.getAsBoolean() && alertManager.hasSentAll());
         jobs.schedulePaced("alert-heartbeat", Heartbeat.INTERVAL, () -> {
             Optional<URI> url = heartbeatUrl;
-            return url.isPresent() ? heartbeat.run(url.get()) : NextRun.after(Heartbeat.INTERVAL);
+            return NextRun.after(url.isPresent() ? heartbeat.run(url.get()) : Heartbeat.INTERVAL);
         });
         var health = stores.taskHealth();
         var taskAlerts = new TaskAlerts(health, stores.admin(), alertManager);

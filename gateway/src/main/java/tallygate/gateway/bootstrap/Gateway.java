@@ -53,7 +53,6 @@ import tallygate.gateway.http.tls.TlsFilesException;
 import tallygate.gateway.ingest.CallbackIntake;
 import tallygate.gateway.ingest.keys.KeyExpiryMonitor;
 import tallygate.gateway.ingest.keys.KeyService;
-import tallygate.gateway.ingest.publicurl.CheckProtocol;
 import tallygate.gateway.local.HandlerChecks;
 import tallygate.gateway.local.LocalHandlers;
 import tallygate.gateway.mysql.MySqlStores;
@@ -63,6 +62,8 @@ import tallygate.gateway.node.NodeMembership;
 import tallygate.gateway.node.NodeStore;
 import tallygate.gateway.node.ProcessInfo;
 import tallygate.gateway.payment.Booker;
+import tallygate.gateway.publicurl.CertificateLife;
+import tallygate.gateway.publicurl.CheckProtocol;
 import tallygate.gateway.runtime.RuntimeContext;
 import tallygate.gateway.runtime.TimeLeft;
 import tallygate.gateway.task.StoreException;
@@ -233,7 +234,7 @@ public final class Gateway {
                 stores.publicUrls(),
                 checks,
                 () -> EndpointFactory.publicUrls(currentConfig(), bindings),
-                Optional::empty,
+                () -> listener().certificate().map(CertificateLife::of),
                 this::isServing,
                 alerts.manager(),
                 runtime);

@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.security.cert.X509Certificate;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
@@ -86,6 +87,11 @@ public final class HttpListener implements AutoCloseable {
         return (int) state.inFlight().used();
     }
 
+    /** The one that new connections get; empty without TLS. */
+    public Optional<X509Certificate> certificate() {
+        return state.settings().certificate();
+    }
+
     /** The internal addresses that have sent a PROXY header without being trusted, since the last call. */
     public List<InetAddress> takeUntrustedProxies() {
         return state.untrustedProxies().take();
@@ -155,16 +161,14 @@ public final class HttpListener implements AutoCloseable {
         metrics.gauge(
                 "certificate.expiry.timestamp.seconds",
                 this,
-                l -> l.state
-                        .settings()
-                        .certificateExpiry()
-                        .map(end -> (double) end.getEpochSecond())
+                l -> l.certificate()
+                        .map(served -> (double) served.getNotAfter().toInstant().getEpochSecond())
                         .orElse(Double.NaN));
     }
 
     private static ListenerState.Settings settings(ListenerConfig config) {
         Optional<SslContext> tls = config.tls().map(TlsContexts::read);
-        return new ListenerState.Settings(config, tls, config.tls().map(TlsContexts::expiry));
+        return new ListenerState.Settings(config, tls, config.tls().map(TlsContexts::serverCertificate));
     }
 
     private static Channel bind(ListenerState state, Loops loops, Transport transport) {

@@ -2,7 +2,7 @@ package tallygate.gateway.http;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.handler.ssl.SslContext;
-import java.time.Instant;
+import java.security.cert.X509Certificate;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -17,7 +17,7 @@ import tallygate.gateway.http.proxy.Peer;
 /** What all connections of one listener share. */
 final class ListenerState {
     /** The settings that a reload replaces atomically. */
-    record Settings(ListenerConfig config, Optional<SslContext> tls, Optional<Instant> certificateExpiry) {}
+    record Settings(ListenerConfig config, Optional<SslContext> tls, Optional<X509Certificate> certificate) {}
 
     private static final Logger log = LoggerFactory.getLogger(ListenerState.class);
 

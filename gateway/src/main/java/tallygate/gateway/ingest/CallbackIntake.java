@@ -18,7 +18,7 @@ import tallygate.gateway.ingest.endpoint.EndpointMeters;
 import tallygate.gateway.ingest.endpoint.EndpointTable;
 import tallygate.gateway.ingest.endpoint.RejectionLimits;
 import tallygate.gateway.ingest.endpoint.RejectionMonitors;
-import tallygate.gateway.ingest.publicurl.CheckProtocol;
+import tallygate.gateway.publicurl.CheckProtocol;
 import tallygate.gateway.runtime.Meters;
 import tallygate.gateway.runtime.RuntimeContext;
 import tallygate.gateway.runtime.TimeLeft;

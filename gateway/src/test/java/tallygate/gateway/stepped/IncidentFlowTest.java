@@ -210,6 +210,16 @@ class IncidentFlowTest {
     }
 
     @Test
+    void theOverviewCountsAttemptsThatWillBeRetried() throws Exception {
+        pay("A");
+        gateway.receiver().respond("/orders", 500);
+        pay("B");
+        pass(1);
+
+        assertThat(gateway.get("/").body()).containsPattern("Failure rate <strong>[5-9]\\d\\.\\d%<");
+    }
+
+    @Test
     void theOverviewShowsFailureRateAndDelayOfTheLastTenMinutes() throws Exception {
         gateway.receiver().respond("/orders", 400);
         pay("A");

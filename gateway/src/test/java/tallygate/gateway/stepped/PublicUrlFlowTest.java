@@ -21,6 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import tallygate.gateway.http.Pem;
 import tallygate.gateway.stepped.StubReceiver.Reply;
 
 /** When the gateway calls its public URLs, and what it concludes. The receiver's path /front stands for the proxy. */
@@ -244,6 +245,47 @@ class PublicUrlFlowTest {
         assertThat(sent("resolved")).hasSize(1);
         pass(5);
         assertThat(sent("alerts")).hasSize(1);
+    }
+
+    @Test
+    void theCertificateAtTheUrlRaisesAnAlertBeforeItEnds(@TempDir Path folder) throws Exception {
+        Pem pem = Pem.selfSigned(folder, "pay");
+        String trust = WITHOUT_CHECK + "outbound: { ca: \"" + pem.certificate() + "\" }\n";
+        String tls = "callbacks: { tls: { certificate: \"%s\", key: \"%s\" }".formatted(pem.certificate(), pem.key());
+        gateway.writeConfig(trust + tls + " }");
+        gateway.restart();
+        String server = "127.0.0.1:" + gateway.node().gateway().callbackPort();
+        gateway.reload(trust + tls + ", public-url: \"https://" + server + "\" }");
+        step();
+
+        gateway.skip(Duration.ofDays(23));
+        pass(1);
+        assertThat(gateway.get("/api/v1/alerts").body())
+                .as("a week of its 30 days is left")
+                .doesNotContain("certificate-ends");
+        gateway.skip(Duration.ofDays(2));
+        pass(1);
+        assertThat(sent("alerts")).singleElement().asString().contains("certificate-ends", server);
+    }
+
+    @Test
+    void theOverviewIsGreenOnlyOnEvidenceAndSaysWhenEachUrlLastPassed() throws Exception {
+        sellFor(1);
+        assertThat(gateway.get("/").body()).contains("Webhooks are accepted");
+        gateway.skip(Duration.ofMinutes(11)).advance(Duration.ofSeconds(20));
+        assertThat(gateway.get("/").body())
+                .contains("No webhook in the last ten minutes")
+                .doesNotContain("<li class=\"good\">");
+
+        gateway.reload(config);
+        assertThat(gateway.get("/").body())
+                .contains("Webhooks can arrive")
+                .containsPattern(SHOP + "</bdi> · <bdi>Last passed");
+
+        gateway.receiver().respond(SHOP, 404);
+        pass(1);
+        assertThat(gateway.get("/").body())
+                .contains("Webhooks need attention", "and now fails: the URL responded with HTTP 404");
     }
 
     @Test

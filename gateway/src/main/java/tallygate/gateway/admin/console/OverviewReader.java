@@ -3,6 +3,7 @@ package tallygate.gateway.admin.console;
 import io.micrometer.core.instrument.Counter;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -14,6 +15,7 @@ import tallygate.gateway.admin.console.view.PageContext;
 import tallygate.gateway.alert.RecentDeliveries;
 import tallygate.gateway.ingest.EndpointService;
 import tallygate.gateway.operations.OperationsStore;
+import tallygate.gateway.publicurl.UrlStatus;
 import tallygate.gateway.runtime.RuntimeContext;
 import tallygate.gateway.task.AdminStore;
 import tallygate.gateway.task.TaskCounts;
@@ -36,6 +38,7 @@ public final class OverviewReader {
     private final RouteStatusReader routeStatus;
     private final AlertsApi alerts;
     private final Supplier<RecentDeliveries> recentDeliveries;
+    private final Supplier<List<UrlStatus>> publicUrls;
     private volatile Optional<Reading> last = Optional.empty();
     private volatile Rejections rejected = new Rejections(Map.of(), Instant.EPOCH);
 
@@ -46,7 +49,9 @@ public final class OverviewReader {
             EndpointService endpoints,
             RouteStatusReader routeStatus,
             AlertsApi alerts,
-            Supplier<RecentDeliveries> recentDeliveries) {
+            Supplier<RecentDeliveries> recentDeliveries,
+            Supplier<List<UrlStatus>> publicUrls) {
+        this.publicUrls = publicUrls;
         this.store = store;
         this.operations = operations;
         this.runtime = runtime;
@@ -65,7 +70,8 @@ public final class OverviewReader {
                 routeStatus.all(counts),
                 rejections(),
                 alerts.list(),
-                recentDeliveries.get());
+                recentDeliveries.get(),
+                publicUrls.get());
         last = Optional.of(new Reading(view, runtime.clock().instant()));
         return view;
     }

@@ -11,7 +11,7 @@ import tallygate.gateway.alert.AlertChannel;
 import tallygate.gateway.alert.AlertKind;
 import tallygate.gateway.alert.AlertMessage;
 import tallygate.gateway.cli.check.Checkpoint.BilingualText;
-import tallygate.gateway.ingest.publicurl.UrlStatus;
+import tallygate.gateway.publicurl.UrlStatus;
 import tallygate.gateway.text.OutcomeWordings;
 
 /** The go-live checks of whether a person would hear of a broken proxy, a stopped gateway or a dead alert channel. */

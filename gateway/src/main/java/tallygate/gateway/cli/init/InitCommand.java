@@ -37,7 +37,7 @@ import tallygate.gateway.cli.support.ConfigFiles;
 import tallygate.gateway.cli.support.Distribution;
 import tallygate.gateway.cli.support.Exit;
 import tallygate.gateway.cli.support.Terminal;
-import tallygate.gateway.ingest.publicurl.PublicUrl;
+import tallygate.gateway.publicurl.PublicUrl;
 
 /** Writes a configuration, or adds providers to one, and prints what to do next. */
 @Command(name = "init", mixinStandardHelpOptions = true)

@@ -17,7 +17,6 @@ import java.security.PrivateKey;
 import java.security.cert.CertificateException;
 import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
-import java.time.Instant;
 import java.util.List;
 import javax.net.ssl.SSLException;
 
@@ -73,8 +72,8 @@ public final class TlsContexts {
     }
 
     /** When the server certificate expires. */
-    public static Instant expiry(TlsFiles files) {
-        return certificates(files.certificate()).getFirst().getNotAfter().toInstant();
+    public static X509Certificate serverCertificate(TlsFiles files) {
+        return certificates(files.certificate()).getFirst();
     }
 
     static List<X509Certificate> certificates(Path file) {

@@ -5,14 +5,14 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import tallygate.gateway.ingest.publicurl.CertificateLife;
-import tallygate.gateway.ingest.publicurl.PublicUrl;
-import tallygate.gateway.ingest.publicurl.PublicUrlStore;
-import tallygate.gateway.ingest.publicurl.UrlStatus;
 import tallygate.gateway.mysql.jdbc.Params;
 import tallygate.gateway.mysql.jdbc.Row;
 import tallygate.gateway.mysql.jdbc.TextColumns;
 import tallygate.gateway.mysql.jdbc.Transactor;
+import tallygate.gateway.publicurl.CertificateLife;
+import tallygate.gateway.publicurl.PublicUrl;
+import tallygate.gateway.publicurl.PublicUrlStore;
+import tallygate.gateway.publicurl.UrlStatus;
 
 /** The table {@code public_url}. Its column {@code checks} fences a check, as the epoch fences a lease. */
 public final class MySqlPublicUrlStore implements PublicUrlStore {

@@ -9,8 +9,10 @@ import java.util.Optional;
 import tallygate.gateway.admin.api.AlertsApi;
 import tallygate.gateway.alert.AlertKind.Runbook;
 import tallygate.gateway.alert.RecentDeliveries;
+import tallygate.gateway.discrepancy.OutcomeText;
 import tallygate.gateway.ingest.EndpointService;
 import tallygate.gateway.operations.OperationsStore;
+import tallygate.gateway.publicurl.UrlStatus;
 import tallygate.gateway.reconcile.books.Coverage;
 import tallygate.gateway.task.TaskCounts;
 import tallygate.gateway.task.TaskStatus;
@@ -25,7 +27,11 @@ public record OverviewView(
         Map<String, Long> rejections,
 
         List<AlertsApi.AlertView> alerts,
-        RecentDeliveries recent) {
+        RecentDeliveries recent,
+        List<UrlStatus> publicUrls) {
+    /** For how long a webhook shows that webhooks can arrive. */
+    private static final Duration EVIDENCE = Duration.ofMinutes(10);
+
     private static final Duration LATE = Duration.ofMinutes(1);
 
     /** A status message with a link to its details. */
@@ -48,7 +54,7 @@ public record OverviewView(
                 .filter(age -> age.due().compareTo(LATE) > 0);
     }
 
-    /** Whether webhooks arrive, deliveries go out and the books agree. None is called good while it needs attention. */
+    /** Whether webhooks arrive, deliveries go out and the books agree. Each is called good only on evidence. */
     public List<Verdict> verdicts(PageContext context, Attention attention, List<Coverage> coverage) {
         CoverageSummary books = CoverageSummary.of(context, coverage);
         boolean booksDiffer = attention.concerns(Runbook.RECONCILIATION);
@@ -62,8 +68,36 @@ public record OverviewView(
                         : new Verdict(books.tone(), books.title(), books.text(), "/books"));
     }
 
+    /** While a route fails, this node's earlier successes say nothing. */
     public String failureRate() {
-        return recent.failedPercent().map(percent -> percent + "%").orElse("–");
+        return recent.failedPercent()
+                .filter(_ -> recent.failed() > 0 || routes.stream().noneMatch(LaneView::isFailing))
+                .map(percent -> percent + "%")
+                .orElse("–");
+    }
+
+    /** A line for each public URL, those first that are not verified. */
+    public List<Verdict> urlChecks(PageContext context) {
+        return publicUrls.stream()
+                .sorted(Comparator.comparing(UrlStatus::isVerified))
+                .map(status -> new Verdict(
+                        status.isVerified() ? "good" : status.isFailing() ? "fault" : "",
+                        status.url().shown(),
+                        describe(context, status),
+                        ""))
+                .toList();
+    }
+
+    private static String describe(PageContext context, UrlStatus status) {
+        String error =
+                OutcomeText.read(status.error()).in(context.alertWording().language());
+        return status.passedAt()
+                .map(at -> status.isFailing()
+                        ? context.text("overview.url-failing", context.ago(at), error)
+                        : context.text("overview.url-passed", context.ago(at)))
+                .orElseGet(() -> error.isEmpty()
+                        ? context.text("overview.url-unchecked")
+                        : context.text("overview.url-not-verified", error));
     }
 
     public String meanDelay(PageContext context) {
@@ -82,12 +116,20 @@ public record OverviewView(
         String text = lastWebhook()
                 .map(at -> context.text("overview.last-webhook", context.ago(at)))
                 .orElse(context.text("overview.no-webhooks-hint"));
-        if (needsAttention) {
+        if (needsAttention || publicUrls.stream().anyMatch(UrlStatus::isFailing)) {
             return new Verdict("wait", context.text("overview.webhooks-trouble"), text, "/endpoints");
         }
-        return lastWebhook().isEmpty()
-                ? new Verdict("", context.text("overview.no-webhooks"), text, "/endpoints")
-                : new Verdict("good", context.text("overview.webhooks-accepted"), text, "/endpoints");
+        if (lastWebhook().filter(at -> at.plus(EVIDENCE).isAfter(context.now())).isPresent()) {
+            return new Verdict("good", context.text("overview.webhooks-accepted"), text, "/endpoints");
+        }
+        if (!publicUrls.isEmpty() && publicUrls.stream().allMatch(UrlStatus::isVerified)) {
+            return new Verdict("good", context.text("overview.webhooks-can-arrive"), text, "/endpoints");
+        }
+        return new Verdict(
+                "",
+                context.text(lastWebhook().isEmpty() ? "overview.no-webhooks" : "overview.no-recent-webhooks"),
+                text,
+                "/endpoints");
     }
 
     private Verdict deliveries(PageContext context, boolean needsAttention) {
@@ -97,8 +139,7 @@ public record OverviewView(
             return new Verdict("wait", context.text("overview.deliveries-trouble"), text, "/lanes");
         }
         return pending.equals("0")
-                ? new Verdict(
-                        lastWebhook().isEmpty() ? "" : "good", context.text("overview.none-waiting"), text, "/tasks")
+                ? new Verdict(recent.done() == 0 ? "" : "good", context.text("overview.none-waiting"), text, "/tasks")
                 : new Verdict("", context.text("overview.some-waiting"), text, "/tasks?status=pending");
     }
 

@@ -1,4 +1,4 @@
-package tallygate.gateway.ingest;
+package tallygate.gateway.publicurl;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -11,10 +11,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import tallygate.gateway.alert.Alert;
-import tallygate.gateway.ingest.publicurl.CertificateLife;
-import tallygate.gateway.ingest.publicurl.PublicUrl;
-import tallygate.gateway.ingest.publicurl.PublicUrlAlerts;
-import tallygate.gateway.ingest.publicurl.UrlStatus;
 
 class CertificateLifeTest {
     private static final Instant END = Instant.parse("2027-03-01T00:00:00Z");

@@ -1,4 +1,4 @@
-package tallygate.gateway.ingest.publicurl;
+package tallygate.gateway.publicurl;
 
 import java.security.cert.X509Certificate;
 import java.time.Duration;

@@ -1,4 +1,4 @@
-package tallygate.gateway.ingest.publicurl;
+package tallygate.gateway.publicurl;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;

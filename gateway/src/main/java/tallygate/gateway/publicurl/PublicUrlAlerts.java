@@ -1,4 +1,4 @@
-package tallygate.gateway.ingest.publicurl;
+package tallygate.gateway.publicurl;
 
 import java.time.Instant;
 import java.util.ArrayList;
