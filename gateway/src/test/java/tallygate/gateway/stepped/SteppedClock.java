@@ -25,11 +25,10 @@ public final class SteppedClock extends Clock implements AutoCloseable {
     private final String scheme = "jdbc:mysql:stepped" + CLOCKS.incrementAndGet() + ":";
     private final Driver driver = new SessionDriver();
     private final List<Connection> sessions = new ArrayList<>();
-    private final Instant start;
+    private volatile long nanos;
     private volatile Instant now;
 
     public SteppedClock(Instant start) throws SQLException {
-        this.start = start;
         this.now = start;
         DriverManager.registerDriver(driver);
     }
@@ -45,7 +44,13 @@ public final class SteppedClock extends Clock implements AutoCloseable {
     }
 
     public synchronized void pass(Duration time) {
-        now = now.plus(time);
+        nanos += time.toNanos();
+        shift(time);
+    }
+
+    /** Sets the time of day forward or back, as NTP does. No time passes, so {@link #nanos} stays. */
+    public synchronized void shift(Duration offset) {
+        now = now.plus(offset);
         sessions.removeIf(session -> !setTime(session));
     }
 
@@ -70,7 +75,7 @@ public final class SteppedClock extends Clock implements AutoCloseable {
     }
 
     public long nanos() {
-        return Duration.between(start, now).toNanos();
+        return nanos;
     }
 
     @Override

@@ -22,6 +22,7 @@ import java.time.LocalTime;
 import java.time.ZoneOffset;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Executors;
@@ -58,6 +59,10 @@ public final class SteppedGateway implements AutoCloseable {
     private static final Pattern CALLBACKS = Pattern.compile("(?m)^callbacks: \\{(.+)}$");
     private static final int IDLE_TICKS = 4;
     private static final int ADVANCE_STEPS_MAX = 10;
+
+    /** After a long step they would take work that has not had its turn yet for work that is stuck. */
+    private static final List<String> ALERT_JOBS =
+            List.of("database-health", "outage-rules", "alert-rules", "task-alerts", "alert-delivery");
 
     /** Real time. Only a job that never rests or a call that never ends can reach it. */
     private static final Duration STUCK_AFTER = Duration.ofMinutes(1);
@@ -103,7 +108,7 @@ public final class SteppedGateway implements AutoCloseable {
         this(folder, config, TestDatabases.embedded(), start);
     }
 
-    private SteppedGateway(Path folder, String config, TestDatabase database, Instant start)
+    public SteppedGateway(Path folder, String config, TestDatabase database, Instant start)
             throws IOException, SQLException {
         this.clock = new SteppedClock(start);
         this.folder = folder;
@@ -162,9 +167,14 @@ public final class SteppedGateway implements AutoCloseable {
     /** Lets the oldest node finish its work and leave, and starts another. */
     public SteppedGateway restart() throws InterruptedException {
         runUntilIdle();
-        nodes.removeFirst().stop(false);
+        stopNode();
         addNode();
         return this;
+    }
+
+    /** The oldest node leaves, and none takes its place. */
+    public void stopNode() throws InterruptedException {
+        nodes.removeFirst().stop(false);
     }
 
     /** Like {@code kill -9} of the oldest node, and the start of another. Its leases expire as time passes. */
@@ -204,6 +214,15 @@ public final class SteppedGateway implements AutoCloseable {
         runDueJobs();
         pass(time);
         return runUntilIdle();
+    }
+
+    /** Lets time pass in one step, for a test that counts alerts: the jobs that raise them run after all others. */
+    public void step(Duration time) {
+        nodes.forEach(node -> ALERT_JOBS.forEach(node.scheduler()::suspend));
+        pass(time);
+        runDueJobs();
+        nodes.forEach(node -> ALERT_JOBS.forEach(node.scheduler()::resume));
+        runDueJobs();
     }
 
     /** Lets time pass while no job runs. */
@@ -356,6 +375,16 @@ public final class SteppedGateway implements AutoCloseable {
             }
             return values;
         }
+    }
+
+    /** The ledger's net amount per order. */
+    public Map<String, Long> ledger() throws SQLException {
+        Map<String, Long> orders = new HashMap<>();
+        for (String row : column("SELECT CONCAT(delta_minor, ' ', order_id) FROM ledger_entry")) {
+            String[] fields = row.split(" ", 2);
+            orders.merge(fields[1], Long.parseLong(fields[0]), Long::sum);
+        }
+        return orders;
     }
 
     public long number(String query) throws SQLException {

@@ -1,6 +1,7 @@
 package tallygate.gateway.stepped.badday;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static tallygate.gateway.stepped.badday.Channel.names;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
@@ -11,19 +12,14 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumMap;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.FutureTask;
-import java.util.stream.Stream;
 import org.assertj.core.api.SoftAssertions;
 import tallygate.blackbox.DatabaseGate;
-import tallygate.gateway.mysql.DirectSql;
 import tallygate.gateway.mysql.TestDatabases;
 import tallygate.gateway.mysql.TestDatabases.TestDatabase;
-import tallygate.gateway.runtime.ManualScheduler;
 import tallygate.gateway.stepped.SteppedGateway;
-import tallygate.gateway.stepped.StubReceiver;
 import tallygate.project.Repository;
 
 /**
@@ -41,14 +37,10 @@ final class BadDay {
 
     private static final List<Integer> RECOVERY_STEPS = List.of(3, 6, 20, 40, 80, 80, 160, 320, 640, 20, 700, 20, 80);
 
-    /** After a long step they would take work that has not had its turn yet for work that is stuck. */
-    private static final List<String> ALERT_JOBS =
-            List.of("database-health", "outage-rules", "alert-rules", "task-alerts", "alert-delivery");
-
     private final Fault fault;
     private final Map<Destination, Site> sites = new EnumMap<>(Destination.class);
     private final List<String> routes;
-    private final StubReceiver channel = new StubReceiver();
+    private final Channel channel = new Channel();
     private final TestDatabase database = TestDatabases.embedded();
     private final DatabaseGate databaseGate = new DatabaseGate(LocalSite.port(database), DatabaseGate.State.OPEN);
     private final SoftAssertions softly = new SoftAssertions();
@@ -85,7 +77,8 @@ final class BadDay {
     private BadDay(Path folder, Fault fault, List<Destination> destinations, Map<Destination, Broker> brokers)
             throws Exception {
         this.fault = fault;
-        providers = new Providers(fault == Fault.API_RESPONDS_403 || fault == Fault.API_RESPONDS_500);
+        providers = new Providers(
+                "https://pay.example", fault == Fault.API_RESPONDS_403 || fault == Fault.API_RESPONDS_500);
         init = new Init(folder, providers, channel.url());
         routes = destinations.stream().map(Destination::route).toList();
         var text = new StringBuilder(init.endpoints(routes)).append("routes:\n");
@@ -122,7 +115,7 @@ final class BadDay {
         providers.sendWebhooks(gateway);
         recover();
         assertAllAgree("before the fault");
-        assertThat(sent("alerts")).as("alerts before the fault").isEmpty();
+        assertThat(channel.raised()).as("alerts before the fault").isEmpty();
 
         try {
             meetFault(duration);
@@ -138,7 +131,7 @@ final class BadDay {
         int previous = 0;
         for (int second :
                 STEPS.stream().filter(at -> at <= duration.toSeconds()).toList()) {
-            step(second - previous);
+            gateway.step(Duration.ofSeconds(second - previous));
             previous = second;
             if (SALES.contains(second)) {
                 providers.sell(gateway.now());
@@ -146,7 +139,7 @@ final class BadDay {
             sendWebhooks();
         }
         checkTools();
-        softly.assertThat(names(sent("resolved")))
+        softly.assertThat(names(channel.resolved()))
                 .as("resolved during the fault")
                 .isEmpty();
         if (duration.equals(AN_HOUR)) {
@@ -156,22 +149,13 @@ final class BadDay {
             }
         }
 
-        List<JsonNode> alerts = openAlerts();
+        List<JsonNode> alerts = console.openAlerts();
         setFault(false);
         follow(alerts);
         recover();
         checkNotifications(0);
         assertAllAgree("after the repair");
-        softly.assertThat(names(sent("resolved"))).containsExactlyInAnyOrderElementsOf(names(sent("alerts")));
-    }
-
-    private void step(int seconds) {
-        ManualScheduler scheduler = gateway.node().scheduler();
-        ALERT_JOBS.forEach(scheduler::suspend);
-        gateway.pass(Duration.ofSeconds(seconds));
-        gateway.runDueJobs();
-        ALERT_JOBS.forEach(scheduler::resume);
-        gateway.runDueJobs();
+        softly.assertThat(names(channel.resolved())).containsExactlyInAnyOrderElementsOf(names(channel.raised()));
     }
 
     private void sendWebhooks() throws Exception {
@@ -259,7 +243,7 @@ final class BadDay {
 
     /** Each cause notifies at most once, and names itself. A healthy destination is not mentioned. */
     private void checkNotifications(int atLeast) {
-        List<JsonNode> others = new ArrayList<>(sent("alerts"));
+        List<JsonNode> others = new ArrayList<>(channel.raised());
         if (!fault.meetsDestination()) {
             checkCause("the gateway", others, atLeast, gatewayCause());
             return;
@@ -302,11 +286,11 @@ final class BadDay {
     /** The operator reads the open alerts after each step, and stops when nothing is left. */
     private void recover() throws Exception {
         for (int seconds : RECOVERY_STEPS) {
-            step(seconds);
+            gateway.step(Duration.ofSeconds(seconds));
             sendWebhooks();
-            follow(openAlerts());
+            follow(console.openAlerts());
             if (unfinished().isEmpty()
-                    && sent("alerts").size() == sent("resolved").size()) {
+                    && channel.raised().size() == channel.resolved().size()) {
                 return;
             }
         }
@@ -323,17 +307,9 @@ final class BadDay {
         }
     }
 
-    /** None while the database is away, since the API cannot say. */
-    private List<JsonNode> openAlerts() {
-        return console.get("/api/v1/alerts").json().path("items").valueStream().toList();
-    }
-
     private List<String> unfinished() throws SQLException {
-        List<String> open = new ArrayList<>(names(openAlerts()));
-        Stream.of("tasks?status=pending", "tasks?status=processing", "tasks?status=failed", "discrepancies?status=open")
-                .flatMap(list ->
-                        console.get("/api/v1/" + list).json().required("items").valueStream())
-                .forEach(item -> open.add(item.toString()));
+        List<String> open = new ArrayList<>(names(console.openAlerts()));
+        open.addAll(console.openWork());
         console.get("/api/v1/sagas")
                 .json()
                 .required("items")
@@ -350,30 +326,10 @@ final class BadDay {
 
     private void assertAllAgree(String when) throws Exception {
         softly.assertThat(unfinished()).as("open %s", when).isEmpty();
-        Map<String, Long> ledger = new HashMap<>();
-        try (var sql = new DirectSql(database)) {
-            for (String row : sql.column("SELECT CONCAT(order_id, ' ', delta_minor) FROM ledger_entry")) {
-                ledger.merge(row.split(" ")[0], Long.parseLong(row.split(" ")[1]), Long::sum);
-            }
-        }
-        softly.assertThat(ledger).as("the ledger %s", when).isEqualTo(providers.orders());
+        softly.assertThat(gateway.ledger()).as("the ledger %s", when).isEqualTo(providers.orders());
         softly.assertThat(gateway.command("ledger", "verify").exit())
                 .as("ledger verify")
                 .isZero();
-    }
-
-    /** @param list of a message: {@code alerts} or {@code resolved} */
-    private List<JsonNode> sent(String list) {
-        return channel.requests("/").stream()
-                .flatMap(message -> message.json().path(list).valueStream())
-                .toList();
-    }
-
-    private static List<String> names(List<JsonNode> alerts) {
-        return alerts.stream()
-                .map(alert -> alert.path("kind").asText() + " "
-                        + alert.path("subject").asText())
-                .toList();
     }
 
     private void close() throws Exception {

@@ -3,6 +3,7 @@ package tallygate.gateway.stepped.badday;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import java.io.InputStream;
 import java.net.URLEncoder;
 import java.security.SecureRandom;
@@ -18,6 +19,7 @@ import java.util.Set;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import tallygate.gateway.admin.web.AdminDispatcher;
 import tallygate.gateway.admin.web.AdminResponse;
 import tallygate.gateway.admin.web.AdminRoute;
@@ -28,6 +30,7 @@ import tallygate.gateway.identity.Passwords;
 import tallygate.gateway.identity.Role;
 import tallygate.gateway.stepped.SteppedGateway;
 import tallygate.gateway.stepped.SteppedGateway.Response;
+import tallygate.gateway.stepped.SteppedNode;
 import tallygate.signature.Header;
 import tallygate.signature.RawRequest;
 
@@ -46,6 +49,7 @@ final class Console {
     private static final int CALLS_PER_DISPATCHER = 90;
 
     private final SteppedGateway gateway;
+    private SteppedNode node;
     private AdminDispatcher dispatcher;
     private int calls;
     private String cookie = "";
@@ -72,9 +76,27 @@ final class Console {
         return send("GET", target, "", "en");
     }
 
+    /** None while the database is away, since the API cannot say. */
+    List<JsonNode> openAlerts() {
+        return get("/api/v1/alerts").json().path("items").valueStream().toList();
+    }
+
+    /** The unfinished tasks and the open discrepancies. */
+    List<String> openWork() {
+        return Stream.of(
+                        "tasks?status=pending",
+                        "tasks?status=processing",
+                        "tasks?status=failed",
+                        "discrepancies?status=open")
+                .flatMap(list -> get("/api/v1/" + list).json().required("items").valueStream())
+                .map(JsonNode::toString)
+                .toList();
+    }
+
     private Response send(String method, String target, String body, String language) {
-        if (calls++ % CALLS_PER_DISPATCHER == 0) {
-            dispatcher = gateway.node().admin().dispatcher(SteppedGateway.TOKEN);
+        if (calls++ % CALLS_PER_DISPATCHER == 0 || node != gateway.node()) {
+            node = gateway.node();
+            dispatcher = node.admin().dispatcher(SteppedGateway.TOKEN);
         }
         var headers = List.of(
                 target.startsWith("/api/")

@@ -16,17 +16,21 @@ final class Init {
 
     private final Path folder;
     private final String envelope;
-    private final String providerUrl;
+    private final String publicUrl;
 
-    Init(Path folder, Providers providers, String alertUrl) throws IOException {
+    /** @param options further ones for the first run, which adds Stripe */
+    Init(Path folder, Providers providers, String alertUrl, String... options) throws IOException {
         this.folder = folder;
-        this.providerUrl = providers.apiUrl();
+        this.publicUrl = providers.publicUrl();
         Files.createDirectories(folder.resolve("secrets"));
         secret("stripe.secrets", SteppedGateway.SECRET);
         secret("stripe.api-key", "rk_live_0123456789");
         secret("alipay.public-key", Providers.alipayPublicKey());
         secret("alert-url", alertUrl);
-        run("envelope.yaml", "--provider=stripe", "--set=api-url=" + providerUrl, "--alerts=webhook");
+        var first = new ArrayList<>(
+                List.of("--provider=stripe", "--set=api-url=" + providers.apiUrl(), "--alerts=webhook"));
+        first.addAll(List.of(options));
+        run("envelope.yaml", first.toArray(String[]::new));
         envelope = run("envelope.yaml", "--provider=alipay", "--set=app-id=" + Providers.ALIPAY_APP);
     }
 
@@ -39,7 +43,7 @@ final class Init {
                 "init",
                 "--production",
                 "--forward-to=" + RECEIVER,
-                "--public-url=https://pay.example",
+                "--public-url=" + publicUrl,
                 "--config=" + folder.resolve(file)));
         words.addAll(List.of(options));
         var result = TestCommands.run(words.toArray(String[]::new));
@@ -50,6 +54,13 @@ final class Init {
     private static String between(String text, String from, String to) {
         int start = text.indexOf(from) + from.length();
         return text.substring(start, text.indexOf(to, start)) + "\n";
+    }
+
+    /** All of it, in the form that {@link SteppedGateway} takes, which has its own ports, database and receiver. */
+    String whole() {
+        String listener = between(envelope, "  callbacks: {", " }").strip().replaceFirst(", bind: \"[^\"]+\"", "");
+        return "callbacks: { " + listener + " }"
+                + envelope.substring(envelope.indexOf("\nendpoints:")).replace(RECEIVER, "RECEIVER/receiver");
     }
 
     /** Both endpoints feed all the routes. */

@@ -21,8 +21,12 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.UnaryOperator;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import tallygate.blackbox.StripeCallback;
 import tallygate.gateway.stepped.SteppedGateway;
+import tallygate.gateway.stepped.SteppedGateway.Response;
 import tallygate.gateway.stepped.StubReceiver;
 import tallygate.gateway.stepped.StubReceiver.Reply;
 
@@ -36,15 +40,25 @@ final class Providers implements AutoCloseable {
     private static final DateTimeFormatter BEIJING =
             DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm:ss", Locale.ROOT).withZone(ZoneOffset.ofHours(8));
 
+    private static final Pattern SPAN = Pattern.compile("gte%5D=(\\d+)&created%5Blt%5D=(\\d+)");
+
+    /** The way of a webhook to the gateway. */
+    interface Network {
+        Response post(String path, Map<String, String> headers, byte[] body);
+    }
+
     private final StubReceiver api = new StubReceiver();
     private final Map<String, Instant> paid = new ConcurrentSkipListMap<>();
     private final Deque<String> unacknowledged = new ArrayDeque<>();
     private final boolean sendsThinEvents;
+    private final String publicUrl;
+    private volatile boolean listsEvents;
     private volatile int apiStatus = 200;
     private String stripeSecret = SteppedGateway.SECRET;
 
     /** @param sendsThinEvents then no Stripe payment can be booked without the API */
-    Providers(boolean sendsThinEvents) throws IOException {
+    Providers(String publicUrl, boolean sendsThinEvents) throws IOException {
+        this.publicUrl = publicUrl;
         this.sendsThinEvents = sendsThinEvents;
         api.respond("/", request -> apiStatus == 200 ? Reply.json(read(request.target())) : Reply.of(apiStatus));
     }
@@ -71,6 +85,15 @@ final class Providers implements AutoCloseable {
         return api.url();
     }
 
+    String publicUrl() {
+        return publicUrl;
+    }
+
+    /** Otherwise Stripe's list stays empty, so that the gap check cannot hide what an operator fails to repair. */
+    void listEvents() {
+        listsEvents = true;
+    }
+
     void apiResponds(int status) {
         apiStatus = status;
     }
@@ -85,21 +108,37 @@ final class Providers implements AutoCloseable {
 
     /** One customer pays with each provider. */
     void sell(Instant now) {
-        for (int i = 0; i < 2; i++) {
-            String order = "A" + paid.size();
-            paid.put(order, now);
-            unacknowledged.add(order);
-        }
+        sellOne(now);
+        sellOne(now);
     }
 
-    /** Stops at the first 5xx, since each may take the gateway's whole deadline. */
+    void sellOne(Instant now) {
+        String order = "A" + paid.size();
+        paid.put(order, now);
+        unacknowledged.add(order);
+    }
+
+    boolean hasWebhooks() {
+        return !unacknowledged.isEmpty();
+    }
+
+    /** Straight to the oldest node. */
     void sendWebhooks(SteppedGateway gateway) throws GeneralSecurityException {
+        sendWebhooks(gateway::webhook, gateway.now());
+    }
+
+    /**
+     * Stops at the first 5xx, since each may take the gateway's whole deadline.
+     *
+     * @param now by the providers' clocks
+     */
+    void sendWebhooks(Network network, Instant now) throws GeneralSecurityException {
         for (String order : List.copyOf(unacknowledged)) {
-            int status = send(gateway, order);
-            if (status >= 500) {
+            Response response = send(network, order, now);
+            if (response.status() >= 500) {
                 return;
             }
-            if (status == 200) {
+            if (response.status() == 200 && (isStripes(order) || response.body().equals("success"))) {
                 unacknowledged.remove(order);
             }
         }
@@ -110,16 +149,19 @@ final class Providers implements AutoCloseable {
         unacknowledged.clear();
     }
 
-    private int send(SteppedGateway gateway, String order) throws GeneralSecurityException {
-        if (price(order) % 2 == 0) {
-            return gateway.stripe(
-                    gateway.node(), "stripe", sendsThinEvents ? thin(order) : snapshot(order), stripeSecret);
+    private static boolean isStripes(String order) {
+        return price(order) % 2 == 0;
+    }
+
+    private Response send(Network network, String order, Instant now) throws GeneralSecurityException {
+        if (isStripes(order)) {
+            var callback = StripeCallback.signed(sendsThinEvents ? thin(order) : snapshot(order), stripeSecret, now);
+            return network.post("/callbacks/stripe", callback.headers(), callback.body());
         }
-        return gateway.webhook(
-                        "/callbacks/alipay",
-                        Map.of("Content-Type", "application/x-www-form-urlencoded; charset=utf-8"),
-                        notification(order, gateway.now()).getBytes(UTF_8))
-                .status();
+        return network.post(
+                "/callbacks/alipay",
+                Map.of("Content-Type", "application/x-www-form-urlencoded; charset=utf-8"),
+                notification(order, now).getBytes(UTF_8));
     }
 
     private String snapshot(String order) {
@@ -136,7 +178,6 @@ final class Providers implements AutoCloseable {
             """.formatted(order, paid.get(order));
     }
 
-    /** The list of events stays empty, so that the gap check cannot hide what the operator fails to repair. */
     private String read(String target) {
         String order = target.substring(target.lastIndexOf('_') + 1);
         if (target.startsWith("/v2/core/events/")) {
@@ -145,9 +186,24 @@ final class Providers implements AutoCloseable {
         if (target.startsWith("/v1/events/")) {
             return snapshot(order);
         }
+        Matcher span = SPAN.matcher(target);
+        if (listsEvents && target.startsWith("/v1/events?") && span.find()) {
+            return events(Long.parseLong(span.group(1)), Long.parseLong(span.group(2)));
+        }
         return !target.startsWith("/v1/webhook_endpoints") ? "{\"data\":[]}" : """
-            {"data":[{"id":"we_1","status":"enabled","url":"https://pay.example/callbacks/stripe","enabled_events":["*"]}]}
-            """;
+            {"data":[{"id":"we_1","status":"enabled","url":"%s/callbacks/stripe","enabled_events":["*"]}]}
+            """.formatted(publicUrl);
+    }
+
+    /** Newest first, on one page. */
+    private String events(long fromSecond, long untilSecond) {
+        return paid.entrySet().stream()
+                .filter(sale -> isStripes(sale.getKey()))
+                .filter(sale -> sale.getValue().getEpochSecond() >= fromSecond
+                        && sale.getValue().getEpochSecond() < untilSecond)
+                .sorted(Map.Entry.<String, Instant>comparingByValue().reversed())
+                .map(sale -> snapshot(sale.getKey()))
+                .collect(Collectors.joining(",", "{\"data\":[", "]}"));
     }
 
     private String notification(String order, Instant now) throws GeneralSecurityException {

@@ -1,0 +1,64 @@
+package tallygate.gateway.stepped.badday;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.io.IOException;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import tallygate.gateway.stepped.StubReceiver;
+import tallygate.gateway.stepped.StubReceiver.Reply;
+
+/** An alert channel of kind {@code webhook}, and the messages that a person has seen on it. */
+final class Channel implements AutoCloseable {
+    private final StubReceiver server = new StubReceiver();
+    private final List<JsonNode> messages = new CopyOnWriteArrayList<>();
+    private volatile boolean isDead;
+
+    Channel() throws IOException {
+        server.respond("/", request -> {
+            if (isDead) {
+                return Reply.of(404);
+            }
+            messages.add(request.json());
+            return Reply.of(204);
+        });
+    }
+
+    String url() {
+        return server.url();
+    }
+
+    void setDead(boolean dead) {
+        isDead = dead;
+    }
+
+    List<JsonNode> messages() {
+        return List.copyOf(messages);
+    }
+
+    List<JsonNode> raised() {
+        return entries("alerts");
+    }
+
+    List<JsonNode> resolved() {
+        return entries("resolved");
+    }
+
+    private List<JsonNode> entries(String list) {
+        return messages.stream()
+                .flatMap(message -> message.path(list).valueStream())
+                .toList();
+    }
+
+    /** The kind and subject of each. */
+    static List<String> names(List<JsonNode> alerts) {
+        return alerts.stream()
+                .map(alert -> alert.path("kind").asText() + " "
+                        + alert.path("subject").asText())
+                .toList();
+    }
+
+    @Override
+    public void close() {
+        server.close();
+    }
+}

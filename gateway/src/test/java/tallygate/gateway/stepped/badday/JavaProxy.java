@@ -1,0 +1,107 @@
+package tallygate.gateway.stepped.badday;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
+import java.io.BufferedInputStream;
+import java.io.EOFException;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import javax.net.ssl.SSLContext;
+
+/** Takes one request per connection, and gives those for each endpoint to the nodes in turn. */
+final class JavaProxy implements Proxy {
+    private static final Pattern LENGTH = Pattern.compile("(?i)content-length: *(\\d+)\r\n");
+    private static final String HOME_PAGE = "HTTP/1.1 200 OK\r\n"
+            + "Content-Type: text/html\r\n"
+            + "Content-Length: 20\r\n"
+            + "Connection: close\r\n\r\n"
+            + "<html>Welcome</html>";
+
+    private final ServerSocket listener;
+    private final SilentFault fault;
+    private final Map<String, Integer> requestsByTarget = new ConcurrentHashMap<>();
+    private volatile List<Integer> nodePorts = List.of();
+    private volatile boolean isFaulty;
+
+    JavaProxy(int port, SSLContext tls, SilentFault fault) throws IOException {
+        this.fault = fault;
+        listener = tls.getServerSocketFactory().createServerSocket(port, 50, InetAddress.getLoopbackAddress());
+        Thread.startVirtualThread(this::accept);
+    }
+
+    @Override
+    public void serve(List<Integer> ports, boolean faulty) {
+        nodePorts = ports;
+        isFaulty = faulty;
+    }
+
+    private void accept() {
+        try {
+            while (true) {
+                Socket client = listener.accept();
+                Thread.startVirtualThread(() -> exchange(client));
+            }
+        } catch (IOException _) {
+            // The listener is closed.
+        }
+    }
+
+    private void exchange(Socket client) {
+        try (client) {
+            client.setTcpNoDelay(true);
+            var in = new BufferedInputStream(client.getInputStream());
+            String head = head(in);
+            Matcher length = LENGTH.matcher(head);
+            String body = new String(in.readNBytes(length.find() ? Integer.parseInt(length.group(1)) : 0), ISO_8859_1);
+            client.getOutputStream()
+                    .write(respond(length.replaceFirst(""), body).getBytes(ISO_8859_1));
+        } catch (IOException _) {
+            // The client sees a closed connection, as behind any proxy that has lost its server.
+        }
+    }
+
+    /** Without the empty line that ends it. */
+    private static String head(InputStream in) throws IOException {
+        var head = new StringBuilder();
+        while (head.indexOf("\r\n\r\n", Math.max(0, head.length() - 4)) < 0) {
+            int next = in.read();
+            if (next < 0) {
+                throw new EOFException();
+            }
+            head.append((char) next);
+        }
+        return head.substring(0, head.length() - 2);
+    }
+
+    private String respond(String head, String body) throws IOException {
+        if (isFaulty && fault == SilentFault.ANOTHER_SITE) {
+            return HOME_PAGE;
+        }
+        List<Integer> ports = nodePorts;
+        if (ports.isEmpty()) {
+            throw new IOException("no node has started");
+        }
+        String forwarded = isFaulty && fault == SilentFault.CHANGED_BODY ? body + "\n" : body;
+        String request = head.replaceAll("(?im)^connection:.*\r\n", "")
+                + "X-Forwarded-For: 127.0.0.1\r\nX-Forwarded-Proto: https\r\nConnection: close\r\n"
+                + "Content-Length: " + forwarded.length() + "\r\n\r\n" + forwarded;
+        int turn = requestsByTarget.merge(head.split(" ")[1], 1, Integer::sum);
+        try (var node = new Socket(InetAddress.getLoopbackAddress(), ports.get(turn % ports.size()))) {
+            node.getOutputStream().write(request.getBytes(ISO_8859_1));
+            return new String(node.getInputStream().readAllBytes(), ISO_8859_1);
+        }
+    }
+
+    @Override
+    public void close() throws IOException {
+        listener.close();
+    }
+}
