@@ -208,7 +208,7 @@ final class Silence {
 
     /** Leaves out the kind and the runbook's link, which would name a cause that the text does not. */
     private static String words(JsonNode alert) {
-        return alert.path("subject").asText() + ": " + alert.path("summary").asText() + " " + alert.path("facts");
+        return alert.path("subject").asText() + ": " + alert.path("text").asText() + " " + alert.path("facts");
     }
 
     private void checkOverview(String when) {
@@ -242,14 +242,13 @@ final class Silence {
         end();
         for (int seconds : RECOVERY_SECONDS) {
             site.step(ofSeconds(seconds));
-            if (site.unfinished().isEmpty()
-                    && !channel.resolved().isEmpty()
-                    && site.overview().green().contains(Overview.ACCEPTED)) {
+            if (site.unfinished().isEmpty() && !channel.resolved().isEmpty()) {
                 break;
             }
         }
-        // An alert that comes late, or comes back, would show by now.
-        site.step(ofMinutes(11));
+        // The overview lists rejections for an hour after it first showed them. An alert that comes back shows too.
+        site.overview();
+        site.step(ofMinutes(61));
         sell();
         site.step(ofMinutes(1));
 
