@@ -323,6 +323,13 @@ public final class SteppedGateway implements AutoCloseable {
         return call("POST", path, json, TOKEN);
     }
 
+    public Response upload(String path, byte[] file) {
+        return send(HttpRequest.newBuilder(URI.create(node().managementUrl() + path))
+                .header("Authorization", "Bearer " + TOKEN)
+                .header("Content-Type", "application/octet-stream")
+                .POST(HttpRequest.BodyPublishers.ofByteArray(file)));
+    }
+
     public Response call(String method, String path, String json, String token) {
         return send(HttpRequest.newBuilder(URI.create(node().managementUrl() + path))
                 .header("Authorization", "Bearer " + token)

@@ -5,11 +5,13 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.net.URLEncoder;
+import java.nio.charset.Charset;
 import java.security.GeneralSecurityException;
 import java.security.KeyPair;
 import java.security.KeyPairGenerator;
 import java.security.Signature;
 import java.time.Instant;
+import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.ArrayDeque;
@@ -234,6 +236,44 @@ final class Providers implements AutoCloseable {
         fields.put("sign", Base64.getEncoder().encodeToString(signature.sign()));
         fields.put("sign_type", "RSA2");
         return join(fields, value -> URLEncoder.encode(value, UTF_8));
+    }
+
+    /** Alipay's bill for a day in Beijing. */
+    byte[] alipayStatement(LocalDate day) {
+        List<String> orders = paid.keySet().stream()
+                .filter(order -> !isStripes(order)
+                        && LocalDate.ofInstant(paid.get(order), BEIJING.getZone())
+                                .equals(day))
+                .toList();
+        String rows = orders.stream()
+                .map(order ->
+                        "2026000000%s\t,%s\t,交易,水壶,%3$s,%3$s, , , , , ,%4$s,%4$s,0.00,0.00,0.00,0.00,0.00, ,0.00,0.00,\t,0.00,0.00,\n"
+                                .formatted(
+                                        price(order),
+                                        order,
+                                        BEIJING.format(paid.get(order)),
+                                        BigDecimal.valueOf(price(order), 2)))
+                .collect(Collectors.joining());
+        var midnight = DateTimeFormatter.ofPattern("uuuu年MM月dd日 00:00:00", Locale.ROOT);
+        return """
+            #支付宝业务明细查询
+            #账号：[20880000000000010156]
+            #起始日期：[%s]   终止日期：[%s]
+            #-----------------------------------------业务明细列表----------------------------------------
+            支付宝交易号,商户订单号,业务类型,商品名称,创建时间,完成时间,门店编号,门店名称,操作员,终端号,对方账户,订单金额（元）,商家实收（元）,\
+            支付宝红包（元）,集分宝（元）,支付宝优惠（元）,商家优惠（元）,券核销金额（元）,券名称,商家红包消费金额（元）,卡消费金额（元）,\
+            退款批次号/请求号,服务费（元）,分润（元）,备注
+            %s#-----------------------------------------业务明细列表结束------------------------------------
+            #交易合计：%s笔，商家实收共%s元，商家优惠共0.00元
+            #退款合计：0笔，商家实收退款共0.00元，商家优惠退款共0.00元
+            """.formatted(
+                        midnight.format(day),
+                        midnight.format(day.plusDays(1)),
+                        rows,
+                        orders.size(),
+                        BigDecimal.valueOf(
+                                orders.stream().mapToLong(Providers::price).sum(), 2))
+                .getBytes(Charset.forName("GBK"));
     }
 
     private static String join(Map<String, String> fields, UnaryOperator<String> encode) {

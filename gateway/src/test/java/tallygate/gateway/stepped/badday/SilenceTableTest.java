@@ -7,6 +7,8 @@ import static tallygate.gateway.stepped.badday.Channel.names;
 
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
 import java.util.List;
 import java.util.stream.Stream;
 import org.assertj.core.api.SoftAssertions;
@@ -17,6 +19,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import tallygate.gateway.mysql.TestDatabases;
+import tallygate.gateway.stepped.SteppedGateway.Response;
 import tallygate.gateway.stepped.badday.Silence.Shop;
 
 /**
@@ -94,6 +97,7 @@ class SilenceTableTest {
                 pass(site, ofHours(8));
                 sell(site, shop == Shop.BUSY ? 6 : 3);
                 pass(site, ofHours(8));
+                reconcileYesterday(site);
                 if (day == 10) {
                     rollOut(site);
                 } else if (day == 20) {
@@ -109,6 +113,16 @@ class SilenceTableTest {
             site.checkAllIsWell(softly, "after a month");
             softly.assertAll();
         }
+    }
+
+    /** Without its statements, an Alipay account that has no API keys is reported after three days. */
+    private static void reconcileYesterday(Installation site) {
+        LocalDate day = LocalDate.ofInstant(site.trueTime(), ZoneOffset.UTC).minusDays(1);
+        String path = "/api/v1/statements/alipay/" + day;
+        Response imported = site.gateway.upload(path, site.providers.alipayStatement(day));
+        assertThat(imported.status()).as(imported.body()).isBetween(200, 201);
+        Response run = site.gateway.post(path + "/run", "{}");
+        assertThat(run.status()).as(run.body()).isEqualTo(200);
     }
 
     /** The nodes' configurations differ for five minutes. */
