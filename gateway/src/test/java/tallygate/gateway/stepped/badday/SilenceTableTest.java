@@ -84,8 +84,8 @@ class SilenceTableTest {
     }
 
     /**
-     * Each day has payments at noon and in the evening, and a night without any. Every step is a chance for each job to
-     * raise an alert. After a restart or reload, minutes pass one by one, since an alert needs failures in a row.
+     * Each day has two steps, to noon and to four at night, when only the busy shop sells. In each, every job may raise
+     * an alert. After a restart or reload, minutes pass one by one, since an alert needs failures in a row.
      */
     @ParameterizedTest
     @EnumSource
@@ -93,10 +93,11 @@ class SilenceTableTest {
         try (var site = new Installation(folder, TestDatabases.embedded(), null)) {
             site.open();
             for (int day = 1; day <= 31; day++) {
-                sell(site, shop == Shop.BUSY ? 6 : 2);
-                pass(site, ofHours(8));
-                sell(site, shop == Shop.BUSY ? 6 : 3);
-                pass(site, ofHours(8));
+                sell(site, 5);
+                pass(site, ofHours(16));
+                if (shop == Shop.BUSY) {
+                    sell(site, 4);
+                }
                 reconcileYesterday(site);
                 if (day == 10) {
                     rollOut(site);
