@@ -16,6 +16,7 @@ import tallygate.gateway.identity.IdempotencyStore;
 import tallygate.gateway.identity.IdentityStore;
 import tallygate.gateway.identity.TokenStore;
 import tallygate.gateway.identity.oidc.LoginAttemptStore;
+import tallygate.gateway.ingest.publicurl.PublicUrlStore;
 import tallygate.gateway.mysql.approval.MySqlApprovalStore;
 import tallygate.gateway.mysql.audit.MySqlAuditChainStore;
 import tallygate.gateway.mysql.encryption.AttemptResponses;
@@ -32,6 +33,7 @@ import tallygate.gateway.mysql.ingest.LiveAccounts;
 import tallygate.gateway.mysql.ingest.MySqlAccounts;
 import tallygate.gateway.mysql.ingest.MySqlDuplicateStore;
 import tallygate.gateway.mysql.ingest.MySqlIntakeStore;
+import tallygate.gateway.mysql.ingest.MySqlPublicUrlStore;
 import tallygate.gateway.mysql.ingest.MySqlRejectedStore;
 import tallygate.gateway.mysql.jdbc.ConnectionFactory;
 import tallygate.gateway.mysql.jdbc.ConnectionPool;
@@ -192,6 +194,11 @@ public final class MySqlStores implements AutoCloseable {
         return new MySqlPayloadVault(pool, keys, cipher);
     }
 
+    /** Why the configured keys cannot be used on this database; empty if they can. Writes nothing. */
+    public Optional<String> checkPayloadKeys() {
+        return keys.check();
+    }
+
     /** Migrates the schema and returns the number of migrations that were pending. */
     public int migrate() {
         return Migrations.apply(connector, settings.timeouts().statement());
@@ -319,6 +326,10 @@ public final class MySqlStores implements AutoCloseable {
 
     public SagaAdminStore sagaAdmin() {
         return new MySqlSagaAdminStore(pool);
+    }
+
+    public PublicUrlStore publicUrls() {
+        return new MySqlPublicUrlStore(pool);
     }
 
     public NodeStore nodes() {
