@@ -18,8 +18,7 @@ final class Init {
     private final String envelope;
     private final String publicUrl;
 
-    /** @param options further ones for the first run, which adds Stripe */
-    Init(Path folder, Providers providers, String alertUrl, String... options) throws IOException {
+    Init(Path folder, Providers providers, String alertUrl) throws IOException {
         this.folder = folder;
         this.publicUrl = providers.publicUrl();
         Files.createDirectories(folder.resolve("secrets"));
@@ -27,10 +26,7 @@ final class Init {
         secret("stripe.api-key", "rk_live_0123456789");
         secret("alipay.public-key", Providers.alipayPublicKey());
         secret("alert-url", alertUrl);
-        var first = new ArrayList<>(
-                List.of("--provider=stripe", "--set=api-url=" + providers.apiUrl(), "--alerts=webhook"));
-        first.addAll(List.of(options));
-        run("envelope.yaml", first.toArray(String[]::new));
+        run("envelope.yaml", "--provider=stripe", "--set=api-url=" + providers.apiUrl(), "--alerts=webhook");
         envelope = run("envelope.yaml", "--provider=alipay", "--set=app-id=" + Providers.ALIPAY_APP);
     }
 

@@ -67,7 +67,7 @@ final class Installation implements AutoCloseable {
         providers.listEvents();
         Files.writeString(
                 Files.createDirectory(folder.resolve("secrets")).resolve("heartbeat-url"), monitor.url() + "/ping");
-        String written = new Init(folder, providers, onCall.url(), "--heartbeat").whole();
+        String written = new Init(folder, providers, onCall.url()).whole();
         config = adapt(written, coming)
                 + "outbound: { ca: \"%s\" }\n"
                         .formatted(Files.writeString(folder.resolve("ca.pem"), authority.rootPem()));
