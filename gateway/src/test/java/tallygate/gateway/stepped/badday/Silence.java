@@ -65,7 +65,6 @@ final class Silence {
         site.step(ofSeconds(20));
         site.checkAllIsWell(softly, "before the fault");
         softly.assertThat(channel.messages()).as("messages before the fault").isEmpty();
-        softly.assertAll();
 
         try {
             meetFault();
