@@ -52,11 +52,11 @@ final class Init {
         return text.substring(start, text.indexOf(to, start)) + "\n";
     }
 
-    /** All of it, in the form that {@link SteppedGateway} takes, which has its own ports, database and receiver. */
-    String whole() {
+    /** All of it, in the form that {@link SteppedGateway} takes, which has its own ports and database. */
+    String whole(String shopUrl) {
         String listener = between(envelope, "  callbacks: {", " }").strip().replaceFirst(", bind: \"[^\"]+\"", "");
         return "callbacks: { " + listener + " }"
-                + envelope.substring(envelope.indexOf("\nendpoints:")).replace(RECEIVER, "RECEIVER/receiver");
+                + envelope.substring(envelope.indexOf("\nendpoints:")).replace(RECEIVER, shopUrl + "/receiver");
     }
 
     /** Both endpoints feed all the routes. */

@@ -15,6 +15,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import javax.net.ServerSocketFactory;
 import javax.net.ssl.SSLContext;
 import org.assertj.core.api.SoftAssertions;
 import tallygate.gateway.mysql.TestDatabases.TestDatabase;
@@ -46,6 +47,7 @@ final class Installation implements AutoCloseable {
     private final StubReceiver monitor = new StubReceiver();
     private final SSLContext tls;
     private final Proxy proxy;
+    private final Proxy shopFront;
     private boolean isProxyFaulty;
     private volatile boolean isShopDown;
     private volatile Duration clockError = Duration.ZERO;
@@ -61,13 +63,15 @@ final class Installation implements AutoCloseable {
             case WRONG_PATH, REDIRECT -> new InstalledProxy(Program.NGINX, proxyFolder, port, authority, coming);
             case EXPIRED_CERTIFICATE, UNTRUSTED_PROXY ->
                 new InstalledProxy(Program.HAPROXY, proxyFolder, port, authority, coming);
-            case null, default -> new JavaProxy(port, tls, coming);
+            case null, default -> new JavaProxy(port, tls.getServerSocketFactory(), this::trueTime, coming);
         };
+        int shopPort = TestPorts.next();
+        shopFront = new JavaProxy(shopPort, ServerSocketFactory.getDefault(), this::trueTime, null);
         providers = new Providers("https://" + HOST + ":" + port, false);
         providers.listEvents();
         Files.writeString(
                 Files.createDirectory(folder.resolve("secrets")).resolve("heartbeat-url"), monitor.url() + "/ping");
-        String written = new Init(folder, providers, onCall.url()).whole();
+        String written = new Init(folder, providers, onCall.url()).whole("http://127.0.0.1:" + shopPort);
         config = adapt(written, coming)
                 + "outbound: { ca: \"%s\" }\n"
                         .formatted(Files.writeString(folder.resolve("ca.pem"), authority.rootPem()));
@@ -77,6 +81,7 @@ final class Installation implements AutoCloseable {
                 database,
                 Instant.now().truncatedTo(ChronoUnit.DAYS).plus(Duration.ofHours(12)));
         gateway.receiver().respond("/", this::shop);
+        shopFront.serve(List.of(URI.create(gateway.receiver().url()).getPort()), false);
         console = new Console(gateway);
     }
 
@@ -225,6 +230,7 @@ final class Installation implements AutoCloseable {
                 chat;
                 monitor;
                 providers;
+                shopFront;
                 proxy) {
             gateway.close();
         } finally {

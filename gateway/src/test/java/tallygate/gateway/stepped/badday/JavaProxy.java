@@ -9,14 +9,21 @@ import java.io.InputStream;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import javax.net.ssl.SSLContext;
+import javax.net.ServerSocketFactory;
 
-/** Takes one request per connection, and gives those for each endpoint to the nodes in turn. */
+/**
+ * Takes one request per connection, and gives those for each path to its servers in turn. It dates their responses by
+ * the test's clock, since the JDK's HTTP server always sends the real time.
+ */
 final class JavaProxy implements Proxy {
     private static final Pattern LENGTH = Pattern.compile("(?i)content-length: *(\\d+)\r\n");
     private static final String HOME_PAGE = "HTTP/1.1 200 OK\r\n"
@@ -26,14 +33,17 @@ final class JavaProxy implements Proxy {
             + "<html>Welcome</html>";
 
     private final ServerSocket listener;
+    private final Supplier<Instant> clock;
     private final SilentFault fault;
     private final Map<String, Integer> requestsByTarget = new ConcurrentHashMap<>();
     private volatile List<Integer> nodePorts = List.of();
     private volatile boolean isFaulty;
 
-    JavaProxy(int port, SSLContext tls, SilentFault fault) throws IOException {
+    /** @param fault null for none */
+    JavaProxy(int port, ServerSocketFactory sockets, Supplier<Instant> clock, SilentFault fault) throws IOException {
+        this.clock = clock;
         this.fault = fault;
-        listener = tls.getServerSocketFactory().createServerSocket(port, 50, InetAddress.getLoopbackAddress());
+        listener = sockets.createServerSocket(port, 50, InetAddress.getLoopbackAddress());
         Thread.startVirtualThread(this::accept);
     }
 
@@ -96,7 +106,10 @@ final class JavaProxy implements Proxy {
         int turn = requestsByTarget.merge(head.split(" ")[1], 1, Integer::sum);
         try (var node = new Socket(InetAddress.getLoopbackAddress(), ports.get(turn % ports.size()))) {
             node.getOutputStream().write(request.getBytes(ISO_8859_1));
-            return new String(node.getInputStream().readAllBytes(), ISO_8859_1);
+            String response = new String(node.getInputStream().readAllBytes(), ISO_8859_1);
+            String date =
+                    DateTimeFormatter.RFC_1123_DATE_TIME.format(clock.get().atOffset(ZoneOffset.UTC));
+            return response.replaceFirst("(?im)^date: .*", "Date: " + date);
         }
     }
 
