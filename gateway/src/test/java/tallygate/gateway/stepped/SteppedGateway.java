@@ -61,8 +61,8 @@ public final class SteppedGateway implements AutoCloseable {
     private static final int ADVANCE_STEPS_MAX = 10;
 
     /** After a long step they would take work that has not had its turn yet for work that is stuck. */
-    private static final List<String> ALERT_JOBS =
-            List.of("database-health", "outage-rules", "alert-rules", "task-alerts", "alert-delivery");
+    private static final List<String> ALERT_JOBS = List.of(
+            "database-health", "outage-rules", "alert-rules", "task-alerts", "alert-delivery", "alert-heartbeat");
 
     /** Real time. Only a job that never rests or a call that never ends can reach it. */
     private static final Duration STUCK_AFTER = Duration.ofMinutes(1);

@@ -109,7 +109,8 @@ final class JavaProxy implements Proxy {
             String response = new String(node.getInputStream().readAllBytes(), ISO_8859_1);
             String date =
                     DateTimeFormatter.RFC_1123_DATE_TIME.format(clock.get().atOffset(ZoneOffset.UTC));
-            return response.replaceFirst("(?im)^date: .*", "Date: " + date);
+            return response.replaceAll("(?im)^(date|connection): .*\r\n", "")
+                    .replaceFirst("\r\n", "\r\nDate: " + date + "\r\nConnection: close\r\n");
         }
     }
 
