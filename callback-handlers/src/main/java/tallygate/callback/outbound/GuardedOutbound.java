@@ -87,7 +87,8 @@ public final class GuardedOutbound implements Outbound {
         } catch (ForbiddenException e) {
             return forbidden(e);
         } catch (UnknownHostException | TimeoutException _) {
-            return new OutboundAnswer.NotSent("host " + target.host() + " could not be looked up", false);
+            return new OutboundAnswer.NotSent(
+                    "host " + target.host() + " could not be looked up; check that DNS resolves it", false);
         }
         Duration left = request.limits().total().minusNanos(nanos.getAsLong() - startNanos);
         if (left.toMillis() < 1) {

@@ -101,11 +101,11 @@ class GuardedOutboundTest {
         Destination to = new Destination.Configured(URI.create("http://shop.example/"));
         var never = new CompletableFuture<List<InetAddress>>();
         assertThat(send(to, _ -> never.join(), Duration.ofSeconds(1)))
-                .isEqualTo(new NotSent("host shop.example could not be looked up", false));
+                .isEqualTo(new NotSent("host shop.example could not be looked up; check that DNS resolves it", false));
         assertThat(send(to, host -> {
                     throw new UnknownHostException(host);
                 }))
-                .isEqualTo(new NotSent("host shop.example could not be looked up", false));
+                .isEqualTo(new NotSent("host shop.example could not be looked up; check that DNS resolves it", false));
         never.complete(List.of());
     }
 

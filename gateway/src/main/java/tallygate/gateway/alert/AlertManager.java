@@ -228,7 +228,7 @@ public final class AlertManager implements Alerts {
 
     private boolean isUnsent(ActiveAlert active, long nowNanos) {
         List<ChannelNotifier> takers = notifiers.stream()
-                .filter(notifier -> notifier.takes(active.alert()))
+                .filter(notifier -> notifier.takes(active.alert(), nowNanos))
                 .toList();
         return Incidents.isWorthSending(active, nowNanos)
                 && !takers.isEmpty()

@@ -25,6 +25,10 @@ final class ChannelNotifier {
     private static final Duration RETRY_FIRST = Duration.ofSeconds(10);
     private static final Duration RETRY_MAX = Duration.ofMinutes(10);
     private static final int FAILURES_TO_ALERT = 3;
+
+    /** By then the alert about a failure has ended, also if a stopped node raised it. */
+    private static final Duration RECOVERY = Duration.ofMinutes(3);
+
     private static final long HOUR_NANOS = Duration.ofHours(1).toNanos();
 
     private final AlertChannel channel;
@@ -151,7 +155,7 @@ final class ChannelNotifier {
     /** One alert for each incident that is new and has been gathered, or is due for a reminder. */
     private List<Alert> due(Map<String, ActiveAlert> active, long nowNanos) {
         Map<String, List<ActiveAlert>> incidents = active.values().stream()
-                .filter(each -> takes(each.alert()) && Incidents.isWorthSending(each, nowNanos))
+                .filter(each -> takes(each.alert(), nowNanos) && Incidents.isWorthSending(each, nowNanos))
                 .collect(Collectors.groupingBy(
                         each -> Incidents.incidentOf(each.alert()), LinkedHashMap::new, Collectors.toList()));
         List<Alert> due = new ArrayList<>();
@@ -171,6 +175,9 @@ final class ChannelNotifier {
                 isGroupDue = true;
             }
         }
+        if (due.size() > 1) {
+            due.removeIf(alert -> alert.key().equals(failureKey()));
+        }
         // A message lists only so many alerts, so the most urgent come first.
         due.sort(Comparator.comparing(Alert::severity).reversed());
         return isGroupDue ? due : List.of();
@@ -185,10 +192,11 @@ final class ChannelNotifier {
         return others.isEmpty() ? lead : lead.withFact("other_routes", others);
     }
 
-    /** A channel gets the alert about its own failure in any case, since only a message shows that it works again. */
-    boolean takes(Alert alert) {
-        return alert.severity().compareTo(channel.minSeverity()) >= 0
-                || alert.key().equals(failureKey());
+    /** Only a message shows that a channel works again. Unless another just has, that is the alert about its failure. */
+    boolean takes(Alert alert, long nowNanos) {
+        return alert.key().equals(failureKey())
+                ? sentNanos.isEmpty() || nowNanos - sentNanos.getLast() > RECOVERY.toNanos()
+                : alert.severity().compareTo(channel.minSeverity()) >= 0;
     }
 
     /** The last message about this alert, or else about another of its incident that was at least as severe. */

@@ -199,8 +199,9 @@ public final class RejectionMonitor {
         Instant since = seen == null ? startedAt : seen.first();
         Instant countFrom = Collections.max(List.of(storedCountFrom, now.minus(STORED_AGE_MAX)));
         boolean needsStored = seen != null && seen.signed() > 0 && !isCritical(raised);
-        Instant lastWebhook = history.lastWebhook(
-                        endpoint, needsStored && countFrom.isBefore(since) ? countFrom : since)
+        Instant from = needsStored && countFrom.isBefore(since) ? countFrom : since;
+        // The webhook that ends an alert may be the provider's retry of an event that was recovered long before.
+        Instant lastWebhook = history.lastWebhook(endpoint, raised == null ? from : from.minus(STORED_AGE_MAX))
                 .orElse(Instant.EPOCH);
         if (lastWebhook.isAfter(since)) {
             acceptedElsewhere(lastWebhook);

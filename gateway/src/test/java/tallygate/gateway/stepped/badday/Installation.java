@@ -221,7 +221,12 @@ final class Installation implements AutoCloseable {
         softly.assertThat(overview.needsAttention())
                 .as("Needs attention %s", when)
                 .contains("No open items");
-        softly.assertThat(overview.green()).as("green on the overview %s", when).contains(Overview.ACCEPTED);
+        softly.assertThat(overview.isGreenAboutWebhooks())
+                .as("green on the overview %s", when)
+                .isTrue();
+        softly.assertThat(overview.html())
+                .as("the URLs %s", when)
+                .containsPattern("(?s)/stripe<.*Last passed.*/alipay<.*Last passed");
     }
 
     @Override

@@ -224,9 +224,9 @@ final class Silence {
                 .as("Needs attention %s", when)
                 .doesNotContain("No open items");
         if (fault.stopsWebhooks()) {
-            softly.assertThat(overview.green())
+            softly.assertThat(overview.isGreenAboutWebhooks())
                     .as("green on the overview %s", when)
-                    .doesNotContain(Overview.ACCEPTED);
+                    .isFalse();
         } else {
             softly.assertThat(overview.needsAttention())
                     .as("Needs attention %s", when)
