@@ -46,13 +46,13 @@ import tallygate.gateway.bootstrap.factory.SagaDefinitionFactory;
 import tallygate.gateway.bootstrap.factory.WorkRouteFactory;
 import tallygate.gateway.bootstrap.jobs.ActivityWatch;
 import tallygate.gateway.bootstrap.jobs.BookingJobs;
+import tallygate.gateway.bootstrap.jobs.IntakeAlertsJob;
 import tallygate.gateway.bootstrap.jobs.MaintenanceJobs;
 import tallygate.gateway.http.HttpListener;
 import tallygate.gateway.http.tls.TlsFilesException;
 import tallygate.gateway.ingest.CallbackIntake;
 import tallygate.gateway.ingest.keys.KeyExpiryMonitor;
 import tallygate.gateway.ingest.keys.KeyService;
-import tallygate.gateway.ingest.publicurl.CheckProtocol;
 import tallygate.gateway.local.HandlerChecks;
 import tallygate.gateway.local.LocalHandlers;
 import tallygate.gateway.mysql.MySqlStores;
@@ -62,6 +62,8 @@ import tallygate.gateway.node.NodeMembership;
 import tallygate.gateway.node.NodeStore;
 import tallygate.gateway.node.ProcessInfo;
 import tallygate.gateway.payment.Booker;
+import tallygate.gateway.publicurl.CertificateLife;
+import tallygate.gateway.publicurl.CheckProtocol;
 import tallygate.gateway.runtime.RuntimeContext;
 import tallygate.gateway.runtime.TimeLeft;
 import tallygate.gateway.task.StoreException;
@@ -218,13 +220,21 @@ public final class Gateway {
                 new ConfiguredAccounts(this::currentConfig, this::bindings),
                 runtime);
         maintenance = jobs;
-        alerts.open(stores, lease.incarnation(), intake.rejectionMonitors(), this::isServing);
+        var intakeAlerts = new IntakeAlertsJob(
+                alerts.manager(),
+                stores::openAlerts,
+                stores.webhookHistory(),
+                intake.rejectionMonitors(),
+                listener(),
+                this::currentConfig,
+                runtime.clock());
+        alerts.open(stores, lease.incarnation(), intakeAlerts, this::isServing);
         jobs.start(lease.incarnation(), () -> isLoadingHistory);
         var urlChecks = new PublicUrlModule(
                 stores.publicUrls(),
                 checks,
                 () -> EndpointFactory.publicUrls(currentConfig(), bindings),
-                Optional::empty,
+                () -> listener().certificate().map(CertificateLife::of),
                 this::isServing,
                 alerts.manager(),
                 runtime);

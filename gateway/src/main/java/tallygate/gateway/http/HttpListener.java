@@ -8,9 +8,12 @@ import io.netty.channel.ChannelOption;
 import io.netty.handler.ssl.SslContext;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.security.cert.X509Certificate;
 import java.time.Clock;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -18,6 +21,9 @@ import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import tallygate.config.DrainConfig;
+import tallygate.config.ProxyProtocol;
+import tallygate.gateway.http.proxy.Peer;
+import tallygate.gateway.http.proxy.Proxies;
 import tallygate.gateway.http.tls.TlsContexts;
 import tallygate.gateway.http.tls.TlsFilesException;
 
@@ -81,6 +87,23 @@ public final class HttpListener implements AutoCloseable {
         return (int) state.inFlight().used();
     }
 
+    /** The one that new connections get; empty without TLS. */
+    public Optional<X509Certificate> certificate() {
+        return state.settings().certificate();
+    }
+
+    /** The internal addresses that have sent a PROXY header without being trusted, since the last call. */
+    public List<InetAddress> takeUntrustedProxies() {
+        return state.untrustedProxies().take();
+    }
+
+    /** Whether the listener takes PROXY headers, but not from this address. */
+    public boolean refusesProxy(InetAddress address) {
+        Proxies proxies = state.config().proxies();
+        return proxies.protocol() != ProxyProtocol.OFF
+                && !Peer.of(address, false, proxies).isTrusted();
+    }
+
     /** How late the slowest event loop is; grows while one is stuck. */
     public Duration eventLoopLag() {
         return loops.lag();
@@ -138,16 +161,14 @@ public final class HttpListener implements AutoCloseable {
         metrics.gauge(
                 "certificate.expiry.timestamp.seconds",
                 this,
-                l -> l.state
-                        .settings()
-                        .certificateExpiry()
-                        .map(end -> (double) end.getEpochSecond())
+                l -> l.certificate()
+                        .map(served -> (double) served.getNotAfter().toInstant().getEpochSecond())
                         .orElse(Double.NaN));
     }
 
     private static ListenerState.Settings settings(ListenerConfig config) {
         Optional<SslContext> tls = config.tls().map(TlsContexts::read);
-        return new ListenerState.Settings(config, tls, config.tls().map(TlsContexts::expiry));
+        return new ListenerState.Settings(config, tls, config.tls().map(TlsContexts::serverCertificate));
     }
 
     private static Channel bind(ListenerState state, Loops loops, Transport transport) {

@@ -1,7 +1,8 @@
 package tallygate.gateway.http;
 
+import io.netty.buffer.ByteBuf;
 import io.netty.handler.ssl.SslContext;
-import java.time.Instant;
+import java.security.cert.X509Certificate;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -16,7 +17,7 @@ import tallygate.gateway.http.proxy.Peer;
 /** What all connections of one listener share. */
 final class ListenerState {
     /** The settings that a reload replaces atomically. */
-    record Settings(ListenerConfig config, Optional<SslContext> tls, Optional<Instant> certificateExpiry) {}
+    record Settings(ListenerConfig config, Optional<SslContext> tls, Optional<X509Certificate> certificate) {}
 
     private static final Logger log = LoggerFactory.getLogger(ListenerState.class);
 
@@ -28,6 +29,7 @@ final class ListenerState {
     private final Budget inFlight = new Budget();
     private final Budget bodyBytes = new Budget();
     private final ConnectionCounts counts = new ConnectionCounts();
+    private final UntrustedProxies untrustedProxies = new UntrustedProxies();
     private volatile Settings settings;
     private volatile boolean closing;
 
@@ -96,6 +98,15 @@ final class ListenerState {
                     peer.address().getHostAddress(),
                     detail);
         }
+    }
+
+    UntrustedProxies untrustedProxies() {
+        return untrustedProxies;
+    }
+
+    /** Reports a PROXY header at the start of input that has been refused. */
+    void inspectRefused(ByteBuf input, Peer peer) {
+        untrustedProxies.inspect(input, peer, config().proxies().protocol());
     }
 
     Admission admission() {

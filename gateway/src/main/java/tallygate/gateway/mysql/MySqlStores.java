@@ -16,7 +16,6 @@ import tallygate.gateway.identity.IdempotencyStore;
 import tallygate.gateway.identity.IdentityStore;
 import tallygate.gateway.identity.TokenStore;
 import tallygate.gateway.identity.oidc.LoginAttemptStore;
-import tallygate.gateway.ingest.publicurl.PublicUrlStore;
 import tallygate.gateway.mysql.approval.MySqlApprovalStore;
 import tallygate.gateway.mysql.audit.MySqlAuditChainStore;
 import tallygate.gateway.mysql.encryption.AttemptResponses;
@@ -35,6 +34,7 @@ import tallygate.gateway.mysql.ingest.MySqlDuplicateStore;
 import tallygate.gateway.mysql.ingest.MySqlIntakeStore;
 import tallygate.gateway.mysql.ingest.MySqlPublicUrlStore;
 import tallygate.gateway.mysql.ingest.MySqlRejectedStore;
+import tallygate.gateway.mysql.ingest.MySqlWebhookHistory;
 import tallygate.gateway.mysql.jdbc.ConnectionFactory;
 import tallygate.gateway.mysql.jdbc.ConnectionPool;
 import tallygate.gateway.mysql.jdbc.DatabaseSettings;
@@ -108,6 +108,7 @@ import tallygate.gateway.payment.LedgerCheckStore;
 import tallygate.gateway.payment.LedgerStore;
 import tallygate.gateway.payment.PaymentStore;
 import tallygate.gateway.privacy.PayloadVault;
+import tallygate.gateway.publicurl.PublicUrlStore;
 import tallygate.gateway.reconcile.FundStore;
 import tallygate.gateway.reconcile.OrderStore;
 import tallygate.gateway.reconcile.StatementStore;
@@ -138,6 +139,7 @@ import tallygate.gateway.task.RetentionStore;
 import tallygate.gateway.task.TaskHealthStore;
 import tallygate.gateway.task.TaskId;
 import tallygate.gateway.task.TaskImport;
+import tallygate.gateway.task.WebhookHistory;
 import tallygate.gateway.task.WorkStore;
 
 /**
@@ -356,6 +358,10 @@ public final class MySqlStores implements AutoCloseable {
 
     public Function<LeasedTask, Optional<LateState>> lateStates() {
         return task -> pool.read("find newer events", session -> LateStates.find(session, task, cipher));
+    }
+
+    public WebhookHistory webhookHistory() {
+        return new MySqlWebhookHistory(pool);
     }
 
     public GapStore gaps() {

@@ -28,8 +28,8 @@ import tallygate.gateway.ingest.endpoint.Endpoint;
 import tallygate.gateway.ingest.endpoint.EndpointTable;
 import tallygate.gateway.ingest.endpoint.IpAllowList;
 import tallygate.gateway.ingest.endpoint.RejectionLimits;
-import tallygate.gateway.ingest.publicurl.PublicUrl;
 import tallygate.gateway.operations.AdjustmentTasks;
+import tallygate.gateway.publicurl.PublicUrl;
 import tallygate.gateway.task.EventRouting;
 import tallygate.gateway.task.EventSelector;
 import tallygate.gateway.task.TaskId;
@@ -138,7 +138,8 @@ public final class EndpointFactory {
     public static RejectionLimits rejectionLimits(GatewayConfig config) {
         IngestConfig ingest = config.ingest();
         return RejectionLimits.of(
-                new RejectionLimits.Alarm(ingest.refusedAlertCount(), ingest.refusedAlertTime()),
+                new RejectionLimits.Alarm(
+                        ingest.refusedAlertCount(), ingest.refusedAlertTime(), ingest.isRefusedAlertCountSet()),
                 new RejectionLimits.Rates(ingest.refusedPerSecondOfSource(), ingest.refusedPerSecondOfEndpoint()));
     }
 
