@@ -5,6 +5,7 @@ import static tallygate.gateway.saga.SagaStatus.COMPENSATED;
 import static tallygate.gateway.saga.SagaStatus.COMPLETED;
 import static tallygate.gateway.saga.SagaStatus.RUNNING;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -161,11 +162,12 @@ class CheckoutSagaFlowTest {
         gateway.pass(Duration.ofMinutes(5));
         gateway.crashAndRestart().advance(Duration.ofHours(2));
         assertThat(sagas("A")).containsExactly(RUNNING);
-        assertThat(sagas("abandoned")).containsExactly(COMPENSATED);
+        assertThat(sagas("abandoned")).as("its payment may be missing").containsExactly(RUNNING);
 
         gateway.command("routes", "resume", "checkout", "--reason", "deployed");
         gateway.advance(MINUTE);
         assertThat(sagas("A")).containsExactly(COMPLETED);
+        assertThat(sagas("abandoned")).containsExactly(COMPENSATED);
     }
 
     @Test
@@ -324,16 +326,128 @@ class CheckoutSagaFlowTest {
         assertThat(sagas("part")).containsExactly(COMPLETED);
     }
 
-    @Test
-    void aRefundDoesNotRollBackAShipmentWhoseOutcomeIsUnknown() throws Exception {
-        gateway.receiver().respond("/ship", 500);
-        checkOut("A");
-        String payment = pay("A", 5000);
+    @ParameterizedTest
+    @ValueSource(ints = {500, 502})
+    void aRefundHoldsAShipmentWhoseOutcomeIsUnknownAndTheOperatorEndsItEitherWay(int status) throws Exception {
+        gateway.receiver().respond("/ship", status);
+        checkOut("left", "stayed");
+        List<String> payments = List.of(pay("left", 5000), pay("stayed", 5000));
         gateway.runUntilIdle();
-        refund("shop", payment, 5000);
+        for (String payment : payments) {
+            refund("shop", payment, 5000);
+        }
         gateway.runUntilIdle().receiver().respond("/ship", 200);
+        int calls = gateway.receiver().requests("/ship").size();
         gateway.advance(MINUTE);
-        assertThat(sagas("A")).containsExactly(COMPLETED);
+        assertThat(gateway.receiver().requests("/ship")).hasSize(calls);
+        assertThat(gateway.receiver().requests("/unfreeze")).isEmpty();
+        assertThat(alerts()).contains("saga-dead-letter", "the payment was refunded or disputed");
+
+        String request = saga("left").path("sagaId").asText() + ":s3";
+        assertThat(gateway.post("/api/v1/saga-requests/" + request + "/skip", "{\"reason\": \"it has left\"}").status())
+                .isEqualTo(200);
+        String compensate = "/api/v1/sagas/" + saga("stayed").path("sagaId").asText() + "/compensate";
+        assertThat(gateway.post(compensate, "{\"reason\": \"not checked\"}").status()).isEqualTo(409);
+        String checked = "{\"reason\": \"it has not left\", \"checked\": " + saga("stayed").path("updatedAt") + "}";
+        assertThat(gateway.post(compensate, checked).status()).isEqualTo(200);
+        gateway.advance(MINUTE);
+
+        assertThat(sagas("left")).containsExactly(COMPLETED);
+        assertThat(sagas("stayed")).containsExactly(COMPENSATED);
+        assertThat(reported()).isEmpty();
+    }
+
+    private JsonNode saga(String order) {
+        return gateway.get("/api/v1/sagas?bizId=" + order).json().at("/items/0");
+    }
+
+    private void announceRefund(String endpoint, String payment, long amount, String status) throws Exception {
+        assertThat(gateway.stripe(endpoint, """
+            {"id":"evt_%1$s%2$s","type":"refund.updated","created":%4$d,"data":{"object":{"id":"re_%2$s","object":"refund",
+            "amount":%3$d,"currency":"usd","status":"%1$s","payment_intent":"pi_%2$s"}}}
+            """.formatted(status, payment, amount, gateway.now().getEpochSecond())))
+                .isEqualTo(200);
+    }
+
+    @Test
+    void aShipmentWaitsBeyondItsTimeLimitForAPendingRefundOfAllItsMoney() throws Exception {
+        gateway.receiver().respond("/ship", 503);
+        checkOut("fails", "succeeds", "part", "void");
+        String fails = pay("fails", 5000);
+        String succeeds = pay("succeeds", 5000);
+        String started = pay("direct", "started", 700, json -> json);
+        announceRefund("shop", pay("part", 5000), 4999, "pending");
+        String neverEnds = pay("void", 5000);
+        gateway.runUntilIdle();
+        announceRefund("shop", fails, 5000, "pending");
+        announceRefund("shop", succeeds, 5000, "pending");
+        announceRefund("shop", neverEnds, 5000, "pending");
+        announceRefund("direct", started, 700, "pending");
+        gateway.runUntilIdle().receiver().respond("/ship", 200);
+        gateway.advance(Duration.ofMinutes(9));
+        assertThat(gateway.column("SELECT biz_id FROM saga_instance WHERE status = " + RUNNING.code()))
+                .containsExactlyInAnyOrder("fails", "succeeds", "started", "void");
+        assertThat(alerts()).doesNotContain("saga-waiting", "participant-failing");
+        gateway.advance(Duration.ofMinutes(2));
+        assertThat(gateway.get("/alerts").body()).contains("a pending refund would return all its money");
+
+        announceRefund("shop", fails, 5000, "failed");
+        announceRefund("shop", succeeds, 5000, "succeeded");
+        announceRefund("direct", started, 700, "succeeded");
+        String announcement = gateway.column("SELECT id FROM async_task WHERE event_id = 'evt_pending" + neverEnds + "'").getFirst();
+        var voided = gateway.command("ledger", "void", announcement, "--reason", "the provider has no such refund");
+        assertThat(voided.exit()).as(voided.err()).isZero();
+        gateway.advance(MINUTE);
+
+        assertThat(gateway.column("SELECT biz_id FROM saga_instance WHERE status = " + COMPLETED.code()))
+                .contains("fails", "void");
+        assertThat(sagas("succeeds")).containsExactly(COMPENSATED);
+        assertThat(sagas("started")).containsExactly(COMPENSATED);
+        assertThat(alerts()).doesNotContain("saga-");
+    }
+
+    @Test
+    void aPausedRouteStopsThePivotAndTheTimeLimitOnlyForAsLongAsItIsPaused() throws Exception {
+        gateway.receiver().respond("/ship", 503);
+        checkOut("A", "B");
+        pay("A", 5000);
+        pay("direct", "started", 700, json -> json);
+        gateway.advance(Duration.ofMinutes(3));
+        List<String> routes = List.of("checkout", "fulfil");
+        routes.forEach(route -> gateway.post("/api/v1/lanes/" + route + "/pause", "{\"reason\": \"restore\"}"));
+        int calls = gateway.receiver().requests("/ship").size();
+        pay("B", 5000);
+        gateway.advance(Duration.ofHours(2));
+        assertThat(gateway.receiver().requests("/ship")).hasSize(calls);
+        assertThat(alerts()).doesNotContain("saga-waiting", "participant-failing");
+
+        routes.forEach(route -> gateway.post("/api/v1/lanes/" + route + "/resume", "{\"reason\": \"restored\"}"));
+        gateway.advance(MINUTE);
+        assertThat(sagas("A")).as("after four of its five minutes").containsExactly(RUNNING);
+        gateway.advance(Duration.ofMinutes(2)).receiver().respond("/ship", 200);
+        gateway.advance(MINUTE);
+        assertThat(sagas("A")).containsExactly(COMPENSATED);
+        assertThat(sagas("B")).containsExactly(COMPLETED);
+        assertThat(sagas("started")).containsExactly(COMPLETED);
+    }
+
+    @Test
+    void aRestoredCheckoutThatWasPaidAfterItsDeadlineIsHeldUntilAnOperatorLetsItGoOn() throws Exception {
+        try (var backup = new Backup(gateway.database())) {
+            checkOut("late");
+            backup.take();
+            gateway.skip(PAST_DEADLINE).advance(Duration.ofSeconds(2));
+            String payment = gateway.payment("late", 5000);
+            backup.restorePaused(gateway, Duration.ofHours(1));
+            gateway.stripe("shop", payment);
+        }
+        gateway.runUntilIdle().post("/api/v1/lanes/checkout/resume", "{\"reason\": \"restored\"}");
+        gateway.advance(MINUTE);
+        assertThat(gateway.receiver().requests("/ship")).isEmpty();
+        assertThat(alerts()).contains("may have been rolled back before the restore");
+
+        act("late", "retry");
+        assertThat(sagas("late")).containsExactly(COMPLETED);
     }
 
     @ParameterizedTest
