@@ -86,6 +86,10 @@ public final class RejectionMonitor {
     private Instant storedCountFrom = Instant.EPOCH;
     private @Nullable Instant startedAt;
     private int periodsTried;
+    private Instant reviewedAt = Instant.EPOCH;
+
+    /** The time to which the clock was set back during this streak, whose own times are then in the future. */
+    private Instant setBackTo = Instant.MAX;
 
     RejectionMonitor(String endpoint, RejectionLimits.Alarm limits, Alerts alerts, MeterRegistry registry) {
         this.endpoint = endpoint;
@@ -189,14 +193,20 @@ public final class RejectionMonitor {
         long endedNow = ended;
         if (endedNow != endedAtReview) {
             endedAtReview = endedNow;
-            storedCountFrom = now;
+            storedCountFrom = Collections.max(List.of(storedCountFrom, now));
             periodsTried = 0;
+            setBackTo = Instant.MAX;
         }
+        if (now.isBefore(reviewedAt) && raised != null) {
+            setBackTo = now;
+            storedCountFrom = reviewedAt;
+        }
+        reviewedAt = now;
         Streak seen = streak;
         if (limits.isExplicit() || (raised == null && (seen == null || !isSuspicious(seen, now)))) {
             return;
         }
-        Instant since = seen == null ? startedAt : seen.first();
+        Instant since = Collections.min(List.of(seen == null ? startedAt : seen.first(), setBackTo));
         Instant countFrom = Collections.max(List.of(storedCountFrom, now.minus(STORED_AGE_MAX)));
         boolean needsStored = seen != null && seen.signed() > 0 && !isCritical(raised);
         Instant from = needsStored && countFrom.isBefore(since) ? countFrom : since;
@@ -226,7 +236,7 @@ public final class RejectionMonitor {
     private synchronized void acceptedElsewhere(Instant at) {
         Streak before = streak;
         endStreak();
-        if (before != null && !before.latest().at().isBefore(at)) {
+        if (before != null && !before.latest().at().isBefore(at) && setBackTo.equals(Instant.MAX)) {
             streak = Streak.of(before.latest());
             endedAtReview = ended;
             periodsTried = 0;

@@ -54,7 +54,10 @@ class ConnectionPoolTest {
                 new DatabaseSettings.Timeouts(connect, connect, connect),
                 2);
         try (var pool = new ConnectionPool(settings, new ConnectionFactory(settings))) {
-            assertThatThrownBy(() -> pool.exists("probe", "SELECT 1")).hasMessageContaining("within 3 s");
+            assertThatThrownBy(() -> pool.exists("probe", "SELECT 1"))
+                    .hasMessageContaining("the database is unavailable")
+                    .cause()
+                    .hasMessageFindingMatch("timed out after [34]\\d{3}ms");
         }
     }
 }

@@ -89,8 +89,13 @@ final class Silence {
         }
 
         sell();
-        // Until a gap check has run, or a rollout's 15 minutes are over.
-        live(fault == SilentFault.OTHER_CONFIGURATION ? 11 : 5);
+        // Until a rollout's 15 minutes are over, or rejections have lasted five minutes, or a gap check has run.
+        live(
+                switch (fault) {
+                    case OTHER_CONFIGURATION -> 11;
+                    case WRONG_CLOCK -> 7;
+                    default -> 5;
+                });
         checkMessages("before the restart");
 
         // No node can start without writing to the database.

@@ -2,6 +2,7 @@ package tallygate.gateway.stepped.badday;
 
 import static java.time.Duration.ofHours;
 import static java.time.Duration.ofMinutes;
+import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 import static tallygate.gateway.stepped.badday.Channel.names;
 
@@ -130,7 +131,14 @@ class SilenceTableTest {
     private static void rollOut(Installation site) throws Exception {
         for (int node = 0; node < 2; node++) {
             site.restartNode(site.config.replace("remind: 4h", "remind: 5h"));
-            assertThat(heartbeatsIn(site, 5)).as("during the rolling restart").isBetween(4, 10);
+            int before = site.heartbeats();
+            // Shorter than a node's lease: only nodes that keep it compare their configurations.
+            for (int i = 0; i < 15; i++) {
+                site.step(ofSeconds(20));
+            }
+            assertThat(site.heartbeats() - before)
+                    .as("during the rolling restart")
+                    .isBetween(4, 10);
         }
     }
 
