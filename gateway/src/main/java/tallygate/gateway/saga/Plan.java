@@ -17,4 +17,24 @@ record Plan(Transition transition, SagaSnapshot after, List<PlannedCall> calls) 
                 && calls.isEmpty()
                 && transition.leaseAction() instanceof Transition.LeaseAction.Keep;
     }
+
+    /** True if the plan has sends and the stored saga records each as open, which proves that it was committed. */
+    boolean hasSendsIn(SagaSnapshot stored) {
+        List<SagaLogEntry> sends = sends();
+        return !sends.isEmpty()
+                && stored.status() == transition.to()
+                && sends.stream()
+                        .allMatch(send -> stored.entry(send.direction(), send.seq())
+                                .filter(entry -> entry.status() == StepStatus.SENT
+                                        && entry.sequence() == send.sequence()
+                                        && entry.attempts() == send.attempts())
+                                .isPresent());
+    }
+
+    private List<SagaLogEntry> sends() {
+        return calls.stream()
+                .filter(call -> call.kind() == PlannedCall.Kind.SEND)
+                .map(PlannedCall::entry)
+                .toList();
+    }
 }

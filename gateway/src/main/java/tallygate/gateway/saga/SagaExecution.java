@@ -24,6 +24,11 @@ final class SagaExecution {
     private boolean isRefused;
     private boolean isFinished;
 
+    /** The last plan whose commit is unknown. None of its calls has been sent. */
+    private Optional<Attempt> inDoubt = Optional.empty();
+
+    private record Attempt(Plan plan, long beforeNanos) {}
+
     /** Sends a call asynchronously and passes its reply to {@link #onReply}. */
     @FunctionalInterface
     interface Sender {
@@ -128,6 +133,13 @@ final class SagaExecution {
             executionState.refresh(current.get());
             plannedNanos = nanos.getAsLong();
             mustReread = false;
+            Optional<Attempt> stored = inDoubt.filter(attempt -> attempt.plan().hasSendsIn(current.get()));
+            if (stored.isPresent()) {
+                Plan plan = stored.get().plan();
+                return sendCalls(
+                        new Plan(plan.transition(), current.get(), plan.calls()),
+                        stored.get().beforeNanos());
+            }
         }
         long now = nanos.getAsLong();
         Plan plan = executionState.plan(Duration.ofNanos(now - plannedNanos));
@@ -135,7 +147,7 @@ final class SagaExecution {
         if (plan.isEmpty()) {
             return Optional.of(Next.AWAIT);
         }
-        return switch (store.apply(plan.transition())) {
+        return switch (apply(plan, now)) {
             case APPLIED -> sendCalls(plan, now);
             case STALE -> {
                 mustReread = true;
@@ -151,7 +163,21 @@ final class SagaExecution {
         };
     }
 
+    private TransitionResult apply(Plan plan, long beforeNanos) {
+        try {
+            TransitionResult result = store.apply(plan.transition());
+            // A slow commit may have ended after the last read, and changed the status that this one expects.
+            return result == TransitionResult.LOST && inDoubt.isPresent() ? TransitionResult.STALE : result;
+        } catch (StoreException e) {
+            if (e.kind() == StoreException.Kind.UNKNOWN) {
+                inDoubt = Optional.of(new Attempt(plan, beforeNanos));
+            }
+            throw e;
+        }
+    }
+
     private Optional<Next> sendCalls(Plan plan, long beforeNanos) {
+        inDoubt = Optional.empty();
         executionState.committed(plan);
         if (!(plan.transition().leaseAction() instanceof Transition.LeaseAction.Keep(Duration lease))) {
             return Optional.of(Next.FINISHED);
