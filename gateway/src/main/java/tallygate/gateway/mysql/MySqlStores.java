@@ -39,6 +39,8 @@ import tallygate.gateway.mysql.jdbc.ConnectionFactory;
 import tallygate.gateway.mysql.jdbc.ConnectionPool;
 import tallygate.gateway.mysql.jdbc.DatabaseSettings;
 import tallygate.gateway.mysql.jdbc.DedicatedConnection;
+import tallygate.gateway.mysql.jdbc.ShortDeadline;
+import tallygate.gateway.mysql.jdbc.Transactor;
 import tallygate.gateway.mysql.node.MySqlAlertLedger;
 import tallygate.gateway.mysql.node.MySqlNodeStore;
 import tallygate.gateway.mysql.operations.MySqlAdminStore;
@@ -152,6 +154,10 @@ public final class MySqlStores implements AutoCloseable {
     private final ConnectionFactory connector;
     private final LongSupplier nanos;
     private final ConnectionPool pool;
+
+    /** For the threads whose one stuck statement would stop a node's sagas, bookings or deliveries. */
+    private final Transactor urgent;
+
     private final LaneIds lanes;
     private final PayloadKeys keys;
     private final PayloadCipher cipher;
@@ -164,6 +170,7 @@ public final class MySqlStores implements AutoCloseable {
         this.nanos = nanos;
         this.connector = new ConnectionFactory(settings);
         this.pool = new ConnectionPool(settings, connector);
+        this.urgent = new ShortDeadline(pool, settings, nanos);
         connectionLossListeners.add(pool::validateNextConnections);
         this.lanes = new LaneIds(pool);
         this.keys = new PayloadKeys(wrapping, pool);
@@ -246,7 +253,7 @@ public final class MySqlStores implements AutoCloseable {
     }
 
     public LaneStore lanes() {
-        return new MySqlLaneStore(pool, lanes);
+        return new MySqlLaneStore(urgent, lanes);
     }
 
     /** A thread-safe intake store for tasks that the merchant submits. */
@@ -262,6 +269,11 @@ public final class MySqlStores implements AutoCloseable {
     public PaymentStore booker(BookingContext context, Supplier<TaskId> newIds) {
         return new MySqlPaymentStore(
                 openDedicated("booker", WORK_TIMEOUT).inTransactions(), DISCREPANCIES, lanes, cipher, context, newIds);
+    }
+
+    /** A payment store for the one job that books what {@link #booker} has not, such as another node's events. */
+    public PaymentStore dueBooker(BookingContext context, Supplier<TaskId> newIds) {
+        return new MySqlPaymentStore(urgent, DISCREPANCIES, lanes, cipher, context, newIds);
     }
 
     public GapReports gapReports() {
@@ -305,11 +317,11 @@ public final class MySqlStores implements AutoCloseable {
     }
 
     public SagaStore sagas() {
-        return new MySqlSagaStore(pool);
+        return new MySqlSagaStore(urgent);
     }
 
     public SagaPaymentStore sagaPayments(BookingContext context) {
-        return new MySqlSagaPaymentStore(pool, DISCREPANCIES, new PendingRefunds(cipher, context));
+        return new MySqlSagaPaymentStore(urgent, DISCREPANCIES, new PendingRefunds(cipher, context));
     }
 
     public SagaDefinitionStore definitions() {
@@ -333,7 +345,7 @@ public final class MySqlStores implements AutoCloseable {
     }
 
     public NodeStore nodes() {
-        return new MySqlNodeStore(pool);
+        return new MySqlNodeStore(urgent);
     }
 
     public AdminStore admin() {

@@ -71,7 +71,11 @@ public final class FaultProxy implements AutoCloseable {
 
     /** Goes silent at the commit of the next transaction that sends the text. The server is not told, and keeps its locks. */
     public void vanishBeforeCommitOf(String text) {
-        plan.set(new Plan(Cut.SILENT, "COMMIT", 1, text));
+        breakAtCommitOf(Cut.SILENT, text);
+    }
+
+    public void breakAtCommitOf(Cut cut, String text) {
+        plan.set(new Plan(cut, "COMMIT", 1, text));
     }
 
     public void heal() {
@@ -159,7 +163,10 @@ public final class FaultProxy implements AutoCloseable {
         } catch (IOException _) {
             // The other side is gone too.
         } finally {
-            if (broken.get() != Cut.MID_RESULT) {
+            if (broken.get() == Cut.SILENT || broken.get() == Cut.UNANSWERED) {
+                // The client does not learn either that the server has ended the session.
+                close(server);
+            } else if (broken.get() != Cut.MID_RESULT) {
                 close(client, server);
             }
         }

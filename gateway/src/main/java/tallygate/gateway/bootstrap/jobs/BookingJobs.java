@@ -49,7 +49,7 @@ public final class BookingJobs {
             RuntimeContext runtime) {
         this.worker = delivery.worker();
         this.payments = stores.payments(context, newIds);
-        this.booker = new Booker(stores.booker(context, newIds), payments, delivery, runtime);
+        this.booker = new Booker(stores.booker(context, newIds), stores.dueBooker(context, newIds), delivery, runtime);
         this.jobs = runtime.newScheduler();
         this.monitor = new LedgerMonitor(stores.ledgerCheck(), stores.ledger(), stores.discrepancies(), runtime);
         this.gaps = stores.gapReports();

@@ -14,15 +14,20 @@ public final class ConnectionPool implements Transactor, AutoCloseable {
 
     private final HikariDataSource source;
     private final ConnectionFactory connector;
+    private final int statementMillis;
     private final AtomicInteger toValidate = new AtomicInteger();
     private volatile int host;
 
     public ConnectionPool(DatabaseSettings settings, ConnectionFactory connector) {
         this.connector = connector;
+        this.statementMillis = (int) settings.timeouts().statement().toMillis();
         HikariConfig config = new HikariConfig();
         config.setPoolName("tallygate");
         config.setDataSource(
                 new ConnectorDataSource(connector, settings.timeouts().statement()));
+        // Opens nothing. HikariCP changes a connection's timeout on another thread, and so too late, unless it sees
+        // MySQL.
+        config.setJdbcUrl("jdbc:mysql:");
         config.setMaximumPoolSize(settings.poolSize());
         config.setMinimumIdle(1);
         config.setConnectionTimeout(
@@ -53,8 +58,17 @@ public final class ConnectionPool implements Transactor, AutoCloseable {
 
     @Override
     public <T> T run(String what, Mode mode, Work<T> work) {
+        return run(what, mode, statementMillis, work);
+    }
+
+    /** @param timeoutMillis for the response to each statement */
+    <T> T run(String what, Mode mode, int timeoutMillis, Work<T> work) {
         try (Connection connection = borrow(what)) {
             try (JdbcSession session = new JdbcSession(connection)) {
+                if (timeoutMillis != statementMillis) {
+                    // Costs no round trip. HikariCP restores the timeout when it gets the connection back.
+                    connection.setNetworkTimeout(Runnable::run, timeoutMillis);
+                }
                 return Transactor.inside(session, what, mode, work);
             } catch (SQLException e) {
                 if (SqlErrorClassifier.endsConnection(e)) {

@@ -1,12 +1,15 @@
 package tallygate.gateway.mysql.saga;
 
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
 import tallygate.gateway.mysql.jdbc.Transactor;
 import tallygate.gateway.saga.NewSaga;
@@ -24,17 +27,24 @@ import tallygate.gateway.task.StoreException;
  * <ul>
  *   <li>After a failed guard or a refused row, the batch is halved until the write at fault is alone.
  *   <li>After a lock wait, each write gets a transaction of its own, so that only one keeps waiting.
- *   <li>After an outage or an unknown commit, every caller gets that error, and resolves it for its own saga.
+ *   <li>After an outage or an unknown commit, every caller gets that error, and resolves it for its own saga. Their next
+ *       writes go alone, since the server keeps the locks of a silent connection for a while.
  * </ul>
  */
 final class SagaCommitter {
     private static final int CONTENDED_MAX = 10_000;
 
+    /** So that a whole batch of locked sagas cannot take every connection of the pool. */
+    private static final int CONTENDED_CONNECTIONS = 2;
+
+    private static final Duration CONTENDED_WAIT = Duration.ofSeconds(1);
+
+    private final Semaphore contendedConnections = new Semaphore(CONTENDED_CONNECTIONS, true);
     private final Transactor transactor;
     private final Executor threads;
     private final Batcher<Write> batches;
 
-    /** The writes, by {@link Write#key}, whose last attempt met a lock. Their next one must not hold up a batch. */
+    /** The writes, by {@link Write#key}, whose rows may be locked. Their next one must not hold up a batch. */
     private final Set<Object> contended = ConcurrentHashMap.newKeySet();
 
     private volatile Runnable onDue = () -> {};
@@ -102,7 +112,7 @@ final class SagaCommitter {
 
     private void add(Write write) {
         if (contended.remove(write.key())) {
-            commitAlone(write);
+            threads.execute(() -> commitContended(write));
         } else {
             batches.add(write);
         }
@@ -110,6 +120,26 @@ final class SagaCommitter {
 
     private void commitAlone(Write write) {
         threads.execute(() -> commit(List.of(write)));
+    }
+
+    private void commitContended(Write write) {
+        try {
+            if (contendedConnections.tryAcquire(CONTENDED_WAIT.toMillis(), TimeUnit.MILLISECONDS)) {
+                try {
+                    commit(List.of(write));
+                } finally {
+                    contendedConnections.release();
+                }
+                return;
+            }
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+        }
+        failed(
+                List.of(write),
+                new StoreException(
+                        StoreException.Kind.TRANSIENT,
+                        "write sagas: a lock wait timed out; look for a blocking transaction or a full disk"));
     }
 
     /** Never throws. */
@@ -159,7 +189,7 @@ final class SagaCommitter {
                 commit(batch.subList(batch.size() / 2, batch.size()));
             }
             case TRANSIENT -> batch.forEach(this::commitAlone);
-            case UNAVAILABLE, UNKNOWN -> batch.forEach(write -> write.result().completeExceptionally(error));
+            case UNAVAILABLE, UNKNOWN -> batch.forEach(write -> failedAlone(write, error, kind));
         }
     }
 
@@ -171,7 +201,7 @@ final class SagaCommitter {
             }
             return;
         }
-        if (kind == StoreException.Kind.TRANSIENT) {
+        if (kind != StoreException.Kind.REFUSED) {
             if (contended.size() >= CONTENDED_MAX) {
                 contended.clear();
             }

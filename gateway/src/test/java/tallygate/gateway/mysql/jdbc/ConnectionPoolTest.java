@@ -7,9 +7,11 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import tallygate.gateway.mysql.TestDatabases;
+import tallygate.gateway.task.StoreException;
 import tallygate.project.TestPorts;
 
 @Tag("mysql")
@@ -23,6 +25,28 @@ class ConnectionPoolTest {
                             row -> row.getString("Variable_name") + " " + row.getString("Value"),
                             "SHOW SESSION VARIABLES LIKE 'max\\_%\\_time'"))
                     .containsAnyOf("max_statement_time 31.000000", "max_execution_time 31000");
+        }
+    }
+
+    @Test
+    @Tag("ci")
+    void aShortDeadlineGrowsWhileTheDatabaseIsSlowAndBindsNoOtherCaller() {
+        DatabaseSettings usual = TestDatabases.embedded().settings();
+        var timeouts = DatabaseSettings.Timeouts.within(Duration.ofSeconds(3));
+        var settings = new DatabaseSettings(usual.url(), usual.username(), usual.password(), timeouts, 2);
+        var nanos = new AtomicLong();
+        Transactor.Work<Long> slow =
+                session -> session.prepare("SELECT SLEEP(2.5)").number();
+        try (var pool = new ConnectionPool(settings, new ConnectionFactory(settings))) {
+            var urgent = new ShortDeadline(pool, settings, nanos::get);
+            assertThat(urgent.exists("fast", "SELECT 1")).isTrue();
+            assertThat(pool.read("report", slow)).isZero();
+
+            assertThatThrownBy(() -> urgent.read("first", slow)).isInstanceOf(StoreException.class);
+            assertThat(urgent.read("second", slow)).isZero();
+
+            nanos.addAndGet(Duration.ofSeconds(61).toNanos());
+            assertThatThrownBy(() -> urgent.read("later", slow)).isInstanceOf(StoreException.class);
         }
     }
 

@@ -243,6 +243,22 @@ class SagaCommitterTest {
     }
 
     @Test
+    void theSagasOfALostConnectionHoldUpNoLaterBatch() {
+        List<SagaSnapshot> all = running("o", 4);
+        crashAt = statements;
+        all.subList(0, 2).forEach(this::end);
+        runWriter();
+
+        var others = List.of(end(all.get(2)), end(all.get(3)));
+        var again = List.of(end(all.get(0)), end(all.get(1)));
+        threads.remove().run();
+
+        assertThat(others).allMatch(write -> write.resultNow() == APPLIED);
+        assertThat(again).noneMatch(CompletableFuture::isDone);
+        assertThat(commit(again)).containsOnly(APPLIED);
+    }
+
+    @Test
     void repeatedAndRefusedStartsLeaveTheOthersFresh() {
         started("known", 1);
         Lease task = sagas.leasedTask();
