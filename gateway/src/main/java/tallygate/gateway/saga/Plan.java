@@ -1,6 +1,11 @@
 package tallygate.gateway.saga;
 
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 
 /**
  * The next transition to commit and the calls that follow it.
@@ -29,6 +34,36 @@ record Plan(Transition transition, SagaSnapshot after, List<PlannedCall> calls) 
                                         && entry.sequence() == send.sequence()
                                         && entry.attempts() == send.attempts())
                                 .isPresent());
+    }
+
+    /**
+     * The same transition without its calls, which are planned again after the delay. No send is recorded, so the wait
+     * uses no attempt and leaves nothing to compensate.
+     *
+     * @param planned the saga from which this plan was made, with the replies that are not written yet
+     */
+    Plan postponed(SagaSnapshot planned, Duration delay) {
+        List<SagaLogEntry> sends = sends();
+        List<Transition.Write> writes = new ArrayList<>();
+        Map<String, SagaLogEntry> entries = new HashMap<>(after.entries());
+        for (Transition.Write write : transition.writes()) {
+            String request = write.after().requestId();
+            SagaLogEntry kept =
+                    sends.contains(write.after()) ? planned.entries().get(request) : write.after();
+            entries.compute(request, (_, _) -> kept);
+            if (kept != null && !write.before().equals(Optional.of(kept))) {
+                writes.add(new Transition.Write(write.before(), kept, write.stepName()));
+            }
+        }
+        var released = new Transition(
+                transition.lease(),
+                transition.from(),
+                transition.to(),
+                transition.step(),
+                writes,
+                transition.details(),
+                new Transition.LeaseAction.Release(delay));
+        return new Plan(released, after.withEntries(List.copyOf(entries.values())), List.of());
     }
 
     private List<SagaLogEntry> sends() {

@@ -33,6 +33,16 @@ final class SagaExecution {
     @FunctionalInterface
     interface Sender {
         void send(PlannedCall call, SagaExecution execution);
+
+        /**
+         * Called before the calls are committed.
+         *
+         * @param mayWait false while other calls are in flight, which keep the saga here anyway
+         * @return how long to release the saga instead; empty if the calls may be made
+         */
+        default Optional<Duration> reserve(List<PlannedCall> calls, boolean mayWait) {
+            return Optional.empty();
+        }
     }
 
     /** What the caller must do next. */
@@ -146,6 +156,10 @@ final class SagaExecution {
         plannedNanos = now;
         if (plan.isEmpty()) {
             return Optional.of(Next.AWAIT);
+        }
+        Optional<Duration> delay = sender.reserve(plan.calls(), !executionState.awaitsReplies());
+        if (delay.isPresent()) {
+            plan = plan.postponed(executionState.saga(), delay.get());
         }
         return switch (apply(plan, now)) {
             case APPLIED -> sendCalls(plan, now);

@@ -27,6 +27,9 @@ public interface SagaStore extends SagaTransitionStore {
      */
     List<SagaSnapshot> claim(Set<NewSaga.Kind> known, int limit, long owner, Duration lease);
 
+    /** Ends the delay of those sagas that no node has leased. One that has nothing to do yet is released again. */
+    void makeDue(List<Long> rows);
+
     /**
      * Stores an asynchronous result of an open request and makes the saga due. Idempotent. A rejected compensation is
      * retried after its delay. A rejection of an earlier send says nothing about the latest and is dropped.

@@ -1,6 +1,7 @@
 package tallygate.gateway.saga;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -48,6 +49,7 @@ public final class SagaWorker implements AutoCloseable, StepResults {
     private final Semaphore startSlots;
 
     private final ParticipantUsage inUse = new ParticipantUsage();
+    private final ParticipantShares shares;
     private final StepTimeouts timeouts;
     private final Set<SagaId> running = ConcurrentHashMap.newKeySet();
     private final BackgroundJob poller;
@@ -85,6 +87,7 @@ public final class SagaWorker implements AutoCloseable, StepResults {
         this.invoker = new ParticipantInvoker(timeouts, metrics, nanos, new StepSpans(spans, nanos));
         this.slots = new Semaphore(concurrency);
         this.startSlots = new Semaphore(concurrency - concurrency / 4, true);
+        this.shares = new ParticipantShares(concurrency, nanos, this::wake);
         this.poller = jobs.define("saga-claimer", POLL_INTERVAL, this::claim);
     }
 
@@ -215,7 +218,11 @@ public final class SagaWorker implements AutoCloseable, StepResults {
             return;
         }
         int used = 0;
+        List<Long> ready = shares.takeReady(limit);
         try {
+            if (!ready.isEmpty()) {
+                store.makeDue(ready);
+            }
             long before = nanos.getAsLong();
             for (SagaSnapshot saga : store.claim(known, limit, owner, lease)) {
                 used++;
@@ -227,7 +234,7 @@ public final class SagaWorker implements AutoCloseable, StepResults {
             }
             slots.release(limit - used);
         }
-        if (used > 0) {
+        if (used > 0 || !ready.isEmpty()) {
             // More may be due by now. This also ends the rest of the jobs that follow up on these sagas.
             wake();
         }
@@ -258,17 +265,18 @@ public final class SagaWorker implements AutoCloseable, StepResults {
                         isStillRunning ? Integer.MAX_VALUE : crashesMax,
                         now::reportsProgress),
                 new MeteredSagaStore(store, alerts, metrics, definition.name(), saga.bizId()),
-                run::send,
+                run,
                 nanos,
                 heldSince,
                 lease));
     }
 
     /** Serialises the replies of one execution. */
-    private final class Run {
+    private final class Run implements SagaExecution.Sender {
         private final SagaDefinition definition;
         private final SagaCatalog runCatalog;
         private final Runnable releaseSlot;
+        private final ParticipantShares.Slot slot = shares.new Slot();
         private boolean isEnded;
 
         Run(SagaDefinition definition, SagaCatalog runCatalog, Runnable releaseSlot) {
@@ -300,6 +308,7 @@ public final class SagaWorker implements AutoCloseable, StepResults {
                     isEnded = true;
                     running.remove(execution.saga().id());
                     inUse.release(runCatalog);
+                    slot.release(execution.saga().lease().row());
                     releaseSlot.run();
                     // A released saga may be due again already.
                     if (hasBacklog || !execution.saga().status().isEnded()) {
@@ -309,14 +318,23 @@ public final class SagaWorker implements AutoCloseable, StepResults {
             }
         }
 
-        void send(PlannedCall call, SagaExecution execution) {
+        /** The only participant need not leave room for others. */
+        @Override
+        public Optional<Duration> reserve(List<PlannedCall> calls, boolean mayWait) {
+            return slot.reserve(calls, mayWait && runCatalog.participants().size() > 1);
+        }
+
+        @Override
+        public void send(PlannedCall call, SagaExecution execution) {
             SagaSnapshot saga = execution.saga();
+            slot.onSend(call);
             threads.execute(() -> {
                 ParticipantInvoker.Result result = call.step().awaitsPayment()
                         ? new ParticipantInvoker.Result(
                                 runCatalog.payments().orElseThrow().check(definition, saga, call.step()), Duration.ZERO)
                         : invoker.call(definition, runCatalog, saga, call);
                 synchronized (this) {
+                    slot.onReply(call, result.reply());
                     execution.onReply(call, result.reply(), result.took());
                     proceed(execution);
                 }

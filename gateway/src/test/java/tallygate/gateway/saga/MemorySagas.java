@@ -119,6 +119,13 @@ public final class MemorySagas implements SagaStore {
         return claimed;
     }
 
+    @Override
+    public void makeDue(List<Long> ids) {
+        rows.values().stream()
+                .filter(row -> row.owner == 0 && ids.contains(row.id))
+                .forEach(row -> row.dueNanos = Math.min(row.dueNanos, now.getAsLong()));
+    }
+
     private SagaSnapshot snapshot(MemorySaga row) {
         Map<String, SagaLogEntry> entries = new LinkedHashMap<>();
         row.entries.forEach((request, stored) -> {

@@ -33,7 +33,9 @@ record SagaSimPlan(
         REFUSED,
         STORE_UNAVAILABLE,
         /** The commit's response is lost, whether or not it succeeded. */
-        STORE_UNKNOWN
+        STORE_UNKNOWN,
+        /** The participant holds its whole share of the slots. */
+        NO_ROOM
     }
 
     static SagaSimPlan draw(long seed) {

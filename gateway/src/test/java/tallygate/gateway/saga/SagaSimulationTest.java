@@ -38,6 +38,7 @@ class SagaSimulationTest {
             "lost",
             "out-of-order",
             "paused",
+            "postponed",
             "refused",
             "reread",
             "result-AlreadySettled",

@@ -3,6 +3,7 @@ package tallygate.gateway.saga;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import tallygate.callback.saga.Reply;
 import tallygate.gateway.task.StoreException;
@@ -83,7 +84,7 @@ final class SimSagaNode {
                 }
                 SagaExecutionState executionState = new SagaExecutionState(
                         world.plan().definition(), saga, SagaWorld.LEASE, Sagas.CRASHES_MAX, _ -> false);
-                drive(new SagaExecution(executionState, store, this::send, this::nanos, before, SagaWorld.LEASE));
+                drive(new SagaExecution(executionState, store, new Sender(), this::nanos, before, SagaWorld.LEASE));
             }
         } catch (StoreException e) {
             world.sometimes("claim-failed");
@@ -105,6 +106,22 @@ final class SimSagaNode {
                 execution.saga().id().value(),
                 execution.saga().status().code(),
                 execution.saga().sequence());
+    }
+
+    private final class Sender implements SagaExecution.Sender {
+        @Override
+        public void send(PlannedCall call, SagaExecution execution) {
+            SimSagaNode.this.send(call, execution);
+        }
+
+        @Override
+        public Optional<Duration> reserve(List<PlannedCall> calls, boolean mayWait) {
+            if (!mayWait || calls.isEmpty() || !world.strikes(SagaSimPlan.Fault.NO_ROOM)) {
+                return Optional.empty();
+            }
+            world.sometimes("postponed");
+            return Optional.of(Duration.ofMillis(200));
+        }
     }
 
     private void send(PlannedCall call, SagaExecution execution) {

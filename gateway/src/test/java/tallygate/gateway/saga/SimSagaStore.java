@@ -41,6 +41,11 @@ final class SimSagaStore implements SagaStore {
     }
 
     @Override
+    public void makeDue(List<Long> rows) {
+        world.store().makeDue(rows);
+    }
+
+    @Override
     public TransitionResult apply(Transition transition) {
         fail();
         if (world.strikes(SagaSimPlan.Fault.STORE_UNKNOWN)) {

@@ -81,6 +81,14 @@ public final class MySqlSagaStore implements SagaStore {
     }
 
     @Override
+    public void makeDue(List<Long> rows) {
+        transactor.autocommit("wake sagas", session -> {
+            Batches.updateAll(session, SagaSql.MAKE_DUE, rows);
+            return rows;
+        });
+    }
+
+    @Override
     public TransitionResult apply(Transition transition) {
         return Batcher.await(committer.apply(transition));
     }

@@ -58,6 +58,12 @@ public final class SagaSql {
          WHERE id IN ((…))
         """, "?");
 
+    static final MultiRowSql MAKE_DUE = MultiRowSql.of("""
+        UPDATE saga_instance FORCE INDEX (PRIMARY)
+           SET next_retry_time = LEAST(next_retry_time, UTC_TIMESTAMP(3))
+         WHERE lease_owner = 0 AND id IN ((…))
+        """, "?");
+
     static final String GIVE_BACK = """
         UPDATE saga_instance
            SET crashes = 0, lease_owner = IF(lease_epoch = ?, 0, lease_owner)
