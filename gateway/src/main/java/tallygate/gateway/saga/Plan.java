@@ -1,6 +1,11 @@
 package tallygate.gateway.saga;
 
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 
 /**
  * The next transition to commit and the calls that follow it.
@@ -16,5 +21,55 @@ record Plan(Transition transition, SagaSnapshot after, List<PlannedCall> calls) 
                 && transition.details().deadLetters().isEmpty()
                 && calls.isEmpty()
                 && transition.leaseAction() instanceof Transition.LeaseAction.Keep;
+    }
+
+    /** True if the plan has sends and the stored saga records each as open, which proves that it was committed. */
+    boolean hasSendsIn(SagaSnapshot stored) {
+        List<SagaLogEntry> sends = sends();
+        return !sends.isEmpty()
+                && stored.status() == transition.to()
+                && sends.stream()
+                        .allMatch(send -> stored.entry(send.direction(), send.seq())
+                                .filter(entry -> entry.status() == StepStatus.SENT
+                                        && entry.sequence() == send.sequence()
+                                        && entry.attempts() == send.attempts())
+                                .isPresent());
+    }
+
+    /**
+     * The same transition without its calls, which are planned again after the delay. No send is recorded, so the wait
+     * uses no attempt and leaves nothing to compensate.
+     *
+     * @param planned the saga from which this plan was made, with the replies that are not written yet
+     */
+    Plan postponed(SagaSnapshot planned, Duration delay) {
+        List<SagaLogEntry> sends = sends();
+        List<Transition.Write> writes = new ArrayList<>();
+        Map<String, SagaLogEntry> entries = new HashMap<>(after.entries());
+        for (Transition.Write write : transition.writes()) {
+            String request = write.after().requestId();
+            SagaLogEntry kept =
+                    sends.contains(write.after()) ? planned.entries().get(request) : write.after();
+            entries.compute(request, (_, _) -> kept);
+            if (kept != null && !write.before().equals(Optional.of(kept))) {
+                writes.add(new Transition.Write(write.before(), kept, write.stepName()));
+            }
+        }
+        var released = new Transition(
+                transition.lease(),
+                transition.from(),
+                transition.to(),
+                transition.step(),
+                writes,
+                transition.details(),
+                new Transition.LeaseAction.Release(delay));
+        return new Plan(released, after.withEntries(List.copyOf(entries.values())), List.of());
+    }
+
+    private List<SagaLogEntry> sends() {
+        return calls.stream()
+                .filter(call -> call.kind() == PlannedCall.Kind.SEND)
+                .map(PlannedCall::entry)
+                .toList();
     }
 }

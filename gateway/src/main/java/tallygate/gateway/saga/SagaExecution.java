@@ -24,10 +24,25 @@ final class SagaExecution {
     private boolean isRefused;
     private boolean isFinished;
 
+    /** The last plan whose commit is unknown. None of its calls has been sent. */
+    private Optional<Attempt> inDoubt = Optional.empty();
+
+    private record Attempt(Plan plan, long beforeNanos) {}
+
     /** Sends a call asynchronously and passes its reply to {@link #onReply}. */
     @FunctionalInterface
     interface Sender {
         void send(PlannedCall call, SagaExecution execution);
+
+        /**
+         * Called before the calls are committed.
+         *
+         * @param mayWait false while other calls are in flight, which keep the saga here anyway
+         * @return how long to release the saga instead; empty if the calls may be made
+         */
+        default Optional<Duration> reserve(List<PlannedCall> calls, boolean mayWait) {
+            return Optional.empty();
+        }
     }
 
     /** What the caller must do next. */
@@ -128,6 +143,13 @@ final class SagaExecution {
             executionState.refresh(current.get());
             plannedNanos = nanos.getAsLong();
             mustReread = false;
+            Optional<Attempt> stored = inDoubt.filter(attempt -> attempt.plan().hasSendsIn(current.get()));
+            if (stored.isPresent()) {
+                Plan plan = stored.get().plan();
+                return sendCalls(
+                        new Plan(plan.transition(), current.get(), plan.calls()),
+                        stored.get().beforeNanos());
+            }
         }
         long now = nanos.getAsLong();
         Plan plan = executionState.plan(Duration.ofNanos(now - plannedNanos));
@@ -135,7 +157,11 @@ final class SagaExecution {
         if (plan.isEmpty()) {
             return Optional.of(Next.AWAIT);
         }
-        return switch (store.apply(plan.transition())) {
+        Optional<Duration> delay = sender.reserve(plan.calls(), !executionState.awaitsReplies());
+        if (delay.isPresent()) {
+            plan = plan.postponed(executionState.saga(), delay.get());
+        }
+        return switch (apply(plan, now)) {
             case APPLIED -> sendCalls(plan, now);
             case STALE -> {
                 mustReread = true;
@@ -151,7 +177,21 @@ final class SagaExecution {
         };
     }
 
+    private TransitionResult apply(Plan plan, long beforeNanos) {
+        try {
+            TransitionResult result = store.apply(plan.transition());
+            // A slow commit may have ended after the last read, and changed the status that this one expects.
+            return result == TransitionResult.LOST && inDoubt.isPresent() ? TransitionResult.STALE : result;
+        } catch (StoreException e) {
+            if (e.kind() == StoreException.Kind.UNKNOWN) {
+                inDoubt = Optional.of(new Attempt(plan, beforeNanos));
+            }
+            throw e;
+        }
+    }
+
     private Optional<Next> sendCalls(Plan plan, long beforeNanos) {
+        inDoubt = Optional.empty();
         executionState.committed(plan);
         if (!(plan.transition().leaseAction() instanceof Transition.LeaseAction.Keep(Duration lease))) {
             return Optional.of(Next.FINISHED);

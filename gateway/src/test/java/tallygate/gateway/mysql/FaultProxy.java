@@ -163,7 +163,10 @@ public final class FaultProxy implements AutoCloseable {
         } catch (IOException _) {
             // The other side is gone too.
         } finally {
-            if (broken.get() != Cut.MID_RESULT) {
+            if (broken.get() == Cut.SILENT || broken.get() == Cut.UNANSWERED) {
+                // The client does not learn either that the server has ended the session.
+                close(server);
+            } else if (broken.get() != Cut.MID_RESULT) {
                 close(client, server);
             }
         }
