@@ -74,6 +74,15 @@ public final class AdminDispatcher implements WebServer.Handler {
                 && found.route().isUpload();
     }
 
+    @Override
+    public boolean isAuthenticated(RawRequest head) {
+        try {
+            return !(authenticator.authenticate(head).caller() instanceof Caller.Anonymous);
+        } catch (StoreException _) {
+            return false; // if its body fits nonetheless, dispatch responds 503
+        }
+    }
+
     /** Never throws. May block. */
     @Override
     public AdminResponse handle(RawRequest request, InputStream body) {
@@ -96,7 +105,7 @@ public final class AdminDispatcher implements WebServer.Handler {
         }
     }
 
-    private static AdminResponse busy() {
+    static AdminResponse busy() {
         return new AdminResponse.Whole(
                 Problem.of(429, "busy", "Too many calls in progress", "Nothing was done; send the request again.")
                         .reply(List.of(new Header("Retry-After", "1"))));

@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import tallygate.gateway.identity.Caller;
 
 /**
@@ -21,16 +22,27 @@ public final class PendingForms {
 
     private record Refusal(String session, String notice) {}
 
-    private final Cache<Key, Form> forms = cache();
+    /** Each cache holds 100 ordinary forms, or ten of the largest. */
+    private static final int CHARS_MAX = 10 << 20;
+
+    private final Cache<Key, Form> forms = cache(Form::fields);
 
     /** By session and notice, so that only the page that follows the refusal gets the input. */
-    private final Cache<Refusal, RefusedForm> refused = cache();
+    private final Cache<Refusal, RefusedForm> refused = cache(RefusedForm::fields);
 
-    private static <K, V> Cache<K, V> cache() {
+    private static <K, V> Cache<K, V> cache(Function<V, Map<String, List<String>>> fields) {
         return Caffeine.newBuilder()
-                .maximumSize(100)
+                .maximumWeight(CHARS_MAX)
+                .<K, V>weigher((_, form) -> Math.max(CHARS_MAX / 100, chars(fields.apply(form))))
                 .expireAfterWrite(Duration.ofMinutes(10))
                 .build();
+    }
+
+    private static int chars(Map<String, List<String>> fields) {
+        return fields.entrySet().stream()
+                .mapToInt(field -> field.getKey().length()
+                        + field.getValue().stream().mapToInt(String::length).sum())
+                .sum();
     }
 
     /** @param page the page that the form is on */

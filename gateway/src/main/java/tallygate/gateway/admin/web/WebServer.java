@@ -1,19 +1,23 @@
 package tallygate.gateway.admin.web;
 
-import com.linecorp.armeria.common.AggregatedHttpRequest;
 import com.linecorp.armeria.common.HttpData;
 import com.linecorp.armeria.common.HttpRequest;
 import com.linecorp.armeria.common.HttpResponse;
 import com.linecorp.armeria.common.HttpResponseWriter;
+import com.linecorp.armeria.common.HttpStatus;
 import com.linecorp.armeria.common.RequestHeaders;
 import com.linecorp.armeria.common.util.EventLoopGroups;
 import com.linecorp.armeria.common.util.ThreadFactories;
+import com.linecorp.armeria.server.HttpStatusException;
 import com.linecorp.armeria.server.Server;
 import com.linecorp.armeria.server.ServerBuilder;
 import com.linecorp.armeria.server.ServerTlsConfig;
 import com.linecorp.armeria.server.ServiceRequestContext;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
+import java.io.SequenceInputStream;
 import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
@@ -34,7 +38,6 @@ import tallygate.signature.RawRequest;
 
 /** The Armeria server of the management listener. Each request runs on its own virtual thread and may block. */
 public final class WebServer implements AutoCloseable {
-    private static final int BODY_MAX = 1 << 20;
     /** Enough for a large shop's compressed monthly statement. */
     private static final long UPLOAD_MAX = 512L << 20;
 
@@ -48,11 +51,13 @@ public final class WebServer implements AutoCloseable {
     private final Server server;
     private final ExecutorService threads;
     private final Handler handler;
+    private final BodyBudget budget;
     private final boolean isEncrypted;
     private final SecurityHeaders securityHeaders;
 
-    private WebServer(InetSocketAddress bind, Optional<ReloadingTls> tls, Handler handler) {
+    private WebServer(InetSocketAddress bind, Optional<ReloadingTls> tls, Handler handler, long heapBytes) {
         this.handler = handler;
+        this.budget = new BodyBudget(heapBytes);
         this.isEncrypted = tls.isPresent();
         this.securityHeaders = new SecurityHeaders(isEncrypted);
         this.threads = Executors.newThreadPerTaskExecutor(
@@ -76,11 +81,7 @@ public final class WebServer implements AutoCloseable {
                 .gracefulShutdownTimeoutMillis(0, 500)
                 .disableServerHeader()
                 .errorHandler(new ServerErrorResponses(securityHeaders))
-                .serviceUnder(
-                        "/",
-                        (context, request) -> handler.isUpload(request.method().name(), context.path())
-                                ? upload(context, request)
-                                : bounded(context, request));
+                .serviceUnder("/", this::serve);
         tls.ifPresentOrElse(
                 identity -> builder.https(bind)
                         .tlsProvider(
@@ -99,13 +100,22 @@ public final class WebServer implements AutoCloseable {
             return false;
         }
 
+        /** Whether a request, whose body is still unread, has a valid token or session. May block. */
+        default boolean isAuthenticated(RawRequest head) {
+            return true;
+        }
+
         /** @param body the streamed body of an upload, whose request then has none */
         AdminResponse handle(RawRequest request, InputStream body);
     }
 
     /** @throws UncheckedIOException if the address cannot be bound */
     public static WebServer start(InetSocketAddress bind, Optional<ReloadingTls> tls, Handler handler) {
-        WebServer web = new WebServer(bind, tls, handler);
+        return start(bind, tls, handler, Runtime.getRuntime().maxMemory());
+    }
+
+    static WebServer start(InetSocketAddress bind, Optional<ReloadingTls> tls, Handler handler, long heapBytes) {
+        WebServer web = new WebServer(bind, tls, handler, heapBytes);
         try {
             web.server.start().join();
         } catch (CompletionException e) {
@@ -122,27 +132,97 @@ public final class WebServer implements AutoCloseable {
         return server.activeLocalPort();
     }
 
-    private HttpResponse handle(ServiceRequestContext context, AggregatedHttpRequest buffered) {
-        RawRequest request =
-                request(context, buffered.headers(), buffered.content().array());
-        return toResponse(context, handler.handle(request, InputStream.nullInputStream()));
+    /** A body is read only once it has its share of the budget. */
+    private HttpResponse serve(ServiceRequestContext context, HttpRequest request) {
+        BodyBudget.Share share = budget.new Share();
+        CompletableFuture<AdminResponse> reply =
+                handler.isUpload(request.method().name(), context.path())
+                        ? upload(context, request, share)
+                        : bounded(context, request, share);
+        // A response may quote the body, and a handler may outlive its connection, so the share waits for both.
+        var _ = context.log().whenComplete().thenRun(() -> reply.whenComplete((_, _) -> share.shrinkTo(0)));
+        return HttpResponse.of(reply.thenApply(response -> toResponse(context, response)));
     }
 
-    private HttpResponse bounded(ServiceRequestContext context, HttpRequest request) {
-        context.setMaxRequestLength(BODY_MAX);
-        return HttpResponse.of(request.aggregate().thenApplyAsync(buffered -> handle(context, buffered), threads));
+    private CompletableFuture<AdminResponse> bounded(
+            ServiceRequestContext context, HttpRequest request, BodyBudget.Share share) {
+        context.setMaxRequestLength(BodyBudget.BODY_MAX);
+        long length = request.isEmpty() ? 0 : request.headers().contentLength();
+        if (length > BodyBudget.BODY_MAX) {
+            return request.subscribe().thenApply(_ -> {
+                throw HttpStatusException.of(HttpStatus.REQUEST_ENTITY_TOO_LARGE);
+            });
+        }
+        if (length >= 0 && length <= BodyBudget.SMALL_MAX && share.trySmall((int) length)) {
+            return request.aggregate()
+                    .thenApplyAsync(
+                            buffered ->
+                                    handle(context, request, buffered.content().array()),
+                            threads);
+        }
+        return CompletableFuture.supplyAsync(() -> readAndHandle(context, request, (int) length, share), threads);
+    }
+
+    /** @param length -1 for a chunked body, which counts as small until it proves to be larger, and then as the largest */
+    private AdminResponse readAndHandle(
+            ServiceRequestContext context, HttpRequest request, int length, BodyBudget.Share share) {
+        RawRequest head = request(context, request.headers(), new byte[0]);
+        InputStream body = stream(request);
+        try {
+            byte[] start = new byte[0];
+            if (length < 0) {
+                if (!share.trySmall(BodyBudget.SMALL_MAX)
+                        && !share.tryAs(handler.isAuthenticated(head), BodyBudget.SMALL_MAX)) {
+                    return refuse(body);
+                }
+                start = body.readNBytes(BodyBudget.SMALL_MAX + 1);
+                if (start.length <= BodyBudget.SMALL_MAX) {
+                    share.shrinkTo(start.length);
+                    return handle(context, request, start);
+                }
+            }
+            if (!share.tryAs(handler.isAuthenticated(head), length < 0 ? BodyBudget.BODY_MAX : length)) {
+                return refuse(body);
+            }
+            byte[] whole = new SequenceInputStream(new ByteArrayInputStream(start), body).readAllBytes();
+            share.shrinkTo(whole.length);
+            return handle(context, request, whole);
+        } catch (IOException e) {
+            throw new CompletionException(e.getCause() == null ? e : e.getCause());
+        }
+    }
+
+    /** Discards the body as it arrives. Many clients read no response until they have sent all of it. */
+    private static AdminResponse refuse(InputStream body) {
+        try {
+            body.transferTo(OutputStream.nullOutputStream());
+        } catch (IOException _) {
+            // The client is gone, or Armeria has responded to a body over the limit.
+        }
+        return AdminDispatcher.busy();
+    }
+
+    private AdminResponse handle(ServiceRequestContext context, HttpRequest request, byte[] body) {
+        return handler.handle(request(context, request.headers(), body), InputStream.nullInputStream());
     }
 
     /** Streams the body, so memory stays constant and unauthorised uploads are rejected without reading the file. */
-    private HttpResponse upload(ServiceRequestContext context, HttpRequest request) {
+    private CompletableFuture<AdminResponse> upload(
+            ServiceRequestContext context, HttpRequest request, BodyBudget.Share share) {
         context.clearRequestTimeout();
-        return HttpResponse.of(CompletableFuture.supplyAsync(
+        return CompletableFuture.supplyAsync(
                 () -> {
-                    // Not closed here, which would abort an unread request with a 500. Armeria releases it.
-                    InputStream body = request.split().body().toInputStream(data -> data);
-                    return toResponse(context, handler.handle(request(context, request.headers(), new byte[0]), body));
+                    RawRequest head = request(context, request.headers(), new byte[0]);
+                    return share.tryAs(handler.isAuthenticated(head), BodyBudget.UPLOAD_WEIGHT)
+                            ? handler.handle(head, stream(request))
+                            : AdminDispatcher.busy();
                 },
-                threads));
+                threads);
+    }
+
+    /** Must not be closed while it is unread, which would abort the request with a 500. Armeria releases it. */
+    private static InputStream stream(HttpRequest request) {
+        return request.split().body().toInputStream(data -> data);
     }
 
     private RawRequest request(ServiceRequestContext context, RequestHeaders head, byte[] body) {
