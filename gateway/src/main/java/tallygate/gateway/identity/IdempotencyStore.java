@@ -12,7 +12,7 @@ public interface IdempotencyStore {
         /** The same request has completed, with this response. */
         record Done(int status, String contentType, byte[] body) implements Known {}
 
-        /** The request is still running, or its node crashed. */
+        /** The request is still running, or was interrupted by a failure. */
         record Unfinished() implements Known {}
 
         /** The key was used for another request. */

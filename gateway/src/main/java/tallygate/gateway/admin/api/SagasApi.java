@@ -234,7 +234,16 @@ public final class SagasApi {
     }
 
     private AdminResponse compensate(AdminRequest call) {
-        return toResponse(saga(call).value(), sagaAdmin.compensate(saga(call), call.actor(), reason(call)));
+        SagaId id = saga(call);
+        SagaAdminStore.ActionResult result = sagaAdmin.compensate(id, call.actor(), reason(call));
+        // The interrupted call may have cancelled it.
+        boolean isCancelled = call.isRepeat()
+                && sagaAdmin
+                        .find(id)
+                        .filter(row -> row.status() == SagaStatus.COMPENSATING
+                                || row.status().isRolledBack())
+                        .isPresent();
+        return toResponse(id.value(), isCancelled ? SagaAdminStore.ActionResult.MADE : result);
     }
 
     private AdminResponse retrySaga(AdminRequest call) {

@@ -17,14 +17,24 @@ import tallygate.signature.RawRequest;
  * @param path values of the pattern's {@code {names}}, decoded
  * @param cookie value of the session's cookie, empty for none
  * @param upload the streamed body of an upload route
+ * @param isRepeat the same request came before with its idempotency key, and may or may not have taken effect
  */
-public record AdminRequest(RawRequest request, Caller caller, Map<String, String> path, String cookie, Upload upload) {
+public record AdminRequest(
+        RawRequest request, Caller caller, Map<String, String> path, String cookie, Upload upload, boolean isRepeat) {
     public static final int LIMIT_MAX = 200;
 
     private static final int LIMIT = 50;
 
     public AdminRequest {
         path = Map.copyOf(path);
+    }
+
+    public AdminRequest(RawRequest request, Caller caller, Map<String, String> path, String cookie, Upload upload) {
+        this(request, caller, path, cookie, upload, false);
+    }
+
+    AdminRequest asRepeat() {
+        return new AdminRequest(request, caller, path, cookie, upload, true);
     }
 
     /** Who acts, for the audit log. */

@@ -116,7 +116,10 @@ public record AdminRoute(String method, String pattern, Access access, Doc doc, 
         return new AdminRoute(method, pattern, wider, doc, action, isUpload);
     }
 
-    /** One of the shop's own calls: it admits {@link Permission#SHOP}, and has no fixed rate for a valid token. */
+    /**
+     * One of the shop's own calls: it admits {@link Permission#SHOP}, and has no fixed rate for a valid token. Its action
+     * must be safe to repeat, even while it is running.
+     */
     public AdminRoute forShop() {
         return alsoFor(List.of(Permission.SHOP));
     }

@@ -12,6 +12,9 @@ import tallygate.signature.RawRequest;
 
 /**
  * Runs a write once per {@code Idempotency-Key} and replays its response. Responses that hold a secret are not stored.
+ *
+ * <p>A key without a response belongs to a call that is running or was interrupted. The shop's calls are safe to repeat,
+ * so they run again. That needs no cleaning up after a failure, for which the database or the node may be gone.
  */
 final class IdempotencyFilter {
     private static final int KEY_MAX = 128;
@@ -38,13 +41,14 @@ final class IdempotencyFilter {
         String digest = Secrets.digest(request.method() + " " + request.target() + "\n"
                 + Secrets.digest(new String(request.body(), StandardCharsets.ISO_8859_1)));
         return switch (idempotencyStore.begin(caller, key, digest)) {
-            case IdempotencyStore.Known.Fresh() -> first(call, route, key);
+            case IdempotencyStore.Known.Fresh() -> run(call, route, key);
             case IdempotencyStore.Known.Done done ->
                 new AdminResponse.Whole(new HttpReply(
                         done.status(),
                         List.of(new Header("Idempotency-Replayed", "true")),
                         done.contentType(),
                         done.body()));
+            case IdempotencyStore.Known.Unfinished() when route.isShopCall() -> run(call.asRepeat(), route, key);
             case IdempotencyStore.Known.Unfinished() ->
                 throw new ProblemException(Problem.of(
                         409,
@@ -57,7 +61,7 @@ final class IdempotencyFilter {
         };
     }
 
-    private AdminResponse first(AdminRequest call, AdminRoute route, String key) {
+    private AdminResponse run(AdminRequest call, AdminRoute route, String key) {
         String caller = call.caller().name();
         try {
             AdminResponse reply = route.action().handle(call);
@@ -70,7 +74,12 @@ final class IdempotencyFilter {
             }
             return reply;
         } catch (ProblemException | InvalidArgumentException e) {
-            idempotencyStore.end(caller, key, Optional.empty());
+            boolean mayHaveTakenEffect = call.isRepeat()
+                    || (e instanceof ProblemException failure
+                            && failure.problem().status() >= 500);
+            if (!(route.isShopCall() && mayHaveTakenEffect)) {
+                idempotencyStore.end(caller, key, Optional.empty());
+            }
             throw e;
         }
     }
