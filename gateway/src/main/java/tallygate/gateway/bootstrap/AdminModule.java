@@ -12,14 +12,19 @@ import tallygate.callback.outbound.HttpTarget;
 import tallygate.callback.outbound.Outbound;
 import tallygate.callback.provider.Binding;
 import tallygate.callback.provider.BoundProvider;
+import tallygate.config.AmqpHandlerConfig;
 import tallygate.config.EndpointConfig;
 import tallygate.config.GatewayConfig;
 import tallygate.config.HttpHandlerConfig;
+import tallygate.config.KafkaHandlerConfig;
 import tallygate.config.Loading;
 import tallygate.config.LocalHandlerConfig;
+import tallygate.config.LogHandlerConfig;
 import tallygate.config.OidcConfig;
+import tallygate.config.RedisHandlerConfig;
 import tallygate.config.RouteConfig;
 import tallygate.config.SagaConfig;
+import tallygate.config.SagaHandlerConfig;
 import tallygate.gateway.admin.Management;
 import tallygate.gateway.admin.account.AccountAuthenticator;
 import tallygate.gateway.admin.account.AccountService;
@@ -52,6 +57,7 @@ import tallygate.gateway.admin.api.ReplayApi;
 import tallygate.gateway.admin.api.SagasApi;
 import tallygate.gateway.admin.api.SearchApi;
 import tallygate.gateway.admin.api.ShopApi;
+import tallygate.gateway.admin.api.ShopRole;
 import tallygate.gateway.admin.api.StatementsApi;
 import tallygate.gateway.admin.api.SystemApi;
 import tallygate.gateway.admin.api.TasksApi;
@@ -118,6 +124,7 @@ import tallygate.gateway.reconcile.books.PeriodReports;
 import tallygate.gateway.reconcile.imports.StatementService;
 import tallygate.gateway.runtime.RuntimeContext;
 import tallygate.gateway.saga.SagaAdminStore;
+import tallygate.gateway.task.InquiryTasks;
 import tallygate.gateway.task.TaskId;
 import tallygate.gateway.task.TaskSubmissionService;
 import tallygate.gateway.worker.DeliveryFactory;
@@ -343,7 +350,7 @@ public final class AdminModule {
         // Merchant API and reconciliation
         var submissions = new TaskSubmissionService(
                 stores.shopIntake(ids), ids, () -> config().routes().keySet());
-        routes.addAll(new ShopApi(submissions, results, stores.arrivals()).routes());
+        routes.addAll(new ShopApi(submissions, results, stores.arrivals(), stores.shop(), shopRole()).routes());
         routes.addAll(new LanesApi(
                         stores.lanes(),
                         stores.nodes(),
@@ -386,6 +393,28 @@ public final class AdminModule {
         routes.addAll(new SagasApi(sagaAdmin(), approvals(), sagas).routes());
 
         return routes;
+    }
+
+    private ShopRole shopRole() {
+        return new ShopRole(
+                stores.shop(),
+                () -> PaymentModule.accountNames(config()).values().stream()
+                        .flatMap(List::stream)
+                        .toList(),
+                account -> stores.accounts().provider(account).isPresent(),
+                this::destination);
+    }
+
+    private ShopRole.Destination destination(String name) {
+        RouteConfig route = config().routes().get(name);
+        if (route == null) {
+            return name.startsWith(InquiryTasks.ROUTE) ? ShopRole.Destination.GATEWAY : ShopRole.Destination.UNKNOWN;
+        }
+        return switch (route.handler()) {
+            case HttpHandlerConfig _, AmqpHandlerConfig _, KafkaHandlerConfig _, RedisHandlerConfig _ ->
+                ShopRole.Destination.RECEIVER;
+            case SagaHandlerConfig _, LocalHandlerConfig _, LogHandlerConfig _ -> ShopRole.Destination.GATEWAY;
+        };
     }
 
     private ConfigSummary configSummary() {

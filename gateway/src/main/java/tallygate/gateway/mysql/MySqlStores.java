@@ -92,6 +92,7 @@ import tallygate.gateway.mysql.task.MySqlBackoffStore;
 import tallygate.gateway.mysql.task.MySqlLaneStore;
 import tallygate.gateway.mysql.task.MySqlProbeStore;
 import tallygate.gateway.mysql.task.MySqlSelectionStore;
+import tallygate.gateway.mysql.task.MySqlShopStore;
 import tallygate.gateway.mysql.task.MySqlTaskHealthStore;
 import tallygate.gateway.mysql.task.MySqlWorkStore;
 import tallygate.gateway.node.NodeStore;
@@ -134,6 +135,7 @@ import tallygate.gateway.task.LeasedTask;
 import tallygate.gateway.task.ProbeStore;
 import tallygate.gateway.task.RejectedStore;
 import tallygate.gateway.task.RetentionStore;
+import tallygate.gateway.task.ShopStore;
 import tallygate.gateway.task.TaskHealthStore;
 import tallygate.gateway.task.TaskId;
 import tallygate.gateway.task.TaskImport;
@@ -286,6 +288,10 @@ public final class MySqlStores implements AutoCloseable {
 
     public PaymentList paymentList() {
         return new MySqlPaymentList(pool, keys.customers());
+    }
+
+    public ShopStore shop() {
+        return new MySqlShopStore(pool, new AttemptResponses(cipher));
     }
 
     public ArrivalStore arrivals() {

@@ -28,6 +28,12 @@ public record SubmittedTask(
     /** The default account. */
     public static final String SHOP = "shop";
 
+    /**
+     * Stored instead of {@link #SHOP} where a provider's account has that name, so that the task shares neither event
+     * ids nor idempotency keys with the account. No account's name has a colon. Receivers still see {@code shop}.
+     */
+    public static final String SHOP_APART = "shop:tasks";
+
     public SubmittedTask {
         payload = CvvRedactor.redacted(payload);
     }

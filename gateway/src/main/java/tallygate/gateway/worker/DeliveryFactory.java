@@ -6,6 +6,7 @@ import tallygate.gateway.task.AttemptHistory;
 import tallygate.gateway.task.Lease;
 import tallygate.gateway.task.LeasedTask;
 import tallygate.gateway.task.RecoveredRequests;
+import tallygate.gateway.task.SubmittedTask;
 import tallygate.gateway.task.TaskContent;
 import tallygate.gateway.task.TaskRow;
 
@@ -31,7 +32,7 @@ public final class DeliveryFactory {
     static Delivery of(LeasedTask task) {
         return new Delivery(
                 task.lease().id().value(),
-                task.source(),
+                task.source().equals(SubmittedTask.SHOP_APART) ? SubmittedTask.SHOP : task.source(),
                 task.endpoint(),
                 task.provider(),
                 task.route(),

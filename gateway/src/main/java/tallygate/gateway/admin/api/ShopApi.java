@@ -20,6 +20,7 @@ import tallygate.gateway.admin.web.ProblemException;
 import tallygate.gateway.identity.Permission;
 import tallygate.gateway.json.PlainJson;
 import tallygate.gateway.task.ArrivalStore;
+import tallygate.gateway.task.ShopStore;
 import tallygate.gateway.task.SubmittedTask;
 import tallygate.gateway.task.TaskId;
 import tallygate.gateway.task.TaskSubmissionService;
@@ -31,8 +32,17 @@ public final class ShopApi {
     private final TaskSubmissionService tasks;
     private final ToldResults results;
     private final ArrivalStore arrivals;
+    private final ShopStore store;
+    private final ShopRole shopRole;
 
-    public ShopApi(TaskSubmissionService tasks, ToldResults results, ArrivalStore arrivals) {
+    public ShopApi(
+            TaskSubmissionService tasks,
+            ToldResults results,
+            ArrivalStore arrivals,
+            ShopStore store,
+            ShopRole shopRole) {
+        this.store = store;
+        this.shopRole = shopRole;
         this.tasks = tasks;
         this.results = results;
         this.arrivals = arrivals;
@@ -104,10 +114,12 @@ public final class ShopApi {
 
     private AdminResponse submit(AdminRequest call) {
         NewTask wanted = call.body(NewTask.class);
+        String source = wanted.source().orElse(SubmittedTask.SHOP);
+        String eventId = Optional.ofNullable(wanted.eventId()).orElse("");
         SubmittedTask task = new SubmittedTask(
-                wanted.source().orElse(SubmittedTask.SHOP),
+                hasShopRole(call) ? shopRole.source(source, eventId) : source,
                 Optional.ofNullable(wanted.route()).orElse(""),
-                Optional.ofNullable(wanted.eventId()).orElse(""),
+                eventId,
                 wanted.eventType().orElse(""),
                 wanted.bizType().orElse(""),
                 wanted.bizId().orElse(""),
@@ -135,6 +147,11 @@ public final class ShopApi {
         };
     }
 
+    /** The management token has the permission {@code SHOP} too, so this asks for the one that the role lacks. */
+    private static boolean hasShopRole(AdminRequest call) {
+        return !call.caller().may(Permission.OPERATE);
+    }
+
     /** An overflowing delay is rejected like any other that is out of range. */
     private static Duration delay(OptionalLong seconds) {
         return Duration.ofSeconds(Math.clamp(seconds.orElse(0), -1L, (long) Integer.MAX_VALUE));
@@ -152,12 +169,26 @@ public final class ShopApi {
     private AdminResponse result(AdminRequest call) {
         Result reported = call.body(Result.class);
         long id = call.id("id");
-        return toResponse("Task " + id, results.settle(id, outcome(reported)));
+        Outcome outcome = outcome(reported);
+        String word = reported.outcome().toLowerCase(Locale.ROOT);
+        Optional<ShopStore.Unfinished> task = store.unfinished(id);
+        Taken taken = Taken.NOT_OURS;
+        if (task.isPresent()) {
+            if (hasShopRole(call)) {
+                shopRole.requireMayReport(task.get(), outcome);
+            }
+            store.recordResult(id, task.get().wasSent(), call.actor(), word);
+            taken = results.settle(id, outcome);
+        }
+        return taken == Taken.NOT_OURS && call.isRepeat() && store.hasReported(id, call.actor(), word)
+                ? AdminResponse.none()
+                : toResponse("Task " + id, taken);
     }
 
     private AdminResponse resultByToken(AdminRequest call) {
         return switch (results.take(call.request().body())) {
-            case ToldResults.Told.Known(Taken taken) -> toResponse("The task", taken);
+            case ToldResults.Told.Known(Taken taken) ->
+                taken == Taken.NOT_OURS && call.isRepeat() ? AdminResponse.none() : toResponse("The task", taken);
             case ToldResults.Told.Refused() -> throw ProblemException.forbidden("error.result-token");
             case ToldResults.Told.Unreadable(String why) ->
                 throw ProblemException.badRequest("body", "error.invalid-name", why);
@@ -169,13 +200,13 @@ public final class ShopApi {
             case APPLIED -> AdminResponse.none();
             case NOT_OURS -> throw ProblemException.conflict("error.result-too-late", task);
             case SUPERSEDED -> throw ProblemException.conflict("error.result-superseded", task);
-            case AGAIN_LATER ->
-                throw new ProblemException(Problem.of(
-                        503,
-                        "again-later",
-                        "Temporarily unavailable",
-                        "The result cannot be stored now; send it again."));
+            case AGAIN_LATER -> throw againLater();
         };
+    }
+
+    static ProblemException againLater() {
+        return new ProblemException(Problem.of(
+                503, "again-later", "Temporarily unavailable", "The result cannot be stored now; send it again."));
     }
 
     private static Outcome outcome(Result reported) {

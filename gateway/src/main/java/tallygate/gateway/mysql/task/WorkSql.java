@@ -69,7 +69,7 @@ public final class WorkSql {
     static final String CHANGED_BY_OPERATOR = """
         SELECT 1
           FROM audit_log
-         WHERE object_type = 'task' AND object_id = ? AND action <> 'payload-read'
+         WHERE object_type = 'task' AND object_id = ? AND action NOT IN ('payload-read', 'task-result')
          LIMIT 1
         """;
 
