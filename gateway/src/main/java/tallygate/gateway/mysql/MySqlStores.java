@@ -35,6 +35,7 @@ import tallygate.gateway.mysql.ingest.MySqlDuplicateStore;
 import tallygate.gateway.mysql.ingest.MySqlIntakeStore;
 import tallygate.gateway.mysql.ingest.MySqlPublicUrlStore;
 import tallygate.gateway.mysql.ingest.MySqlRejectedStore;
+import tallygate.gateway.mysql.ingest.MySqlWebhookHistory;
 import tallygate.gateway.mysql.jdbc.ConnectionFactory;
 import tallygate.gateway.mysql.jdbc.ConnectionPool;
 import tallygate.gateway.mysql.jdbc.DatabaseSettings;
@@ -139,6 +140,7 @@ import tallygate.gateway.task.ShopStore;
 import tallygate.gateway.task.TaskHealthStore;
 import tallygate.gateway.task.TaskId;
 import tallygate.gateway.task.TaskImport;
+import tallygate.gateway.task.WebhookHistory;
 import tallygate.gateway.task.WorkStore;
 
 /**
@@ -356,6 +358,10 @@ public final class MySqlStores implements AutoCloseable {
 
     public Function<LeasedTask, Optional<LateState>> lateStates() {
         return task -> pool.read("find newer events", session -> LateStates.find(session, task, cipher));
+    }
+
+    public WebhookHistory webhookHistory() {
+        return new MySqlWebhookHistory(pool);
     }
 
     public GapStore gaps() {
