@@ -6,7 +6,6 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import tallygate.callback.Outcome;
 import tallygate.gateway.admin.web.ProblemException;
-import tallygate.gateway.discrepancy.Sentence;
 import tallygate.gateway.task.DedupKey;
 import tallygate.gateway.task.ShopStore;
 import tallygate.gateway.task.SubmittedTask;
@@ -58,7 +57,7 @@ public final class ShopRole {
         // Scopes and idempotency keys continue an account's name with one of these characters.
         String account = wanted.split("[@:]", 2)[0].strip();
         if (isConfigured(account) || hasWebhooks.test(account)) {
-            throw forbidden("The source names a provider's account. Leave it out, or choose another.");
+            throw ProblemException.forbidden("error.shop-source");
         }
         return wanted;
     }
@@ -75,14 +74,10 @@ public final class ShopRole {
             throw ShopApi.againLater();
         }
         if (!task.isSubmitted() && !(task.wasSent() && destination == Destination.RECEIVER)) {
-            throw forbidden("No receiver can have had this delivery, so a shop token cannot report its result.");
+            throw ProblemException.forbidden("error.shop-result");
         }
         if (task.isHeld() && !(outcome instanceof Outcome.Done || outcome instanceof Outcome.Permanent)) {
-            throw forbidden("The task is on hold, and a shop token cannot make it run again.");
+            throw ProblemException.forbidden("error.shop-held");
         }
-    }
-
-    private static ProblemException forbidden(String detail) {
-        return new ProblemException(403, "forbidden", Sentence.verbatim(detail));
     }
 }
