@@ -33,7 +33,12 @@ public interface SagaAdminStore {
             Instant createdAt,
             Instant updatedAt,
             Optional<Instant> waitsUntil,
-            OptionalLong task) {}
+            OptionalLong task) {
+        /** An operator's check does not cover attempts that were made after the saga was shown. */
+        public boolean isUnchangedSince(String shownUpdatedAt) {
+            return updatedAt.toString().equals(shownUpdatedAt);
+        }
+    }
 
     /**
      * One entry of a saga's timeline.

@@ -349,6 +349,8 @@ class CheckoutSagaFlowTest {
         String compensate = "/api/v1/sagas/" + saga("stayed").path("sagaId").asText() + "/compensate";
         assertThat(gateway.post(compensate, "{\"reason\": \"not checked\"}").status()).isEqualTo(409);
         String checked = "{\"reason\": \"it has not left\", \"checked\": " + saga("stayed").path("updatedAt") + "}";
+        String outdated = "{\"reason\": \"it had not left\", \"checked\": " + saga("stayed").path("createdAt") + "}";
+        assertThat(gateway.post(compensate, outdated).status()).isEqualTo(409);
         assertThat(gateway.post(compensate, checked).status()).isEqualTo(200);
         gateway.advance(MINUTE);
 

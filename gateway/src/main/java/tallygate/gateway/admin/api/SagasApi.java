@@ -58,6 +58,12 @@ public final class SagasApi {
     /** @param reason 1..1000 characters, kept in the audit log */
     public record Why(String reason) {}
 
+    /**
+     * @param reason 1..1000 characters, kept in the audit log
+     * @param checked a held saga's updatedAt, to confirm that its pivot has not taken effect; not for the role shop
+     */
+    public record Cancel(String reason, Optional<String> checked) {}
+
     /** The result of a start or an operator's decision. */
     public record Answer(String saga, String outcome) {}
 
@@ -119,6 +125,7 @@ public final class SagasApi {
                         .forShop()
                         .responseType(Story.class),
                 decisionRoute("/api/v1/sagas/{sagaId}/compensate", "sagas.compensate", this::compensate)
+                        .body(Cancel.class)
                         .forShop(),
                 decisionRoute("/api/v1/sagas/{sagaId}/settle", "sagas.settle", this::settle)
                         .requiringConfirmation(),
@@ -235,7 +242,15 @@ public final class SagasApi {
 
     private AdminResponse compensate(AdminRequest call) {
         SagaId id = saga(call);
-        SagaAdminStore.ActionResult result = sagaAdmin.compensate(id, call.actor(), reason(call));
+        Cancel body = call.body(Cancel.class);
+        String reason = TasksApi.reason(body.reason());
+        boolean isChecked = call.caller().may(Permission.OPERATE)
+                && body.checked()
+                        .flatMap(seen -> sagaAdmin.find(id).filter(row -> row.isUnchangedSince(seen)))
+                        .isPresent();
+        SagaAdminStore.ActionResult result = isChecked
+                ? sagaAdmin.compensateAfterCheck(id, call.actor(), reason)
+                : sagaAdmin.compensate(id, call.actor(), reason);
         // The interrupted call may have cancelled it.
         boolean isCancelled = call.isRepeat()
                 && sagaAdmin

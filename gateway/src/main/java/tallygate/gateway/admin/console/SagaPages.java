@@ -236,10 +236,8 @@ public final class SagaPages {
 
     private AdminResponse compensate(AdminRequest call) {
         SagaId id = id(call);
-        // The operator's check does not cover attempts that were made after the page was shown.
         boolean isChecked = store.find(id)
-                .map(saga -> saga.updatedAt().toString())
-                .filter(call.forms("checked")::contains)
+                .filter(saga -> call.forms("checked").stream().anyMatch(saga::isUnchangedSince))
                 .isPresent();
         SagaAdminStore.ActionResult result = isChecked
                 ? store.compensateAfterCheck(id, call.actor(), call.formReason())

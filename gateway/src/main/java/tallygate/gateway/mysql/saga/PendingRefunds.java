@@ -35,9 +35,9 @@ public final class PendingRefunds {
           FROM async_task
         """;
     private static final String OF_ORDER =
-            EVENTS + " FORCE INDEX (k_biz) WHERE biz_id = ? AND biz_type = 'refund' ORDER BY id";
+            EVENTS + " FORCE INDEX (k_biz) WHERE biz_id = ? AND biz_type = 'refund' AND provider <> '' ORDER BY id";
     private static final String OF_REFUND =
-            EVENTS + " FORCE INDEX (k_txn) WHERE provider_txn_id = ? AND biz_type = 'refund'";
+            EVENTS + " FORCE INDEX (k_txn) WHERE provider_txn_id = ? AND biz_type = 'refund' AND provider <> ''";
 
     /** The providers' words, in an event's type or status. */
     private static final Pattern BEGUN =
