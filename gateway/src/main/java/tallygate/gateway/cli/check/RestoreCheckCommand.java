@@ -11,6 +11,7 @@ import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
+import tallygate.config.GatewayConfig;
 import tallygate.config.text.Language;
 import tallygate.config.text.Messages;
 import tallygate.gateway.cli.reconcile.ReconcileMixin;
@@ -41,13 +42,14 @@ public final class RestoreCheckCommand implements Callable<Integer> {
             if (common.asJson()) {
                 common.out().println(json(restored, gaps, missing));
             } else {
-                print(restored, gaps, missing, languageOption.resolve(database.config()));
+                print(restored, gaps, missing, database.config());
             }
             return missing == 0 && gaps.stream().allMatch(RestoreGap::recoversAutomatically) ? Exit.OK : Exit.REFUSED;
         });
     }
 
-    private void print(Restored restored, List<RestoreGap> gaps, long missing, Language language) {
+    private void print(Restored restored, List<RestoreGap> gaps, long missing, GatewayConfig config) {
+        Language language = languageOption.resolve(config);
         Messages messages = Messages.of("cli", language);
         PrintWriter out = common.out();
         out.println(messages.get("restore.newest", text(restored.newest()), restored.now()));
@@ -67,6 +69,11 @@ public final class RestoreCheckCommand implements Callable<Integer> {
                 text(restored.chain().at()),
                 missing));
         out.println(messages.get("restore.ids", restored.highest()));
+        if (unfinished.waitingCheckouts() > 0 || !config.sagas().definitions().isEmpty()) {
+            Messages restore = Messages.of("restore", language);
+            out.println(restore.get("sagas.waiting", unfinished.waitingCheckouts()));
+            out.println(restore.get("sagas.steps"));
+        }
     }
 
     private static String text(Optional<Instant> at) {
@@ -100,7 +107,8 @@ public final class RestoreCheckCommand implements Callable<Integer> {
         all.putObject("goesOn")
                 .put("pending", restored.unfinished().pending())
                 .put("leased", restored.unfinished().leased())
-                .put("sagas", restored.unfinished().sagas());
+                .put("sagas", restored.unfinished().sagas())
+                .put("waitingCheckouts", restored.unfinished().waitingCheckouts());
         ObjectNode numbers = all.putObject("highestNumbers");
         restored.highest().forEach(numbers::put);
         return all;

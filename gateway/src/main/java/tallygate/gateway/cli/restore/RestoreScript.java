@@ -11,12 +11,15 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import tallygate.gateway.mysql.schema.OwnTables;
+import tallygate.gateway.mysql.schema.RestoredQueries;
 
 /**
  * The SQL that replaces Tallygate's tables in a database. It is written in full before any of it runs, so that bad input is found
  * while the old tables still exist, and so that a server's own log does not yet contain the restore.
+ *
+ * @param countsCheckouts ends with a query, whose result the client prints. Only the server can apply the logs.
  */
-record RestoreScript(String database, Path dump, List<Path> logs, BinlogReplay.Limits limits) {
+record RestoreScript(String database, Path dump, List<Path> logs, BinlogReplay.Limits limits, boolean countsCheckouts) {
     /** Creates the file, readable by its owner only, or nothing. */
     BinlogReplay.Result writeTo(Path file) throws IOException {
         Files.deleteIfExists(file); // a script from an earlier attempt must not pass for this one
@@ -25,6 +28,9 @@ record RestoreScript(String database, Path dump, List<Path> logs, BinlogReplay.L
             BinlogReplay.Result result;
             try (Writer out = Files.newBufferedWriter(partial, StandardCharsets.ISO_8859_1)) {
                 result = write(out);
+                if (countsCheckouts) {
+                    out.write(RestoredQueries.WAITING_CHECKOUTS + ";\n");
+                }
             }
             Files.move(partial, file, StandardCopyOption.ATOMIC_MOVE);
             return result;

@@ -71,7 +71,8 @@ public final class RestoreScriptCommand extends BaseCommand implements Callable<
         String database = settings.get().url().replaceFirst("\\?.*", "").replaceFirst(".*/", "");
         try {
             requireReplaceable(settings.get().forCommand());
-            report(new RestoreScript(database, dump, logs, limits).writeTo(output));
+            boolean hasSagas = !loaded.config().sagas().definitions().isEmpty();
+            report(new RestoreScript(database, dump, logs, limits, hasSagas).writeTo(output), hasSagas);
             return Exit.OK;
         } catch (RestoreException e) {
             return fail(Exit.DATA, e.getMessage());
@@ -107,11 +108,15 @@ public final class RestoreScriptCommand extends BaseCommand implements Callable<
         }
     }
 
-    private void report(BinlogReplay.Result result) {
+    private void report(BinlogReplay.Result result, boolean hasSagas) {
         PrintWriter out = out();
         result.warnings().forEach(warning -> out.println(message("warning", warning)));
         result.lastEvent().ifPresent(time -> out.println(message("replayed", result.transactions(), time)));
         out.println(message("written", output));
+        if (hasSagas) {
+            out.println(message("sagas.counted"));
+            out.println(message("sagas.steps"));
+        }
         out.flush();
     }
 }

@@ -25,8 +25,12 @@ public record Restored(Instant now, List<End> ends, Chain chain, Unfinished unfi
     /** The last chained audit row; sequence 0 if there is none. */
     public record Chain(long seq, Optional<Instant> at) {}
 
-    /** Tasks that are pending or were being worked on, and sagas that had not ended. */
-    public record Unfinished(long pending, long leased, long sagas) {}
+    /**
+     * Tasks that are pending or were being worked on, and sagas that had not ended.
+     *
+     * @param waitingCheckouts those of the sagas that were waiting for their payment
+     */
+    public record Unfinished(long pending, long leased, long sagas, long waitingCheckouts) {}
 
     public Restored {
         ends = List.copyOf(ends);

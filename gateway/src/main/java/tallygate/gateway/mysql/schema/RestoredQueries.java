@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
 import tallygate.gateway.mysql.node.NodeSql;
+import tallygate.gateway.saga.SagaStatus;
 import tallygate.gateway.task.TaskStatus;
 
 /** Gathers {@link Restored} in one session. It walks the whole unique index of the tasks. */
@@ -29,6 +30,12 @@ public final class RestoredQueries {
     private static final String SAGAS =
             "SELECT COUNT(*) FROM saga_instance WHERE status IN ({saga.created}, {saga.running}, {saga.compensating})";
 
+    /** Also runs on a dump from before {@code waits_until}: the name then means the outer NULL, and the count is 0. */
+    public static final String WAITING_CHECKOUTS = """
+        SELECT (SELECT COUNT(*) FROM saga_instance WHERE status = %d AND waits_until IS NOT NULL) AS waiting_checkouts
+          FROM (SELECT NULL AS waits_until) older_schema\
+        """.formatted(SagaStatus.RUNNING.code());
+
     private static final List<String> NUMBERED =
             List.of("audit_log", "discrepancy", "rejected_callback", "callback_conflict", "compensation_dead_letter");
 
@@ -47,8 +54,11 @@ public final class RestoredQueries {
         }
         long pending = session.prepare(TASKS, TaskStatus.PENDING.code()).number();
         long leased = session.prepare(TASKS, TaskStatus.PROCESSING.code()).number();
-        var unfinished =
-                new Restored.Unfinished(pending, leased, session.prepare(SAGAS).number());
+        var unfinished = new Restored.Unfinished(
+                pending,
+                leased,
+                session.prepare(SAGAS).number(),
+                session.prepare(WAITING_CHECKOUTS).number());
         return new Restored(NodeSql.now(session), ends(), chain(), unfinished, highest);
     }
 

@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
+import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayList;
@@ -21,6 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 import tallygate.gateway.cli.TestCommands;
 import tallygate.gateway.cli.TestCommands.Result;
 import tallygate.gateway.mysql.TestDatabases;
+import tallygate.gateway.mysql.schema.RestoredQueries;
 import tallygate.project.InstalledPrograms;
 
 /** Restores a mariadb-dump backup and checks that later events are reported as missing. */
@@ -46,7 +48,20 @@ class RestoreCheckTest {
             csv: { transaction: Reference, time: Booked, amount: Amount, order: Order, currency: EUR, unit: major }
         """;
 
+    private static final String SAGAS = """
+        sagas:
+          participants: { shop: { url: "http://127.0.0.1:9000/" } }
+          definitions:
+            checkout:
+              steps:
+                - { name: pay, await-payment: { within: 30m, amount: /payload/amountMinor, currency: USD } }
+                - { name: ship, participant: shop, action: /ship, pivot: true }
+        """;
+    private static final String[] STEPS = {"serve --paused", "Recover the payments", "routes resume"};
+
     private final TestDatabases.TestDatabase database = TestDatabases.embedded();
+
+    private String sagas = "";
 
     @TempDir
     @SuppressWarnings("NullAway.Init")
@@ -62,7 +77,7 @@ class RestoreCheckTest {
                 file,
                 "database: { url: \"" + database.settings().url() + "\", username: \""
                         + database.settings().username() + "\", password: \""
-                        + database.settings().password() + "\" }\ndata-dir: \"" + folder + "\"\n" + REST);
+                        + database.settings().password() + "\" }\ndata-dir: \"" + folder + "\"\n" + REST + sagas);
         List<String> words = new ArrayList<>(List.of(command.split(" ")));
         words.addAll(List.of("--config", file.toString()));
         words.addAll(List.of(more));
@@ -147,6 +162,74 @@ class RestoreCheckTest {
         assertThat(all.path("goesOn").path("pending").asLong()).isEqualTo(1);
         assertThat(all.path("goesOn").path("leased").asLong()).isEqualTo(1);
         assertThat(all.path("highestNumbers").path("audit_log").asLong()).isZero();
+    }
+
+    /** Two checkouts wait, one has gone on, and one has completed. */
+    private void checkouts() throws SQLException {
+        sagas = SAGAS;
+        sql("""
+            INSERT INTO saga_instance (saga_id, saga_type, version, biz_id, payload, status, waits_until)
+            VALUES ('a', 'checkout', 1, 'A', '{}', 1, '2020-01-01'), ('b', 'checkout', 1, 'B', '{}', 1, '2999-01-01'),
+                   ('c', 'checkout', 1, 'C', '{}', 1, NULL), ('d', 'checkout', 1, 'D', '{}', 2, NULL)
+            """);
+    }
+
+    @Test
+    void countsTheWaitingCheckoutsAndGivesTheSteps() throws Exception {
+        Result without = check();
+        assertThat(without.out()).doesNotContain("checkout", "--paused");
+
+        checkouts();
+
+        Result with = check();
+        assertThat(with.out()).contains("2 checkouts wait").containsSubsequence(STEPS);
+        assertThat(with.exit()).isEqualTo(without.exit());
+        assertThat(check("--lang", "zh").out()).contains("2 个结账 Saga", "serve --paused");
+        assertThat(JSON.readTree(check("--json").out())
+                        .at("/goesOn/waitingCheckouts")
+                        .asLong())
+                .isEqualTo(2);
+    }
+
+    @Test
+    @Tag("ci")
+    void loadingTheScriptPrintsTheWaitingCheckouts() throws Exception {
+        assumeTrue(InstalledPrograms.program(DUMP).isPresent(), DUMP + " is not there");
+        Path nothing = Files.createFile(folder.resolve("nothing"));
+        Path backup = folder.resolve("backup.sql");
+        Path script = folder.resolve("restore.sql");
+        Path printed = folder.resolve("printed");
+        checkouts();
+        tool("mariadb-dump", nothing, backup, "--single-transaction");
+        sql("DELETE FROM saga_instance");
+
+        Result written = run("restore-script", "--output", script.toString(), backup.toString());
+        assertThat(written.out())
+                .as(written.err())
+                .contains("waiting_checkouts")
+                .containsSubsequence(STEPS);
+        tool("mariadb", script, printed);
+        assertThat(printed).hasContent("waiting_checkouts\n2");
+
+        sagas = "";
+        assertThat(run("restore-script", "--output", script.toString(), backup.toString())
+                        .out())
+                .contains("Wrote")
+                .doesNotContain("checkout", "--paused");
+        tool("mariadb", script, printed);
+        assertThat(printed).isEmptyFile();
+    }
+
+    @Test
+    void theSchemaOfAnOlderDumpHasNoWaitingCheckouts() throws Exception {
+        try (Connection connection = database.connectAsRoot();
+                Statement statement = connection.createStatement()) {
+            statement.execute("CREATE TEMPORARY TABLE saga_instance SELECT 1 AS status");
+            try (ResultSet count = statement.executeQuery(RestoredQueries.WAITING_CHECKOUTS)) {
+                assertThat(count.next()).isTrue();
+                assertThat(count.getLong(1)).isZero();
+            }
+        }
     }
 
     @Test
