@@ -51,7 +51,7 @@ public final class MySqlNodeStore implements NodeStore {
             throws SQLException {
         int node;
         long floor = 0;
-        try (Row free = session.prepare(NodeSql.FREE).rows()) {
+        try (Row free = session.prepare(NodeSql.FREE, registration.name()).rows()) {
             node = free.next() ? free.getInt("node") : -1;
             floor = node < 0 ? 0 : free.getLong("id_floor_millis");
         }

@@ -6,11 +6,14 @@ import tallygate.gateway.mysql.jdbc.JdbcSession;
 
 /** SQL for {@code node}. Leases use the database's clock. */
 public final class NodeSql {
-    /** The number that has been free the longest. */
+    /**
+     * The number that has been free the longest. A command takes none from a gateway, whose last heartbeat tells how
+     * long it was down.
+     */
     static final String FREE = """
         SELECT node, incarnation, id_floor_millis
           FROM node
-         WHERE lease_until <= UTC_TIMESTAMP(3)
+         WHERE lease_until <= UTC_TIMESTAMP(3) AND (name LIKE 'command/%' OR ? NOT LIKE 'command/%')
          ORDER BY lease_until, node
          LIMIT 1
            FOR UPDATE
