@@ -51,6 +51,7 @@ public final class MaintenanceJobs implements AutoCloseable {
     private final JobScheduler jobs;
     private final GapCheckJob gapCheck;
     private final BackgroundJob scheduledGapCheck;
+    private boolean hasCheckedGaps;
 
     /** @param config returns the current configuration, so a reload applies from each job's next run */
     public MaintenanceJobs(
@@ -73,7 +74,17 @@ public final class MaintenanceJobs implements AutoCloseable {
                 new GapAlert(stores.webhookHistory(), stores.lanes(), config, runtime.alerts())::check,
                 runtime.alerts(),
                 runtime.meters());
-        this.scheduledGapCheck = jobs.definePaced(OutageRules.GAP_CHECK, POLL_INTERVAL, LONG_RUN, gapCheck::run);
+        this.scheduledGapCheck = jobs.definePaced(OutageRules.GAP_CHECK, POLL_INTERVAL, LONG_RUN, this::checkGaps);
+    }
+
+    /** A paused start may follow a restore, which like a failover has lost webhooks of the last minutes. */
+    private NextRun checkGaps() throws InterruptedException {
+        if (!hasCheckedGaps
+                && stores.lanes().lanes().stream().anyMatch(lane -> lane.pause().isPresent())) {
+            gapCheck.recordFailover();
+        }
+        hasCheckedGaps = true;
+        return gapCheck.run();
     }
 
     /**
