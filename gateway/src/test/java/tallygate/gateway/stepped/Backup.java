@@ -38,6 +38,11 @@ final class Backup implements AutoCloseable {
 
     /** Kills the nodes, restores the copy after the downtime, and starts one node as {@code serve --paused} does. */
     void restorePaused(SteppedGateway gateway, Duration downtime) throws SQLException, InterruptedException {
+        restore(gateway, downtime);
+        startPaused(gateway);
+    }
+
+    void restore(SteppedGateway gateway, Duration downtime) throws SQLException, InterruptedException {
         gateway.crashAll();
         gateway.pass(downtime);
         try (Statement sql = root.createStatement()) {
@@ -46,7 +51,15 @@ final class Backup implements AutoCloseable {
                 sql.execute("INSERT INTO %1$s SELECT * FROM copy_%1$s".formatted(table));
             }
         }
-        try (var stores = MySqlStores.open(gateway.clock().drive(database.settings()), gateway.clock()::nanos)) {
+    }
+
+    /** The stores of a process that is no node, on the gateway's clock. */
+    MySqlStores open(SteppedGateway gateway) {
+        return MySqlStores.open(gateway.clock().drive(database.settings()), gateway.clock()::nanos);
+    }
+
+    void startPaused(SteppedGateway gateway) {
+        try (var stores = open(gateway)) {
             for (LaneStore.LaneRow lane : stores.lanes().lanes()) {
                 if (!lane.route().startsWith("tallygate:")) {
                     stores.lanes().pause(lane.route(), new Actor("serve", "test"), "restored");

@@ -2,6 +2,7 @@ package tallygate.gateway.mysql.saga;
 
 import java.sql.SQLException;
 import java.time.Duration;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -9,6 +10,7 @@ import java.util.function.Function;
 import tallygate.gateway.discrepancy.DiscrepancyFinding;
 import tallygate.gateway.discrepancy.DiscrepancyKind;
 import tallygate.gateway.discrepancy.DiscrepancyStore;
+import tallygate.gateway.discrepancy.Sentence;
 import tallygate.gateway.mysql.jdbc.Batches;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
 import tallygate.gateway.mysql.jdbc.MultiRowSql;
@@ -18,6 +20,7 @@ import tallygate.gateway.mysql.payment.DiscrepancyWriter;
 import tallygate.gateway.saga.OrderMoney;
 import tallygate.gateway.saga.PaymentFeed;
 import tallygate.gateway.saga.SagaSnapshot;
+import tallygate.gateway.saga.TimeSpan;
 import tallygate.gateway.saga.UndoneSaga;
 
 /**
@@ -138,8 +141,22 @@ final class UndoneSagas {
             return apply(session, watched, new UndoneSaga.Verdict.Superseded(begun.get()));
         }
         String reason = TextColumns.truncate(step.error().isEmpty() ? watched.why() : step.error(), REASON_CHARS_MAX);
-        return apply(
-                session, watched, new UndoneSaga(saga, watched.task(), others, step.name(), reason, money).verdict());
+        UndoneSaga.Verdict verdict = new UndoneSaga(saga, watched.task(), others, step.name(), reason, money).verdict();
+        if (verdict instanceof UndoneSaga.Verdict.Report(DiscrepancyFinding finding)) {
+            verdict = new UndoneSaga.Verdict.Report(SagaPauses.lastRestore(session, saga)
+                    .map(downtime -> withWarning(finding, downtime))
+                    .orElse(finding));
+        }
+        return apply(session, watched, verdict);
+    }
+
+    /** A saga that the backup lacks may have shipped the order. Run again would ship it twice, and a refund lose it. */
+    private static DiscrepancyFinding withWarning(DiscrepancyFinding finding, TimeSpan downtime) {
+        Sentence text = Sentence.of("saga.undone-after-restore", downtime.to().truncatedTo(ChronoUnit.SECONDS))
+                .then(finding.sentence());
+        return DiscrepancyFinding.of(finding.kind(), finding.source(), finding.reference(), finding.statement(), text)
+                .about(finding.task(), finding.bizId())
+                .withOurs(finding.oursMinor(), finding.currency());
     }
 
     private int apply(JdbcSession session, Watched watched, UndoneSaga.Verdict verdict) throws SQLException {

@@ -1,0 +1,202 @@
+package tallygate.gateway.stepped;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.time.Duration.ofDays;
+import static java.time.Duration.ofHours;
+import static java.time.Duration.ofMinutes;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.net.URLDecoder;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import tallygate.gateway.audit.Actor;
+import tallygate.gateway.mysql.MySqlStores;
+import tallygate.gateway.node.NodeStore;
+import tallygate.gateway.stepped.StubReceiver.Reply;
+
+/** What a restored database does under {@code serve --paused} because time has passed. */
+@Tag("slow")
+class RestoreFlowTest {
+    private static final String CONFIG = """
+        endpoints:
+          - { name: shop, provider: stripe, secrets: [SECRET], api-key: rk_live_1, api-url: RECEIVER, route: checkout }
+        routes: { checkout: { handler: { kind: saga, saga: checkout } } }
+        sagas:
+          participants: { shop: { url: "RECEIVER/shop" } }
+          definitions:
+            checkout:
+              steps:
+                - { name: stock, participant: shop, action: /freeze, compensation: /unfreeze, timeout: 20s, timeout-floor: 20s }
+                - { name: pay, await-payment: { within: 2m, amount: /payload/amountMinor, currency: USD } }
+                - { name: ship, participant: shop, action: /ship, pivot: true, timeout: 20s, timeout-floor: 20s }
+        """;
+    private static final String ADVICE =
+            "SELECT detail FROM discrepancy WHERE kind = 'paid-but-undone' AND status <> 2";
+    private static final String WARNING = "If the database was restored";
+
+    private record Listed(long created, String json) {}
+
+    private final List<Listed> listed = new CopyOnWriteArrayList<>();
+    private SteppedGateway gateway;
+    private Backup backup;
+
+    @BeforeEach
+    void start(@TempDir Path folder) throws Exception {
+        gateway = new SteppedGateway(folder, CONFIG);
+        backup = new Backup(gateway.database());
+        gateway.receiver().respond("/v1/events", request -> {
+            String[] range = URLDecoder.decode(request.target(), UTF_8).split("\\[(gte|lt)]=");
+            long since = Long.parseLong(range[1].split("&")[0]);
+            long until = Long.parseLong(range[2].split("&")[0]);
+            return Reply.json("{\"data\":"
+                    + listed.stream()
+                            .filter(event -> event.created() >= since && event.created() < until)
+                            .map(Listed::json)
+                            .toList()
+                    + "}");
+        });
+        // The first webhook opens the account.
+        checkOut("first", "first");
+        pay("first");
+        gateway.skip(ofMinutes(11)).skip(ofMinutes(11));
+    }
+
+    @AfterEach
+    void stop() throws Exception {
+        backup.close();
+        gateway.close();
+    }
+
+    private void checkOut(String order, String key) {
+        String start = """
+            {"saga": "checkout", "key": "%s", "bizId": "%s", "payload": {"amountMinor": 5000}}
+            """.formatted(key, order);
+        assertThat(gateway.post("/api/v1/sagas", start).status()).isBetween(200, 202);
+        gateway.runUntilIdle();
+    }
+
+    private void pay(String order) throws Exception {
+        String event = gateway.payment(order, 5000);
+        listed.add(new Listed(gateway.now().getEpochSecond(), event));
+        assertThat(gateway.stripe("shop", event)).isEqualTo(200);
+        gateway.runUntilIdle();
+    }
+
+    private void resume() {
+        gateway.stores().lanes().resume("checkout", new Actor("operator", "test"), "recovered");
+        gateway.advance(ofMinutes(1));
+    }
+
+    /** The shop's actions for the order. A repeated request is one action. */
+    private List<String> actions(String order) {
+        return gateway.receiver().requests("/shop").stream()
+                .filter(call -> call.json().path("bizId").asText().equals(order))
+                .map(call -> List.of(call.json().path("sagaId").asText(), call.target()))
+                .distinct()
+                .map(call -> call.getLast().substring("/shop/".length()))
+                .toList();
+    }
+
+    @Test
+    void aPausedStartRecoversThePaymentsOfTheLastMinutesToo() throws Exception {
+        checkOut("A", "A");
+        backup.take();
+        pay("A");
+
+        backup.restorePaused(gateway, ofMinutes(3));
+        gateway.runUntilIdle();
+        resume();
+
+        assertThat(actions("A")).containsExactly("freeze", "ship");
+        assertThat(gateway.ledger()).isEqualTo(Map.of("first", 5000L, "A", 5000L));
+    }
+
+    @Test
+    void aCheckoutOutlastsDaysOfDowntimeAndPause() throws Exception {
+        checkOut("A", "A");
+        checkOut("unpaid", "unpaid");
+        backup.take();
+        pay("A");
+
+        backup.restorePaused(gateway, ofDays(2));
+        gateway.skip(ofDays(2));
+        assertThat(gateway.command("restore-check", "--json").out()).contains("\"waitingCheckouts\":2");
+        assertThat(actions("unpaid")).containsExactly("freeze");
+        resume();
+
+        assertThat(actions("A")).containsExactly("freeze", "ship");
+        assertThat(actions("unpaid")).containsExactly("freeze", "unfreeze");
+        assertThat(gateway.column("SELECT kind FROM discrepancy")).isEmpty();
+    }
+
+    @Test
+    void warnsBeforeRunAgainIfALostSagaMayHaveShippedTheOrder() throws Exception {
+        checkOut("A", "first cart");
+        gateway.advance(ofMinutes(3));
+        backup.take();
+        checkOut("A", "second cart");
+        pay("A");
+        assertThat(actions("A")).containsExactly("freeze", "unfreeze", "freeze", "ship");
+
+        backup.restorePaused(gateway, ofHours(2));
+        gateway.runUntilIdle();
+        resume();
+
+        assertThat(gateway.column(ADVICE)).singleElement().asString().contains(WARNING, "Run the saga again");
+    }
+
+    @Test
+    void warnsOnlyOfOrdersThatMayHaveBeenSettledInTheMissingTime() throws Exception {
+        checkOut("before", "before");
+        gateway.advance(ofMinutes(3));
+        pay("before");
+        gateway.advance(ofMinutes(1));
+        assertThat(gateway.column(ADVICE)).singleElement().asString().doesNotContain(WARNING);
+        backup.take();
+
+        backup.restorePaused(gateway, ofHours(2));
+        gateway.runUntilIdle();
+        assertThat(gateway.column(ADVICE)).singleElement().asString().contains(WARNING);
+        resume();
+
+        checkOut("after", "after");
+        gateway.advance(ofMinutes(3));
+        pay("after");
+        gateway.advance(ofMinutes(1));
+        assertThat(gateway.column(ADVICE + " AND biz_id = 'after'"))
+                .singleElement()
+                .asString()
+                .doesNotContain(WARNING);
+    }
+
+    /** {@code reconcile import} leases a node number, and needs no running gateway. */
+    @Test
+    void aCommandBeforeThePausedStartDoesNotHideTheDowntime() throws Exception {
+        checkOut("A", "A");
+        backup.take();
+        pay("A");
+
+        backup.restore(gateway, ofHours(2));
+        try (MySqlStores stores = backup.open(gateway)) {
+            var command = new NodeStore.Registration("command/7", "1", "");
+            stores.nodes()
+                    .leave(
+                            stores.nodes().join(command, ofHours(1)),
+                            gateway.now().toEpochMilli());
+        }
+        backup.startPaused(gateway);
+        gateway.runUntilIdle();
+
+        assertThat(gateway.column("SELECT TIMESTAMPDIFF(HOUR, began_at, ended_at) FROM saga_pause"))
+                .containsExactly("2");
+        resume();
+        assertThat(actions("A")).containsExactly("freeze", "ship");
+    }
+}
