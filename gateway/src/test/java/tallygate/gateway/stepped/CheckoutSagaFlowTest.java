@@ -344,12 +344,16 @@ class CheckoutSagaFlowTest {
         assertThat(alerts()).contains("saga-dead-letter", "the payment was refunded or disputed");
 
         String request = saga("left").path("sagaId").asText() + ":s3";
-        assertThat(gateway.post("/api/v1/saga-requests/" + request + "/skip", "{\"reason\": \"it has left\"}").status())
+        assertThat(gateway.post("/api/v1/saga-requests/" + request + "/skip", "{\"reason\": \"it has left\"}")
+                        .status())
                 .isEqualTo(200);
         String compensate = "/api/v1/sagas/" + saga("stayed").path("sagaId").asText() + "/compensate";
-        assertThat(gateway.post(compensate, "{\"reason\": \"not checked\"}").status()).isEqualTo(409);
-        String checked = "{\"reason\": \"it has not left\", \"checked\": " + saga("stayed").path("updatedAt") + "}";
-        String outdated = "{\"reason\": \"it had not left\", \"checked\": " + saga("stayed").path("createdAt") + "}";
+        assertThat(gateway.post(compensate, "{\"reason\": \"not checked\"}").status())
+                .isEqualTo(409);
+        String checked = "{\"reason\": \"it has not left\", \"checked\": "
+                + saga("stayed").path("updatedAt") + "}";
+        String outdated = "{\"reason\": \"it had not left\", \"checked\": "
+                + saga("stayed").path("createdAt") + "}";
         assertThat(gateway.post(compensate, outdated).status()).isEqualTo(409);
         assertThat(gateway.post(compensate, checked).status()).isEqualTo(200);
         gateway.advance(MINUTE);
@@ -367,7 +371,8 @@ class CheckoutSagaFlowTest {
         assertThat(gateway.stripe(endpoint, """
             {"id":"evt_%1$s%2$s","type":"refund.updated","created":%4$d,"data":{"object":{"id":"re_%2$s","object":"refund",
             "amount":%3$d,"currency":"usd","status":"%1$s","payment_intent":"pi_%2$s"}}}
-            """.formatted(status, payment, amount, gateway.now().getEpochSecond())))
+            """.formatted(
+                                status, payment, amount, gateway.now().getEpochSecond())))
                 .isEqualTo(200);
     }
 
@@ -378,11 +383,12 @@ class CheckoutSagaFlowTest {
         String fails = pay("fails", 5000);
         String succeeds = pay("succeeds", 5000);
         String started = pay("direct", "started", 700, json -> json);
-        announceRefund("shop", pay("part", 5000), 4999, "pending");
+        String part = pay("part", 5000);
         String neverEnds = pay("void", 5000);
         gateway.runUntilIdle();
         announceRefund("shop", fails, 5000, "pending");
         announceRefund("shop", succeeds, 5000, "pending");
+        announceRefund("shop", part, 4999, "pending");
         announceRefund("shop", neverEnds, 5000, "pending");
         announceRefund("direct", started, 700, "pending");
         gateway.runUntilIdle().receiver().respond("/ship", 200);
@@ -396,7 +402,9 @@ class CheckoutSagaFlowTest {
         announceRefund("shop", fails, 5000, "failed");
         announceRefund("shop", succeeds, 5000, "succeeded");
         announceRefund("direct", started, 700, "succeeded");
-        String announcement = gateway.column("SELECT id FROM async_task WHERE event_id = 'evt_pending" + neverEnds + "'").getFirst();
+        String announcement = gateway.column(
+                        "SELECT id FROM async_task WHERE event_id = 'evt_pending" + neverEnds + "'")
+                .getFirst();
         var voided = gateway.command("ledger", "void", announcement, "--reason", "the provider has no such refund");
         assertThat(voided.exit()).as(voided.err()).isZero();
         gateway.advance(MINUTE);

@@ -198,7 +198,8 @@ public final class RejectionMonitor {
             setBackTo = Instant.MAX;
         }
         if (now.isBefore(reviewedAt) && raised != null) {
-            setBackTo = now;
+            // A webhook may have been accepted between the correction and this review.
+            setBackTo = now.minus(PERIODS.getFirst());
             storedCountFrom = reviewedAt;
         }
         reviewedAt = now;

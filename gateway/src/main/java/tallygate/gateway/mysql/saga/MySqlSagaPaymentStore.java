@@ -249,13 +249,19 @@ public final class MySqlSagaPaymentStore implements SagaPaymentStore {
 
     /** A restored saga that finds too little money may have had enough, and shipped, in the time that is missing. */
     private static boolean mayHaveShippedBeforeRestore(
-            JdbcSession session, SagaSnapshot saga, OrderMoney money, Money price, Instant started, boolean isRefundPending)
+            JdbcSession session,
+            SagaSnapshot saga,
+            OrderMoney money,
+            Money price,
+            Instant started,
+            boolean isRefundPending)
             throws SQLException {
         boolean hadEnough =
                 money.claims().isEmpty() && money.paidBy(Instant.MAX, saga.type(), price.currency()) >= price.minor();
         return hadEnough
                 && SagaPauses.lastRestore(session, saga)
-                        .filter(restore -> isRefundPending || money.hasLostMoneySince(Collections.min(List.of(started, restore.from()))))
+                        .filter(restore -> isRefundPending
+                                || money.hasLostMoneySince(Collections.min(List.of(started, restore.from()))))
                         .isPresent();
     }
 
