@@ -396,7 +396,7 @@ class CheckoutSagaFlowTest {
         assertThat(gateway.column("SELECT biz_id FROM saga_instance WHERE status = " + RUNNING.code()))
                 .containsExactlyInAnyOrder("fails", "succeeds", "started", "void");
         assertThat(alerts()).doesNotContain("saga-waiting", "participant-failing");
-        gateway.advance(Duration.ofMinutes(2));
+        gateway.advance(Duration.ofMinutes(3));
         assertThat(gateway.get("/alerts").body()).contains("a pending refund would return all its money");
 
         announceRefund("shop", fails, 5000, "failed");

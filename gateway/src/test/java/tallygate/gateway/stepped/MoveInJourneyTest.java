@@ -77,7 +77,7 @@ class MoveInJourneyTest {
                         "Alipay, refusing closed trades",
                         new Alipay(Alipay.Product.APP),
                         ShopKind.REFUSES_MOST,
-                        Set.of("route-failing", "delivery-failing")),
+                        Set.of("route-failing")),
                 argumentSet("WeChat Pay v3", new WechatPay(), ShopKind.TAKES_ALL, Set.of()),
                 argumentSet("PayPal", new PayPal(), ShopKind.TAKES_ALL, Set.of()),
                 argumentSet("PayPal, subscribed to captures", new PayPal(), ShopKind.SUBSCRIBES_TO_FEW, Set.of()),

@@ -223,7 +223,11 @@ public final class MySqlSagaPaymentStore implements SagaPaymentStore {
             }
             Instant deadline = times.waitsSince().plus(step.paymentWait().orElseThrow());
             boolean hasClaimed = money.claimOf(row).isPresent();
-            if (received.minor() >= price.minor() || hasClaimed) {
+            // Once a saga has had its money, a partial refund stops nothing, and a pending one is left to the pivot.
+            boolean mayHaveHadIt = (isCovered || received.minor() > 0)
+                    && received.minor() < price.minor()
+                    && mayHaveShippedBeforeRestore(session, saga, money, price, times.started(), isCovered);
+            if (received.minor() >= price.minor() || hasClaimed || mayHaveHadIt) {
                 session.update(CLAIM, row, price.minor(), price.currency(), money.lastDelivered());
                 session.update(WAIT_UNTIL, Optional.empty(), row);
                 // With the claim made, an operator's retry lets the saga go on.
