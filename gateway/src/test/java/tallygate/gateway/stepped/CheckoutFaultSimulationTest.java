@@ -174,6 +174,7 @@ class CheckoutFaultSimulationTest {
         boolean isPartial = order.back == Back.PARTIAL_REFUND || order.back == Back.PENDING_PARTIAL_REFUND;
         // A call that is under way cannot be stopped, and a pending refund finds its order through the payment.
         gateway.runDueJobs();
+        order.beforeMoneyGoesBack();
         send(
                 order,
                 switch (order.back) {

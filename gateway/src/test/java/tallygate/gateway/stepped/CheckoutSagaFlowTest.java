@@ -24,7 +24,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import tallygate.gateway.audit.Actor;
 import tallygate.gateway.discrepancy.DiscrepancyMove;
+import tallygate.gateway.operations.OperatorAction;
 import tallygate.gateway.saga.SagaStatus;
+import tallygate.gateway.task.TaskId;
 
 /** The ordinary checkout: reserve stock, wait for the customer's payment, ship. */
 @Tag("mysql")
@@ -405,8 +407,12 @@ class CheckoutSagaFlowTest {
         String announcement = gateway.column(
                         "SELECT id FROM async_task WHERE event_id = 'evt_pending" + neverEnds + "'")
                 .getFirst();
-        var voided = gateway.command("ledger", "void", announcement, "--reason", "the provider has no such refund");
-        assertThat(voided.exit()).as(voided.err()).isZero();
+        gateway.stores()
+                .approvals(false)
+                .request(
+                        new OperatorAction.VoidEvent(TaskId.of(announcement)),
+                        new Actor("operator", "test"),
+                        "the provider has no such refund");
         gateway.advance(MINUTE);
 
         assertThat(gateway.column("SELECT biz_id FROM saga_instance WHERE status = " + COMPLETED.code()))

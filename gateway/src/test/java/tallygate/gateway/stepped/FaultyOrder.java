@@ -64,6 +64,10 @@ final class FaultyOrder {
     private boolean isReleased;
     private String shippedBy = "";
     private boolean wasHeld;
+    private boolean hasReachedPacking;
+
+    /** Money went back before the saga had counted it, so it may never have had the price. */
+    private boolean mayBeShort;
 
     FaultyOrder(long seed) {
         var random = new SplittableRandom(seed);
@@ -86,6 +90,10 @@ final class FaultyOrder {
         mustNotShip = isGoing;
     }
 
+    synchronized void beforeMoneyGoesBack() {
+        mayBeShort = !hasReachedPacking;
+    }
+
     synchronized boolean hasShipped() {
         return !shippedBy.isEmpty();
     }
@@ -96,6 +104,7 @@ final class FaultyOrder {
 
     /** The participant: idempotent per saga, and it refuses a step that comes after a compensation. */
     synchronized int respond(String path, String saga, int tick) {
+        hasReachedPacking |= path.equals("/pack");
         Outage now = tick < repairTick ? outage : Outage.NONE;
         if (path.equals(now == Outage.PACKING_503 ? "/pack" : "/ship") && now != Outage.NONE) {
             if (now != Outage.SHIPPING_504) {
@@ -137,7 +146,7 @@ final class FaultyOrder {
         assertThat(violations).as(story).isEmpty();
         assertThat(isFrozen).as("frozen, %s", story).isTrue();
         assertThat(isReleased).as("released, %s", story).isEqualTo(!hasShipped());
-        if (!back.returnsAll()) {
+        if (!back.returnsAll() && !mayBeShort) {
             assertThat(hasShipped()).as("shipped, %s", story).isEqualTo(isPaid);
             assertThat(wasHeld).as("held, %s", story).isFalse();
         }
