@@ -83,6 +83,10 @@ public record AlertsConfig(
                 .filter(url -> url.reveal().matches("\\w+://[^/?]*@.*|.*#.*"))
                 .isPresent()) {
             section.problem("heartbeat-url", "must have neither a user nor a #fragment");
+        } else if (heartbeatUrl
+                .filter(url -> URI.create(url.reveal().replace('_', 'x')).getPort() > 65_535)
+                .isPresent()) {
+            section.problem("heartbeat-url", "has a port above 65535");
         }
         return new AlertsConfig(
                 section.list("channels", AlertChannelConfig::from),

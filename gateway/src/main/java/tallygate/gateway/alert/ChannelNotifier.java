@@ -183,13 +183,22 @@ final class ChannelNotifier {
         return isGroupDue ? due : List.of();
     }
 
+    /** Names the other routes, and their undelivered money too. */
     private static Alert withOtherRoutes(Alert lead, List<ActiveAlert> incident) {
         String others = incident.stream()
                 .map(ActiveAlert::alert)
                 .filter(alert -> !alert.equals(lead) && alert.facts().containsKey(AlertWording.RECEIVER))
                 .map(Alert::subject)
                 .collect(Collectors.joining(Incidents.SEPARATOR));
-        return others.isEmpty() ? lead : lead.withFact("other_routes", others);
+        if (others.isEmpty()) {
+            return lead;
+        }
+        String waiting = incident.stream()
+                .map(each -> each.alert().facts().getOrDefault(AlertWording.WAITING, ""))
+                .filter(amounts -> !amounts.isEmpty())
+                .collect(Collectors.joining(Incidents.SEPARATOR));
+        Alert alert = lead.withFact("other_routes", others);
+        return waiting.isEmpty() ? alert : alert.withFact(AlertWording.WAITING, waiting);
     }
 
     /** Only a message shows that a channel works again. Unless another just has, that is the alert about its failure. */

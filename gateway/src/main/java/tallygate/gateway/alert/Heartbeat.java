@@ -29,6 +29,7 @@ public final class Heartbeat {
     private final AlertLedger ledger;
     private final Outbound outbound;
     private final BooleanSupplier isHealthy;
+    private long withheldRuns;
 
     /** @param isHealthy whether this node is ready, and alerts reach their channels */
     public Heartbeat(AlertLedger ledger, Outbound outbound, BooleanSupplier isHealthy) {
@@ -40,8 +41,13 @@ public final class Heartbeat {
     /** Returns the time until the next run. The claim is a write, so a node that cannot write makes no call. */
     public Duration run(URI url) throws InterruptedException {
         if (!isHealthy.getAsBoolean()) {
+            if (++withheldRuns == INTERVAL.dividedBy(WHILE_UNHEALTHY)) {
+                log.warn("alerts.heartbeat-url is not called while this node is not ready or an alert reaches no"
+                        + " channel");
+            }
             return WHILE_UNHEALTHY;
         }
+        withheldRuns = 0;
         if (ledger.claimHeartbeat(SPACING)) {
             call(url).ifPresent(why -> {
                 log.warn("the call of alerts.heartbeat-url failed: {}", why);

@@ -57,7 +57,8 @@ public record UrlStatus(
     boolean isDue(Duration early) {
         Duration interval;
         if (passedAt.isEmpty()) {
-            interval = WHILE_NEVER_PASSED;
+            // The first check often comes before the proxy has found the node.
+            interval = failures < FAILURES_TO_ALERT ? WHILE_QUIET : WHILE_NEVER_PASSED;
         } else {
             interval = failures == 0 && hasWebhookSince(readAt.minus(WHILE_QUIET)) ? WHILE_BUSY : WHILE_QUIET;
         }

@@ -10,6 +10,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** How a person learns that the gateway's alerts reach nobody. */
 @Tag("slow")
@@ -74,6 +76,26 @@ class HeartbeatFlowTest {
                 .contains("alerts.heartbeat-url failed: HTTP 404")
                 .doesNotContain("hidden");
         assertThat(gateway.get("/api/v1/alerts").json().path("items")).isEmpty();
+    }
+
+    @Test
+    void theLogSaysWhyItIsNotCalled() throws Exception {
+        gateway.receiver().respond("/chat", 500);
+        gateway.receiver().respond("/mail", 500);
+        raiseAWarning();
+        beatsIn(3);
+
+        assertThat(gateway.log()).contains("alerts.heartbeat-url is not called");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"http://h:99999/hidden, a port above", "http://u:hidden@h/, a user", "http://h/#hidden, #fragment"})
+    void aUrlThatCannotBeCalledIsRefused(String url, String problem) throws Exception {
+        gateway.writeConfig(CONFIG.replace("RECEIVER/ping/hidden?status=up", url));
+        var checked = gateway.command("check-config");
+
+        assertThat(checked.exit()).isEqualTo(78);
+        assertThat(checked.out() + checked.err()).contains(problem).doesNotContain("hidden");
     }
 
     @Test

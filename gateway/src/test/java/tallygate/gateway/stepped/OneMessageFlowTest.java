@@ -95,6 +95,19 @@ class OneMessageFlowTest {
     }
 
     @Test
+    void theMessageAboutOneReceiverNamesTheMoneyOfAllItsRoutes() throws Exception {
+        gateway.receiver().respond("/orders", 403);
+        pay("one", "A-1");
+        gateway.stripe("two", gateway.payment("B-1", 700));
+        gateway.runUntilIdle();
+        pass(180);
+
+        assertThat(sent("alerts"))
+                .singleElement()
+                .satisfies(alert -> assertThat(alert.path("text").asText()).contains("USD 50.00", "USD 7.00"));
+    }
+
+    @Test
     void routesToOneReceiverAreOneIncidentUntilTheLastHasRecovered() throws Exception {
         gateway.receiver().respond("/orders", 403);
         pay("one", "A-1");

@@ -219,12 +219,14 @@ class PublicUrlFlowTest {
     }
 
     @Test
-    void aUrlThatHasNeverPassedIsTriedEveryTenMinutesAndRaisesNothing() throws Exception {
+    void aUrlThatHasNeverPassedIsTriedThriceAndThenEveryTenMinutesAndRaisesNothing() throws Exception {
         gateway.receiver().respond("/front", 403);
         gateway.reload(config);
-        pass(21);
-
+        pass(4);
         assertThat(checks(SHOP)).isEqualTo(3);
+        pass(20);
+
+        assertThat(checks(SHOP)).isEqualTo(5);
         assertThat(gateway.command("checklist").out())
                 .contains("[advised] public-url", SHOP + " is not verified: the URL responded with HTTP 403");
         assertThat(sent("alerts")).isEmpty();

@@ -89,7 +89,7 @@ public final class MySqlNodeStore implements NodeStore {
 
     @Override
     public HeartbeatResult heartbeat(NodeLease lease, Heartbeat heartbeat, Duration term) {
-        return transactor.autocommit("heartbeat", session -> {
+        return transactor.autocommit("renew node lease", session -> {
             int beaten = session.update(
                     NodeSql.HEARTBEAT,
                     TextColumns.truncate(heartbeat.configDigest(), 64),
