@@ -352,6 +352,8 @@ class CheckoutSagaFlowTest {
         String compensate = "/api/v1/sagas/" + saga("stayed").path("sagaId").asText() + "/compensate";
         assertThat(gateway.post(compensate, "{\"reason\": \"not checked\"}").status())
                 .isEqualTo(409);
+        assertThat(gateway.post(compensate, "{\"reason\": \"not checked\"}").body())
+                .contains("checked set to");
         String checked = "{\"reason\": \"it has not left\", \"checked\": "
                 + saga("stayed").path("updatedAt") + "}";
         String outdated = "{\"reason\": \"it had not left\", \"checked\": "

@@ -137,6 +137,24 @@ class RestoreFlowTest {
     }
 
     @Test
+    void aRestoredCheckoutWaitsWhileAStatementListsAPaymentThatIsMissing() throws Exception {
+        checkOut("A", "A");
+        checkOut("unpaid", "unpaid");
+        backup.take();
+
+        backup.restorePaused(gateway, ofHours(2));
+        gateway.execute("""
+            INSERT INTO discrepancy (kind, source, reference, biz_id) VALUES ('callback-missing', 'shop', 'pi_A', 'A')
+            """);
+        resume();
+        assertThat(actions("unpaid")).containsExactly("freeze", "unfreeze");
+        assertThat(actions("A")).containsExactly("freeze");
+
+        pay("A");
+        assertThat(actions("A")).containsExactly("freeze", "ship");
+    }
+
+    @Test
     void warnsBeforeRunAgainIfALostSagaMayHaveShippedTheOrder() throws Exception {
         checkOut("A", "first cart");
         gateway.advance(ofMinutes(3));

@@ -258,6 +258,11 @@ public final class SagasApi {
                         .filter(row -> row.status() == SagaStatus.COMPENSATING
                                 || row.status().isRolledBack())
                         .isPresent();
+        if (result == SagaAdminStore.ActionResult.STALE
+                && !isCancelled
+                && sagaAdmin.find(id).filter(SagaAdminStore.Row::isHeld).isPresent()) {
+            throw ProblemException.conflict("error.saga-needs-check", id.value());
+        }
         return toResponse(id.value(), isCancelled ? SagaAdminStore.ActionResult.MADE : result);
     }
 

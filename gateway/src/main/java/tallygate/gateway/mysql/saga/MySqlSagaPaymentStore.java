@@ -240,6 +240,7 @@ public final class MySqlSagaPaymentStore implements SagaPaymentStore {
             // A pause is read first: whatever was recovered during it is under way once it has ended.
             if (times.now().isBefore(deadline)
                     || SagaPauses.isPaused(session, feed)
+                    || (SagaPauses.lastRestore(session, saga).isPresent() && PaymentsUnderWay.isReportedMissing(order))
                     || PaymentsUnderWay.exist(order, feed, times.started(), deadline, times.now())) {
                 return new Wait.Open(isCovered && left.compareTo(REFUND_RECHECK) > 0 ? REFUND_RECHECK : left);
             }

@@ -4,6 +4,7 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import tallygate.gateway.discrepancy.DiscrepancyKind;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
 import tallygate.gateway.mysql.task.LaneIds;
 import tallygate.gateway.saga.PaymentFeed;
@@ -28,7 +29,18 @@ final class PaymentsUnderWay {
             + " AND t.biz_id = ? AND (t.effect_key IS NOT NULL OR t.payment_flags & {flag.awaits_booking} <> 0) LIMIT"
             + " 1";
 
+    private static final String MISSING = """
+        SELECT 1 FROM discrepancy WHERE status <> {discrepancy.resolved} AND kind = ? AND biz_id = ? LIMIT 1
+        """;
+
     private PaymentsUnderWay() {}
+
+    /** Whether a statement lists a movement of the order that nobody has delivered or dismissed yet. */
+    static boolean isReportedMissing(OrderSagas order) throws SQLException {
+        return order.session()
+                .prepare(MISSING, DiscrepancyKind.CALLBACK_MISSING.code(), order.order())
+                .exists();
+    }
 
     /**
      * Looks at the stages in the order in which a webhook passes them, so that it cannot slip between two queries. Before
