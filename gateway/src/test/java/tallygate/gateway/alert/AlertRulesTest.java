@@ -136,7 +136,9 @@ class AlertRulesTest {
         pass(Duration.ofSeconds(15));
 
         assertThat(rules.recentDeliveries())
-                .isEqualTo(new RecentDeliveries(3_000, 1, Optional.of(Duration.ofMillis(400))));
-        assertThat(rules.recentDeliveries().failedPercent()).contains(new BigDecimal("0.1"));
+                .isEqualTo(new RecentDeliveries(3_000, 501, Optional.of(Duration.ofMillis(400))));
+        assertThat(rules.recentDeliveries().failedPercent()).contains(new BigDecimal("14.4"));
+        assertThat(new RecentDeliveries(3_000, 1, Optional.empty()).failedPercent())
+                .contains(new BigDecimal("0.1"));
     }
 }

@@ -137,6 +137,7 @@ class CheckoutFaultSimulationTest {
                 orders.values().stream().filter(FaultyOrder::hasShipped).count();
         gateway.advance(Duration.ofMinutes(20));
         for (FaultyOrder order : orders.values()) {
+            order.restoredAt(tick);
             if (order.startTick <= tick) {
                 checkOut(order);
             }

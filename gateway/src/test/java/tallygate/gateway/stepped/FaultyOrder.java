@@ -66,7 +66,7 @@ final class FaultyOrder {
     private boolean wasHeld;
     private boolean hasReachedPacking;
 
-    /** Money went back before the saga had counted it, so it may never have had the price. */
+    /** The saga may never have had the price: money went back before it was counted, or came after the deadline. */
     private boolean mayBeShort;
 
     FaultyOrder(long seed) {
@@ -91,7 +91,12 @@ final class FaultyOrder {
     }
 
     synchronized void beforeMoneyGoesBack() {
-        mayBeShort = !hasReachedPacking;
+        mayBeShort |= !hasReachedPacking;
+    }
+
+    /** A restore takes longer than a cart waits. */
+    synchronized void restoredAt(int tick) {
+        mayBeShort |= startTick <= tick && tick < payTick;
     }
 
     synchronized boolean hasShipped() {

@@ -79,7 +79,10 @@ class SagaMonitorStoreTest {
 
             @Override
             public void resolve(String kind, String subject) {
-                told.add(owner + " resolved " + kind + " " + subject);
+                // As in the product, resolving what is not open does nothing.
+                if (told.contains(owner + " " + kind + " " + subject)) {
+                    told.add(owner + " resolved " + kind + " " + subject);
+                }
             }
         };
         InstantSource clock = () -> now;
