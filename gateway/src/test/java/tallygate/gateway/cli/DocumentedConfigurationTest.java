@@ -105,7 +105,8 @@ class DocumentedConfigurationTest {
     }
 
     private static String withSampleValues(String yaml, BalancerTls tls) {
-        return yaml.replaceAll("\\$\\{(?:env|file):[^}]+}", SECRET)
+        return yaml.replace("${file:secrets/heartbeat-url}", "https://hc.example/ping/4f1c")
+                .replaceAll("\\$\\{(?:env|file):[^}]+}", SECRET)
                 .replaceAll("\\b(certificate|ca): \"?[\\w/.-]+\"?", "$1: " + tls.certificate())
                 .replaceAll("\\bkey: \"?[\\w/.-]+\\.(?:key|pem)\"?", "key: " + tls.key())
                 .replace("\"…\"", "\"1234567890\"")
