@@ -55,14 +55,12 @@ public final class SagasApi {
      */
     public record Start(String saga, String key, String bizId, Optional<TokenBuffer> payload) {}
 
-    /** @param reason 1..1000 characters, kept in the audit log */
-    public record Why(String reason) {}
-
     /**
      * @param reason 1..1000 characters, kept in the audit log
-     * @param checked a held saga's updatedAt, to confirm that its pivot has not taken effect; not for the role shop
+     * @param checked only for an operator who compensates a held saga: its updatedAt, to confirm that the pivot has not
+     *     taken effect
      */
-    public record Cancel(String reason, Optional<String> checked) {}
+    public record Why(String reason, Optional<String> checked) {}
 
     /** The result of a start or an operator's decision. */
     public record Answer(String saga, String outcome) {}
@@ -125,7 +123,6 @@ public final class SagasApi {
                         .forShop()
                         .responseType(Story.class),
                 decisionRoute("/api/v1/sagas/{sagaId}/compensate", "sagas.compensate", this::compensate)
-                        .body(Cancel.class)
                         .forShop(),
                 decisionRoute("/api/v1/sagas/{sagaId}/settle", "sagas.settle", this::settle)
                         .requiringConfirmation(),
@@ -242,7 +239,7 @@ public final class SagasApi {
 
     private AdminResponse compensate(AdminRequest call) {
         SagaId id = saga(call);
-        Cancel body = call.body(Cancel.class);
+        Why body = call.body(Why.class);
         String reason = TasksApi.reason(body.reason());
         boolean isChecked = call.caller().may(Permission.OPERATE)
                 && body.checked()
