@@ -101,7 +101,8 @@ class CheckoutFaultSimulationTest {
     private void playDay(SplittableRandom faults, boolean isRestored, Backup backup) throws Exception {
         int backupTick = faults.nextInt(2, 12);
         int lossTick = isRestored ? backupTick + faults.nextInt(1, 9) : -1;
-        for (tick = 0; tick <= LAST_TICK; tick++) {
+        for (int next = 0; next <= LAST_TICK; next++) {
+            tick = next;
             for (FaultyOrder order : orders.values()) {
                 act(order);
             }
@@ -221,6 +222,7 @@ class CheckoutFaultSimulationTest {
     }
 
     private void finish() throws Exception {
+        tick = LAST_TICK + 1;
         gateway.advance(Duration.ofMinutes(25));
         for (FaultyOrder order : orders.values()) {
             act(order);
