@@ -96,7 +96,7 @@ class SilentConnectionFlowTest {
 
     /** The search for refunds, and the claim of a saga. */
     @ParameterizedTest
-    @ValueSource(strings = {"AS is_booked", "k_kind_due"})
+    @ValueSource(strings = {"AS is_unbooked", "k_kind_due"})
     void aPaidOrderShipsAfterAReadWithoutAResponse(String statement) throws Exception {
         checkOut("A");
         proxy.breakAt(Cut.UNANSWERED, statement);
