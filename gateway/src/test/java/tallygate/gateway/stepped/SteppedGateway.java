@@ -391,12 +391,15 @@ public final class SteppedGateway implements AutoCloseable {
         }
     }
 
-    /** The ledger's net amount per order. */
+    /** The ledger's net amount per order, read on a new connection, since a fault may have ended the others. */
     public Map<String, Long> ledger() throws SQLException {
         Map<String, Long> orders = new HashMap<>();
-        for (String row : column("SELECT CONCAT(delta_minor, ' ', order_id) FROM ledger_entry")) {
-            String[] fields = row.split(" ", 2);
-            orders.merge(fields[1], Long.parseLong(fields[0]), Long::sum);
+        try (var connection = database.connect();
+                Statement statement = connection.createStatement();
+                ResultSet rows = statement.executeQuery("SELECT order_id, delta_minor FROM ledger_entry")) {
+            while (rows.next()) {
+                orders.merge(rows.getString(1), rows.getLong(2), Long::sum);
+            }
         }
         return orders;
     }
