@@ -63,14 +63,14 @@ class RepeatedCallFlowTest {
 
     /** The database fails during the call, and is still away when the key would be freed. */
     private SteppedGateway.Response repeatAfterOutage(String table, String path, String json) throws Exception {
-        gateway.execute("CREATE TRIGGER away BEFORE UPDATE ON api_repeat FOR EACH ROW SIGNAL SQLSTATE '08S01'");
-        gateway.execute("CREATE TRIGGER still_away BEFORE DELETE ON api_repeat FOR EACH ROW SIGNAL SQLSTATE '08S01'");
-        gateway.execute("CREATE TRIGGER fails BEFORE " + table + " FOR EACH ROW SIGNAL SQLSTATE '08S01'");
+        asRoot("CREATE TRIGGER away BEFORE UPDATE ON api_repeat FOR EACH ROW SIGNAL SQLSTATE '08S01'");
+        asRoot("CREATE TRIGGER still_away BEFORE DELETE ON api_repeat FOR EACH ROW SIGNAL SQLSTATE '08S01'");
+        asRoot("CREATE TRIGGER fails BEFORE " + table + " FOR EACH ROW SIGNAL SQLSTATE '08S01'");
         try {
             assertThat(post(path, json).status()).isEqualTo(503);
         } finally {
             for (String trigger : List.of("away", "still_away", "fails")) {
-                gateway.execute("DROP TRIGGER " + trigger);
+                asRoot("DROP TRIGGER " + trigger);
             }
         }
         return post(path, json);
@@ -142,11 +142,11 @@ class RepeatedCallFlowTest {
         String cancel = "/sagas/" + post("/sagas", START).json().path("saga").asText() + "/compensate";
         gateway.runUntilIdle();
         assertThat(gateway.receiver().requests("/ticket")).hasSize(1);
-        gateway.execute("CREATE TRIGGER away BEFORE DELETE ON api_repeat FOR EACH ROW SIGNAL SQLSTATE '08S01'");
+        asRoot("CREATE TRIGGER away BEFORE DELETE ON api_repeat FOR EACH ROW SIGNAL SQLSTATE '08S01'");
         try {
             post(cancel, WHY);
         } finally {
-            gateway.execute("DROP TRIGGER away");
+            asRoot("DROP TRIGGER away");
         }
 
         assertThat(post(cancel, WHY).body()).contains("changed-meanwhile");
@@ -158,5 +158,13 @@ class RepeatedCallFlowTest {
 
         assertThat(repeat.status()).isEqualTo(409);
         assertThat(repeat.body()).contains("unfinished");
+    }
+
+    /** With binary logs, MySQL lets only root create a trigger. */
+    private void asRoot(String sql) throws Exception {
+        try (var root = gateway.database().connectAsRoot();
+                var statement = root.createStatement()) {
+            statement.execute(sql);
+        }
     }
 }
