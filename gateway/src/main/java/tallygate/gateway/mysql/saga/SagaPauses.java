@@ -24,14 +24,17 @@ public final class SagaPauses {
          WHERE last_beat < UTC_TIMESTAMP(3) - INTERVAL 10 SECOND
         """;
 
-    /** A saga that the backup lacks is started again, so its order's money may be older than it is. */
+    /**
+     * A saga that the backup lacks is started again, so its order's money may be older than it is. Providers date money
+     * to the second, and by their own clocks.
+     */
     private static final String LAST_RESTORE = """
         SELECT p.began_at, p.ended_at
           FROM saga_instance s STRAIGHT_JOIN saga_pause p ON p.saga_row = 0 AND p.route = ''
          WHERE s.id = ?
            AND (p.ended_at > s.created_at
                 OR s.biz_id <> '' AND EXISTS (SELECT 1 FROM ledger_entry e FORCE INDEX (k_order)
-                                               WHERE e.order_id = s.biz_id AND e.occurred_at BETWEEN p.began_at AND p.ended_at))
+                                               WHERE e.order_id = s.biz_id AND e.occurred_at BETWEEN p.began_at - INTERVAL 1 MINUTE AND p.ended_at))
          ORDER BY p.ended_at DESC
          LIMIT 1
         """;
