@@ -25,7 +25,7 @@ public final class PublicUrlAlerts {
                 AlertKind.ENDPOINT_UNREACHABLE,
                 "public-url",
                 Alert.Severity.CRITICAL,
-                "Requests to the public URL no longer reach the gateway, so webhooks do not either.",
+                "Requests to a public URL no longer reach the gateway unchanged, so its webhooks probably fail too.",
                 Map.of(
                         Incidents.ENDPOINTS,
                         join(failing, status -> status.url().endpoint(), Incidents.SEPARATOR),

@@ -71,7 +71,7 @@ public final class TlsContexts {
                 .ciphers(CIPHERS);
     }
 
-    /** When the server certificate expires. */
+    /** The first certificate of the chain. */
     public static X509Certificate serverCertificate(TlsFiles files) {
         return certificates(files.certificate()).getFirst();
     }
