@@ -66,7 +66,7 @@ final class FaultyOrder {
     private boolean wasHeld;
     private boolean hasReachedPacking;
 
-    /** The saga may never have had the price: money went back before it was counted, or came after the deadline. */
+    /** The saga may never have had the price: a part was refunded before it was counted, or it came after the deadline. */
     private boolean mayBeShort;
 
     FaultyOrder(long seed) {
@@ -91,7 +91,7 @@ final class FaultyOrder {
     }
 
     synchronized void beforeMoneyGoesBack() {
-        mayBeShort |= !hasReachedPacking;
+        mayBeShort |= back == Back.PARTIAL_REFUND && !hasReachedPacking;
     }
 
     /** A restore takes longer than a cart waits. */
