@@ -1,8 +1,8 @@
-# Two gateways, MariaDB, HAProxy, Prometheus and Grafana on one machine, for evaluation and as a template.
+# Two gateways, MariaDB, HAProxy, Prometheus and Grafana on one machine. For a trial:
 #
 #   sh setup.sh && docker compose up -d --wait
 #
-# The manual's page docs/en/docker.md continues with a first payment, edits and rolling updates.
+# docs/en/docker.md continues from there, and docs/en/go-live.md leads to production. setup.sh then sets the variables below in .env.
 # Whatever can be reloaded is mounted as a folder: a mounted file keeps its old content when an editor replaces it.
 
 name: tallygate
@@ -26,8 +26,6 @@ x-gateway: &gateway
   stop_grace_period: 45s
   mem_limit: 1g
   pids_limit: 4096
-  ulimits:
-    nofile: 65536
   # Readiness, so that --wait returns only when the node takes webhooks. In the last three seconds HAProxy notices it too.
   healthcheck:
     test:
@@ -43,7 +41,8 @@ x-gateway: &gateway
     retries: 3
     start_period: 5m
   tmpfs: ["/tmp:size=16m"]
-  networks: [front, back, watch]
+  # They share only front with HAProxy. Over a second network, HAProxy could come from an address that they do not trust.
+  networks: [front, back]
   depends_on:
     mariadb:
       condition: service_healthy
@@ -55,7 +54,7 @@ services:
     build: ../../..
     volumes:
       - gateway-1:/data
-      - &config ./config:/etc/tallygate:ro
+      - &config ${TALLYGATE_CONFIG_FOLDER:-./config}:/etc/tallygate:ro
       - &secrets { type: bind, source: ./secrets/gateway, target: /run/secrets, read_only: true, bind: { create_host_path: false } }
     # console and API, on this machine only
     ports: ["127.0.0.1:8081:8081"]
@@ -70,8 +69,9 @@ services:
       - *config
       - *secrets
 
-  mariadb:
+  mariadb: &mariadb
     image: mariadb:11.4
+    scale: ${MARIADB_SERVERS:-1}
     restart: unless-stopped
     logging: *logging
     # Allow a clean shutdown; crash recovery takes longer.
@@ -85,7 +85,8 @@ services:
     configs:
       - source: mariadb
         target: /etc/mysql/conf.d/tallygate.cnf
-    volumes: ["mariadb:/var/lib/mysql"]
+    # Production has a volume of its own, so that it starts without the trial's events.
+    volumes: ["${MARIADB_VOLUME:-mariadb}:/var/lib/mysql"]
     networks: [back]
     healthcheck:
       test: ["CMD", "healthcheck.sh", "--connect", "--innodb_initialized"]
@@ -93,6 +94,13 @@ services:
       timeout: 3s
       retries: 20
       start_period: 60s
+
+  # Only restore.sh --try starts it, and deletes it afterwards.
+  spare:
+    <<: *mariadb
+    profiles: [spare]
+    restart: "no"
+    volumes: [/var/lib/mysql]
 
   haproxy:
     image: haproxy:3.0
@@ -112,6 +120,7 @@ services:
   # Stands in for your service. It prints test events, and refuses live ones.
   trial-receiver:
     image: haproxy:3.0
+    scale: ${TRIAL_RECEIVERS:-1}
     restart: unless-stopped
     logging: *logging
     stop_signal: SIGTERM
@@ -131,7 +140,7 @@ services:
       - --enable-feature=exemplar-storage
     volumes: ["../prometheus:/etc/prometheus:ro", "prometheus:/prometheus"]
     ports: ["127.0.0.1:9090:9090"]
-    networks: [watch]
+    networks: [back, watch]
 
   grafana:
     image: grafana/grafana:12.1.1
@@ -157,6 +166,7 @@ volumes:
   gateway-1: {}
   gateway-2: {}
   mariadb: {}
+  mariadb-live: {}
   prometheus: {}
   grafana: {}
 

@@ -86,6 +86,8 @@
       </includes>
       <excludes>
         <exclude>deploy/*.md</exclude>
+        <exclude>deploy/compose/.env</exclude>
+        <exclude>deploy/compose/backups/**</exclude>
         <exclude>deploy/compose/secrets/**</exclude>
         <exclude>deploy/compose/tls/**</exclude>
       </excludes>

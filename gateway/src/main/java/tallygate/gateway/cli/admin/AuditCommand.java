@@ -15,6 +15,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import tallygate.gateway.cli.support.AdminApiMixin;
 import tallygate.gateway.cli.support.ApiAccess;
+import tallygate.gateway.cli.support.FileErrors;
 import tallygate.gateway.cli.support.Table;
 import tallygate.gateway.json.PlainJson;
 
@@ -70,7 +71,7 @@ public final class AuditCommand {
                         head.path("rowHash").asText()));
             }
         } catch (IOException e) {
-            throw new ApiAccess.Unreachable("cannot read the digests in " + file + ": " + e.getMessage());
+            throw new ApiAccess.Unreachable(FileErrors.cannotRead(file, e));
         }
         return heads;
     }

@@ -10,6 +10,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import tallygate.gateway.cli.support.FileErrors;
 import tallygate.gateway.cli.support.Terminal;
 
 /** Renders benchmark results as a self-contained HTML page with charts. */
@@ -42,7 +43,7 @@ final class BenchPage {
         try {
             Files.writeString(file, page(result, at));
         } catch (IOException e) {
-            throw new BenchException("the page could not be written to " + file + ": " + e, e);
+            throw new BenchException(FileErrors.cannotWrite(file, e), e);
         }
     }
 

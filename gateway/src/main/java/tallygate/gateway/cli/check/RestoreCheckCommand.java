@@ -60,6 +60,9 @@ public final class RestoreCheckCommand implements Callable<Integer> {
                     gap.lastEventId().isEmpty() ? "–" : gap.lastEventId(),
                     text(gap.since()),
                     gap.remedy().in(language)));
+            if (!gap.forwardingRoutes().isEmpty()) {
+                out.println(messages.get("restore.forwarded-again", String.join(", ", gap.forwardingRoutes())));
+            }
         }
         Restored.Unfinished unfinished = restored.unfinished();
         out.println(messages.get("restore.resumes", unfinished.pending(), unfinished.leased(), unfinished.sagas()));
@@ -96,6 +99,7 @@ public final class RestoreCheckCommand implements Callable<Integer> {
                             .put(
                                     "gapSeconds",
                                     Duration.between(at, restored.now()).toSeconds()));
+            gap.forwardingRoutes().forEach(one.putArray("forwardedAgain")::add);
             one.putObject("todo")
                     .put("en", gap.remedy().english())
                     .put("zh", gap.remedy().chinese());

@@ -10,6 +10,7 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import tallygate.config.EndpointConfig;
 import tallygate.config.GatewayConfig;
+import tallygate.config.RouteConfig;
 import tallygate.gateway.cli.check.Checkpoint.BilingualText;
 import tallygate.gateway.mysql.schema.Restored;
 import tallygate.gateway.task.EffectKeys;
@@ -19,9 +20,14 @@ import tallygate.gateway.task.EffectKeys;
  *
  * @param lastEventId empty when the backup has none of the account
  * @param since when that one was stored; empty likewise
+ * @param forwardingRoutes the account's routes with {@code format: original}, whose shops get later webhooks again
  */
 record RestoreGap(
-        String account, String lastEventId, Optional<Instant> since, RecoveryMethod method, BilingualText remedy) {
+        String account,
+        String lastEventId,
+        Optional<Instant> since,
+        RecoveryMethod method,
+        List<String> forwardingRoutes) {
     /** How the events since then are fetched. */
     enum RecoveryMethod {
         /** The gap check reads the provider's event list from the backup's checkpoint. */
@@ -76,7 +82,7 @@ record RestoreGap(
                     last.map(Restored.End::eventId).orElse(""),
                     since,
                     method,
-                    remedy(method, account, since)));
+                    forwardingRoutes(config, account)));
         });
         return gaps;
     }
@@ -90,11 +96,20 @@ record RestoreGap(
         return hasStatements ? RecoveryMethod.STATEMENT : RecoveryMethod.BY_HAND;
     }
 
-    private static BilingualText remedy(RecoveryMethod method, String account, Optional<Instant> since) {
+    private static List<String> forwardingRoutes(GatewayConfig config, String account) {
+        return config.routes().values().stream()
+                .filter(RouteConfig::sendsOriginal)
+                .map(RouteConfig::name)
+                .filter(route -> config.endpoints().stream()
+                        .anyMatch(endpoint -> endpoint.account().equals(account) && endpoint.feeds(route)))
+                .toList();
+    }
+
+    BilingualText remedy() {
         return switch (method) {
             case EVENT_LIST ->
                 since.isPresent()
-                        ? BilingualText.of("restore.automatic")
+                        ? BilingualText.of(forwardingRoutes.isEmpty() ? "restore.automatic" : "restore.automatic-again")
                         : BilingualText.of("restore.backfill", account);
             case EVENT_LIST_TOO_SHORT -> BilingualText.of("restore.list-too-short", account);
             case STATEMENT -> BilingualText.of("restore.statements", account);

@@ -1,6 +1,7 @@
 package tallygate.gateway.cli.init;
 
 import java.security.SecureRandom;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -26,6 +27,7 @@ final class EndpointKeys {
     private final TrialCredentials trial;
     private final boolean isLive;
     private final Map<CredentialKey, String> supplied = new LinkedHashMap<>();
+    private final Map<CredentialKey, String> ids = new HashMap<>();
 
     EndpointKeys(Providers providers, ProviderDefinition definition, boolean isLive, SecureRandom random) {
         this.providers = providers;
@@ -57,17 +59,35 @@ final class EndpointKeys {
         supplied.put(key, value);
     }
 
+    /** Names the id of a key that is kept by id, in place of a stand-in. */
+    void identify(CredentialKey key, String id) {
+        ids.put(key, id);
+    }
+
+    Optional<String> id(CredentialKey key) {
+        return Optional.ofNullable(ids.get(key));
+    }
+
+    /** Relative to the configuration. */
+    String secretFile(CredentialKey key) {
+        return "secrets/" + provider() + "." + key.name()
+                + id(key).map(id -> "." + id).orElse("");
+    }
+
     boolean isSupplied(CredentialKey key) {
         return supplied.containsKey(key);
     }
 
     /** Whether the gateway fetches what this key would hold. */
     boolean isDownloaded(CredentialKey key) {
-        return key.kind() == Kind.CERTIFICATE && CertificateDownload.isOn(TrialCredentials.credentials(supplied));
+        return key.kind() == Kind.CERTIFICATE && CertificateDownload.isOn(TrialCredentials.credentials(supplied, ids));
     }
 
     /** The generated values that the user has to replace. A generated private key is useless beside a real public key. */
     Map<CredentialKey, String> standIns() {
+        if (isLive && bind(supplied) instanceof Binding.Bound) {
+            return Map.of(); // a certificate, say, takes the place of the public key
+        }
         Map<CredentialKey, String> left = new LinkedHashMap<>(trial.values());
         left.keySet().removeAll(supplied.keySet());
         if (isLive) {
@@ -86,7 +106,7 @@ final class EndpointKeys {
     }
 
     private Binding bind(Map<CredentialKey, String> values) {
-        return providers.bind(provider(), provider(), TrialCredentials.credentials(values));
+        return providers.bind(provider(), provider(), TrialCredentials.credentials(values, ids));
     }
 
     Optional<BoundProvider> bound() {
@@ -104,6 +124,13 @@ final class EndpointKeys {
                 : List.of();
     }
 
+    /** Whether the user's own keys verify webhooks. */
+    boolean isComplete() {
+        return standIns().isEmpty()
+                && bound().isPresent()
+                && supplied.keySet().stream().anyMatch(TrialCredentials::isPublicKey);
+    }
+
     boolean canSign() {
         return bound().flatMap(BoundProvider::maker).isPresent();
     }
@@ -117,6 +144,24 @@ final class EndpointKeys {
 
     private List<String> englishWarnings() {
         return bound().map(BoundProvider::warnings).orElse(List.of());
+    }
+
+    /** The missing keys that a supplied one needs. */
+    List<CredentialKey> missingForBinding() {
+        return bind(values()) instanceof Binding.Refused refused
+                ? all().stream()
+                        .filter(key -> !isSupplied(key)
+                                && refused.problems().stream()
+                                        .anyMatch(problem -> problem.key().equals(key.name())))
+                        .toList()
+                : List.of();
+    }
+
+    /** Whether statements can be downloaded, and nothing else would find a lost webhook. */
+    boolean needsFetchedStatements() {
+        return bound().filter(bound ->
+                        bound.statementSource().isPresent() && bound.eventList().isEmpty())
+                .isPresent();
     }
 
     /** The missing keys without which some payments are not booked. */

@@ -3,7 +3,6 @@ package tallygate.gateway.cli.init;
 import static tallygate.gateway.cli.init.StarterConfig.text;
 import static tallygate.gateway.cli.support.Terminal.message;
 
-import java.io.Console;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.FileAlreadyExistsException;
@@ -11,7 +10,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -21,6 +19,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.Callable;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -30,12 +30,14 @@ import tallygate.callback.provider.ProviderDefinition;
 import tallygate.callback.provider.catalog.Providers;
 import tallygate.config.GatewayConfig;
 import tallygate.config.Loading;
+import tallygate.config.source.Problem;
 import tallygate.gateway.bootstrap.factory.ProviderLoader;
 import tallygate.gateway.cli.support.ApiAccess;
 import tallygate.gateway.cli.support.BaseCommand;
 import tallygate.gateway.cli.support.ConfigFiles;
 import tallygate.gateway.cli.support.Distribution;
 import tallygate.gateway.cli.support.Exit;
+import tallygate.gateway.cli.support.FileErrors;
 import tallygate.gateway.cli.support.Terminal;
 import tallygate.gateway.publicurl.PublicUrl;
 
@@ -102,13 +104,16 @@ public final class InitCommand extends BaseCommand implements Callable<Integer> 
         var random = new SecureRandom();
         List<EndpointKeys> endpoints;
         boolean usesEmbeddedSchema;
+        Map<String, String> monitoringUrls;
         try {
-            usesEmbeddedSchema = handler.isPresent() && !isProduction && !namesDatabaseServer();
+            usesEmbeddedSchema = handler.isPresent() && !installation().hasDatabaseServer() && !namesDatabaseServer();
+            monitoringUrls = monitoringUrls();
             endpoints = endpoints(random);
         } catch (IOException e) {
             return Terminal.failToRead(err(), e);
         }
         var config = new StarterConfig(file, installation(), random);
+        monitoringUrls.forEach(config::addSecret);
         Map<EndpointKeys, ExistingEndpoint> adopted = new HashMap<>();
         for (int i = 0; i < endpoints.size(); i++) {
             EndpointKeys keys = endpoints.get(i);
@@ -134,7 +139,7 @@ public final class InitCommand extends BaseCommand implements Callable<Integer> 
                     Exit.CANNOT_CREATE,
                     (e instanceof FileAlreadyExistsException exists
                             ? message("init.exists", exists.getFile())
-                            : message("init.unwritable", file, e)));
+                            : FileErrors.cannotWrite(file, e)));
         }
         printNextSteps(config.isNew(), config.lacksPublicUrl(), usesEmbeddedSchema, endpoints, adopted);
         return Exit.OK;
@@ -169,13 +174,17 @@ public final class InitCommand extends BaseCommand implements Callable<Integer> 
                 dataDir.map(Path::toAbsolutePath).orElse(usualDataDir),
                 alerts.map(kind -> kind.name().toLowerCase(Locale.ROOT)),
                 approvals.equals(Optional.of(Approvals.REQUIRED)),
-                publicUrl.map(url -> PublicUrl.withoutUser(url.toString())));
+                publicUrl.map(url -> PublicUrl.withoutUser(url.toString())),
+                settings.entrySet().stream()
+                        .filter(setting -> Installation.SETTINGS.contains(setting.getKey()))
+                        .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue)));
     }
 
     private List<EndpointKeys> endpoints(SecureRandom random) throws IOException {
         Providers providers = ProviderLoader.beside(file).providers();
         List<EndpointKeys> endpoints = new ArrayList<>();
         Set<String> unused = new TreeSet<>(settings.keySet());
+        unused.removeAll(Installation.SETTINGS);
         for (String name : names) {
             ProviderDefinition definition = providers
                     .named(name)
@@ -189,10 +198,9 @@ public final class InitCommand extends BaseCommand implements Callable<Integer> 
         if (!unused.isEmpty()) {
             throw usageError(text("init.unknown-key", String.join(", ", unused), String.join(", ", names)));
         }
-        Optional<Console> terminal = Optional.ofNullable(System.console()).filter(Console::isTerminal);
         for (EndpointKeys keys : endpoints) {
             if (isProduction) {
-                terminal.ifPresent(console -> ask(console, keys));
+                Prompts.open().ifPresent(terminal -> terminal.complete(keys));
             }
             if (!keys.problems().isEmpty()) {
                 throw usageError(keys.provider() + ": " + String.join("; ", keys.problems()));
@@ -204,7 +212,8 @@ public final class InitCommand extends BaseCommand implements Callable<Integer> 
     /** Takes the keys that are set or already stored. */
     private void supply(EndpointKeys keys) throws IOException {
         for (CredentialKey key : keys.all()) {
-            Path stored = file.resolveSibling(StarterConfig.secretFile(keys.provider(), key));
+            identify(keys, key);
+            Path stored = file.resolveSibling(keys.secretFile(key));
             String given = settings.get(key.name());
             if (given != null && Files.exists(stored)) {
                 throw usageError(text("init.set-and-stored", key.name(), stored));
@@ -218,27 +227,56 @@ public final class InitCommand extends BaseCommand implements Callable<Integer> 
         }
     }
 
-    /** Asks for the missing keys that fit on one line. */
-    private static void ask(Console console, EndpointKeys keys) {
-        List<CredentialKey> missing = Stream.of(
-                        keys.standIns().keySet(), keys.missingForBooking(), keys.missingForRecovery())
-                .flatMap(Collection::stream)
-                .distinct()
-                .filter(key -> !TrialCredentials.isPublicKey(key)
-                        && !key.kind().isById()
-                        && !key.name().endsWith("private-key"))
-                .toList();
-        for (CredentialKey key : missing) {
-            String prompt = text("init.ask", keys.provider(), key.name(), keys.describe(key));
-            String answer = key.kind() == CredentialKey.Kind.PLAIN
-                    ? console.readLine("%s ", prompt)
-                    : Optional.ofNullable(console.readPassword("%s ", prompt))
-                            .map(String::new)
-                            .orElse("");
-            if (answer != null && !answer.isBlank()) {
-                keys.supply(key, answer.strip());
+    /** A key that is kept by id may be stored as {@code PROVIDER.KEY.ID}. */
+    private void identify(EndpointKeys keys, CredentialKey key) throws IOException {
+        Path plain = file.resolveSibling(keys.secretFile(key));
+        Path folder = file.resolveSibling("secrets");
+        if (!key.kind().isById() || !Files.isDirectory(folder)) {
+            return;
+        }
+        String prefix = plain.getFileName() + ".";
+        try (Stream<Path> stored = Files.list(folder)) {
+            List<String> names = stored.map(path -> String.valueOf(path.getFileName()))
+                    .filter(name -> name.matches(Pattern.quote(prefix) + "[\\w-]+"))
+                    .sorted()
+                    .toList();
+            if (names.size() > 1) {
+                throw usageError(text("init.one-id", String.join(", ", names)));
+            }
+            names.forEach(name -> keys.identify(key, name.substring(prefix.length())));
+        }
+    }
+
+    /** The alert and heartbeat URLs that are typed, by the files to store them in. Those stored already are checked. */
+    private Map<String, String> monitoringUrls() throws IOException {
+        Map<String, String> prompts = new LinkedHashMap<>();
+        installation()
+                .alertKind()
+                .ifPresent(kind -> prompts.put(StarterConfig.ALERT_URL, text("init.ask-alert-url", kind)));
+        if (!Files.exists(file)) {
+            prompts.put(StarterConfig.HEARTBEAT_URL, text("init.ask-heartbeat-url"));
+        }
+        Map<String, String> typed = new LinkedHashMap<>();
+        for (var prompt : prompts.entrySet()) {
+            Path stored = file.resolveSibling(prompt.getKey());
+            if (Files.exists(stored)) {
+                if (!isUrl(Files.readString(stored).strip())) {
+                    throw usageError(text("init.not-url", stored));
+                }
+            } else if (isProduction || alerts.isPresent()) {
+                Prompts.open()
+                        .flatMap(terminal -> terminal.url(prompt.getValue(), InitCommand::isUrl))
+                        .ifPresent(url -> typed.put(prompt.getKey(), url));
+                if (prompt.getKey().equals(StarterConfig.ALERT_URL) && typed.isEmpty()) {
+                    throw usageError(text("init.no-alert-url", stored));
+                }
             }
         }
+        return typed;
+    }
+
+    private static boolean isUrl(String text) {
+        return text.matches("https?://\\S+");
     }
 
     private void printNextSteps(
@@ -272,13 +310,17 @@ public final class InitCommand extends BaseCommand implements Callable<Integer> 
             }
         }
         Path script = file.resolveSibling(StarterConfig.DATABASE_SCRIPT);
-        if (isNew && isProduction) {
-            out().println(text(
-                    "init.production", script, StarterConfig.GRANT, file.resolveSibling(StarterConfig.PAYLOAD_KEY)));
-        } else if (isNew && !isShadow) {
-            out().println(message("init.database", script, StarterConfig.GRANT));
+        Installation installation = installation();
+        // There is no script if the database's password was stored beforehand.
+        if (isNew && Files.exists(script) && installation.hasDatabaseServer()) {
+            out().println(text("init.production", script, installation.grant()));
+        } else if (isNew && Files.exists(script) && !isShadow) {
+            out().println(message("init.database", script, installation.grant()));
         }
-        if (isNew && Distribution.isImage()) {
+        if (isNew && isProduction) {
+            out().println(text("init.back-up-key", file.resolveSibling(StarterConfig.PAYLOAD_KEY)));
+        }
+        if (isNew && Distribution.isImage() && !settings.containsKey(Installation.DATABASE_URL)) {
             out().println(message("init.image"));
         }
         out().flush();
@@ -295,19 +337,37 @@ public final class InitCommand extends BaseCommand implements Callable<Integer> 
                 || (!isShadow && handler.isEmpty() && receivers.size() != 1 && receivers.size() != names.size())) {
             throw usage("init.counts");
         }
-        if (Files.exists(file) && (dataDir.isPresent() || alerts.isPresent() || approvals.isPresent())) {
+        Installation installation = installation();
+        if (Files.exists(file)
+                && (dataDir.isPresent()
+                        || alerts.isPresent()
+                        || approvals.isPresent()
+                        || !installation.settings().isEmpty())) {
             throw usageError(text("init.new-only", file));
-        }
-        if (alerts.isPresent() && !Files.exists(file.resolveSibling(StarterConfig.ALERT_URL))) {
-            throw usageError(text("init.no-alert-url", file.resolveSibling(StarterConfig.ALERT_URL)));
         }
         if (publicUrl.filter(url -> !ApiAccess.isHttp(url)).isPresent()) {
             throw usage("option.not-http", "--public-url");
         }
-        installation()
+        if (publicUrl
+                .filter(url -> names.stream()
+                        .anyMatch(name -> url.toString().matches(".*/callbacks(/" + Pattern.quote(name) + ")?/*")))
+                .isPresent()) {
+            throw usageError(text("init.public-url-is-endpoint"));
+        }
+        installation
                 .publicUrl()
                 .ifPresent(url -> validate(
                         "--public-url", "server: { callbacks: { public-url: " + ConfigFiles.scalar(url) + " } }"));
+        if (!installation.settings().isEmpty()
+                && GatewayConfig.parse(
+                                "server: { callbacks: { %s } }\ndatabase: { %s, username: any, password: any }"
+                                        .formatted(installation.callbacksYaml(), installation.databaseYaml()),
+                                Path.of("."),
+                                Map.of())
+                        instanceof Loading.Broken broken) {
+            Problem problem = broken.problems().getFirst();
+            throw usageError("--set " + problem.path() + " " + problem.text());
+        }
         receivers.forEach(url -> validateHandler("--forward-to", "kind: http, url: " + ConfigFiles.scalar(url)));
         handler.ifPresent(name -> validateHandler("--handler", "kind: local, class: " + ConfigFiles.scalar(name)));
     }

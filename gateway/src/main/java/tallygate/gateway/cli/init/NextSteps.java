@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Set;
 import tallygate.callback.provider.CredentialKey;
 import tallygate.callback.provider.EndpointOptions;
+import tallygate.gateway.cli.support.Distribution;
 import tallygate.gateway.cli.support.Terminal;
 
 /** Prints what the user has to do after {@code init}. */
@@ -27,6 +28,9 @@ record NextSteps(PrintWriter out, Path file) {
         if (endpoints.stream().anyMatch(keys -> keys.bound().isEmpty())) {
             out.println(message("init.incomplete", Terminal.command("check-config", "--config", file)));
             return;
+        }
+        if (Distribution.isImage() && !sendsSample) {
+            return; // the container engine starts it
         }
         out.println(message("init.start", Terminal.command("serve", "--config", file)));
         for (EndpointKeys keys : endpoints) {
@@ -61,17 +65,14 @@ record NextSteps(PrintWriter out, Path file) {
             if (isStandIn && (key.kind() == CredentialKey.Kind.TEST_PRIVATE_KEY || keys.isDownloaded(key))) {
                 out.println(message("init.remove-key", key.name()));
             } else if (isStandIn) {
-                out.println(message(
-                        "init.replace",
-                        file.resolveSibling(StarterConfig.secretFile(keys.provider(), key)),
-                        keys.describe(key)));
+                out.println(message("init.replace", file.resolveSibling(keys.secretFile(key)), keys.describe(key)));
             }
-            if (key.kind().isById()) {
+            if (key.kind().isById() && keys.id(key).isEmpty()) {
                 out.println(message("init.replace-id", key.name()));
             }
         }
         List<CredentialKey> forRecovery = keys.missingForRecovery();
-        if (!keys.canSign()) {
+        if (!keys.canSign() && !keys.isComplete()) {
             // No trial value stands for these, so name what real traffic needs.
             keys.all().stream()
                     .filter(key -> key.kind() != CredentialKey.Kind.PLAIN

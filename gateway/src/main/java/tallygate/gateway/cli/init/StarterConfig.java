@@ -34,8 +34,6 @@ final class StarterConfig {
     static final String HEARTBEAT_URL = "secrets/heartbeat-url";
     static final String PAYLOAD_KEY = "secrets/payload-key";
     static final String DATABASE_SCRIPT = "secrets/database.sql";
-    static final String GRANT =
-            "GRANT SELECT, INSERT, UPDATE, DELETE, CREATE, ALTER, DROP, CREATE VIEW ON tallygate.* TO 'tallygate'@'%';";
 
     /** The existing configuration cannot take the new sections. */
     static final class MergeException extends IOException {
@@ -63,10 +61,10 @@ final class StarterConfig {
         String password = "Tg-" + Secrets.hex(random, 16); // satisfies MySQL's default password policy
         secrets.put("secrets/database-password", password);
         secrets.put(DATABASE_SCRIPT, """
-            CREATE DATABASE tallygate CHARACTER SET utf8mb4 COLLATE utf8mb4_bin;
+            CREATE DATABASE %s CHARACTER SET utf8mb4 COLLATE utf8mb4_bin;
             CREATE USER 'tallygate'@'%%' IDENTIFIED BY '%s';
             %s
-            """.formatted(password, GRANT));
+            """.formatted(installation.schema(), password, installation.grant()));
         if (!isNew || Files.exists(file.resolveSibling("secrets/database-password"))) {
             secrets.clear(); // all providers share the database and the receiver's secret
         }
@@ -78,14 +76,10 @@ final class StarterConfig {
     }
 
     /** A secret that is already stored stays as it is. */
-    private void addSecret(String name, String value) {
+    void addSecret(String name, String value) {
         if (!Files.exists(file.resolveSibling(name))) {
             secrets.putIfAbsent(name, value);
         }
-    }
-
-    static String secretFile(String provider, CredentialKey key) {
-        return "secrets/" + provider + "." + key.name();
     }
 
     void addEndpoint(EndpointKeys keys) {
@@ -111,14 +105,18 @@ final class StarterConfig {
             case "mollie-legacy" -> "mollie";
             default -> name;
         };
-        statements.append(
-                StatementConfig.FORMATS.contains(format) && !format.equals("csv")
-                        ? "  %s: { format: %s }  # %s\n".formatted(name, format, text("init.comment.statement"))
-                        : "  # %s: %s\n".formatted(name, text("init.comment.no-statement")));
+        if (!StatementConfig.FORMATS.contains(format) || format.equals("csv")) {
+            statements.append("  # %s: %s\n".formatted(name, text("init.comment.no-statement")));
+        } else if (installation.isProduction() && keys.needsFetchedStatements()) {
+            statements.append(
+                    "  %s: { format: %s, fetch: \"on\" }  # %s\n".formatted(name, format, text("init.comment.fetch")));
+        } else {
+            statements.append("  %s: { format: %s }  # %s\n".formatted(name, format, text("init.comment.statement")));
+        }
     }
 
     private String written(EndpointKeys keys, CredentialKey key, String value) {
-        String secretFile = secretFile(keys.provider(), key);
+        String secretFile = keys.secretFile(key);
         if (key.kind() == CredentialKey.Kind.PLAIN
                 && keys.isSupplied(key)
                 && !Files.exists(file.resolveSibling(secretFile))) {
@@ -129,7 +127,9 @@ final class StarterConfig {
         }
         addSecret(secretFile, value);
         String reference = "\"${file:" + secretFile + "}\"";
-        return key.kind().isById() ? "{ " + TrialCredentials.KEY_ID + ": " + reference + " }" : reference;
+        return key.kind().isById()
+                ? "{ " + keys.id(key).map(ConfigFiles::scalar).orElse(TrialCredentials.KEY_ID) + ": " + reference + " }"
+                : reference;
     }
 
     void addLogRoute(String name) {
@@ -266,10 +266,10 @@ final class StarterConfig {
         boolean isProduction = installation.isProduction();
         String database = """
             database:
-              url: jdbc:mysql://127.0.0.1:3306/tallygate
+              %s
               username: tallygate
               password: ${file:secrets/database-password}
-            """;
+            """.formatted(installation.databaseYaml());
         // A published port does not reach a container's loopback address.
         String host = Distribution.isImage() ? "0.0.0.0" : "127.0.0.1";
         String channels = "channels: [{ name: on-call, kind: %s, url: \"${file:%s}\" }]"
@@ -277,7 +277,7 @@ final class StarterConfig {
         String heartbeat = "heartbeat-url: ${file:" + HEARTBEAT_URL + "}  # " + text("init.comment.heartbeat");
         return """
             server:
-              callbacks: { %s%sbind: "%s:8080" }  # %s
+              callbacks: { %sbind: "%s:8080" }  # %s
               management: { bind: "%s:8081", approvals: %s }  # %s
             data-dir: %s
 
@@ -295,18 +295,14 @@ final class StarterConfig {
               remind: 4h
             %s\
             """.formatted(
-                installation
-                        .publicUrl()
-                        .map(url -> "public-url: " + ConfigFiles.scalar(url) + ", ")
-                        .orElse(""),
-                isProduction ? "trusted-proxies: [127.0.0.1/32], " : "",
+                installation.callbacksYaml(),
                 host,
                 message("init.comment.bind"),
                 host,
                 installation.requiresApprovals() ? "required" : "\"off\"",
                 text("init.comment.approvals"),
                 ConfigFiles.scalar(installation.dataDir()),
-                isProduction
+                installation.hasDatabaseServer()
                         ? database
                         : (message("init.comment.database") + "\n" + database).replaceAll("(?m)^", "# "),
                 endpoints,
@@ -316,7 +312,9 @@ final class StarterConfig {
                 installation.alertKind().isPresent()
                         ? channels
                         : "# " + text("init.comment.alerts") + "\n  # " + channels,
-                Files.exists(file.resolveSibling(HEARTBEAT_URL)) ? heartbeat : "# " + heartbeat,
+                secrets.containsKey(HEARTBEAT_URL) || Files.exists(file.resolveSibling(HEARTBEAT_URL))
+                        ? heartbeat
+                        : "# " + heartbeat,
                 text("init.comment.console-url"),
                 isProduction ? "\nprivacy: { keys: [{ id: first, key: \"${file:" + PAYLOAD_KEY + "}\" }] }\n" : "");
     }

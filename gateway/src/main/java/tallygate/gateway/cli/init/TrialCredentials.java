@@ -42,7 +42,7 @@ record TrialCredentials(Map<CredentialKey, String> values) {
                 for (String secret : secrets) {
                     Map<CredentialKey, String> values = new LinkedHashMap<>();
                     keys.forEach(key -> values.put(key, value(key, secret, pair)));
-                    if (providers.bind(definition.name(), definition.name(), credentials(values))
+                    if (providers.bind(definition.name(), definition.name(), credentials(values, Map.of()))
                             instanceof Binding.Bound) {
                         return new TrialCredentials(values);
                     }
@@ -116,12 +116,12 @@ record TrialCredentials(Map<CredentialKey, String> values) {
         };
     }
 
-    static Credentials credentials(Map<CredentialKey, String> values) {
+    static Credentials credentials(Map<CredentialKey, String> values, Map<CredentialKey, String> ids) {
         Map<String, Credentials.Value> byName = new HashMap<>();
         values.forEach((key, text) -> byName.put(
                 key.name(),
                 key.kind().isById()
-                        ? new Credentials.Value.TextMap(Map.of(KEY_ID, text))
+                        ? new Credentials.Value.TextMap(Map.of(ids.getOrDefault(key, KEY_ID), text))
                         : new Credentials.Value.Text(text)));
         return new Credentials(byName);
     }

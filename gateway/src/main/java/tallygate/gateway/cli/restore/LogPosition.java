@@ -1,5 +1,6 @@
 package tallygate.gateway.cli.restore;
 
+import java.nio.file.Path;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -13,6 +14,10 @@ record LogPosition(String file, long offset) {
         return parts.matches()
                 ? Optional.of(new LogPosition(parts.group(1), Long.parseLong(parts.group(2))))
                 : Optional.empty();
+    }
+
+    static boolean isLogFile(Path file) {
+        return parse(file.getFileName() + ":0").isPresent();
     }
 
     /** The start of the following file. */

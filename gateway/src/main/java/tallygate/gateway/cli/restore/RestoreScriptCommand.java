@@ -3,13 +3,17 @@ package tallygate.gateway.cli.restore;
 import static tallygate.gateway.cli.restore.RestoreException.message;
 
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.PrintWriter;
+import java.nio.file.FileSystemException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -19,6 +23,8 @@ import tallygate.gateway.bootstrap.factory.DatabaseSource;
 import tallygate.gateway.cli.support.BaseCommand;
 import tallygate.gateway.cli.support.ConfigFiles;
 import tallygate.gateway.cli.support.Exit;
+import tallygate.gateway.cli.support.FileErrors;
+import tallygate.gateway.cli.support.Terminal;
 import tallygate.gateway.mysql.MySqlStores;
 import tallygate.gateway.mysql.jdbc.DatabaseSettings;
 import tallygate.gateway.mysql.schema.Finding;
@@ -69,17 +75,52 @@ public final class RestoreScriptCommand extends BaseCommand implements Callable<
             return fail(Exit.CONFIG, message("database.embedded"));
         }
         String database = settings.get().url().replaceFirst("\\?.*", "").replaceFirst(".*/", "");
+        List<Path> logFiles;
+        try {
+            requireReadable(dump);
+            logFiles = logFiles();
+        } catch (IOException e) {
+            return Terminal.failToRead(err(), e);
+        }
         try {
             requireReplaceable(settings.get().forCommand());
             boolean hasSagas = !loaded.config().sagas().definitions().isEmpty();
-            report(new RestoreScript(database, dump, logs, limits, hasSagas).writeTo(output), hasSagas);
+            report(new RestoreScript(database, dump, logFiles, limits, hasSagas).writeTo(output), hasSagas);
             return Exit.OK;
         } catch (RestoreException e) {
             return fail(Exit.DATA, e.getMessage());
         } catch (IOException e) {
-            return fail(Exit.NO_INPUT, e.toString());
+            return fail(Exit.CANNOT_CREATE, FileErrors.cannotWrite(output, e));
         } catch (StoreException e) {
             return fail(Exit.UNAVAILABLE, message("database.unreachable", String.valueOf(e.getMessage())));
+        }
+    }
+
+    /** A folder stands for its binary logs, because the user's shell may not be able to list it. */
+    private List<Path> logFiles() throws IOException {
+        List<Path> files = new ArrayList<>();
+        for (Path log : logs) {
+            if (Files.isDirectory(log)) {
+                try (Stream<Path> all = Files.list(log)) {
+                    all.filter(LogPosition::isLogFile).forEach(files::add);
+                }
+            } else {
+                files.add(log);
+            }
+        }
+        for (Path file : files) {
+            requireReadable(file);
+        }
+        return files;
+    }
+
+    private static void requireReadable(Path file) throws IOException {
+        try (InputStream in = Files.newInputStream(file)) {
+            in.readNBytes(1);
+        } catch (FileSystemException e) {
+            throw e;
+        } catch (IOException e) {
+            throw new FileSystemException(file.toString(), null, e.getMessage());
         }
     }
 

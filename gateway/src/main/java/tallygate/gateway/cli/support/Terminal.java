@@ -2,7 +2,6 @@ package tallygate.gateway.cli.support;
 
 import java.io.IOException;
 import java.io.PrintWriter;
-import java.nio.file.NoSuchFileException;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -44,11 +43,6 @@ public final class Terminal {
 
     /** Reports an input file that is missing or unreadable, and returns the exit code. */
     public static int failToRead(PrintWriter err, IOException cause) {
-        return fail(
-                err,
-                Exit.NO_INPUT,
-                cause instanceof NoSuchFileException missing
-                        ? missing.getFile() + " does not exist"
-                        : "cannot be read: " + cause.getMessage());
+        return fail(err, Exit.NO_INPUT, FileErrors.cannotRead(cause));
     }
 }

@@ -67,7 +67,9 @@ class InitCommandTest {
                 .doesNotContain(Files.readString(secret));
         assertThat(Files.getPosixFilePermissions(secret)).isEqualTo(PosixFilePermissions.fromString("rw-------"));
         assertThat(run(0, "check-config")).doesNotContain("warning");
-        assertThat(Repository.text(Path.of("docs/en/database.md"))).contains(StarterConfig.GRANT);
+        assertThat(Repository.text(Path.of("docs/en/database.md")))
+                .contains(Files.readAllLines(folder.resolve(StarterConfig.DATABASE_SCRIPT))
+                        .getLast());
     }
 
     @ParameterizedTest

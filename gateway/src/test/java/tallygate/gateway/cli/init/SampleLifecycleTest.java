@@ -58,9 +58,11 @@ class SampleLifecycleTest {
     @ParameterizedTest
     @MethodSource("providers")
     void eachStepIsVerifiedAndMovesItsAmount(String name) {
-        Map<String, Credentials.Value> keys = new HashMap<>(TrialCredentials.credentials(TrialCredentials.generate(
-                                PROVIDERS, PROVIDERS.named(name).orElseThrow(), new SecureRandom())
-                        .values())
+        Map<String, Credentials.Value> keys = new HashMap<>(TrialCredentials.credentials(
+                        TrialCredentials.generate(
+                                        PROVIDERS, PROVIDERS.named(name).orElseThrow(), new SecureRandom())
+                                .values(),
+                        Map.of())
                 .values());
         if (Set.of("midtrans", "xendit").contains(name)) {
             keys.put("trust-unsigned-fields", new Credentials.Value.Text("true"));

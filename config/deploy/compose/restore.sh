@@ -1,0 +1,105 @@
+#!/bin/sh
+# Restores a folder that backup.sh has made, by default the newest. The manual's page is docs/en/backup.md.
+#   sh restore.sh --try [BACKUP] [OPTION...]   on a spare database, which it then deletes; it starts and stops no gateway
+#   sh restore.sh [BACKUP] [OPTION...]         asks, replaces the data, and starts the gateways paused
+# The options go to restore-script, such as --stop-at LOG:POSITION.
+set -eu
+caller=$PWD
+cd "$(dirname "$0")"
+. ./common.sh
+
+server=mariadb
+if [ "${1:-}" = --try ]; then
+  server=spare
+  shift
+fi
+case ${1:-} in
+  '' | --stop-at* | --skip-statements) backup= ;;
+  -*) fail 64 "Usage: sh restore.sh [--try] [BACKUP] [--stop-at LOG:POSITION] [--skip-statements]" ;;
+  /*) backup=$1 && shift ;;
+  *) backup=$caller/$1 && shift ;;
+esac
+for option; do
+  [ "$option" != --try ] || fail 64 "Put --try first."
+done
+[ -d secrets/gateway ] || fail 78 "Copy the folder secrets here, and run sh setup.sh first."
+open_backups
+[ -n "$backup" ] || backup=$PWD/$(newest_backup)
+[ -r "$backup/dump.sql.gz" ] || fail 66 "$backup holds no readable dump.sql.gz. Name a folder that backup.sh has made."
+
+work=$PWD/backups/.restore
+# What the user must know if the script ends here.
+state=
+finish() {
+  rm -rf "$work"
+  if [ $server = spare ]; then docker compose rm --stop --force --volumes spare >/dev/null 2>&1 || :; fi
+  if [ -n "$state" ]; then echo "$state" >&2; fi
+}
+trap finish EXIT
+trap 'exit 130' INT TERM HUP
+
+tallygate() {
+  set -- gateway-1 "$@"
+  if [ $server = spare ]; then
+    # shellcheck disable=SC2016
+    set -- -e TALLYGATE__DATABASE__URL=jdbc:mysql://spare:3306/tallygate -e TALLYGATE__DATABASE__USERNAME=tallygate \
+      -e 'TALLYGATE__DATABASE__PASSWORD=${file:/run/secrets/db-password}' "$@"
+  fi
+  run_as_me -T -v "$backup:/backup:ro" -v "$work:/restore" "$@" </dev/null
+}
+
+# The pause is stored in the database, so one start with --paused is enough.
+pause_routes() {
+  node=$(docker compose run -d --no-deps gateway-1 serve --paused --config /etc/tallygate/tallygate.yaml </dev/null | tail -n 1)
+  while status=$(docker inspect --format '{{.State.Status}} {{.State.Health.Status}}' "$node") && [ "$status" = 'running starting' ]; do
+    sleep 1
+  done
+  [ "$status" = 'running healthy' ] || docker logs --tail 20 "$node"
+  docker stop "$node" >/dev/null
+  docker rm "$node" >/dev/null
+  [ "$status" = 'running healthy' ]
+}
+
+if [ $server = spare ]; then
+  state="The trial failed. Your database and gateways are untouched."
+else
+  echo "This stops the gateways, and replaces all their data with $backup."
+  echo "If the server still has later binary logs, they are replayed too. To end before a mistake, add --stop-at LOG:POSITION."
+  printf 'Type "replace" to go on: '
+  read -r answer || :
+  [ "$answer" = replace ] || fail 1 "Nothing was changed."
+  state="No data was replaced. The gateways are stopped; docker compose up -d starts them."
+  docker compose stop gateway-1 gateway-2
+fi
+rm -rf "$work"
+mkdir "$work"
+docker compose up -d --wait --renew-anon-volumes $server
+query $server 'CREATE DATABASE IF NOT EXISTS tallygate'
+if [ $server = mariadb ] && continues "$backup"; then
+  copy_logs "$backup"
+  echo "Added the server's latest binary logs to the backup."
+fi
+tallygate restore-script --output /restore/restore.sql "$@" /backup/dump.sql.gz /backup >"$work/report"
+grep -v -e /restore/restore.sql "$work/report"
+
+if [ $server = mariadb ]; then
+  state="The restore is unfinished. Do not start the gateways: correct the cause, and run this command again."
+  # The logs from here on hold the restore itself, so they must never be added to this backup.
+  : >"$backup/restored"
+fi
+as_root $server mariadb --max-allowed-packet=1G <"$work/restore.sql"
+# With 1, restore-check says that some accounts need your help.
+tallygate restore-check || [ $? = 1 ]
+
+if [ $server = spare ]; then
+  echo "The trial succeeded, with $(query spare 'SELECT COUNT(*) FROM tallygate.async_task') deliveries in the spare database."
+  state=
+else
+  pause_routes
+  state="The data is restored, and the routes are paused. Now run: docker compose up -d --wait && sh backup.sh"
+  docker compose up -d --wait
+  take_backup
+  state=
+  echo "Restored. The gateways store webhooks, and deliver nothing until you resume. Recover what is missing, then for each route:"
+  echo "  docker compose exec gateway-1 tallygate routes resume ROUTE --reason restored"
+fi
