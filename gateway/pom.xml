@@ -334,9 +334,83 @@
           tallygate.gateway.ledger.*Test,${mutation.planner-tests},*.ingest.SubmissionTest,*.TransitionPolicyTest
         </mutation.tests>
         <mutation.threshold>93</mutation.threshold>
+        <!-- Keep both versions equal to those in .ci/install-test-dependencies. -->
+        <mysql.oldest>8.0.19</mysql.oldest>
+        <mysql.newest>9.6.0</mysql.newest>
+        <main.flows>
+          UpgradeTest,PaymentFlowTest,DeliveryFlowTest,CheckoutSagaFlowTest,ReconciliationTest,MonthCloseFlowTest,RetentionStoreTest
+        </main.flows>
       </properties>
       <build>
         <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-surefire-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>on-oldest-mysql</id>
+                <goals><goal>test</goal></goals>
+                <configuration>
+                  <test>${main.flows}</test>
+                  <groups>!full</groups>
+                  <reportsDirectory>${project.build.directory}/surefire-reports-on-oldest-mysql</reportsDirectory>
+                  <systemPropertyVariables>
+                    <tallygate.test.on-mysql>true</tallygate.test.on-mysql>
+                    <tallygate.test.mysql-version>${mysql.oldest}</tallygate.test.mysql-version>
+                  </systemPropertyVariables>
+                </configuration>
+              </execution>
+              <execution>
+                <id>on-newest-mysql</id>
+                <goals><goal>test</goal></goals>
+                <configuration>
+                  <test>${main.flows}</test>
+                  <groups>!full</groups>
+                  <reportsDirectory>${project.build.directory}/surefire-reports-on-newest-mysql</reportsDirectory>
+                  <systemPropertyVariables>
+                    <tallygate.test.on-mysql>true</tallygate.test.on-mysql>
+                    <tallygate.test.mysql-version>${mysql.newest}</tallygate.test.mysql-version>
+                  </systemPropertyVariables>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-failsafe-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>restore-on-oldest-mysql</id>
+                <goals><goal>integration-test</goal><goal>verify</goal></goals>
+                <configuration>
+                  <classesDirectory>${project.build.outputDirectory}</classesDirectory>
+                  <argLine>@{argLine} ${test.jvm} -XX:TieredStopAtLevel=1</argLine>
+                  <test>BackupIT#restoresOnMySql</test>
+                  <groups>full</groups>
+                  <summaryFile>${project.build.directory}/failsafe-reports/summary-on-oldest-mysql.xml</summaryFile>
+                  <reportNameSuffix>oldest-mysql</reportNameSuffix>
+                  <systemPropertyVariables>
+                    <tallygate.test.mysql-version>${mysql.oldest}</tallygate.test.mysql-version>
+                  </systemPropertyVariables>
+                </configuration>
+              </execution>
+              <execution>
+                <id>restore-on-newest-mysql</id>
+                <goals><goal>integration-test</goal><goal>verify</goal></goals>
+                <configuration>
+                  <classesDirectory>${project.build.outputDirectory}</classesDirectory>
+                  <argLine>@{argLine} ${test.jvm} -XX:TieredStopAtLevel=1</argLine>
+                  <test>BackupIT#restoresOnMySql</test>
+                  <groups>full</groups>
+                  <summaryFile>${project.build.directory}/failsafe-reports/summary-on-newest-mysql.xml</summaryFile>
+                  <reportNameSuffix>newest-mysql</reportNameSuffix>
+                  <systemPropertyVariables>
+                    <tallygate.test.mysql-version>${mysql.newest}</tallygate.test.mysql-version>
+                  </systemPropertyVariables>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
           <plugin>
             <!-- Mutation testing. PIT's own plugin ignores the toolchain, and Maven may run on an older JDK. -->
             <groupId>org.codehaus.mojo</groupId>

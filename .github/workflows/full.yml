@@ -16,6 +16,6 @@ jobs:
       name: full
       # Each night, the money simulation starts at a seed from the date.
       command: >-
-        bash .ci/install-test-dependencies && bash .ci/base-images &&
+        bash .ci/install-test-dependencies full && bash .ci/base-images &&
         mvn -B -ntp verify -Pfull -Dtallygate.test.fail-on-skip=true -Dmoney.seed="$(date -u +%Y%m%d)0000"
       minutes: 240

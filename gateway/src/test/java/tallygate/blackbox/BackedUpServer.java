@@ -1,7 +1,6 @@
 package tallygate.blackbox;
 
 import static org.junit.jupiter.api.Assumptions.abort;
-import static tallygate.gateway.mysql.RootSql.query;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -70,19 +69,36 @@ final class BackedUpServer implements AutoCloseable {
         return database;
     }
 
+    /** Replaces earlier backups, so that there is one. */
     Deployment.Said backUp() throws IOException {
         return shell(
-                "backup", PASSWORD, Manual.block("backup.md", "sh", kind == Kind.MYSQL ? "mysqldump" : "mariadb-dump"));
+                "backup",
+                PASSWORD,
+                "rm -rf backups; mv .my.cnf backup.cnf\n" + Manual.block("backup.md", "sh", "mysqldump"));
     }
 
-    /** In place, from the only dump in the folder and the server's own logs. */
-    Deployment.Said restore(String options) throws IOException, SQLException {
-        String commands = Manual.block("backup.md", "sh", "restore-script")
-                .replace("DUMP.sql.gz", options + " tallygate-*.sql.gz")
-                .replace(
-                        "/var/lib/mysql/binlog",
-                        query(database, "SELECT @@log_bin_basename").getFirst());
-        return shell("root", "root", kind == Kind.MYSQL ? commands.replace("mariadb ", "mysql ") : commands);
+    Deployment.Said copyLogs() throws IOException {
+        return shell("backup", PASSWORD, "mv .my.cnf backup.cnf\n" + Manual.block("backup.md", "sh", "mysqlbinlog"));
+    }
+
+    /** In place, from the backup with the server's latest logs. A shell function stands in for sudo. */
+    Deployment.Said restore(String options) throws IOException {
+        Deployment.Said copied = copyLogs();
+        if (copied.exit() != 0) {
+            return copied;
+        }
+        return shell(
+                "root",
+                "root",
+                """
+                        sudo() { if [ $1 = mariadb ]; then shift; mysql "$@"; elif [ $1 != chown ]; then "$@"; fi; }
+                        BACKUP=$(ls -d backups/*)
+                        """ + Manual.block("backup.md", "sh", "CLIENT=")
+                        + Manual.block("backup.md", "sh", "restore-script")
+                                .replace("/var/lib/tallygate", folder.toString())
+                                .replace("restore-script", "restore-script " + options)
+                                // It exits with 1 if an account needs a person, and would migrate the restored tables.
+                                .replaceFirst("tallygate restore-check.*", "true"));
     }
 
     /** Runs in the folder, with the launcher and the server's clients on the PATH and logged in as this user. */
@@ -137,6 +153,8 @@ final class BackedUpServer implements AutoCloseable {
                 "DROP DATABASE IF EXISTS tallygate",
                 "DROP DATABASE IF EXISTS shop",
                 "DROP USER IF EXISTS gateway, backup",
-                kind == Kind.MYSQL ? "RESET BINARY LOGS AND GTIDS" : "RESET MASTER");
+                kind == Kind.MYSQL && !MySqlProgram.VERSION.startsWith("8.0.")
+                        ? "RESET BINARY LOGS AND GTIDS"
+                        : "RESET MASTER");
     }
 }

@@ -14,9 +14,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tallygate.blackbox.BackedUpServer.Kind;
 import tallygate.deploy.Deployment.Said;
+import tallygate.gateway.cli.support.Exit;
 import tallygate.gateway.mysql.AgedInstallation;
 import tallygate.gateway.mysql.MySqlStores;
 import tallygate.gateway.mysql.TestDatabases.TestDatabase;
+import tallygate.project.Repository;
 
 /** The commands of backup.md beside a shop's tables, and with bad input. */
 class BackupIT {
@@ -124,13 +126,12 @@ class BackupIT {
                         "CREATE USER managed IDENTIFIED BY 'managed'",
                         "GRANT SELECT, INSERT, UPDATE, DELETE, CREATE, DROP, ALTER, LOCK TABLES, CREATE VIEW ON"
                                 + " tallygate.* TO managed");
-                assertSucceeds(server.shell("root", "root", "rm -f tallygate-*.sql.gz"));
                 assertSucceeds(server.backUp());
                 Map<String, String> dumped = server.checksums();
                 execute(database, "UPDATE async_task SET attempts = 5");
                 Map<String, String> changed = server.checksums();
                 String load = (kind == Kind.MYSQL ? "mysql" : "mariadb") + " < restore.sql";
-                String script = "tallygate restore-script tallygate-*.sql.gz ";
+                String script = "tallygate restore-script backups/*/dump.sql.gz ";
                 String logs = query(database, "SELECT @@log_bin_basename").getFirst() + ".* && ";
 
                 assertThat(server.shell("managed", "managed", script + logs + load)
@@ -159,28 +160,47 @@ class BackupIT {
             TestDatabase database = server.database();
             execute(database, "REVOKE SHOW VIEW ON tallygate.* FROM backup");
             assertThat(server.backUp().exit()).isNotZero();
-            assertThat(folder).isDirectoryNotContaining("glob:**.gz");
+            assertThat(server.shell("root", "root", "ls backups/*").text()).isEqualTo("dump.sql\n");
             assertRefused(
-                    server.shell("root", "root", "mv tallygate-*.sql cut.sql; tallygate restore-script cut.sql"),
+                    server.shell("root", "root", "mv backups/*/dump.sql cut.sql; tallygate restore-script cut.sql"),
                     "Dump completed");
 
             execute(database, "GRANT SHOW VIEW ON tallygate.* TO backup");
             assertSucceeds(server.backUp());
             execute(database, "FLUSH BINARY LOGS", "UPDATE async_task SET attempts = 2", "FLUSH BINARY LOGS");
-            String logs = "cp " + query(database, "SELECT @@log_bin_basename").getFirst() + ".0* . && ";
-            String script = " && tallygate restore-script tallygate-*.sql.gz binlog.*";
+            assertSucceeds(server.copyLogs());
+            String logs = "cp backups/*/binlog.* . && middle=$(ls binlog.* | sed -n 2p) && ";
+            String script = " && tallygate restore-script backups/*/dump.sql.gz binlog.*";
 
-            assertRefused(server.shell("root", "root", logs + "rm binlog.000002" + script), "binlog.000002 is missing");
+            assertRefused(server.shell("root", "root", logs + "rm $middle" + script), "is missing");
             assertRefused(
-                    server.shell("root", "root", logs + "truncate -s 5000 binlog.000002" + script),
-                    "damaged or cut short");
+                    server.shell("root", "root", logs + "truncate -s 5000 $middle" + script), "damaged or cut short");
             assertRefused(
                     server.shell(
                             "root",
                             "root",
-                            logs + "printf ruined | dd of=binlog.000002 bs=1 seek=5000 conv=notrunc" + script),
+                            logs + "printf ruined | dd of=$middle bs=1 seek=5000 conv=notrunc" + script),
                     "damaged or cut short");
             assertThat(folder).isDirectoryNotContaining("glob:**/restore*");
+        }
+    }
+
+    @Test
+    void theDriverTrustsAPemBundleAsTheManualConvertsIt() throws Exception {
+        try (BackedUpServer server = installation(Kind.MYSQL)) {
+            String authority = query(server.database(), "SELECT @@datadir").getFirst() + "ca.pem";
+            // The server's own certificate names no host.
+            String parameters = Repository.text(Path.of("docs/en/database.md"))
+                    .replaceFirst("(?s).*\n(\\?sslMode=\\S+).*", "$1")
+                    .replace("VERIFY_IDENTITY", "VERIFY_CA")
+                    .replace("/etc/tallygate", folder.toString());
+            String check = "PATH=$JAVA_HOME/bin:$PATH; rm -f db-ca.p12\n" + Manual.block("database.md", "sh", "keytool")
+                    + "TALLYGATE__DATABASE__URL='%s' tallygate check-config --connect"
+                            .formatted(server.database().settings().url() + parameters);
+            String other = "openssl req -x509 -newkey rsa:2048 -nodes -subj /CN=other -keyout other.key > ca.pem\n";
+
+            assertThat(server.shell("root", "root", other + check).exit()).isEqualTo(Exit.UNAVAILABLE);
+            assertSucceeds(server.shell("root", "root", "cat " + authority + " >> ca.pem\n" + check));
         }
     }
 }

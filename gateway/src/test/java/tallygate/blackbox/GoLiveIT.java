@@ -16,13 +16,14 @@ import tallygate.gateway.mysql.TestDatabases.TestDatabase;
 import tallygate.project.InstalledPrograms;
 import tallygate.project.TestPorts;
 
-/** Runs the commands of go-live.md below a temporary root. Shell functions stand in for sudo and systemd; the drill has its own test. */
+/** Runs go-live.md's commands for the service below a temporary root. Shell functions stand in for sudo and systemd. {@code .ci/docker} runs those for Compose. */
 class GoLiveIT {
     private static final String HOST = """
+        set -a
         trap 'kill $(cat pids) 2>/dev/null || true; wait' EXIT
         sudo() { if [ "$1" = -u ]; then shift 2; fi; "$@"; }
         systemd-sysusers() { test -f "$1"; }
-        install() { mkdir -p "${@: -1}"; }
+        install() { mkdir -p "${@:8}"; }
         mariadb() { sed 's/DATABASE tallygate/DATABASE tallygate_live/; s/ON tallygate/ON tallygate_live/; s/.tallygate.@/live@/' |
           command mariadb --no-defaults -h127.0.0.1 -P$DATABASE_PORT -uroot -proot; }
         systemctl() {
@@ -33,13 +34,16 @@ class GoLiveIT {
           fi
           echo $! >> pids
         }
-        mkdir -p etc/systemd/system etc/nginx/conf.d etc/letsencrypt/live/localhost
+        mkdir -p etc/systemd/system etc/nginx/conf.d
         echo "events {} http { access_log off; client_body_temp_path t; proxy_temp_path t; fastcgi_temp_path t; uwsgi_temp_path t;
           scgi_temp_path t; include $PWD/etc/nginx/conf.d/*; }" > nginx.conf
-        certificate=etc/letsencrypt/live/localhost/fullchain.pem
-        openssl req -x509 -newkey rsa:2048 -nodes -subj /CN=localhost -out $certificate -keyout ${certificate/fullchain/privkey} 2>/dev/null
+        CHAIN=$PWD/chain.pem KEY=$PWD/key.pem
+        openssl req -x509 -newkey rsa:2048 -nodes -subj /CN=localhost -out $CHAIN -keyout $KEY 2>/dev/null
         tar -c -C "$TARGET" --exclude=embedded --exclude=loadtest -f tallygate-x.tar.gz -I 'gzip -1' tallygate
         DOMAIN=localhost STRIPE_API_KEY=rk_live_0123456789 STRIPE_SECRET=whsec_golive0123456789 ADYEN_HMAC_KEY=$(openssl rand -hex 32) REPORT=$PWD/report.csv
+        at_a_terminal() {
+          printf '%s\\n' not-a-url $SLACK_URL '' $STRIPE_SECRET $STRIPE_API_KEY $ADYEN_HMAC_KEY '' | SHELL=bash script -qec "$*" /dev/null
+        }
         """;
 
     /** A payment of two days ago, sent through the proxy, signed as Stripe documents it, and its row in the report. */
@@ -50,11 +54,13 @@ class GoLiveIT {
         body='{"id":"evt_1","object":"event","livemode":true,"type":"payment_intent.succeeded","created":'$paid',"data":{"object":{"id":"pi_1",\
         "object":"payment_intent","amount":1099,"amount_received":1099,"currency":"usd","status":"succeeded","metadata":{"order_id":"A-1"}}}}'
         signature=$(printf %s "$now.$body" | openssl dgst -sha256 -hmac $STRIPE_SECRET -r | cut -d' ' -f1)
-        curl -fsS --retry 20 --retry-delay 1 --retry-all-errors --noproxy '*' --cacert $certificate https://localhost:$HTTPS_PORT/callbacks/stripe \
+        curl -fsS --retry 20 --retry-delay 1 --retry-all-errors --noproxy '*' --cacert $CHAIN https://localhost:$HTTPS_PORT/callbacks/stripe \
           -H "Stripe-Signature: t=$now,v1=$signature" -H 'Content-Type: application/json' -d "$body"
         curl -fsS --retry 60 --retry-delay 1 --retry-all-errors -o /dev/null "$RECEIVER_URL/delivered"
         printf '%s\\n' balance_transaction_id,created_utc,currency,gross,fee,net,reporting_category,source_id,payment_intent_id \
           "txn_1,$(date -u -d @$paid '+%F %T'),usd,10.99,0.62,10.37,charge,ch_1,pi_1" > $REPORT
+        tallygate reconcile import --account stripe --day $DAY $REPORT
+        tallygate reconcile run --account stripe --day $DAY
         """;
 
     @TempDir
@@ -79,12 +85,14 @@ class GoLiveIT {
         String callbacks = "127.0.0.1:" + TestPorts.next();
         String management = "127.0.0.1:" + TestPorts.next();
         String page = String.join("", Manual.blocks("go-live.md", "sh"))
+                .replaceFirst("(?s).*?(?=sudo mkdir)", "")
                 .replaceAll("/(opt|etc|var)/", folder + "$0")
                 .replace("listen 443", "listen 127.0.0.1:" + https)
                 .replace("127.0.0.1:8080", callbacks)
                 .replace("127.0.0.1:8081", management)
-                .replace("tallygate reconcile import", PAYMENT + "tallygate reconcile import")
-                .replace("--production", "--production --set api-url=$STUB_URL")
+                .replace("tallygate checklist", PAYMENT + "tallygate checklist")
+                .replace("tallygate init", "at_a_terminal tallygate init --set api-url=$STUB_URL")
+                .replace("--provider stripe", "--provider stripe --provider adyen --set capture=automatic")
                 .replaceFirst("tallygate checklist.*", "$0 || true");
         try (var receiver = new Receiver()) {
             receiver.answerBy(call -> new Receiver.Reply(status(call, receiver), Map.of()));
@@ -122,7 +130,12 @@ class GoLiveIT {
                     .as(said.text())
                     .map(line -> line.substring(0, line.indexOf(':')))
                     .containsExactly("[failed] reconciliation");
-            assertThat(said.text()).contains("uploads a file: adyen.", "[passed] receiver-path");
+            assertThat(said.text())
+                    .contains(
+                            "uploads a file: adyen.",
+                            "[passed] receiver-path",
+                            "Enter it again",
+                            "[passed] test-alerts");
         }
     }
 }

@@ -45,7 +45,7 @@ class MoveInIT {
         mkdir -p etc/systemd/system
         sudo() { if [ "$1" = -u ]; then shift 2; fi; "$@"; }
         systemd-sysusers() { test -f "$1"; }
-        install() { mkdir -p "${@: -1}"; }
+        install() { mkdir -p "${@:8}"; }
         chown() { ls -d "${@:3}"; }
         systemctl() {
           if [ $1 = disable ]; then kill $!; return; fi

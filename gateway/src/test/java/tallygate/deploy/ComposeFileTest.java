@@ -36,15 +36,16 @@ class ComposeFileTest {
             "networks",
             "pids_limit",
             "ports",
+            "profiles",
             "pull_policy",
             "read_only",
             "restart",
+            "scale",
             "secrets",
             "security_opt",
             "stop_grace_period",
             "stop_signal",
             "tmpfs",
-            "ulimits",
             "user",
             "volumes");
 
@@ -78,7 +79,14 @@ class ComposeFileTest {
     void definesTwoGatewaysAndTheirSupportingServices() {
         assertThat(services().keySet())
                 .containsExactlyInAnyOrder(
-                        "gateway-1", "gateway-2", "mariadb", "haproxy", "trial-receiver", "prometheus", "grafana");
+                        "gateway-1",
+                        "gateway-2",
+                        "mariadb",
+                        "spare",
+                        "haproxy",
+                        "trial-receiver",
+                        "prometheus",
+                        "grafana");
     }
 
     @Test
@@ -94,10 +102,12 @@ class ComposeFileTest {
                 if (volume instanceof Map) {
                     continue; // made by setup.sh; see ComposeTrialTest
                 }
-                String source = String.valueOf(volume).split(":")[0];
+                String source = String.valueOf(volume)
+                        .replaceFirst("\\$\\{\\w+:-(.*?)}", "$1")
+                        .split(":")[0];
                 if (source.startsWith(".")) {
                     assertThat(Deployment.file("compose").resolve(source)).exists();
-                } else {
+                } else if (!source.startsWith("/")) {
                     assertThat(top("volumes")).as(name).containsKey(source);
                 }
             }
@@ -161,7 +171,28 @@ class ComposeFileTest {
                 .getFirst();
         assertThat(Deployment.text("compose/config/tallygate.yaml"))
                 .contains("trusted-proxies: [" + Deployment.at(subnet, "subnet") + "]");
+        assertThat(Deployment.text("compose/setup.sh"))
+                .contains("trusted-proxies=" + Deployment.at(subnet, "subnet") + " ");
         assertThat(loaded.config().endpoints()).hasSize(1);
+    }
+
+    /** The engine chooses among the networks that two containers share, and may choose anew after a restart. */
+    @Test
+    void haproxyReachesTheGatewaysOnlyOverTheTrustedNetwork() {
+        for (String gateway : List.of("gateway-1", "gateway-2")) {
+            assertThat(sharedNetworks(gateway, "haproxy")).containsExactly("front");
+            assertThat(sharedNetworks(gateway, "prometheus")).isNotEmpty();
+        }
+        assertThat(sharedNetworks("haproxy", "prometheus")).isNotEmpty();
+        assertThat(services().keySet())
+                .filteredOn(name -> named(service(name), "networks").contains("front"))
+                .containsExactlyInAnyOrder("gateway-1", "gateway-2", "haproxy");
+    }
+
+    private static List<String> sharedNetworks(String one, String other) {
+        return named(service(one), "networks").stream()
+                .filter(named(service(other), "networks")::contains)
+                .toList();
     }
 
     @Test

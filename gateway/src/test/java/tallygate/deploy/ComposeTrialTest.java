@@ -169,4 +169,46 @@ class ComposeTrialTest {
                         address)
                 .text();
     }
+
+    @Test
+    void aProductionConfigurationGetsItsOwnDatabaseVolume() throws IOException {
+        output("sh", "setup.sh");
+        assertThat(project().at("/services/mariadb/volumes/0/source").asText()).isEqualTo("mariadb");
+        Files.writeString(
+                folder.resolve("secrets/live/tallygate.yaml"),
+                "database: { url: jdbc:mysql://mariadb:3306/tallygate }");
+        Files.writeString(folder.resolve(".env"), "TALLYGATE_IMAGE=mine:1");
+        assertThat(run("sh", "restore.sh").text()).contains("Run: sh setup.sh");
+
+        output("sh", "setup.sh");
+
+        JsonNode services = project().path("services");
+        assertThat(services.at("/gateway-2/image").asText()).isEqualTo("mine:1");
+        assertThat(services.at("/gateway-2/volumes/1/source").asText()).endsWith("secrets/live");
+        assertThat(services.at("/mariadb/volumes/0/source").asText()).isEqualTo("mariadb-live");
+        assertThat(services.at("/mariadb/scale").asInt()).isOne();
+        assertThat(services.at("/trial-receiver/scale").asInt(1)).isZero();
+    }
+
+    @Test
+    void withYourOwnDatabaseNoneIsStartedOrBackedUp() throws IOException {
+        output("sh", "setup.sh");
+        Files.writeString(
+                folder.resolve("secrets/live/tallygate.yaml"), "database: { url: jdbc:mysql://mariadb.example/pay }");
+
+        output("sh", "setup.sh");
+
+        assertThat(project().at("/services/mariadb/scale").asInt(1)).isZero();
+        for (String script : List.of("backup.sh", "restore.sh")) {
+            assertThat(run("sh", script).text()).contains("a server of your own");
+        }
+    }
+
+    @Test
+    void anInstallationInUseIsNotSwitchedToAnEmptyDatabase() {
+        output("sed", "-i", "s/trial-receiver/orders.internal/", "config/tallygate.yaml");
+
+        assertThat(run("sh", "setup.sh", "--provider", "stripe").text()).contains("would start with an empty database");
+        assertThat(folder.resolve(".env")).doesNotExist();
+    }
 }

@@ -11,10 +11,13 @@ import java.util.stream.Stream;
 
 /**
  * Finds Oracle's MySQL server: by {@code -Dtallygate.test.mysqld=…}, on the PATH, or where {@code .ci/install-test-dependencies} puts
- * it. A {@code mysqld} that is MariaDB does not count.
+ * it. A {@code mysqld} that is MariaDB does not count. With {@code -Dtallygate.test.mysql-version=…}, the PATH is not searched.
  */
 public final class MySqlProgram {
-    private static final String VERSION = "8.4.2";
+    private static final Optional<String> CHOSEN_VERSION =
+            Optional.ofNullable(System.getProperty("tallygate.test.mysql-version"));
+
+    public static final String VERSION = CHOSEN_VERSION.orElse("8.4.2");
 
     /** The installer uses {@code HOME}, which differs from Java's {@code user.home} in a container job. */
     private static final Path CACHE =
@@ -47,7 +50,8 @@ public final class MySqlProgram {
         return Stream.of(System.getenv().getOrDefault("PATH", "").split(File.pathSeparator))
                 .map(folder -> Path.of(folder, program))
                 .filter(Files::isExecutable)
-                .findFirst();
+                .findFirst()
+                .filter(_ -> CHOSEN_VERSION.isEmpty());
     }
 
     /** It must run as well: an installation that was interrupted does not. */

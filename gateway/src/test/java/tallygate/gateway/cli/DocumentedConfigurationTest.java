@@ -12,7 +12,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
@@ -56,43 +55,44 @@ class DocumentedConfigurationTest {
         return examples.stream();
     }
 
-    /** The block is marked {@code bash}, because the {@code sh} blocks are the same in both languages and GoLiveIT runs them. */
     @Test
-    void theChineseGoLivePageConfiguresWechatPayAndAlipay(@TempDir Path home) throws Exception {
-        String block = Repository.text(Path.of("docs/zh/go-live.md")).replaceFirst("(?s).*?```bash\n(.*?)```.*", "$1");
-        Matcher steps = Pattern.compile("(?s)(.*)tallygate (init .*)\nsudo -u tallygate (.*)")
-                .matcher(block);
-        assertThat(steps.matches()).isTrue();
+    void theGoLivePagesKeyFilesConfigureWechatPayAndAlipay(@TempDir Path home) throws Exception {
+        String page = Repository.text(Path.of("docs/en/go-live.md"));
+        List<String> names = Pattern.compile("`((?:alipay|wechatpay-v3)\\.[^`]+)`")
+                .matcher(page)
+                .results()
+                .map(name -> name.group(1).replace("…", "0119"))
+                .toList();
         Path config = home.resolve("tallygate.yaml");
-
         bash(home, """
-            mkdir secrets
-            store() { cat > secrets/$1; }
-            openssl genpkey -algorithm RSA -out apiclient_key.pem
-            openssl pkey -in apiclient_key.pem -pubout -out pub_key.pem
-            grep -v ^- pub_key.pem | tr -d '\\n' > alipay_public_key.txt
-            openssl genpkey -algorithm RSA | grep -v ^- | tr -d '\\n' > app_private_key.txt
-            WECHAT_MCHID=1900000109 WECHAT_API_V3_KEY=$(openssl rand -hex 16) WECHAT_SERIAL=$(openssl rand -hex 20)
-            ALIPAY_PID=2088000000000001 ALIPAY_APP_ID=2021000000000001 ALERT_URL=http://127.0.0.1:9000/robot
-            """ + steps.group(1));
-        String init = steps.group(2)
-                .replace("$RECEIVER_URL", "http://127.0.0.1:9000/")
-                .replace("$DOMAIN", "pay.example.com")
-                .replace("/var/lib/tallygate", home.resolve("data").toString());
-        TestCommands.Result written = TestCommands.run((init + " --config " + config).split("[\\s\"\\\\]+"));
-        assertThat(written.exit()).as(written.err()).isZero();
-        bash(home, "config=tallygate.yaml WECHAT_PUB_KEY_ID=PUB_KEY_ID_0119\n" + steps.group(3));
+            mkdir secrets && cd secrets
+            openssl genpkey -algorithm RSA | openssl pkey -pubout | grep -v ^- | tr -d '\\n' > %s
+            openssl genpkey -algorithm RSA | grep -v ^- | tr -d '\\n' > %s
+            openssl genpkey -algorithm RSA | openssl pkey -pubout -out %s
+            openssl genpkey -algorithm RSA -out %s
+            # What init would ask for.
+            echo 1900000109 > wechatpay-v3.merchant-id
+            openssl rand -hex 16 > wechatpay-v3.api-v3-key
+            openssl rand -hex 20 > wechatpay-v3.merchant-serial
+            echo 2021000000000001 > alipay.app-id
+            """.formatted(names.toArray()));
 
+        TestCommands.Result written = TestCommands.run(
+                "init",
+                "--production",
+                "--provider=alipay",
+                "--provider=wechatpay-v3",
+                "--forward-to=http://127.0.0.1:9000/",
+                "--config=" + config);
+
+        assertThat(written.exit()).as(written.err()).isZero();
+        assertThat(written.out()).doesNotContain("Replace", "Add ");
         TestCommands.Result checked = TestCommands.run("check-config", config.toString());
         assertThat(checked.exit()).as("%s%s", checked.out(), checked.err()).isZero();
         assertThat(checked.out() + checked.err()).doesNotContain("warning");
         assertThat(config)
                 .content()
-                .contains(
-                        "PUB_KEY_ID_0119:",
-                        "format: wechat, fetch: \"on\"",
-                        "format: alipay, fetch: \"on\"",
-                        "dingtalk");
+                .contains("\"PUB_KEY_ID_0119\":", "format: wechat, fetch: \"on\"", "format: alipay, fetch: \"on\"");
     }
 
     private static void bash(Path directory, String script) throws IOException, InterruptedException {

@@ -159,7 +159,7 @@ public final class TestServers {
                 "--mysqlx=OFF",
                 "--default-time-zone=+08:00",
                 "--performance-schema=OFF",
-                "--innodb-log-writer-threads=OFF");
+                "--loose-innodb-log-writer-threads=OFF");
     }
 
     private static ServerAddress start(Folder folder, Path program, String... settings) {

@@ -28,6 +28,7 @@ import tallygate.config.HttpHandlerConfig;
 import tallygate.config.Loading;
 import tallygate.config.LocalHandlerConfig;
 import tallygate.config.RouteConfig;
+import tallygate.gateway.bootstrap.factory.DatabaseSource;
 import tallygate.gateway.cli.TestCommands;
 import tallygate.gateway.cli.support.Exit;
 import tallygate.project.Repository;
@@ -454,5 +455,75 @@ class InitCommandTest {
 
         var handler = (HttpHandlerConfig) written().routes().get("stripe").handler();
         assertThat(handler.success().status().contains(204)).isEqualTo(isSuccess);
+    }
+
+    @Test
+    void writesWhereTheDatabaseAndTheProxyAre() throws IOException {
+        String url = "jdbc:mysql://db.example:3307/pay-gateway?sslMode=REQUIRED";
+        run(
+                0,
+                "init",
+                "--production",
+                "--provider=stripe",
+                "--forward-to",
+                RECEIVER,
+                "--set=database.url=" + url,
+                "--set=server.callbacks.trusted-proxies=172.30.1.0/24, fd00::/8",
+                "--set=server.callbacks.proxy-protocol=optional");
+
+        assertThat(DatabaseSource.external(written()).orElseThrow().url()).isEqualTo(url);
+        assertThat(written().server().callbacks().trustedProxies()).hasSize(2);
+        assertThat(folder.resolve("tallygate.yaml"))
+                .content()
+                .contains("proxy-protocol: \"optional\"")
+                .doesNotContain("127.0.0.1/32");
+        assertThat(folder.resolve(StarterConfig.DATABASE_SCRIPT))
+                .content()
+                .contains("CREATE DATABASE `pay-gateway` ", "ON `pay-gateway`.*");
+        assertThat(run(Exit.USAGE, "init", "--provider=alipay", "--forward-to", RECEIVER, "--set=database.url=" + url))
+                .contains("apply to a new configuration");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "--set=database.url=postgres://db/pay, database.url",
+        "--set=server.callbacks.trusted-proxies=haproxy, trusted-proxies",
+        "--set=server.callbacks.proxy-protocol=v2, proxy-protocol",
+        "--set=server.management.bind=0.0.0.0:1, not a key",
+        "--public-url=https://pay.example/callbacks/stripe, before /callbacks/"
+    })
+    void refusesAnInstallationThatCannotWork(String option, String error) {
+        assertThat(run(Exit.USAGE, "init", "--production", "--provider=stripe", "--forward-to", RECEIVER, option))
+                .contains(error);
+        assertThat(folder).isEmptyDirectory();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"alert-url", "heartbeat-url"})
+    void refusesAStoredUrlThatIsNone(String name) throws IOException {
+        store("alert-url", "https://chat.example/hook");
+        store(name, "paste it here");
+
+        assertThat(run(Exit.USAGE, "init", "--provider=stripe", "--forward-to", RECEIVER, "--alerts=slack"))
+                .contains(name + " must hold")
+                .doesNotContain("paste it");
+    }
+
+    @Test
+    void aStoredDatabasePasswordNeedsNoScript() throws IOException {
+        store("database-password", "known");
+
+        assertThat(run(0, "init", "--production", "--provider=stripe", "--forward-to", RECEIVER))
+                .contains("payload-key")
+                .doesNotContain("database.sql");
+    }
+
+    @Test
+    void saysInWordsWhyItCannotWrite() throws IOException {
+        Files.createFile(folder.resolve("secrets"));
+
+        assertThat(run(Exit.CANNOT_CREATE, "init", "--provider=stripe", "--forward-to", RECEIVER))
+                .contains("secrets")
+                .doesNotContain("Exception");
     }
 }

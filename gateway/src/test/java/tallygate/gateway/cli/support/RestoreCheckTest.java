@@ -19,6 +19,8 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import tallygate.gateway.cli.TestCommands;
 import tallygate.gateway.cli.TestCommands.Result;
 import tallygate.gateway.mysql.TestDatabases;
@@ -61,6 +63,7 @@ class RestoreCheckTest {
 
     private final TestDatabases.TestDatabase database = TestDatabases.embedded();
 
+    private String rest = REST;
     private String sagas = "";
 
     @TempDir
@@ -77,7 +80,7 @@ class RestoreCheckTest {
                 file,
                 "database: { url: \"" + database.settings().url() + "\", username: \""
                         + database.settings().username() + "\", password: \""
-                        + database.settings().password() + "\" }\ndata-dir: \"" + folder + "\"\n" + REST + sagas);
+                        + database.settings().password() + "\" }\ndata-dir: \"" + folder + "\"\n" + rest + sagas);
         List<String> words = new ArrayList<>(List.of(command.split(" ")));
         words.addAll(List.of("--config", file.toString()));
         words.addAll(List.of(more));
@@ -267,5 +270,41 @@ class RestoreCheckTest {
             assertThat(refused.exit()).isEqualTo(Exit.CONFIG);
             assertThat(refused.err()).contains("api-key", "UNSET_STRIPE_SECRET").doesNotContain("PAYSTACK");
         }
+    }
+
+    @Test
+    void saysThatAnUnchangedShopGetsWebhooksAgain() throws Exception {
+        event("cards", "evt_1", 2);
+        assertThat(check().out()).contains("no action needed").doesNotContain("format: original");
+
+        rest = REST.replace("secret: \"${env:UNSET_SECRET}\"", "format: original");
+
+        assertThat(check().out())
+                .contains("the shop behind orders will get those webhooks again")
+                .doesNotContain("no action needed");
+        assertThat(account(JSON.readTree(check("--json").out()), "cards").path("forwardedAgain"))
+                .hasToString("[\"orders\"]");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "absent.sql, '', restore.sql, absent.sql does not exist",
+        "., '', restore.sql, cannot be read: Is a directory",
+        "dump.sql, binlog.000001, restore.sql, binlog.000001 does not exist",
+        "dump.sql, '', absent/restore.sql, restore.sql: its folder does not exist",
+        "dump.sql, '', dump.sql/restore.sql, restore.sql: Not a directory"
+    })
+    void aFileThatCannotBeUsedGetsASentence(String dump, String log, String output, String sentence)
+            throws IOException {
+        Files.writeString(folder.resolve("dump.sql"), "-- a dump");
+
+        Result refused = run(
+                "restore-script",
+                "--output=" + folder.resolve(output),
+                folder.resolve(dump).toString(),
+                folder.resolve(log).toString());
+
+        assertThat(refused.exit()).isNotZero();
+        assertThat(refused.err()).contains(sentence).doesNotContain("Exception");
     }
 }

@@ -77,17 +77,14 @@ class JavaShopExampleTest {
         Files.writeString(keys.resolve("alipay_public_key.txt"), alipay.keys().get("public-key"));
         Files.writeString(keys.resolve("app_private_key.txt"), alipay.keys().get("app-private-key"));
         String block = Manual.block("move-in.md", "bash", "--provider wechatpay-v3");
-        int after = block.indexOf("sed ");
         Path file = folder.resolve("tallygate.yaml");
 
-        List<String> words =
-                new ArrayList<>(bash("tallygate() { printf '%s\\n' \"$@\"; }\n" + block.substring(0, after), server)
-                        .lines()
-                        .toList());
+        List<String> words = new ArrayList<>(bash("tallygate() { printf '%s\\n' \"$@\"; }\n" + block, server)
+                .lines()
+                .toList());
         words.addAll(List.of("--set=api-url=" + server, "--config=" + file));
         TestCommands.Result written = TestCommands.run(words.toArray(String[]::new));
         assertThat(written.exit()).as(written.err()).isZero();
-        bash(block.substring(after), server);
         return file;
     }
 
