@@ -80,7 +80,9 @@ if [ $server = mariadb ] && continues "$backup"; then
   echo "Added the server's latest binary logs to the backup."
 fi
 tallygate restore-script --output /restore/restore.sql "$@" /backup/dump.sql.gz /backup >"$work/report"
-grep -v -e /restore/restore.sql "$work/report"
+# Two lines do not apply: the advice to load the file, and the warning that a later log exists, as it does for every backup.
+next=$(find "$backup/." -name '*.[0-9]*' | sort | awk -F. 'END { printf ".%06d", $NF + 1 }')
+grep -vF -e /restore/restore.sql -e "$next" "$work/report" || :
 
 if [ $server = mariadb ]; then
   state="The restore is unfinished. Do not start the gateways: correct the cause, and run this command again."
