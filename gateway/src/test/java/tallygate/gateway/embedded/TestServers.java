@@ -157,6 +157,7 @@ public final class TestServers {
                 folder,
                 program,
                 "--mysqlx=OFF",
+                "--skip-name-resolve",
                 "--default-time-zone=+08:00",
                 "--performance-schema=OFF",
                 "--loose-innodb-log-writer-threads=OFF");
