@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import tallygate.gateway.mysql.jdbc.SessionSettings;
 import tallygate.gateway.mysql.schema.OwnTables;
 import tallygate.gateway.mysql.schema.RestoredQueries;
 
@@ -61,6 +62,8 @@ record RestoreScript(String database, Path dump, List<Path> logs, BinlogReplay.L
             throw new RestoreException("dump.renamed", snapshot.database(), database);
         }
         LogPosition start = snapshot.position().orElseThrow(() -> new RestoreException("dump.no-position", dump));
+        // Migrations are replayed in the mode in which they ran. With its default, MySQL 8.0.19 refuses some.
+        out.write("SET sql_mode = '%s', time_zone = '+00:00';\n".formatted(SessionSettings.SQL_MODE));
         return new BinlogReplay(database, tables, limits, out).replay(logs, start);
     }
 

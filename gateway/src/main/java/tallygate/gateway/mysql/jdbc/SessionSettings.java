@@ -16,8 +16,8 @@ import org.jspecify.annotations.Nullable;
  * The session state that the stores rely on. It is set and read back on every new connection, because server defaults,
  * {@code init_connect} and proxies can all change it. Under {@code autocommit=0}, for example, an insert succeeds and is never committed.
  */
-final class SessionSettings {
-    static final String SQL_MODE = "STRICT_TRANS_TABLES,ERROR_FOR_DIVISION_BY_ZERO,NO_ENGINE_SUBSTITUTION";
+public final class SessionSettings {
+    public static final String SQL_MODE = "STRICT_TRANS_TABLES,ERROR_FOR_DIVISION_BY_ZERO,NO_ENGINE_SUBSTITUTION";
 
     /** The server ends a session that is silent for this long, which frees the locks of a vanished node. See {@link KeepAlive}. */
     static final Duration SILENCE_LIMIT = Duration.ofSeconds(20);
