@@ -27,6 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 import tallygate.gateway.mysql.TestDatabases;
 import tallygate.gateway.mysql.jdbc.ConnectionFactory;
 import tallygate.gateway.mysql.jdbc.DatabaseSettings;
+import tallygate.gateway.mysql.jdbc.SessionSettings;
 
 /** Rolling upgrade: version 0.1.0 starts, and its statements work, on the latest schema. */
 @Tag("mysql")
@@ -52,6 +53,7 @@ class UpgradeTest {
         settings.setUsername("root");
         settings.setPassword("root");
         settings.setMaximumPoolSize(2);
+        settings.setConnectionInitSql("SET sql_mode = '" + SessionSettings.SQL_MODE + "'");
         source = new HikariDataSource(settings);
     }
 
