@@ -14,7 +14,7 @@ case $* in
   --logs)
     open_backups
     backup=$(newest_backup)
-    query mariadb 'DO 1'
+    query mariadb 'DO 1' || fail 69 "No logs were copied, because the database does not respond."
     continues "$backup" || fail 65 "The server's binary logs do not continue $backup. Restore it, or take a new backup: sh backup.sh"
     copy_logs "$backup"
     ;;

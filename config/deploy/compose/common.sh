@@ -61,7 +61,7 @@ continues() {
 
 # Usage: copy_logs BACKUP. Closes the server's current log, and copies those that the backup lacks, from its dump's on.
 copy_logs() {
-  first=$(gzip -dc "$1/dump.sql.gz" | sed -n "/CHANGE MASTER/ { s/.*_LOG_FILE='\([^']*\)'.*/\1/p; q; }")
+  first=$(gzip -dc "$1/dump.sql.gz" 2>/dev/null | sed -n "/CHANGE MASTER/ { s/.*_LOG_FILE='\([^']*\)'.*/\1/p; q; }")
   [ -n "$first" ] || fail 65 "$1/dump.sql.gz names no binary log."
   logs=$(query mariadb 'FLUSH BINARY LOGS; SHOW BINARY LOGS')
   for log in $(echo "$logs" | cut -f1 | sed '$d'); do

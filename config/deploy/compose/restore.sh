@@ -26,6 +26,7 @@ done
 open_backups
 [ -n "$backup" ] || backup=$PWD/$(newest_backup)
 [ -r "$backup/dump.sql.gz" ] || fail 66 "$backup holds no readable dump.sql.gz. Name a folder that backup.sh has made."
+gzip -t "$backup/dump.sql.gz" 2>/dev/null || fail 65 "$backup/dump.sql.gz is damaged, so nothing was changed. Use another copy or backup."
 
 work=$PWD/backups/.restore
 # What the user must know if the script ends here.
@@ -64,7 +65,8 @@ if [ $server = spare ]; then
   state="The trial failed. Your database and gateways are untouched."
 else
   echo "This stops the gateways, and replaces all their data with $backup."
-  echo "If the server still has later binary logs, they are replayed too. To end before a mistake, add --stop-at LOG:POSITION."
+  echo "If the server still has later binary logs, they are replayed too."
+  echo "To end before a mistake, add --stop-at LOG:POSITION. All that came later is then lost, payments too, until you recover it."
   printf 'Type "replace" to go on: '
   read -r answer || :
   [ "$answer" = replace ] || fail 1 "Nothing was changed."
@@ -75,6 +77,9 @@ rm -rf "$work"
 mkdir "$work"
 docker compose up -d --wait --renew-anon-volumes $server
 query $server 'CREATE DATABASE IF NOT EXISTS tallygate'
+# Gateways that stopped while the server was away could not end their leases.
+lease=$(query $server 'SELECT GREATEST(0, 1 + TIMESTAMPDIFF(SECOND, UTC_TIMESTAMP(), MAX(lease_until))) FROM tallygate.node' 2>/dev/null || :)
+case $lease in [1-9] | [1-9][0-9]) sleep "$lease" ;; esac
 if [ $server = mariadb ] && continues "$backup"; then
   copy_logs "$backup"
   echo "Added the server's latest binary logs to the backup."
@@ -94,7 +99,7 @@ as_root $server mariadb --max-allowed-packet=1G <"$work/restore.sql"
 tallygate restore-check || [ $? = 1 ]
 
 if [ $server = spare ]; then
-  echo "The trial succeeded, with $(query spare 'SELECT COUNT(*) FROM tallygate.async_task') deliveries in the spare database."
+  echo "The trial succeeded. Deliveries in the spare database: $(query spare 'SELECT COUNT(*) FROM tallygate.async_task')"
   state=
 else
   pause_routes

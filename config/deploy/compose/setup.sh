@@ -45,6 +45,15 @@ create secrets/gateway/orders-secret signing_secret secrets/orders-secret
 create secrets/tls/server.pem certificate tls/server.pem
 
 live=secrets/live
+next='Start or update the gateways:
+  docker compose up -d --wait'
+if [ $# -gt 0 ] && [ -e $live/tallygate.yaml ]; then
+  next='If the gateways run, have them read it. Otherwise run docker compose up -d --wait.
+  docker compose exec gateway-1 tallygate reload && docker compose exec gateway-2 tallygate reload'
+elif [ -d backups ] && ! grep -qs ^TALLYGATE_CONFIG_FOLDER= .env && [ -e $live/tallygate.yaml ]; then
+  next='On a new machine, restore your data before the gateways start:
+  sh restore.sh'
+fi
 if [ $# -gt 0 ] && [ ! -e $live/tallygate.yaml ]; then
   grep -qE '^[^#]*//trial-receiver:' config/tallygate.yaml || fail 78 "config/tallygate.yaml names your own receiver.
 If it takes real payments, add the provider to that file: going live would start with an empty database.
@@ -75,5 +84,5 @@ if [ -e $live/tallygate.yaml ]; then
   choose MARIADB_VOLUME mariadb-live
   choose TRIAL_RECEIVERS 0
   uses_mariadb_service $live/tallygate.yaml || choose MARIADB_SERVERS 0
-  printf '\nCompose uses %s. Start or update the gateways:\n  docker compose up -d --wait\n' $live/tallygate.yaml
+  printf '\nCompose uses %s. %s\n' $live/tallygate.yaml "$next"
 fi

@@ -42,6 +42,8 @@ class AgedInstallationIT {
                 gateway.stop();
 
                 Map<String, String> before = server.checksums();
+                assertSucceeds(server.shell(
+                        "root", "root", "tallygate restore-script --output earlier.sql backups/*/dump.sql.gz"));
                 assertSucceeds(server.restore(""));
                 assertThat(server.checksums()).isEqualTo(before);
 
@@ -52,6 +54,8 @@ class AgedInstallationIT {
                         .allMatch(line -> line.endsWith("(ok)"));
                 gateway.startAgain();
                 gateway.awaitReady();
+                assertThat(server.shell("root", "root", "mysql < earlier.sql").text())
+                        .contains("a gateway is using this database");
                 send(gateway, StripeCallback.of("evt_after_restore", AgedInstallation.STRIPE_SECRET));
                 await().atMost(PATIENCE)
                         .until(() -> receiver.calls().stream()

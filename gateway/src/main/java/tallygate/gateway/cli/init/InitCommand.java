@@ -160,8 +160,14 @@ public final class InitCommand extends BaseCommand implements Callable<Integer> 
     }
 
     private String callbackUrl(EndpointKeys keys) {
-        return publicUrl.map(URI::toString).orElse("https://YOUR-HOST").replaceFirst("/+$", "") + "/callbacks/"
-                + keys.provider();
+        String base = publicUrl.or(this::configuredPublicUrl).map(URI::toString).orElse("https://YOUR-HOST");
+        return base.replaceFirst("/+$", "") + "/callbacks/" + keys.provider();
+    }
+
+    private Optional<URI> configuredPublicUrl() {
+        return Files.exists(file) && GatewayConfig.load(file, System.getenv()) instanceof Loading.Loaded loaded
+                ? loaded.config().server().callbacks().publicUrl()
+                : Optional.empty();
     }
 
     private Installation installation() {

@@ -21,6 +21,18 @@ import tallygate.gateway.mysql.schema.RestoredQueries;
  * @param countsCheckouts ends with a query, whose result the client prints. Only the server can apply the logs.
  */
 record RestoreScript(String database, Path dump, List<Path> logs, BinlogReplay.Limits limits, boolean countsCheckouts) {
+    /** The script may be run on another server than the configured one. MySQL has no SIGNAL here, so a column's name is the message. */
+    private static final String STOP_IF_IN_USE = """
+        SET @check = IF(EXISTS (SELECT 1 FROM information_schema.columns
+                                 WHERE table_schema = DATABASE() AND table_name = 'node' AND column_name = 'lease_until'),
+          'SELECT COUNT(*) INTO @gateways FROM node WHERE lease_until > UTC_TIMESTAMP(3)', 'SET @gateways = 0');
+        PREPARE in_use FROM @check;
+        EXECUTE in_use;
+        SET @check = IF(@gateways > 0, 'SELECT `a gateway is using this database, so nothing was changed`', 'DO 0');
+        PREPARE in_use FROM @check;
+        DEALLOCATE PREPARE in_use;
+        """;
+
     /** Creates the file, readable by its owner only, or nothing. */
     BinlogReplay.Result writeTo(Path file) throws IOException {
         Files.deleteIfExists(file); // a script from an earlier attempt must not pass for this one
@@ -44,6 +56,7 @@ record RestoreScript(String database, Path dump, List<Path> logs, BinlogReplay.L
         Set<String> tables = OwnTables.names();
         DumpFilter.Snapshot snapshot = new DumpFilter(dump, database, tables).copyTo(Writer.nullWriter());
         out.write("USE `%s`;\n".formatted(database));
+        out.write(STOP_IF_IN_USE);
         writeRehearsal(out, snapshot);
         // Tables of later migrations are dropped too, or they would keep rows about tasks that the dump lacks.
         // The migration history stays until the dump replaces it, because it marks these tables as ours.

@@ -115,6 +115,8 @@ class InitCommandTest {
                 run(0, "init", "--provider=stripe", "--forward-to", RECEIVER, "--public-url=https://u:p@pay.example");
         String added =
                 run(0, "init", "--provider=alipay", "--forward-to", RECEIVER, "--public-url=https://pay.example");
+        assertThat(run(0, "init", "--provider=paddle", "--forward-to", RECEIVER))
+                .contains("https://pay.example/callbacks/paddle");
 
         Path file = folder.resolve("tallygate.yaml");
         GatewayConfig config = ((Loading.Loaded) GatewayConfig.load(file, Map.of())).config();
