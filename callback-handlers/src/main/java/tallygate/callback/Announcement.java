@@ -38,6 +38,11 @@ public record Announcement(Direction direction, String reference, boolean isDisp
         return direction != Direction.NOTHING;
     }
 
+    /** Whether it says that the movement with {@link #reference} has not happened, whatever another event says. */
+    public boolean isDenial() {
+        return direction == Direction.NOTHING && !reference.equals(ANY);
+    }
+
     /** The stored form. */
     public String encoded() {
         return direction == Direction.THIN

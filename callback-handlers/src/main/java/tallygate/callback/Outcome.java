@@ -6,7 +6,22 @@ import java.util.Optional;
 /** The result of one handler attempt. */
 public sealed interface Outcome {
     /** The effect is applied (or had been applied before). */
-    record Done(String detail) implements Outcome {}
+    record Done(String detail) implements Outcome {
+        private static final String CONFIRMED = ", whose body confirms it";
+
+        /** The same, for a response whose body says that it has succeeded. */
+        public Done confirmed() {
+            return new Done(detail + CONFIRMED);
+        }
+
+        public boolean isConfirmed() {
+            return detail.endsWith(CONFIRMED);
+        }
+
+        public Done withoutConfirmation() {
+            return isConfirmed() ? new Done(detail.substring(0, detail.length() - CONFIRMED.length())) : this;
+        }
+    }
 
     /**
      * A temporary failure: nothing was applied, and the attempt counts.

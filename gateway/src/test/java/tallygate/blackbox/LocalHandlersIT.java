@@ -230,7 +230,9 @@ class LocalHandlersIT {
             assertThat(server.execute("SELECT account, amount_minor FROM spring.journal"))
                     .as("only the writes of attempt 2 remain")
                     .containsExactlyInAnyOrder("requires-new|2", "after-commit|2");
-            assertThat(output).contains("after the commit of attempt 1", "after the commit of attempt 2");
+            assertThat(output)
+                    .contains("after the commit of attempt 1", "after the commit of attempt 2")
+                    .doesNotContain("a scheduled job ran");
             assertThat(output.lines().filter(line -> line.contains("the handler did not return within 2s")))
                     .as("the gateway's log after Spring's start")
                     .isNotEmpty()

@@ -8,11 +8,15 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import tallygate.callback.outbound.Called;
 
-/** Recognises an error that an application reports in the body of a 2xx response: {@code {"code":500,"msg":"…"}}. */
+/**
+ * Recognises an error that an application reports in the body of a 2xx response: {@code {"code":500,"msg":"…"}}, or a word such as
+ * {@code FAIL} as the {@code code} or as the whole body.
+ */
 public final class ErrorBody {
     private static final JsonFactory JSON = new JsonFactory();
     private static final Pattern CODE_FIELD = Pattern.compile("(?i)code|status");
     private static final Pattern ERROR_CODE = Pattern.compile("[45][0-9]{2}");
+    private static final Pattern FAILURE = Pattern.compile("(?i)(\"?)(fail|failed|failure|error)\\1");
     private static final Pattern MESSAGE_FIELD =
             Pattern.compile("(?i).*(msg|messages?)|err|errors?|error.?desc(ription)?|detail|reason");
 
@@ -24,10 +28,14 @@ public final class ErrorBody {
      * hides nothing.
      */
     public static Optional<String> describe(Called.Answered answer) {
-        if (!hasErrorCodeDigits(answer.body())) {
+        if (!mayReportError(answer.body())) {
             return Optional.empty();
         }
-        try (JsonParser json = JSON.createParser(ResponseClassifier.trimmedBody(answer))) {
+        String body = ResponseClassifier.trimmedBody(answer);
+        if (FAILURE.matcher(body).matches()) {
+            return Optional.of(reports(answer, body.replace("\"", "")));
+        }
+        try (JsonParser json = JSON.createParser(body)) {
             String code = "";
             boolean hasMessage = false;
             boolean isObject = json.nextToken() == JsonToken.START_OBJECT;
@@ -35,13 +43,17 @@ public final class ErrorBody {
                 String field = json.currentName();
                 hasMessage |= MESSAGE_FIELD.matcher(field).matches();
                 json.nextToken();
+                // A status may repeat that of a payment which has failed.
+                if (field.equalsIgnoreCase("code")
+                        && FAILURE.matcher(json.getText()).matches()) {
+                    return Optional.of(reports(answer, json.getText()));
+                }
                 if (CODE_FIELD.matcher(field).matches()
                         && ERROR_CODE.matcher(json.getText()).matches()) {
                     code = json.getText();
                 }
                 if (hasMessage && !code.isEmpty()) {
-                    return Optional.of(
-                            ResponseClassifier.describe(answer) + ", whose body reports error " + code + advice(code));
+                    return Optional.of(reports(answer, code));
                 }
                 json.skipChildren();
             }
@@ -51,14 +63,27 @@ public final class ErrorBody {
         }
     }
 
+    private static String reports(Called.Answered answer, String code) {
+        return ResponseClassifier.describe(answer) + ", whose body reports error " + code + advice(code);
+    }
+
     /** Spares the usual success, such as <code>{"received":true}</code>, from being decoded and parsed. */
-    private static boolean hasErrorCodeDigits(byte[] body) {
+    private static boolean mayReportError(byte[] body) {
         for (int i = 0; i + 2 < body.length; i++) {
-            if ((body[i] == '4' || body[i] == '5') && isDigit(body[i + 1]) && isDigit(body[i + 2])) {
+            if (((body[i] == '4' || body[i] == '5') && isDigit(body[i + 1]) && isDigit(body[i + 2]))
+                    || startsWith(body, i, "fai")
+                    || startsWith(body, i, "err")) {
                 return true;
             }
         }
         return false;
+    }
+
+    /** @param letters three, in lower case; either case matches */
+    private static boolean startsWith(byte[] body, int at, String letters) {
+        return (body[at] | ' ') == letters.charAt(0)
+                && (body[at + 1] | ' ') == letters.charAt(1)
+                && (body[at + 2] | ' ') == letters.charAt(2);
     }
 
     private static boolean isDigit(byte character) {

@@ -9,6 +9,7 @@ import java.time.format.DateTimeFormatter;
 import java.time.format.DateTimeParseException;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import tallygate.callback.HtmlPage;
 import tallygate.callback.Outcome;
 import tallygate.callback.outbound.Called;
@@ -19,6 +20,13 @@ final class ResponseClassifier {
     static final String DONE_HEADER = "Idempotency-Status";
     /** {@code early} on any error response: the order does not exist yet. */
     static final String WAIT_HEADER = "Tallygate-Wait";
+
+    /** The whole body, or a field of a flat JSON object or of WeChat Pay's XML. */
+    private static final Pattern SUCCESS = Pattern.compile("""
+        (?isx) "?success"?
+             | \\{ [^{]* (?: "(?:code|return_code|status|result|data)" \\s*:\\s* "success" | "success" \\s*:\\s* true ) .*
+             | <xml> .* <return_code> (?:<!\\[CDATA\\[)? success .*
+        """);
 
     private final HttpConfig.Answers answers;
     private final InstantSource clock;
@@ -129,14 +137,28 @@ final class ResponseClassifier {
     /** Anything but the script's success response is retried, as the provider would do. */
     Outcome ofOriginal(
             Called.Answered answer, HttpConfig.SuccessWhen success, Optional<Predicate<String>> providerTest) {
-        return configured(answer, success, providerTest).orElseGet(() -> switch (answer.status()) {
-            case DeliveryMark.LOOP_STATUS ->
-                new Outcome.Misconfigured(describe(answer) + ": the route's url may lead back to the gateway");
-            case 401 -> unauthorized(answer);
-            case 403, 404 -> new Outcome.Misconfigured(describe(answer));
-            case 425, 429, 503 -> new Outcome.Retry(describe(answer), retryAfter(answer));
-            default -> notSuccess(answer);
-        });
+        boolean isBodyTested = success.body().filter(body -> !body.isBlank()).isPresent()
+                || (providerTest.isPresent() && !providerTest.get().test(""));
+        return configured(answer, success, providerTest)
+                .map(outcome -> outcome instanceof Outcome.Done done
+                                && !answers.alreadyDone().contains(answer.status())
+                                && (isBodyTested || saysSuccess(answer))
+                        ? done.confirmed()
+                        : outcome)
+                .orElseGet(() -> switch (answer.status()) {
+                    case DeliveryMark.LOOP_STATUS ->
+                        new Outcome.Misconfigured(describe(answer) + ": the route's url may lead back to the gateway");
+                    case 401 -> unauthorized(answer);
+                    case 403, 404 -> new Outcome.Misconfigured(describe(answer));
+                    case 425, 429, 503 -> new Outcome.Retry(describe(answer), retryAfter(answer));
+                    default -> notSuccess(answer);
+                });
+    }
+
+    /** Only the word counts. Plugins send {@code OK} or {@code {"received":true}} also for what they ignore. */
+    private static boolean saysSuccess(Called.Answered answer) {
+        return answer.body().length >= "success".length()
+                && SUCCESS.matcher(trimmedBody(answer)).matches();
     }
 
     /** Legacy scripts print byte order marks and line breaks around their response. */

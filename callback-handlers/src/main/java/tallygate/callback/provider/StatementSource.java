@@ -13,6 +13,9 @@ public interface StatementSource {
     /** The default kind, which reconciliation reads. */
     String TRADE = "trade";
 
+    /** The state in a {@link Fetched.NotYet} if the provider responds in the same way for a day without transactions. */
+    String MAY_BE_EMPTY = "may-be-empty";
+
     /** How long after the end of a day its statement becomes available. */
     Duration readyAfter();
 

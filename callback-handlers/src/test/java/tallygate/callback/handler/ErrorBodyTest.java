@@ -47,11 +47,29 @@ class ErrorBodyTest {
                                 .doesNotContain("secret"));
     }
 
+    /** The first is the failure response in WeChat Pay's documentation. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        {"code":"FAIL","message":"失败"} | FAIL
+        {"data":{},"code":"error"}       | error
+        ERROR                            | ERROR
+        "Failure"                        | Failure
+        """)
+    void aWordForFailureIsUnknown(String body, String word) {
+        assertThat(outcome(body + "\r\n"))
+                .isInstanceOfSatisfying(
+                        Outcome.Unknown.class,
+                        unknown -> assertThat(unknown.error()).endsWith("reports error " + word));
+    }
+
     @ParameterizedTest
     @ValueSource(
             strings = {
                 "",
                 "ok",
+                "no error",
+                "{\"status\":\"failed\"}",
+                "{\"code\":\"SUCCESS\",\"data\":{\"code\":\"FAIL\"}}",
                 "{\"code\":200}",
                 "{\"code\":0,\"msg\":\"ok\"}",
                 "{\"status\":\"paid\",\"message\":\"ok\"}",

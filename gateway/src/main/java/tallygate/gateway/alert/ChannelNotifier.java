@@ -132,10 +132,11 @@ final class ChannelNotifier {
         };
     }
 
-    /** A refused type is sent once, and again if it turns out to move money. */
+    /** A refused type is sent once, and again if it turns out to move money. A sandbox is no fault, so it is sent once too. */
     private boolean needsReminder(Alert alert, SentAlert before, long nowNanos) {
         return nowNanos - before.atNanos() >= intervals.remind().toNanos()
-                && !(alert.kind().equals(AlertKind.EVENT_TYPE_REFUSED.code())
+                && !(List.of(AlertKind.EVENT_TYPE_REFUSED.code(), AlertKind.TEST_ENVIRONMENT.code())
+                                .contains(alert.kind())
                         && alert.summary().equals(before.alert().summary()));
     }
 

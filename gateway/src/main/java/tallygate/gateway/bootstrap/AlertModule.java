@@ -24,6 +24,7 @@ import tallygate.gateway.alert.RecentDeliveries;
 import tallygate.gateway.bootstrap.factory.AlertChannelFactory;
 import tallygate.gateway.bootstrap.factory.OwnClasses;
 import tallygate.gateway.bootstrap.jobs.IntakeAlertsJob;
+import tallygate.gateway.bootstrap.jobs.SandboxAlertsJob;
 import tallygate.gateway.bootstrap.jobs.WaitingMoney;
 import tallygate.gateway.local.ClassPathJars;
 import tallygate.gateway.local.JarConflict;
@@ -90,7 +91,12 @@ final class AlertModule implements AutoCloseable {
     }
 
     /** Adds what needs the database: coordination with other nodes, and the alerts about tasks. */
-    void open(MySqlStores stores, long incarnation, IntakeAlertsJob intake, BooleanSupplier isReady) {
+    void open(
+            MySqlStores stores,
+            long incarnation,
+            IntakeAlertsJob intake,
+            Supplier<GatewayConfig> config,
+            BooleanSupplier isReady) {
         AlertLedger ledger = stores.alertLedger(incarnation);
         alertManager.share(ledger);
         var heartbeat = new Heartbeat(ledger, outbound, () -> isReady.getAsBoolean() && alertManager.hasSentAll());
@@ -102,6 +108,10 @@ final class AlertModule implements AutoCloseable {
         var taskAlerts = new TaskAlerts(health, stores.admin(), alertManager);
         var money = new WaitingMoney(stores.backoff(), stores.operations());
         jobs.schedule("intake-alerts", IntakeAlertsJob.INTERVAL, intake::run);
+        jobs.schedule(
+                "sandbox-alerts",
+                SandboxAlertsJob.INTERVAL,
+                new SandboxAlertsJob(alertManager, stores.sandboxes(), config)::run);
         jobs.schedule("task-alerts", TaskAlerts.INTERVAL, () -> {
             taskAlerts.update();
             refusedTypes.update(health.refusedTypes(), taskAlerts.failing());

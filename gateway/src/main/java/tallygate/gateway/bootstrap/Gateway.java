@@ -228,7 +228,7 @@ public final class Gateway {
                 listener(),
                 this::currentConfig,
                 runtime.clock());
-        alerts.open(stores, lease.incarnation(), intakeAlerts, this::isServing);
+        alerts.open(stores, lease.incarnation(), intakeAlerts, this::currentConfig, this::isServing);
         jobs.start(lease.incarnation(), () -> isLoadingHistory);
         var urlChecks = new PublicUrlModule(
                 stores.publicUrls(),

@@ -88,7 +88,7 @@ public record Balance(List<Position> positions, Map<String, String> orders, List
                 orders.getOrDefault(source.eventId(), ""))));
         List<Conflict> conflicts = new ArrayList<>(orderRules.conflicts());
         for (Fact source : sources.values()) {
-            amountConflict(source, facts).ifPresent(conflicts::add);
+            denial(source, facts).or(() -> amountConflict(source, facts)).ifPresent(conflicts::add);
         }
         return new Balance(positions, orders, conflicts, isTest(facts, all));
     }
@@ -127,6 +127,21 @@ public record Balance(List<Position> positions, Map<String, String> orders, List
 
     private static boolean any(List<Fact> facts, Mode mode) {
         return facts.stream().anyMatch(fact -> fact.mode() == mode);
+    }
+
+    /** Once the movement is reversed, the ledger agrees with the denial. */
+    private static Optional<Conflict> denial(Fact source, List<Fact> facts) {
+        EffectKey effect = report(source).effect();
+        return facts.stream()
+                .filter(other -> other.announcement().isDenial()
+                        && other.announcement().reference().equals(effect.reference()))
+                .findFirst()
+                .filter(_ -> effect.sign() != 0
+                        && report(source).reverses().isEmpty()
+                        && facts.stream()
+                                .noneMatch(other ->
+                                        other.report().flatMap(Report::reverses).equals(Optional.of(effect))))
+                .map(rival -> new Conflict(Conflict.Subject.AMOUNT, source, rival));
     }
 
     private static Optional<Conflict> amountConflict(Fact source, List<Fact> facts) {

@@ -139,6 +139,7 @@ import tallygate.gateway.task.LeasedTask;
 import tallygate.gateway.task.ProbeStore;
 import tallygate.gateway.task.RejectedStore;
 import tallygate.gateway.task.RetentionStore;
+import tallygate.gateway.task.Sandboxes;
 import tallygate.gateway.task.ShopStore;
 import tallygate.gateway.task.TaskHealthStore;
 import tallygate.gateway.task.TaskId;
@@ -289,8 +290,12 @@ public final class MySqlStores implements AutoCloseable {
         return new MySqlLedgerCheckStore(pool);
     }
 
+    public Sandboxes sandboxes() {
+        return liveAccounts.sandboxes(pool);
+    }
+
     public StuckEntryStore stuckEntries() {
-        return new MySqlStuckEntries(pool, admin());
+        return new MySqlStuckEntries(pool, admin(), discrepancies());
     }
 
     public SelectionStore selections() {

@@ -3,6 +3,7 @@ package tallygate.gateway.payment;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import tallygate.gateway.ledger.HandBooking;
 import tallygate.gateway.ledger.HandPair;
@@ -50,14 +51,19 @@ final class HandSettlement {
         return same.stream().anyMatch(pair -> pair.booking().equals(booking));
     }
 
-    /** A movement is one hand booking, but a running total can include several. An adjustment with its reference is always asked about. */
+    /**
+     * A movement is one hand booking, but a running total can include several. An adjustment with its reference is always asked about.
+     * So is a likely one beside acceptances, because an adjustment is how an accepted movement gets its entry.
+     */
     private boolean isExplained(HandPair pair) {
+        List<HandPair> others = sameAs(pair.movement());
+        boolean isOnlyAccepted =
+                others.stream().noneMatch(other -> other.booking().isAdjustment());
         if (pair.booking().isAdjustment()
-                && pair.hasEqualReference()
+                && (pair.hasEqualReference() || (isOnlyAccepted && pair.isLikely()))
                 && !draft(pair).isWaiting()) {
             return false;
         }
-        List<HandPair> others = sameAs(pair.movement());
         return pair.movement().isTotal()
                 ? isWhole(others, pair.movement())
                 : others.stream().anyMatch(other -> other.isUndoing() == pair.isUndoing());
@@ -89,12 +95,23 @@ final class HandSettlement {
         if (movement.amount().isEmpty()) {
             return Outcome.DROP_EVENT;
         }
-        if (isWhole(pairs, movement) && pairs.stream().allMatch(this::isWithReceivers)) {
+        if ((isWhole(pairs, movement) || isAcceptedAndAdjusted(pairs, movement))
+                && pairs.stream().allMatch(this::isWithReceivers)) {
             return Outcome.REPLACE;
         }
         boolean isKnown = pairs.stream()
                 .allMatch(pair -> !pair.booking().isInShop() || (pair.mayBeIncluded() && pair.hasEqualOrder()));
         return canVoid && isKnown ? Outcome.CORRECT : Outcome.REPLACE_AND_CHECK;
+    }
+
+    /** The operator has said twice that the shop has the movement: by accepting it, and by entering it as booked. */
+    private static boolean isAcceptedAndAdjusted(List<HandPair> pairs, Movement movement) {
+        return pairs.stream().allMatch(pair -> pair.booking().isInShop())
+                && pairs.stream()
+                        .collect(Collectors.groupingBy(pair -> pair.booking().isAdjustment()))
+                        .values()
+                        .stream()
+                        .allMatch(group -> isWhole(group, movement));
     }
 
     private boolean isWithReceivers(HandPair pair) {

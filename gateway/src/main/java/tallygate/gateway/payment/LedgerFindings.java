@@ -62,7 +62,10 @@ public final class LedgerFindings {
                         chosen.reference().order(),
                         rival.eventId(),
                         rival.reference().order())
-                : Sentence.of("ledger.amount-conflict", chosen.eventId(), rival.eventId());
+                : Sentence.of(
+                        rival.announcement().isDenial() ? "ledger.denied" : "ledger.amount-conflict",
+                        chosen.eventId(),
+                        rival.eventId());
         return DiscrepancyFinding.of(
                         isOrder ? DiscrepancyKind.ORDER_CONFLICT.code() : DiscrepancyKind.AMOUNT_CONFLICT.code(),
                         chosen.account(),

@@ -44,7 +44,9 @@ public record LocalPayment(
         /** Only an operator has entered it, and may have mistyped the order. */
         ADJUSTMENT,
         /** An adjustment whose payment an operator has assigned to its order. */
-        ASSIGNED_ADJUSTMENT;
+        ASSIGNED_ADJUSTMENT,
+        /** The provider has reported it, and only its endpoint's {@code environment} has made it a test. */
+        ASSUMED_TEST;
 
         public boolean isAdjustment() {
             return this == ADJUSTMENT || this == ASSIGNED_ADJUSTMENT;

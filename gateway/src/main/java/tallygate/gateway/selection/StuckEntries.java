@@ -9,6 +9,7 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import tallygate.callback.Announcement;
 import tallygate.callback.Customer;
+import tallygate.callback.EffectKind;
 import tallygate.callback.PaymentEvent;
 import tallygate.callback.PaymentFacts;
 import tallygate.callback.provider.BoundProvider;
@@ -40,6 +41,7 @@ public final class StuckEntries {
     private static final String NOT_ROUTED = DiscrepancyKind.NOT_ROUTED.code();
     private static final String NO_ORDER = DiscrepancyKind.NO_ORDER.code();
     private static final String COPY_HELD = DiscrepancyKind.COPY_HELD.code();
+    private static final String WEBHOOK_MISSING = DiscrepancyKind.WEBHOOK_MISSING.code();
 
     /**
      * What decides about an endpoint's entries. Each value of a setting is a cause of its own, so accepting one does
@@ -64,13 +66,13 @@ public final class StuckEntries {
          * Whether an operator who accepted this report of the same cause has accepted the entry too.
          *
          * <ul>
-         *   <li>{@code copy-held}: only if the report had it, because each lost webhook is a fault of its own.
+         *   <li>{@code copy-held} and {@code webhook-missing}: only if the report had it, because each lost webhook is a fault of its own.
          *   <li>The others accept a setting, also for later entries. But accepting refunds that have no order, as
          *       those of older payments do, says nothing about a payment that has none.
          * </ul>
          */
         boolean isAcceptedWith(DiscrepancyFinding report) {
-            if (report.kind().equals(COPY_HELD)) {
+            if (report.kind().equals(COPY_HELD) || report.kind().equals(WEBHOOK_MISSING)) {
                 // A report names the newest of its tasks.
                 return task.id().value() <= report.task().orElse(0);
             }
@@ -121,7 +123,10 @@ public final class StuckEntries {
         Entry entry = carried.get();
         String kind = entry.key().kindCode();
         DiscrepancyFinding finding;
-        if (task.payment().isIgnored()) {
+        if (isRefundThatShopLacks(task, payment, effect, endpoint.get())) {
+            finding = finding(
+                    WEBHOOK_MISSING, task, "refunds", Sentence.of("stuck.refund-not-forwarded", task.endpoint()));
+        } else if (task.payment().isIgnored()) {
             if (payment.isRouted(effect) || isWithheldFromPlugin(task, endpoint.get())) {
                 return Optional.empty();
             }
@@ -144,6 +149,30 @@ public final class StuckEntries {
             return Optional.empty();
         }
         return Optional.of(new Stuck(task, payment, effect, entry.amount(), endpoint.get(), finding));
+    }
+
+    /** The gap check reports what it cannot forward itself. */
+    private boolean isRefundThatShopLacks(TaskRow task, Payment payment, EffectKey effect, Endpoint endpoint) {
+        return effect.is(EffectKind.REFUNDED)
+                && task.payment().isRecovered()
+                && !task.payment().isOnAdditionalRoute()
+                && !OptionalNotices.include(task.provider(), effect.kindCode())
+                && (task.payment().isIgnored() || !task.payment().forwardsOriginal())
+                && endpoint.routing().mayForward(effect.kindCode(), task.eventType())
+                && payment.facts().stream()
+                        .noneMatch(fact -> fact.source() == Fact.Source.WEBHOOK && fact.reports(effect))
+                && payments.content(task.id())
+                        .filter(StuckEntries::isCopy)
+                        .map(content -> content.request().remoteAddress())
+                        .filter(origin -> !origin.equals(RecoveredRequests.FROM_EVENT_LIST)
+                                && !origin.endsWith(RecoveredRequests.PENDING_REFUND))
+                        .isPresent();
+    }
+
+    /** Whether it is a refund without a webhook from a provider that sends one only to shops that ask for it. */
+    static boolean mayNeedNoWebhook(Stuck stuck) {
+        return stuck.finding().kind().equals(WEBHOOK_MISSING)
+                && OptionalNotices.includeRefundsUnlessRequested(stuck.task().provider());
     }
 
     /** It goes on by itself when its webhook comes. */
@@ -183,20 +212,25 @@ public final class StuckEntries {
                 .about(task.id().value(), "");
     }
 
-    /** Books a copy that a version before 0.8.0 held for a webhook that need not come. Returns whether it did. */
+    /** Books a copy that an earlier version held, although it is a refund or its webhook need not come. Returns whether it did. */
     boolean endNeedlessHold(Stuck stuck) {
         TaskRow task = stuck.task();
         return holdingRoute(stuck)
                         .filter(EventRouting.Subscription::originalFormat)
                         .isPresent()
-                && OptionalNotices.include(task.provider(), stuck.effect().kindCode())
-                && store.releaseAsIgnored(task.id(), task.lastError());
+                && (stuck.effect().is(EffectKind.REFUNDED)
+                        || OptionalNotices.include(
+                                task.provider(), stuck.effect().kindCode()))
+                && store.releaseUnsent(task.id());
     }
 
     /** @return whether the entry is on its way now */
     boolean release(Stuck stuck) {
         if (stuck.finding().kind().equals(COPY_HELD)) {
             return takesCopy(stuck) ? store.release(stuck.task().id()) : endNeedlessHold(stuck);
+        }
+        if (stuck.finding().kind().equals(WEBHOOK_MISSING)) {
+            return false;
         }
         boolean isReleased = false;
         for (Payment.Member member : stuck.payment().members()) {

@@ -6,14 +6,17 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import tallygate.gateway.discrepancy.DiscrepancyFinding;
+import tallygate.gateway.discrepancy.DiscrepancyKind;
 import tallygate.gateway.discrepancy.DiscrepancyRow;
 import tallygate.gateway.discrepancy.DiscrepancyStatus;
 import tallygate.gateway.discrepancy.DiscrepancyStore;
 import tallygate.gateway.discrepancy.Sentence;
+import tallygate.gateway.ledger.EffectKey;
 import tallygate.gateway.ledger.Money;
 import tallygate.gateway.selection.StuckEntryStore.Total;
 import tallygate.gateway.selection.StuckEntryStore.Watched;
@@ -24,11 +27,14 @@ import tallygate.gateway.task.TaskStatus;
 
 /**
  * Reports the entries that cannot reach a receiver, with one discrepancy per cause, and delivers what an open one
- * covers once the configuration allows it. Resolving the discrepancy accepts its entries, which stay where they are.
+ * covers once the configuration allows it. Deliveries with a stale signature are reported in the same way. Resolving the discrepancy accepts its entries, which stay where they are.
  * {@link StuckEntries.Stuck#isAcceptedWith} says which later ones it accepts too.
  */
 public final class StuckEntriesJob {
     public static final Duration INTERVAL = Duration.ofSeconds(5);
+
+    /** So many fit into a discrepancy's text. */
+    private static final int ORDERS_MAX = 12;
 
     private static final Logger log = LoggerFactory.getLogger(StuckEntriesJob.class);
 
@@ -38,6 +44,9 @@ public final class StuckEntriesJob {
 
     /** The reports whose entries have changed in this run, with their finding. */
     private final Map<Long, DiscrepancyFinding> changed = new HashMap<>();
+
+    /** By endpoint, for this run. */
+    private final Map<String, Boolean> hasHadRefundWebhooks = new HashMap<>();
 
     private boolean hasSeenHeldCopies;
 
@@ -62,6 +71,7 @@ public final class StuckEntriesJob {
         hasMore |= changed.size() > reported;
         changed.forEach(this::refresh);
         changed.clear();
+        hasHadRefundWebhooks.clear();
         return hasMore;
     }
 
@@ -80,16 +90,38 @@ public final class StuckEntriesJob {
     private void examine(TaskId id) {
         Optional<TaskRow> task = entries.task(id);
         Optional<StuckEntries.Stuck> found = task.flatMap(entries::stuck);
+        found = found.filter(stuck -> !entries.endNeedlessHold(stuck));
         if (found.isEmpty() && task.filter(StuckEntriesJob::awaitsBooking).isPresent()) {
             store.watch(new Watched("unbooked:" + id, id, 0), new Money(0, ""));
         }
-        found.filter(stuck -> !entries.endNeedlessHold(stuck))
-                .ifPresent(stuck -> unaccepted(stuck).ifPresent(finding -> report(stuck, finding)));
+        found.filter(stuck -> !StuckEntries.mayNeedNoWebhook(stuck)
+                        || hasHadRefundWebhooks.computeIfAbsent(stuck.task().endpoint(), store::hasHadRefundWebhooks))
+                .ifPresent(stuck -> unaccepted(stuck.finding(), stuck::isAcceptedWith)
+                        .ifPresent(finding -> report(
+                                stuck.task().source() + ":" + stuck.effect(),
+                                stuck.task().id(),
+                                stuck.amount(),
+                                finding)));
+    }
+
+    /** Accepting a report says nothing of the deliveries that are added afterwards. */
+    private void reportStale(Watched entry, TaskRow task) {
+        var cause = DiscrepancyFinding.of(
+                        DiscrepancyKind.SIGNATURE_STALE.code(),
+                        task.source(),
+                        task.route(),
+                        "delivery",
+                        Sentence.of("stuck.signature-stale", task.route()))
+                .about(task.id().value(), "");
+        String effect = task.payment().ledger().effect();
+        int sign = effect.isEmpty() ? 1 : EffectKey.parse(effect).sign();
+        var amount = new Money(sign * task.amountMinor().orElse(0), task.currency());
+        report(entry.key(), task.id(), amount, unaccepted(cause, _ -> false).orElseThrow());
     }
 
     /** Empty if an operator has accepted the entry. One that an acceptance does not cover starts a numbered report. */
-    private Optional<DiscrepancyFinding> unaccepted(StuckEntries.Stuck stuck) {
-        DiscrepancyFinding cause = stuck.finding();
+    private Optional<DiscrepancyFinding> unaccepted(
+            DiscrepancyFinding cause, Predicate<DiscrepancyFinding> isAcceptedWith) {
         for (int number = 1; ; number++) {
             String reference = number == 1 ? cause.reference() : cause.reference() + " #" + number;
             Optional<DiscrepancyRow> accepted = discrepancies.findAccepted(cause.source(), reference, cause.kind());
@@ -98,20 +130,19 @@ public final class StuckEntriesJob {
                                 cause.kind(), cause.source(), reference, cause.statement(), cause.sentence())
                         .about(cause.task(), ""));
             }
-            if (stuck.isAcceptedWith(accepted.get().finding())) {
+            if (isAcceptedWith.test(accepted.get().finding())) {
                 return Optional.empty();
             }
         }
     }
 
-    private void report(StuckEntries.Stuck stuck, DiscrepancyFinding finding) {
+    private void report(String key, TaskId task, Money amount, DiscrepancyFinding finding) {
         long report = changed.entrySet().stream()
                 .filter(known -> isSameCause(known.getValue(), finding))
                 .map(Map.Entry::getKey)
                 .findFirst()
                 .orElseGet(() -> discrepancies.open(finding).id());
-        TaskRow task = stuck.task();
-        store.watch(new Watched(task.source() + ":" + stuck.effect(), task.id(), report), stuck.amount());
+        store.watch(new Watched(key, task, report), amount);
         changed.put(report, finding);
     }
 
@@ -128,6 +159,10 @@ public final class StuckEntriesJob {
     /** Leaves the entries of a report that an operator has taken on, who may be booking them by hand. */
     private void recheck(Watched entry) {
         Optional<TaskRow> task = entries.task(entry.task());
+        if (entry.discrepancy() == 0 && entry.isStale() && task.isPresent()) {
+            reportStale(entry, task.get());
+            return;
+        }
         if (entry.discrepancy() == 0) {
             if (task.filter(StuckEntriesJob::awaitsBooking).isEmpty()) {
                 examine(entry.task());
@@ -143,6 +178,7 @@ public final class StuckEntriesJob {
         }
         // An entry stays reported after its task has expired.
         boolean isFree = task.isPresent()
+                && !entry.isStale()
                 && entries.stuck(task.get())
                         .map(stuck -> report.get().status() == DiscrepancyStatus.OPEN && entries.release(stuck))
                         .orElse(true);
@@ -162,19 +198,32 @@ public final class StuckEntriesJob {
                     cause.source(), cause.reference(), cause.kind(), "Nothing is held up by this any more.");
             return;
         }
-        Sentence sentence = Sentence.of(
-                "stuck.total",
-                totals.stream().mapToLong(Total::entries).sum(),
-                totals.stream().map(total -> total.amount().text()).collect(Collectors.joining(", ")),
-                cause.sentence().key().equals("stuck.total")
-                        ? cause.sentence().arguments().getLast()
-                        : cause.sentence());
+        long count = totals.stream().mapToLong(Total::entries).sum();
+        String sum = totals.stream()
+                .filter(total -> !total.amount().currency().isEmpty())
+                .map(total -> total.amount().text())
+                .collect(Collectors.joining(", "));
+        Sentence advice = cause.sentence().key().startsWith("stuck.total")
+                ? cause.sentence().arguments().getLast()
+                : cause.sentence();
+        List<String> orders = store.orders(report, ORDERS_MAX + 1);
+        Sentence sentence = List.of(DiscrepancyKind.NOT_ROUTED.code(), DiscrepancyKind.NO_ORDER.code())
+                        .contains(cause.kind())
+                ? Sentence.of("stuck.total", count, sum, advice)
+                : Sentence.of("stuck.total-of-orders", count, sum.isEmpty() ? "–" : sum, listed(orders), advice);
         Optional<Money> amount = Optional.of(totals.getFirst().amount()).filter(_ -> totals.size() == 1);
         discrepancies.open(DiscrepancyFinding.of(
                         cause.kind(), cause.source(), cause.reference(), cause.statement(), sentence)
                 .about(cause.task(), "")
                 .withOurs(
-                        amount.map(sum -> OptionalLong.of(sum.minor())).orElse(OptionalLong.empty()),
+                        amount.map(money -> OptionalLong.of(money.minor())).orElse(OptionalLong.empty()),
                         amount.map(Money::currency).orElse("")));
+    }
+
+    private static String listed(List<String> orders) {
+        return orders.isEmpty()
+                ? "–"
+                : String.join(", ", orders.subList(0, Math.min(orders.size(), ORDERS_MAX)))
+                        + (orders.size() > ORDERS_MAX ? ", …" : "");
     }
 }

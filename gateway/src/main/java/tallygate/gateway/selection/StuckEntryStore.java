@@ -4,26 +4,38 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import tallygate.gateway.ledger.Money;
+import tallygate.gateway.task.StaleSignatures;
 import tallygate.gateway.task.TaskId;
 
 /**
  * Stores which entries each report of {@link StuckEntriesJob} covers. Every method may throw
  * {@link tallygate.gateway.task.StoreException}.
  */
-public interface StuckEntryStore {
+public interface StuckEntryStore extends StaleSignatures {
     /**
      * An entry that is watched.
      *
      * @param key the entry's effect key, or a stand-in while its task waits to be booked
      * @param discrepancy the report that covers it; 0 for none
      */
-    record Watched(String key, TaskId task, long discrepancy) {}
+    record Watched(String key, TaskId task, long discrepancy) {
+        private static final String STALE = "stale:";
+
+        /** Stands for a delivery in {@link StaleSignatures}. */
+        public static Watched stale(TaskId task) {
+            return new Watched(STALE + task, task, 0);
+        }
+
+        boolean isStale() {
+            return key.startsWith(STALE);
+        }
+    }
 
     /** What a report covers, in one currency. */
     record Total(long entries, Money amount) {}
 
     /**
-     * Hands over the next tasks that are ignored or have no order although they carry an entry, or that wait to be
+     * Hands over the next tasks that are ignored, recovered or have no order although they carry an entry, or that wait to be
      * booked. The first call on a database starts at its own time, so that the tasks of earlier versions are left
      * alone.
      *
@@ -37,12 +49,18 @@ public interface StuckEntryStore {
     /** Those that were checked longest ago. They count as checked now. */
     List<Watched> next();
 
-    /** Changes nothing if the entry is watched already. */
+    /** Changes nothing if a report covers the entry already. */
     void watch(Watched entry, Money amount);
 
     void forget(Watched entry);
 
     List<Total> totals(long discrepancy);
+
+    /** The orders of a report's oldest entries. */
+    List<String> orders(long discrepancy, int limit);
+
+    /** Whether the provider has sent the endpoint a webhook about a refund, among the latest tasks. */
+    boolean hasHadRefundWebhooks(String endpoint);
 
     /** The digest by which a redelivery of the task's event is recognised. */
     Optional<byte[]> digest(TaskId task);
@@ -53,10 +71,6 @@ public interface StuckEntryStore {
     /** Releases a held task, as an operator would, with an audit entry. Returns whether it did. */
     boolean release(TaskId task);
 
-    /**
-     * Releases a task so that it is booked but not delivered, with an audit entry.
-     *
-     * @return false unless it is still held for that reason
-     */
-    boolean releaseAsIgnored(TaskId task, String hold);
+    /** Books a held copy without forwarding it, with an audit entry. Returns whether it did. */
+    boolean releaseUnsent(TaskId task);
 }

@@ -39,6 +39,9 @@ public interface AdminStore {
     /** Makes a held task due at once. Stale when it is not pending and held. */
     ChangeResult release(TaskId id, Actor actor, String reason);
 
+    /** Has a copy that is held for lack of its webhook booked, and not sent. Stale for any other task. */
+    ChangeResult releaseUnsent(TaskId id, Actor actor, String reason);
+
     /** Writes an audit entry for an object other than a task. */
     void audit(Actor actor, String action, String objectType, String objectId, String reason);
 

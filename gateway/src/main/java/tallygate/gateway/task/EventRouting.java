@@ -10,6 +10,7 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import tallygate.callback.PaymentEvent;
 import tallygate.callback.PaymentFacts;
+import tallygate.gateway.ledger.Fact;
 import tallygate.gateway.task.PaymentInfo.Flag;
 
 /**
@@ -19,13 +20,16 @@ import tallygate.gateway.task.PaymentInfo.Flag;
  * @param additional routes that get a task for the events they select
  * @param statesEnvironment whether the endpoint's {@code environment} is set and so decides about test events
  * @param opened the account's opening, if the configuration states it
+ * @param isSandbox only {@code environment: test} can tell that the endpoint's events are tests; see {@link Sandboxes}
  */
 public record EventRouting(
         Subscription main,
         List<Subscription> additional,
         boolean statesEnvironment,
         List<String> formerAccounts,
-        Optional<Instant> opened) {
+        Optional<Instant> opened,
+        boolean isSandbox,
+        boolean feedsSagas) {
     /** Event and order ids of the test webhooks that the console sends start with this. */
     public static final String TRIAL_PREFIX = "tallygate-test-";
 
@@ -70,7 +74,9 @@ public record EventRouting(
                 List.of(),
                 false,
                 List.of(),
-                Optional.empty());
+                Optional.empty(),
+                false,
+                false);
     }
 
     /** Whether the event's ids make it a test. Unlike other tests, it is not held. */
@@ -82,9 +88,22 @@ public record EventRouting(
         return main.originalFormat() || additional.stream().anyMatch(Subscription::originalFormat);
     }
 
+    /** Whether a route with {@code format: original} may have wanted the webhook of such a movement. */
+    public boolean mayForward(String kind, String type) {
+        return Stream.concat(Stream.of(main), additional.stream())
+                .filter(Subscription::originalFormat)
+                .map(Subscription::events)
+                .anyMatch(events -> events.selectsKind(kind) || events.selectsType(type) || events.hasTypePatterns());
+    }
+
     /** The same routing, but the named routes select nothing. */
     public EventRouting without(Set<String> routes) {
         return selecting(EventSelector.NONE, route -> routes.contains(route.route()));
+    }
+
+    /** The same routing, but no route selects anything. */
+    public EventRouting withoutRoutes() {
+        return selecting(EventSelector.NONE, _ -> true);
     }
 
     /** The same routing, but routes with {@code format: original} select nothing. */
@@ -106,7 +125,9 @@ public record EventRouting(
                 additional.stream().map(changed).toList(),
                 statesEnvironment,
                 formerAccounts,
-                opened);
+                opened,
+                isSandbox,
+                feedsSagas);
     }
 
     /** Whether a route's type patterns ask for the event. */
@@ -182,7 +203,10 @@ public record EventRouting(
                         event.bizType().equals("dispute") && route.events().selectsType(event))
                 | Flag.ANNOUNCES.when(facts.announcement().isOfMoney())
                 | Flag.TEST.when(test || trial)
-                | Flag.HOLD_IF_LIVE.when(test && !trial && !statesEnvironment)
+                | Flag.HOLD_IF_LIVE.when(!trial
+                        && (test
+                                ? !statesEnvironment
+                                : isSandbox && !event.eventId().startsWith(Fact.ADJUSTMENT_PREFIX)))
                 | Flag.LIVE.when(facts.mode() == PaymentFacts.Mode.LIVE && !trial);
         String paymentId =
                 facts.paymentId().isEmpty() && collects ? EffectKeys.reference(effectKey) : facts.paymentId();

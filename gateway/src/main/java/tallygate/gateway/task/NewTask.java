@@ -110,6 +110,13 @@ public record NewTask(
                 id, source, endpoint, provider, route, event, effectKey, request, start, payment.asOpeningFact());
     }
 
+    /** Settles {@link PaymentInfo#isTestUnlessAccountIsLive}. */
+    public NewTask asTest(boolean isTest) {
+        PaymentInfo settled =
+                isTest ? payment.with(PaymentInfo.Flag.TEST) : payment.without(PaymentInfo.Flag.HOLD_IF_LIVE);
+        return new NewTask(id, source, endpoint, provider, route, event, effectKey, request, start, settled);
+    }
+
     public NewTask held(String why) {
         return new NewTask(
                 id, source, endpoint, provider, route, event, effectKey, request, new Start.Held(why), payment);

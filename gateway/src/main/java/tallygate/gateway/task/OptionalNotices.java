@@ -24,6 +24,14 @@ public final class OptionalNotices {
                 .isPresent();
     }
 
+    /** Example: WeChat Pay notifies a refund only if the shop names a URL for that. */
+    public static boolean includeRefundsUnlessRequested(String provider) {
+        return Providers.builtIn()
+                .notes(provider)
+                .filter(ProviderNotes::notifiesRefundsOnRequest)
+                .isPresent();
+    }
+
     private static Set<EffectKind> read(String provider) {
         return Providers.builtIn()
                 .notes(provider)

@@ -160,7 +160,10 @@ public record PaymentInfo(
         /** The task's amount was adjusted for the uncaptured part of the payment. */
         OFFSETS_UNCAPTURED(1 << 10),
         TEST(1 << 11),
-        /** A test event on an endpoint that does not state its environment. */
+        /**
+         * The account's history decides. With {@link #TEST}, a test event on an endpoint that does not state its
+         * environment. Without it, an event under the rule of {@link Sandboxes}, which sets that flag or clears this one.
+         */
         HOLD_IF_LIVE(1 << 12),
         /** The request is stored once for the batch instead of in the task's row. */
         SHARED_REQUEST(1 << 13),
@@ -282,7 +285,11 @@ public record PaymentInfo(
     }
 
     public boolean isHeldIfAccountIsLive() {
-        return has(Flag.HOLD_IF_LIVE);
+        return has(Flag.HOLD_IF_LIVE) && isTest();
+    }
+
+    public boolean isTestUnlessAccountIsLive() {
+        return has(Flag.HOLD_IF_LIVE) && !isTest();
     }
 
     public boolean sharesRequest() {

@@ -57,4 +57,12 @@ public record TaskRow(
     public static String stateLine(TaskStatus status, int retryCount, WaitReason wait) {
         return "status=" + status + " retry_count=" + retryCount + " wait_reason=" + wait;
     }
+
+    /** Whether it was recovered without its webhook, and waits because its route has {@code format: original}. */
+    public boolean isCopyHeldForShop() {
+        return status == TaskStatus.PENDING
+                && waitReason == WaitReason.HELD
+                && payment().forwardsOriginal()
+                && (lastError.equals(EventRouting.LACKS_WEBHOOK) || lastError.equals(EventRouting.LACKS_TYPE));
+    }
 }

@@ -4,7 +4,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
@@ -17,21 +16,17 @@ import tallygate.callback.handler.Handler;
 import tallygate.callback.provider.BoundProvider;
 import tallygate.callback.provider.HeldKey;
 import tallygate.callback.provider.Resigner;
-import tallygate.gateway.alert.Alert;
-import tallygate.gateway.alert.AlertKind;
-import tallygate.gateway.alert.Alerts;
-import tallygate.gateway.discrepancy.DiscrepancyFinding;
-import tallygate.gateway.discrepancy.DiscrepancyKind;
-import tallygate.gateway.discrepancy.DiscrepancyStore;
 import tallygate.gateway.task.RecoveredRequests;
+import tallygate.gateway.task.StaleSignatures;
 import tallygate.gateway.task.StoreException;
+import tallygate.gateway.task.TaskId;
 import tallygate.signature.RawRequest;
 import tallygate.signature.UnusableKeyException;
 
 /**
  * Prepares requests for a route with {@code format: original}. An aged signature is replaced, as the provider does for
  * its own retries. Where that is impossible, a success response proves nothing, because some plugins refuse a
- * signature with 2xx, so it opens a discrepancy.
+ * signature with 2xx, so it is reported unless the body confirms it.
  */
 public final class ForwardingHandler extends HandlerDecorator {
     private static final Logger log = LoggerFactory.getLogger(ForwardingHandler.class);
@@ -57,22 +52,19 @@ public final class ForwardingHandler extends HandlerDecorator {
 
     private final Signing signing;
     private final Function<String, Optional<Source>> sources;
-    private final DiscrepancyStore discrepancies;
-    private final Alerts alerts;
+    private final StaleSignatures stale;
     private final InstantSource clock;
 
     public ForwardingHandler(
             Handler delegate,
             Signing signing,
             Function<String, Optional<Source>> sources,
-            DiscrepancyStore discrepancies,
-            Alerts alerts,
+            StaleSignatures stale,
             InstantSource clock) {
         super(delegate);
         this.signing = signing;
         this.sources = sources;
-        this.discrepancies = discrepancies;
-        this.alerts = alerts;
+        this.stale = stale;
         this.clock = clock;
     }
 
@@ -93,19 +85,17 @@ public final class ForwardingHandler extends HandlerDecorator {
                 delivery.withRequest(request.withTarget(
                         canonicalTarget(delivery.endpoint(), source.get().paths(), delivery.request()))),
                 source.get().provider().successTest(request));
-        if (!(outcome instanceof Outcome.Done)) {
+        if (!(outcome instanceof Outcome.Done done)) {
             return outcome;
         }
         try {
-            Optional<String> defect = defect(request, resigner);
+            var task = new TaskId(delivery.taskId());
+            Optional<String> defect = done.isConfirmed() ? Optional.empty() : defect(request, resigner);
             if (defect.isPresent()) {
-                report(delivery, defect.get());
+                log.warn("task={} route={} success in response to {}", task, delivery.route(), defect.get());
+                stale.add(task);
             } else if (delivery.handOut() > 1) {
-                discrepancies.explain(
-                        delivery.source(),
-                        Long.toString(delivery.taskId()),
-                        DiscrepancyKind.SIGNATURE_STALE.code(),
-                        "delivered again with a current signature");
+                stale.remove(task, delivery.source());
             }
             return outcome;
         } catch (StoreException e) {
@@ -177,23 +167,5 @@ public final class ForwardingHandler extends HandlerDecorator {
                         .isPresent())
                 .map(time -> "a signature that was "
                         + Duration.between(time.at(), now).toSeconds() + " s old");
-    }
-
-    private void report(Delivery delivery, String defect) {
-        String detail = "The receiver responded with success to " + defect + ". Some plugins refuse a request that way."
-                + " Check that the order was processed; if not, see \"Signatures after an outage\" in the manual and"
-                + " resend the task.";
-        String task = Long.toString(delivery.taskId());
-        log.warn("task={} route={} success in response to {}", task, delivery.route(), defect);
-        discrepancies.open(DiscrepancyFinding.of(
-                        DiscrepancyKind.SIGNATURE_STALE.code(), delivery.source(), task, "delivery", detail)
-                .about(delivery.taskId(), delivery.bizId())
-                .withOurs(delivery.amountMinor(), delivery.currency()));
-        alerts.raise(new Alert(
-                AlertKind.DISCREPANCIES_OPEN,
-                "reconcile",
-                Alert.Severity.WARNING,
-                detail,
-                Map.of("account", delivery.source(), "task", task)));
     }
 }

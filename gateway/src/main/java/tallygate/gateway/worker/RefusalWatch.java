@@ -53,13 +53,16 @@ public final class RefusalWatch extends HandlerDecorator {
     @Override
     public Outcome forward(Delivery delivery, Optional<Predicate<String>> successTest) throws InterruptedException {
         Outcome outcome = delegate.forward(delivery, successTest);
-        if (!(outcome instanceof Outcome.Done(String response))) {
-            return outcome;
-        }
+        return outcome instanceof Outcome.Done done
+                ? refusal(done.withoutConfirmation(), delivery).orElse(outcome)
+                : outcome;
+    }
+
+    private Optional<Outcome> refusal(Outcome.Done outcome, Delivery delivery) throws InterruptedException {
         String type = delivery.endpoint() + " " + delivery.eventType();
         Outcome before = usual.get(type);
         if (outcome.equals(before)) {
-            return outcome;
+            return Optional.empty();
         }
         boolean isDoubtful = before != null
                 || (doubts204
@@ -68,14 +71,14 @@ public final class RefusalWatch extends HandlerDecorator {
                         && !usual.containsValue(outcome));
         if (refusals.contains(outcome) || (isDoubtful && isResponseToForgery(outcome, delivery))) {
             refusals.add(outcome);
-            return new Outcome.Misconfigured("the shop has begun to respond " + response
+            return Optional.of(new Outcome.Misconfigured("the shop has begun to respond " + outcome.detail()
                     + ", as it does to a wrong signature; check its webhook secret with check-receiver, or list the"
-                    + " status under success-when");
+                    + " status under success-when"));
         }
         if (before != null || usual.size() < TYPES_MAX) {
             usual.put(type, outcome);
         }
-        return outcome;
+        return Optional.empty();
     }
 
     private boolean isResponseToForgery(Outcome outcome, Delivery delivery) throws InterruptedException {
@@ -88,7 +91,8 @@ public final class RefusalWatch extends HandlerDecorator {
                 .forged();
         var successTest = provider.get().successTest(forged.request());
         // The response is no part of the task's attempt.
-        return outcome.equals(
-                ScopedValue.where(FailedCall.LISTENER, _ -> {}).call(() -> delegate.forward(forged, successTest)));
+        return ScopedValue.where(FailedCall.LISTENER, _ -> {}).call(() -> delegate.forward(forged, successTest))
+                        instanceof Outcome.Done done
+                && done.withoutConfirmation().equals(outcome);
     }
 }

@@ -51,6 +51,7 @@ class ConsoleApiParityTest {
                             "POST /api/v1/tasks/{}/retry",
                             "POST /api/v1/tasks/{}/settle",
                             "POST /api/v1/tasks/{}/release",
+                            "POST /api/v1/tasks/{}/shop-has-it",
                             "POST /api/v1/tasks/{}/force")),
             Map.entry("POST /privacy/revoke", List.of("POST /api/v1/endpoints/{}/keys/{}/revoke")),
             Map.entry("GET /tasks/{}/edit", List.of("GET /api/v1/tasks/{}/payload")),

@@ -104,7 +104,7 @@ final class BookingScript {
     private EventRouting routing() {
         Map<String, Subscription> others = new TreeMap<>(subscriptions);
         Subscription main = others.remove("main");
-        return new EventRouting(main, List.copyOf(others.values()), true, List.of(), Optional.empty());
+        return new EventRouting(main, List.copyOf(others.values()), true, List.of(), Optional.empty(), false, false);
     }
 
     /** What is booked in the shop or accepted, the receivers have as it was typed. */

@@ -61,6 +61,8 @@ class HandPlannerTest {
         nor is a confirmed total | PAID; adjust h refunded:1 7 A, adjust i refunded:i 7 A; release i; settle; event t refunded:1 7 total; settle; event again refunded:1 7 total | '' | A=86
         a waiting adjustment keeps its reference | PAID; event r refunded:1 7; adjust h refunded:h 7 A; adjust i refunded:h 7 A | the ledger already has refunded:h | A=93
         an adjustment with the reference is asked about too | PAID; adjust h refunded:h 7 A; settle; event r refunded:1 7; same r, adjust i refunded:1 20 A | 1=1? CORRECT | A=73
+        an acceptance does not stand in for a released adjustment | PAID; event r refunded:1 7; settle; accept a refunded:2 7 A; booked h refunded:h 7 A; release h, event s refunded:2 7; same s; same s | 1=2? NOTHING | A=86; main has A=79
+        nor for one that is released while the webhook waits | PAID; event r refunded:1 7; settle; accept a refunded:2 7 A; booked h refunded:h 7 A; event s refunded:2 7; release h; same s; same s | 1=2? NOTHING | A=86; main has A=79
         a webhook that a waiting adjustment was is delivered | PAID; event r refunded:1 7; adjust h refunded:h 7 A; event s refunded:2 7 | 1=h? DROP_ADJUSTMENT; 2=h? CORRECT | A=93
         two totals replace one adjustment each | PAID; adjust h refunded:h 10 A, adjust i refunded:i 20 A; settle; event t refunded:1 10 total, event u refunded:2 30 total; same t | 2=i? REPLACE | A=70
         an answer gives a later total the order of an acceptance | accept a refunded:1 10 A, accept b refunded:2 20 A; event t refunded:1 10 total, event u refunded:3 60 total; same t | 3=2? REPLACE_AND_CHECK | nothing; main has A=-30

@@ -29,6 +29,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import tallygate.gateway.stepped.StubReceiver.Reply;
 import tallygate.gateway.task.EventRouting;
+import tallygate.gateway.task.PaymentInfo;
 
 /** The books of an Alipay shop under {@code format: original}. It responds {@code failure} to {@code TRADE_CLOSED}. */
 @Tag("mysql")
@@ -260,7 +261,7 @@ class AlipayShopFlowTest {
         assertThat(response.status()).as(response.body()).isEqualTo(200);
     }
 
-    /** Version 0.7.0 treated Alipay's refunds like those of a provider that notifies them. Returns the copy's id. */
+    /** Up to 0.8.0, a recovered refund could be held for a plugin. Now only a route with type patterns holds one. Returns the copy's id. */
     private String holdRefundAsBefore() throws Exception {
         gateway.reload(config().replace("additional-routes: [books]", "additional-routes: []"));
         pay("A");
@@ -269,16 +270,19 @@ class AlipayShopFlowTest {
         gateway.reload("""
             endpoints: [{ name: shop, provider: wechatpay-v2, secrets: [0123456789abcdef0123456789abcdef],
                           environment: live, opened: 2020-01-01, route: plugin }]
-            routes: { plugin: { handler: { kind: http, url: RECEIVER/plugin, format: original } } }
+            routes: { plugin: { events: ["REFUND.*"], handler: { kind: http, url: RECEIVER/plugin } } }
             statements: { shop: { format: alipay, recover: statement } }
             """);
         reconcile();
-        return gateway.column("SELECT id FROM async_task WHERE last_error = '" + EventRouting.LACKS_WEBHOOK + "'")
+        String copy = gateway.column("SELECT id FROM async_task WHERE last_error = \"" + EventRouting.LACKS_TYPE + "\"")
                 .getFirst();
+        gateway.execute("UPDATE async_task SET payment_flags = payment_flags | %d, last_error = '%s' WHERE id = %s"
+                .formatted(PaymentInfo.Flag.ORIGINAL_FORMAT.bit(), EventRouting.LACKS_WEBHOOK, copy));
+        return copy;
     }
 
     private void upgrade() throws Exception {
-        gateway.advance(Duration.ofSeconds(10)).execute("UPDATE async_task SET provider = 'alipay'");
+        gateway.execute("UPDATE async_task SET provider = 'alipay'");
         gateway.writeConfig(config());
         Files.writeString(
                 gateway.configFile(),
@@ -365,7 +369,9 @@ class AlipayShopFlowTest {
         importBill();
 
         assertCompleteWithNet(0);
-        assertThat(gateway.get("/api/v1/alerts").body()).contains("task-failed");
+        assertThat(gateway.get("/api/v1/tasks?status=failed").json().path("items"))
+                .isNotEmpty();
+        assertThat(gateway.get("/api/v1/alerts").json().path("items")).isEmpty();
     }
 
     @Test

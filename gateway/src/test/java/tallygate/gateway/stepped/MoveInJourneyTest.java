@@ -72,12 +72,11 @@ class MoveInJourneyTest {
         return Stream.of(
                 argumentSet("Alipay on a website", new Alipay(Alipay.Product.WEB), ShopKind.TAKES_ALL, Set.of()),
                 argumentSet("Alipay in an app", new Alipay(Alipay.Product.APP), ShopKind.TAKES_ALL, Set.of()),
-                // Alipay has one event type, and a shop that is broken also responds "failure".
                 argumentSet(
                         "Alipay, refusing closed trades",
                         new Alipay(Alipay.Product.APP),
                         ShopKind.REFUSES_MOST,
-                        Set.of("route-failing")),
+                        Set.of()),
                 argumentSet("WeChat Pay v3", new WechatPay(), ShopKind.TAKES_ALL, Set.of()),
                 argumentSet("PayPal", new PayPal(), ShopKind.TAKES_ALL, Set.of()),
                 argumentSet("PayPal, subscribed to captures", new PayPal(), ShopKind.SUBSCRIBES_TO_FEW, Set.of()),

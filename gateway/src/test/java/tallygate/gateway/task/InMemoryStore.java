@@ -318,4 +318,9 @@ public final class InMemoryStore
     public Activity activity() {
         return nodes.activity();
     }
+
+    @Override
+    public synchronized ChangeResult releaseUnsent(TaskId id, Actor actor, String reason) {
+        return admin.releaseUnsent(id, actor, reason);
+    }
 }

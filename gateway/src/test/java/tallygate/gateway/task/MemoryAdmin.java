@@ -159,4 +159,9 @@ final class MemoryAdmin implements AdminStore {
         }
         return new TaskCounts(counts, ages);
     }
+
+    @Override
+    public ChangeResult releaseUnsent(TaskId id, Actor actor, String reason) {
+        throw new UnsupportedOperationException("the memory store has no ledger");
+    }
 }

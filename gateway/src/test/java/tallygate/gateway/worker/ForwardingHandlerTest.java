@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
-import java.lang.reflect.Proxy;
 import java.security.GeneralSecurityException;
 import java.security.KeyPair;
 import java.security.KeyPairGenerator;
@@ -32,11 +31,9 @@ import tallygate.callback.provider.Judgement;
 import tallygate.callback.provider.Resigner;
 import tallygate.callback.provider.SampleEvent;
 import tallygate.callback.provider.catalog.Providers;
-import tallygate.gateway.alert.LoggedAlerts;
-import tallygate.gateway.discrepancy.DiscrepancyFinding;
-import tallygate.gateway.discrepancy.DiscrepancyStore;
-import tallygate.gateway.rendering.Raised;
+import tallygate.gateway.task.StaleSignatures;
 import tallygate.gateway.task.StoreException;
+import tallygate.gateway.task.TaskId;
 import tallygate.signature.RawRequest;
 import tallygate.signature.SigningKey;
 
@@ -50,7 +47,7 @@ class ForwardingHandlerTest {
             new SampleEvent("", "evt_1", 1, "A-1", "7000000001", OptionalLong.of(1200), "");
 
     private final List<RawRequest> sent = new ArrayList<>();
-    private final List<DiscrepancyFinding> opened = new ArrayList<>();
+    private final List<String> opened = new ArrayList<>();
     private final List<String> explained = new ArrayList<>();
     private ForwardingHandler.Signing signing = new ForwardingHandler.Signing(true, Optional.empty());
     private Outcome response = new Outcome.Done("HTTP 204");
@@ -75,18 +72,20 @@ class ForwardingHandlerTest {
     }
 
     private Outcome deliver(BoundProvider provider, RawRequest request, Duration later) throws InterruptedException {
-        var store = (DiscrepancyStore) Proxy.newProxyInstance(
-                getClass().getClassLoader(), new Class<?>[] {DiscrepancyStore.class}, (_, method, arguments) -> {
-                    if (isStoreDown) {
-                        throw new StoreException(StoreException.Kind.values()[0], "down", new IOException());
-                    }
-                    if (arguments[0] instanceof DiscrepancyFinding finding) {
-                        Raised.finding(finding);
-                        opened.add(finding);
-                        return new DiscrepancyStore.Opened.Fresh(1);
-                    }
-                    return explained.add((String) arguments[1]);
-                });
+        var store = new StaleSignatures() {
+            @Override
+            public void add(TaskId task) {
+                if (isStoreDown) {
+                    throw new StoreException(StoreException.Kind.values()[0], "down", new IOException());
+                }
+                opened.add(task.toString());
+            }
+
+            @Override
+            public void remove(TaskId task, String account) {
+                explained.add(task.toString());
+            }
+        };
         var handler = new ForwardingHandler(
                 delivery -> {
                     sent.add(delivery.request());
@@ -95,7 +94,6 @@ class ForwardingHandlerTest {
                 signing,
                 _ -> Optional.of(new ForwardingHandler.Source(provider, List.of("/pay/notify"))),
                 store,
-                new LoggedAlerts(),
                 InstantSource.fixed(SENT.plus(later)));
         return handler.handle(new Delivery(
                 7,
@@ -227,7 +225,7 @@ class ForwardingHandlerTest {
                 Duration.ofMinutes(6));
 
         assertThat(sent.getFirst().headers()).isEqualTo(received.headers());
-        assertThat(opened).extracting(DiscrepancyFinding::kind).containsExactly("signature-stale");
+        assertThat(opened).containsExactly("7");
     }
 
     @ParameterizedTest
@@ -286,9 +284,7 @@ class ForwardingHandlerTest {
         deliver(provider, received, Duration.ofMinutes(4));
         assertThat(opened).isEmpty();
         deliver(provider, received, later);
-        assertThat(opened)
-                .singleElement()
-                .satisfies(finding -> assertThat(finding.detail()).contains("360 s old"));
+        assertThat(opened).containsExactly("7");
 
         KeyPair own = rsa();
         signing = new ForwardingHandler.Signing(

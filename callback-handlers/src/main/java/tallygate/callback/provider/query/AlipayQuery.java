@@ -116,7 +116,8 @@ final class AlipayQuery implements StateQuery {
                 .status(status)
                 .amount(trade.scalarAt("/total_amount"), AMOUNTS, "CNY")
                 .occurredAt(Times.local(trade.scalarAt("/send_pay_date"), Times.DASHED_SECONDS, Times.CHINA));
-        draft.effectIf(PAID.contains(status), EffectKind.PAID, number).movesNoMoneyIf(!PAID.contains(status));
+        boolean wasPaid = PAID.contains(status) || standing(trade) == Standing.PAID_THEN_REFUNDED;
+        draft.effectIf(wasPaid, EffectKind.PAID, number).movesNoMoneyIf(!wasPaid);
         return new Found.Known(standing(trade), List.of(draft.build(content)));
     }
 

@@ -74,7 +74,7 @@ final class AlipayStatements implements StatementSource {
             return new Fetched.NothingThatDay("Alipay has no bill data for " + wanted.day());
         }
         if (NOT_READY_CODES.contains(detail.toLowerCase(Locale.ROOT))) {
-            return new Fetched.NotYet("Alipay has no bill for " + wanted.day() + " (yet)", "", POLL_INTERVAL);
+            return new Fetched.NotYet("Alipay has no bill for " + wanted.day() + " (yet)", MAY_BE_EMPTY, POLL_INTERVAL);
         }
         if (!code.equals("10000")) {
             return new Fetched.Failed(

@@ -55,6 +55,7 @@ public final class EventDraft {
     private boolean movesNoMoney;
     private boolean booksMoney = true;
     private Optional<Direction> announced = Optional.empty();
+    private String denied = "";
     private String announcedReference = "";
     private boolean announcesTotal;
     private OptionalLong totalMinor = OptionalLong.empty();
@@ -383,6 +384,12 @@ public final class EventDraft {
                 .orElse(comesBack ? Direction.IN : Direction.NOTHING);
     }
 
+    /** The event says that the effect with this reference has failed. The ledger reports it if another event has booked that. */
+    public EventDraft denies(String reference) {
+        denied = reference;
+        return announces(Direction.NOTHING, reference);
+    }
+
     private Direction unbookedDirection(boolean isNegative) {
         if (announced.isPresent()) {
             return announced.get();
@@ -399,7 +406,7 @@ public final class EventDraft {
     private Announcement announcement(Direction direction) {
         String reference = announcedReference.isEmpty() ? transaction : announcedReference;
         return switch (direction) {
-            case NOTHING -> Announcement.NOTHING;
+            case NOTHING -> denied.isEmpty() ? Announcement.NOTHING : new Announcement(direction, denied, false, 0);
             case UNKNOWN, THIN -> new Announcement(direction, Announcement.ANY, false, 0);
             case IN, OUT ->
                 new Announcement(

@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
+import tallygate.callback.Announcement;
 import tallygate.callback.PaymentEvent;
 import tallygate.callback.PaymentFacts;
 import tallygate.callback.provider.Judgement;
@@ -281,6 +282,9 @@ final class EventReader {
             if (choice.when().matches(scope)) {
                 if (choice.isTotal()) {
                     draft.announcesTotal(choice.direction());
+                } else if (choice.direction() == Announcement.Direction.NOTHING
+                        && !choice.reference().text(scope).isEmpty()) {
+                    draft.denies(choice.reference().text(scope));
                 } else {
                     draft.announces(choice.direction(), choice.reference().text(scope));
                 }

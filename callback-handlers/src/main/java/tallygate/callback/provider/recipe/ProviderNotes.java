@@ -106,6 +106,11 @@ public record ProviderNotes(Map<String, String> page, List<String> sources) {
         return kinds;
     }
 
+    /** Whether refunds are notified only if the merchant asks for it, which the page says with {@code refund-notice: on-request}. */
+    public boolean notifiesRefundsOnRequest() {
+        return "on-request".equals(page.get("refund-notice"));
+    }
+
     /** The event types to select in the provider's dashboard. Empty if there is no selection, or nothing is booked. */
     public List<String> eventsToSubscribe() {
         return list("subscribe");

@@ -2,6 +2,7 @@ page:
   support: lifecycle
   needs-api: yes
   refunds: booked
+  refund-notice: on-request
   chargebacks: booked
   order: "obfuscatedExternalProfileId, obfuscatedExternalAccountId, orderId"
   booking-en: "Set `service-account-key`. A notification names no amount, so the gateway stores it, queries the purchase and its order, and delivers their events together with the notification. `order.processed` is `paid` with the order's `total`: what the customer pays, including tax and before Google's fee. Each renewal is a new order. A partial refund is `refunded`; a full refund takes the rest, as `charged-back` if its reason is a chargeback. Purchases by licence testers are test events. A purchase or refund whose order cannot be found is reported, as are all of them without `service-account-key`. Notifications and renewals take the order of their purchase, a resubscription in the Play Store that of the expired one. Gap checks recover missed refunds and chargebacks from the list of voided purchases; Google keeps no list of purchases. Your app or server must still acknowledge each purchase."

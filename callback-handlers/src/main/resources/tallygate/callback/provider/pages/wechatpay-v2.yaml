@@ -2,6 +2,7 @@ page:
   title-zh: "微信支付 v2（XML）"
   support: lifecycle
   refunds: booked
+  refund-notice: on-request
   chargebacks: not-sent
   order: "out_trade_no"
   booking-en: "A successful payment is `paid` if `trade_state` is `SUCCESS` or absent. `refund_status: SUCCESS` is `refunded`. A combined payment gives one event per sub-order. Contracts are not booked."

@@ -3,6 +3,7 @@ page:
   title-zh: "微信支付 API v3（国密 SM2、SM4）"
   support: lifecycle
   refunds: booked
+  refund-notice: on-request
   chargebacks: not-sent
   order: "out_trade_no, out_order_no"
   booking-en: "`trade_state: SUCCESS` and `PAYSCORE.USER_PAID` are `paid`; `REFUND.SUCCESS` is `refunded`. This includes partner and cross-border payments. A combined payment gives one event per sub-order. Profit sharing and transfers are not booked."

@@ -3,6 +3,7 @@ page:
   title-zh: "微信支付 API v3"
   support: lifecycle
   refunds: booked
+  refund-notice: on-request
   chargebacks: not-sent
   order: "out_trade_no, out_order_no"
   booking-en: "`trade_state: SUCCESS` and `PAYSCORE.USER_PAID` are `paid`; `REFUND.SUCCESS` is `refunded`. This includes partner and cross-border payments. A combined payment gives one event per sub-order. Profit sharing and transfers are not booked. Set `api-v2-key` if you refund in the merchant console.\n\nBehind `format: original`, only an SDK that rejects old timestamps needs `signing-key`: wechatpay-go, and wechatpay-php if your script checks the time as its sample does. wechatpay-java and WxJava do not."

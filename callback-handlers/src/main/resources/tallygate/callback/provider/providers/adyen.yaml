@@ -79,6 +79,8 @@ events:
   announces:
     # A capture that fails after it was reported has taken the money back.
     - { when: { "event:type": CAPTURE_FAILED, "event:status": "true" }, money: out }
+    # Adyen may repeat an event with another result, and the order of the two cannot be trusted.
+    - { when: { "event:type": [CAPTURE, REFUND, REFUND_WITH_DATA, CANCEL_OR_REFUND], "event:status": "false" }, money: nothing, reference: "event:transaction" }
   no-movement:
     - { "event:status": ["false"] }
     - { "event:type": ["NOTIFICATION_OF_CHARGEBACK", "REQUEST_FOR_INFORMATION", "DISPUTE*", "PREARBITRATION*"] }

@@ -121,6 +121,14 @@ public final class TasksApi {
                         .requiringConfirmation(),
                 AdminRoute.post("/api/v1/tasks/{id}/release", Permission.OPERATE, "tasks.release", this::release)
                         .body(Why.class)
+                        .responseType(TaskView.class),
+                AdminRoute.post(
+                                "/api/v1/tasks/{id}/shop-has-it",
+                                Permission.OPERATE,
+                                "tasks.shop-has-it",
+                                call -> AdminResponse.ok(
+                                        TaskView.of(shopHasIt(find(call), call.actor(), reason(call)))))
+                        .body(Why.class)
                         .responseType(TaskView.class));
     }
 
@@ -242,6 +250,14 @@ public final class TasksApi {
         return approvals.isRequired()
                 ? new Released.Asked(now, approval)
                 : new Released.Now(store.find(now.id()).orElse(now));
+    }
+
+    /** Books the money of a lost webhook, and sends the shop nothing. */
+    public TaskRow shopHasIt(TaskRow seen, Actor actor, String reason) {
+        if (!seen.isCopyHeldForShop()) {
+            throw ProblemException.conflict("error.no-held-copy", seen.id());
+        }
+        return reported(store.releaseUnsent(seen.id(), actor, reason));
     }
 
     /** Requests approval to resend a delivered task. */

@@ -23,7 +23,7 @@ import tallygate.gateway.task.TaskId;
 import tallygate.gateway.task.TaskRow;
 import tallygate.gateway.task.TaskStatus;
 
-/** The buttons of one delivery: retry, resend, release and resolve. */
+/** The buttons of one delivery: retry, resend, release, resolve, and "The shop has it". */
 public final class DeliveryActions {
     private final AdminStore store;
     private final OperationsStore operations;
@@ -65,6 +65,10 @@ public final class DeliveryActions {
                         ? awaitApproval(call, asked.approval())
                         : Notice.done("notice.released")
                                 .showOn(call, ownPage(call, task).orElse(order));
+            case "shop-has-it" -> {
+                tasks.shopHasIt(task, call.actor(), call.formReason());
+                yield Notice.done("notice.shop-has-it").showOnFormPage(call, order);
+            }
             case "force" -> {
                 long approval = tasks.requestResend(task, call.actor(), optionalReason(call));
                 yield tasks.requiresApproval()
@@ -80,10 +84,10 @@ public final class DeliveryActions {
         return call.formPage().filter(("/tasks/" + task.id())::equals);
     }
 
-    /** A hold leaves the version as it is, but pages offer only a release during one. */
+    /** A hold leaves the version as it is, but pages offer only its end during one. */
     private static boolean isOutdated(AdminRequest call, TaskView task, String action) {
         return !task.version().equals(call.requiredField("version"))
-                || (call.formPage().isPresent() && TaskList.isOnHold(task) != action.equals("release"));
+                || (call.formPage().isPresent() && TaskList.isOnHold(task) != action.matches("release|shop-has-it"));
     }
 
     /** Ignores the version, which every attempt changes: a retry is right for as long as the delivery is unfinished. */

@@ -22,6 +22,7 @@ import tallygate.config.GatewayConfig;
 import tallygate.config.HttpHandlerConfig;
 import tallygate.config.IngestConfig;
 import tallygate.config.RouteConfig;
+import tallygate.config.SagaHandlerConfig;
 import tallygate.config.value.Size;
 import tallygate.gateway.ingest.IngestLimits;
 import tallygate.gateway.ingest.endpoint.Endpoint;
@@ -32,6 +33,7 @@ import tallygate.gateway.operations.AdjustmentTasks;
 import tallygate.gateway.publicurl.PublicUrl;
 import tallygate.gateway.task.EventRouting;
 import tallygate.gateway.task.EventSelector;
+import tallygate.gateway.task.Sandboxes;
 import tallygate.gateway.task.TaskId;
 
 /** Builds endpoints and ingest limits from the configuration. */
@@ -127,7 +129,15 @@ public final class EndpointFactory {
                 ofAccount.stream()
                         .flatMap(other -> other.opened().stream())
                         .map(time -> Instant.from(time instanceof LocalDate day ? day.atStartOfDay(zone) : time))
-                        .min(Comparator.naturalOrder()));
+                        .min(Comparator.naturalOrder()),
+                isSandbox(endpoint),
+                config.routes().values().stream()
+                        .anyMatch(
+                                route -> route.handler() instanceof SagaHandlerConfig && endpoint.feeds(route.name())));
+    }
+
+    public static boolean isSandbox(EndpointConfig endpoint) {
+        return isTest(endpoint) && Sandboxes.PROVIDERS.contains(endpoint.provider());
     }
 
     private static EventRouting.Subscription subscription(RouteConfig route) {

@@ -54,12 +54,7 @@ public final class ForwardingFactory {
                                     doubts204(http))
                             : route.handler();
                     var handler = new ForwardingHandler(
-                            sender,
-                            signing(http.resign()),
-                            sources,
-                            stores.discrepancies(),
-                            runtime.alerts(),
-                            runtime.clock());
+                            sender, signing(http.resign()), sources, stores.stuckEntries(), runtime.clock());
                     return route.withHandler(
                             new LateStateHandler(handler, stores.lateStates(), stores.admin(), stores.discrepancies()));
                 })

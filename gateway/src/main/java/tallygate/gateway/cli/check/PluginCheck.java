@@ -22,9 +22,17 @@ final class PluginCheck {
 
     private PluginCheck() {}
 
-    /** @param doubts204 the route finds out by itself that the shop refuses with 204 */
+    /**
+     * @param doubts204 the route finds out by itself that the shop refuses with 204
+     * @param mayBePrefix the endpoint has a path of its own, whose rest is appended to the route's URL
+     */
     static ReceiverFinding run(
-            HttpConfig route, HandlerTools tools, BoundProvider provider, HarmlessWebhook webhook, boolean doubts204)
+            HttpConfig route,
+            HandlerTools tools,
+            BoundProvider provider,
+            HarmlessWebhook webhook,
+            boolean doubts204,
+            boolean mayBePrefix)
             throws InterruptedException {
         TrialDelivery forged = send(route, tools, provider, webhook.forged());
         if (forged.status() == 0) {
@@ -37,6 +45,9 @@ final class PluginCheck {
         }
         if (genuine.status() == DeliveryMark.LOOP_STATUS) {
             return failed("plugin.loop");
+        }
+        if (mayBePrefix && Set.of(404, 405).contains(genuine.status()) && forged.status() == genuine.status()) {
+            return unproven("plugin.prefix", shown(genuine));
         }
         if (Set.of(301, 302, 303, 307, 308, 404, 405, 502, 503, 504).contains(genuine.status())
                 && forged.status() == genuine.status()) {

@@ -98,7 +98,8 @@ final class ReceiverChecks {
                                     route.name(),
                                     tools.clock().instant()),
                             endpoint.provider().equals("stripe")
-                                    && ForwardingFactory.doubts204((HttpHandlerConfig) route.handler()));
+                                    && ForwardingFactory.doubts204((HttpHandlerConfig) route.handler()),
+                            endpoint.path().isPresent());
             findings.add(finding.about(
                     route.name().equals(endpoint.name()) ? route.name() : endpoint.name() + " → " + route.name()));
         }

@@ -46,7 +46,7 @@ public final class PaymentColumns {
             lines.add(assignment(ledger.assignedOrder(), ledger.assignedAtMillis()));
         }
         ledger.reportedMinor().ifPresent(minor -> lines.add(new Header("reported", Long.toString(minor))));
-        if (ledger.announcement().isOfMoney()) {
+        if (!ledger.announcement().equals(Announcement.NOTHING)) {
             lines.add(new Header("announces", ledger.announcement().encoded()));
         }
         if (ledger.isOpeningFact()) {

@@ -59,6 +59,10 @@ final class InsertPreparation {
 
     private NewTask applyEnvironment(NewTask task) {
         String account = task.payment().account(task.source());
+        if (task.payment().isTestUnlessAccountIsLive()) {
+            return task.asTest(
+                    liveAccounts.assumeTest(database, account, task.payment().formerAccounts()));
+        }
         if (task.payment().mode() == PaymentFacts.Mode.LIVE) {
             liveAccounts.mark(database, account);
         }

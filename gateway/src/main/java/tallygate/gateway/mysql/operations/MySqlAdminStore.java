@@ -162,6 +162,23 @@ public final class MySqlAdminStore implements AdminStore {
         });
     }
 
+    @Override
+    public ChangeResult releaseUnsent(TaskId id, Actor actor, String reason) {
+        return transactor.transaction("release copy unsent", session -> {
+            Optional<LockedState> seen = lock(session, id);
+            if (seen.isEmpty()) {
+                return new ChangeResult.Missing();
+            }
+            TaskRow task = find(session, id).orElseThrow();
+            if (!task.isCopyHeldForShop()
+                    || session.prepare(AdminSql.SUSPECT, id).exists()) {
+                return new ChangeResult.Stale(task);
+            }
+            int changed = session.update(AdminSql.IGNORE_HELD, id) * session.update(AdminSql.RELEASE, id);
+            return auditChange(session, changed, id, seen.get(), actor, "task-shop-has-it", reason);
+        });
+    }
+
     /** The state under the row lock. */
     private record LockedState(TaskStatus status, int retryCount, WaitReason waitReason, boolean isEmptied) {
         String line() {

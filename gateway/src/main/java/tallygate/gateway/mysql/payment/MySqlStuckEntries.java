@@ -7,11 +7,12 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import tallygate.gateway.discrepancy.DiscrepancyKind;
+import tallygate.gateway.discrepancy.DiscrepancyStore;
 import tallygate.gateway.ledger.Money;
 import tallygate.gateway.mysql.audit.AuditSql;
 import tallygate.gateway.mysql.jdbc.IdColumns;
 import tallygate.gateway.mysql.jdbc.Transactor;
-import tallygate.gateway.mysql.task.AdminSql;
 import tallygate.gateway.mysql.task.LaneIds;
 import tallygate.gateway.payment.Correction;
 import tallygate.gateway.payment.GapReports;
@@ -43,7 +44,7 @@ public final class MySqlStuckEntries implements StuckEntryStore {
         SELECT id FROM async_task FORCE INDEX (PRIMARY)
         WHERE id > ? AND id <= ?
           AND (payment_flags & {flag.awaits_booking} <> 0
-            OR effect_key IS NOT NULL AND (biz_id = '' OR payment_flags & {flag.ignored} <> 0))
+            OR effect_key IS NOT NULL AND (biz_id = '' OR payment_flags & ({flag.ignored} | {flag.reconstructed}) <> 0))
         ORDER BY id
         """;
 
@@ -54,12 +55,6 @@ public final class MySqlStuckEntries implements StuckEntryStore {
           AND wait_reason = {wait.held} AND payment_flags & {flag.reconstructed} <> 0
         """;
 
-    /** The task is a member of its payment already, and so must keep its route's scope, as after {@code select}. */
-    private static final String IGNORE_HELD = """
-        UPDATE async_task SET payment_flags = payment_flags | {flag.ignored} | {flag.not_selected}, last_error = NULL
-        WHERE id = ? AND status = {task.pending} AND wait_reason = {wait.held} AND last_error = ?
-        """;
-
     private static final String NEXT =
             "SELECT effect_key, task_id, discrepancy_id FROM stuck_entry ORDER BY checked_at LIMIT 50";
     private static final String CHECKED = "UPDATE stuck_entry SET checked_at = UTC_TIMESTAMP(3) WHERE effect_key = ?";
@@ -68,12 +63,30 @@ public final class MySqlStuckEntries implements StuckEntryStore {
     private static final String WATCH = """
         INSERT INTO stuck_entry (effect_key, task_id, discrepancy_id, delta_minor, currency, checked_at)
         VALUES (?, ?, ?, ?, ?, UTC_TIMESTAMP(3))
-        ON DUPLICATE KEY UPDATE task_id = task_id
+        ON DUPLICATE KEY UPDATE delta_minor = IF(discrepancy_id = 0, VALUES(delta_minor), delta_minor),
+                                currency = IF(discrepancy_id = 0, VALUES(currency), currency),
+                                discrepancy_id = IF(discrepancy_id = 0, VALUES(discrepancy_id), discrepancy_id)
         """;
 
     private static final String TOTALS = """
         SELECT COUNT(*) AS entries, SUM(delta_minor) AS total, currency FROM stuck_entry
         WHERE discrepancy_id = ? GROUP BY currency ORDER BY currency
+        """;
+
+    private static final String ORDERS = """
+        SELECT t.biz_id FROM stuck_entry s JOIN async_task t ON t.id = s.task_id
+        WHERE s.discrepancy_id = ? AND t.biz_id <> '' GROUP BY t.biz_id ORDER BY MIN(t.id) LIMIT ?
+        """;
+    private static final String REFUND_WEBHOOKS = """
+        SELECT 1 FROM (SELECT endpoint, biz_type, effect_key, remote_address FROM async_task ORDER BY id DESC LIMIT 20000) latest
+        WHERE endpoint = ? AND (biz_type = 'refund' OR effect_key LIKE '%:refunded:%')
+          AND remote_address <> '' AND remote_address NOT LIKE 'recovered:%'
+        LIMIT 1
+        """;
+
+    /** Under any other key, the entry counts as free at its next check, which also updates its report. */
+    private static final String END_STALE = """
+        UPDATE stuck_entry SET effect_key = CONCAT('ended:', task_id, ':', UUID()), checked_at = '1970-01-02' WHERE effect_key = ?
         """;
 
     private static final String DIGEST = "SELECT content_digest FROM async_task WHERE id = ?";
@@ -82,10 +95,12 @@ public final class MySqlStuckEntries implements StuckEntryStore {
 
     private final Transactor database;
     private final AdminStore tasks;
+    private final DiscrepancyStore discrepancies;
 
-    public MySqlStuckEntries(Transactor database, AdminStore tasks) {
+    public MySqlStuckEntries(Transactor database, AdminStore tasks, DiscrepancyStore discrepancies) {
         this.database = database;
         this.tasks = tasks;
+        this.discrepancies = discrepancies;
     }
 
     @Override
@@ -168,6 +183,32 @@ public final class MySqlStuckEntries implements StuckEntryStore {
     }
 
     @Override
+    public List<String> orders(long discrepancy, int limit) {
+        return database.list("list stuck orders", row -> row.text("biz_id"), ORDERS, discrepancy, limit);
+    }
+
+    @Override
+    public boolean hasHadRefundWebhooks(String endpoint) {
+        return database.exists("find refund webhook", REFUND_WEBHOOKS, endpoint);
+    }
+
+    @Override
+    public void add(TaskId task) {
+        watch(Watched.stale(task), new Money(0, ""));
+    }
+
+    @Override
+    public void remove(TaskId task, String account) {
+        database.update("end stale signature", END_STALE, column(Watched.stale(task)));
+        // Before 0.9.0, each delivery had a report of its own.
+        discrepancies.explain(
+                account,
+                task.toString(),
+                DiscrepancyKind.SIGNATURE_STALE.code(),
+                "delivered again with a current signature");
+    }
+
+    @Override
     public Optional<byte[]> digest(TaskId task) {
         return database.first("read digest", row -> row.getBytes("content_digest"), DIGEST, task);
     }
@@ -178,26 +219,10 @@ public final class MySqlStuckEntries implements StuckEntryStore {
     }
 
     @Override
-    public boolean releaseAsIgnored(TaskId task, String hold) {
-        return database.transaction("release copy as ignored", session -> {
-            if (session.prepare(AdminSql.SUSPECT, task).exists() || session.update(IGNORE_HELD, task, hold) == 0) {
-                return false;
-            }
-            if (session.update(AdminSql.RELEASE, task) != 1) {
-                throw new IllegalStateException("task " + task + " changed under its lock, rolled back");
-            }
-            AuditSql.write(
-                    session,
-                    TaskUpdates.LEDGER,
-                    new AuditSql.Entry(
-                            "task-release",
-                            "task",
-                            task.toString(),
-                            "held",
-                            "ignored",
-                            "booked and not forwarded, because the provider need not notify it"));
-            return true;
-        });
+    public boolean releaseUnsent(TaskId task) {
+        return tasks.releaseUnsent(
+                        task, TaskUpdates.LEDGER, "booked and not forwarded, because the shop cannot use a copy")
+                instanceof ChangeResult.Made;
     }
 
     @Override

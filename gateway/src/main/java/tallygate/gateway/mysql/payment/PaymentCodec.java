@@ -101,7 +101,11 @@ final class PaymentCodec {
         // Version 0.3.0 must be able to read the source after a rollback.
         word("source", fact.isOpening() ? Fact.Source.RECOVERED : fact.source(), Fact.Source.WEBHOOK);
         flag("opening", fact.isOpening());
-        text("announces", fact.announcement().isOfMoney() ? fact.announcement().encoded() : "");
+        text(
+                "announces",
+                fact.announcement().equals(Announcement.NOTHING)
+                        ? ""
+                        : fact.announcement().encoded());
         word("state", fact.admission().state(), Fact.Admission.State.ADMITTED);
         text("follows", fact.admission().carrierEvent());
         flag("movement", fact.admission().coversMovement());

@@ -36,6 +36,7 @@ import tallygate.gateway.payment.Payment;
 import tallygate.gateway.reconcile.LocalPayment;
 import tallygate.gateway.reconcile.statement.RowIds;
 import tallygate.gateway.task.EffectKeys;
+import tallygate.gateway.task.Sandboxes;
 import tallygate.gateway.task.TaskId;
 import tallygate.gateway.task.TaskStatus;
 
@@ -49,6 +50,11 @@ final class Bookings {
     private static final MultiRowSql EFFECTS_OF_ORDERS = MultiRowSql.of("""
         SELECT effect_key, corrects, overlong FROM ledger_entry FORCE INDEX (k_order) WHERE account = ? AND order_id IN ((…))
         """, "?");
+
+    private static final MultiRowSql ASSUMED_TESTS = MultiRowSql.of(
+            "SELECT id, provider FROM async_task FORCE INDEX (PRIMARY) WHERE id IN ((…)) AND payment_flags &"
+                    + " {flag.hold_if_live} <> 0",
+            "?");
 
     /** Events that state no mode do not mark their account as live, so the entries around a time are read too. */
     private static final String IS_LIVE = """
@@ -81,6 +87,7 @@ final class Bookings {
     private final String source;
     private final Set<String> damaged = new HashSet<>();
     private final Set<TaskId> withheldFromPlugin = new HashSet<>();
+    private final Set<TaskId> assumedTests = new HashSet<>();
 
     Bookings(JdbcSession session, String source) {
         this.session = session;
@@ -239,6 +246,16 @@ final class Bookings {
             }
         }
         Map<TaskId, LocalPayment> carriers = BookedTasks.byIds(session, tasks);
+        List<TaskId> tests = distinct.stream()
+                .flatMap(payment -> payment.entries().stream()
+                        .filter(Entry::isTest)
+                        .flatMap(entry -> payment.taskOf(entry).stream()))
+                .toList();
+        Batches.forEach(session, ASSUMED_TESTS, tests, row -> {
+            if (Sandboxes.PROVIDERS.contains(row.getString("provider"))) {
+                assumedTests.add(row.taskId("id"));
+            }
+        });
         withheldFromPlugin.addAll(BookedTasks.withheldFromPlugin(
                 session,
                 carriers.values().stream()
@@ -293,7 +310,9 @@ final class Bookings {
                 false,
                 false,
                 Optional.of(entry.time()),
-                evidence(payment, entry));
+                payment.taskOf(entry).filter(assumedTests::contains).isPresent()
+                        ? LocalPayment.Evidence.ASSUMED_TEST
+                        : evidence(payment, entry));
         boolean isWithheld =
                 payment.taskOf(entry).filter(withheldFromPlugin::contains).isPresent();
         return Optional.of(new Booking(local, Optional.of(entry), !isWithheld && isIgnored(payment, entry.effect())));

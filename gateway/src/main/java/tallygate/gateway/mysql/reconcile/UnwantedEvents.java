@@ -9,6 +9,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
 import tallygate.callback.Announcement;
 import tallygate.callback.EffectKind;
 import tallygate.callback.FailedCall;
@@ -50,10 +51,15 @@ public final class UnwantedEvents implements DispensableTasks {
     private static final Duration SAME_PURCHASE = Duration.ofHours(12);
 
     private static final MultiRowSql REFUSED = MultiRowSql.of("""
-        SELECT id, lane, source, provider, biz_id, event_type, payment_flags, payment_facts FROM async_task t FORCE INDEX (PRIMARY)
+        SELECT id, lane, source, provider, biz_type, biz_id, event_type, payment_flags, payment_facts FROM async_task t FORCE INDEX (PRIMARY)
          WHERE id IN ((…)) AND status IN ({task.pending}, {task.processing}, {task.failed}) AND payment_flags & {flag.original_format} <> 0
            AND (SELECT refusal_status FROM task_attempt WHERE task_id = t.id AND outcome <> 'park' ORDER BY lease_epoch DESC LIMIT 1) > 0
         """, "?");
+    private static final String HAS_ACCEPTED = """
+        SELECT 1 FROM (SELECT attempts FROM async_task FORCE INDEX (k_due)
+                        WHERE status = {task.success} AND lane = ? ORDER BY next_retry_time DESC LIMIT 1000) t
+         WHERE attempts > 0 LIMIT 1
+        """;
     private static final String ACCEPTED_TYPES = """
         SELECT DISTINCT event_type FROM (SELECT event_type, attempts FROM async_task FORCE INDEX (k_due)
                                           WHERE status = {task.success} AND lane = ? ORDER BY next_retry_time DESC LIMIT 20000) t
@@ -75,7 +81,14 @@ public final class UnwantedEvents implements DispensableTasks {
 
     /** @param source the account, or its scope on an additional route, as stored */
     private record Refused(
-            TaskId id, int lane, byte[] source, String provider, byte[] order, String type, PaymentInfo info) {
+            TaskId id,
+            int lane,
+            byte[] source,
+            String provider,
+            String bizType,
+            byte[] order,
+            String type,
+            PaymentInfo info) {
 
         /** Also true where that is unknown, as for a task from before payments were tracked. */
         boolean concernsMoney() {
@@ -109,7 +122,35 @@ public final class UnwantedEvents implements DispensableTasks {
     @Override
     public Set<TaskId> among(Collection<TaskId> unfinished) throws SQLException {
         Set<TaskId> unwanted = new HashSet<>();
-        for (Refused event : Batches.list(
+        for (Refused event : refused(unfinished)) {
+            if (!event.concernsMoney() || event.isOptionalNotice() || isCoveredByAnother(event)) {
+                unwanted.add(event.id());
+            }
+        }
+        return unwanted;
+    }
+
+    /** An event about anything else, such as a cancelled subscription, may be one that the shop needs. */
+    @Override
+    public Set<TaskId> endsOfOrders(Collection<TaskId> unfinished) throws SQLException {
+        List<Refused> ends = refused(unfinished).stream()
+                .filter(event -> event.isOptionalNotice()
+                        || (!event.concernsMoney() && event.bizType().matches("payment|refund")))
+                .toList();
+        Set<Integer> working = new HashSet<>();
+        for (int lane : ends.stream().map(Refused::lane).distinct().toList()) {
+            if (session.prepare(HAS_ACCEPTED, lane).exists()) {
+                working.add(lane);
+            }
+        }
+        return ends.stream()
+                .filter(event -> working.contains(event.lane()))
+                .map(Refused::id)
+                .collect(Collectors.toSet());
+    }
+
+    private List<Refused> refused(Collection<TaskId> unfinished) throws SQLException {
+        return Batches.list(
                 session,
                 REFUSED,
                 unfinished,
@@ -118,14 +159,10 @@ public final class UnwantedEvents implements DispensableTasks {
                         row.getInt("lane"),
                         row.getBytes("source"),
                         row.getString("provider"),
+                        row.getString("biz_type"),
                         row.getBytes("biz_id"),
                         row.getString("event_type"),
-                        PaymentColumns.read(row)))) {
-            if (!event.concernsMoney() || event.isOptionalNotice() || isCoveredByAnother(event)) {
-                unwanted.add(event.id());
-            }
-        }
-        return unwanted;
+                        PaymentColumns.read(row)));
     }
 
     /** Whether the shop has heard of the event's money from an event that it accepted. */

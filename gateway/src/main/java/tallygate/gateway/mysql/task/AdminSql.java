@@ -91,4 +91,10 @@ public final class AdminSql {
     public static String list(Iterable<String> conditions) {
         return COLUMNS + " WHERE " + String.join(" AND ", conditions) + " ORDER BY t.id DESC LIMIT ?";
     }
+
+    /** The task is a member of its payment already, and so must keep its route's scope, as after {@code select}. */
+    public static final String IGNORE_HELD = """
+        UPDATE async_task SET payment_flags = payment_flags | {flag.ignored} | {flag.not_selected}, last_error = NULL
+        WHERE id = ? AND status = {task.pending} AND wait_reason = {wait.held}
+        """;
 }

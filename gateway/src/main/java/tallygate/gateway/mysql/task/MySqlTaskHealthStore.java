@@ -122,7 +122,12 @@ public final class MySqlTaskHealthStore implements TaskHealthStore {
                 Optional<Long> latest =
                         session.prepare(LATEST_FAILED, lane.number()).first(row -> row.getLong("id"));
                 RouteRefusals route = refusals(session, lane, latest.isPresent());
-                if (latest.isPresent() && !route.types().isEmpty()) {
+                if (latest.isPresent()
+                        && (!route.types().isEmpty()
+                                || !dispensable
+                                        .apply(session)
+                                        .endsOfOrders(List.of(new TaskId(latest.get())))
+                                        .isEmpty())) {
                     latest = route.latestFailure(session);
                 }
                 if (latest.isPresent()) {

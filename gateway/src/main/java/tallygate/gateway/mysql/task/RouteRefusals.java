@@ -266,15 +266,18 @@ final class RouteRefusals {
     }
 
     /**
-     * Those of the tasks that say nothing about the route's health, because their type is refused. Empty while any
+     * Those of the tasks that say nothing about the route's health, because their type is refused or they only end an order. Empty while any
      * delivery is blocked, since a refusal may be what blocks it.
      */
     synchronized Set<Long> harmless(JdbcSession session, List<Long> ids) throws SQLException {
-        if (types.isEmpty() || hasBlocked) {
+        if (hasBlocked) {
             return Set.of();
         }
-        return Batches.list(session, BY_ID, ids, RouteRefusals::read).stream()
-                .filter(task -> task.isRefused() && isRefusedType(task.type()))
+        List<Delivery> tasks = Batches.list(session, BY_ID, ids, RouteRefusals::read);
+        Set<TaskId> ends = endsOfOrders(dispensable.apply(session), tasks);
+        return tasks.stream()
+                .filter(task ->
+                        (task.isRefused() && isRefusedType(task.type())) || ends.contains(new TaskId(task.id())))
                 .map(Delivery::id)
                 .collect(Collectors.toSet());
     }
@@ -321,10 +324,19 @@ final class RouteRefusals {
                 .filter(task -> task.movesMoney() && task.isOriginal())
                 .map(task -> new TaskId(task.id()))
                 .toList());
+        Set<TaskId> ends = endsOfOrders(events, failed);
         return failed.stream()
+                .filter(task -> !ends.contains(new TaskId(task.id())))
                 .filter(task ->
                         !isOfRefusedType.test(task) || (task.movesMoney() && !covered.contains(new TaskId(task.id()))))
                 .toList();
+    }
+
+    private static Set<TaskId> endsOfOrders(DispensableTasks events, List<Delivery> tasks) throws SQLException {
+        return events.endsOfOrders(tasks.stream()
+                .filter(task -> task.isRefused() && task.isOriginal())
+                .map(task -> new TaskId(task.id()))
+                .toList());
     }
 
     private static Instant now(JdbcSession session) throws SQLException {

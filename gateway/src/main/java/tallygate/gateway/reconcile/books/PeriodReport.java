@@ -49,7 +49,11 @@ public record PeriodReport(
         }
     }
 
-    public record Day(LocalDate day, DayStatus status, long openDiscrepancies, List<Sentence> reasons) {}
+    public record Day(LocalDate day, DayStatus status, long openDiscrepancies, List<Sentence> reasons) {
+        static Day beforeOpening(LocalDate day) {
+            return new Day(day, DayStatus.COMPLETE, 0, List.of(Sentence.of("day.before-opening")));
+        }
+    }
 
     /**
      * One currency's signed sums in major units. The statement's figures except payouts, plus the adjustments, add up to the net.
@@ -98,7 +102,8 @@ public record PeriodReport(
     }
 
     public boolean hasStatement() {
-        return days.stream().anyMatch(day -> day.status() != DayStatus.NO_STATEMENT);
+        return days.stream()
+                .anyMatch(day -> day.status() != DayStatus.NO_STATEMENT && !day.equals(Day.beforeOpening(day.day())));
     }
 
     /** The known figures that closing keeps, such as {@code EUR settled.fees} and {@code USD ledger.collected}. */

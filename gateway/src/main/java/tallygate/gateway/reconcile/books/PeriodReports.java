@@ -226,13 +226,21 @@ public final class PeriodReports {
                 .filter(certificate -> account.endpoints().stream()
                         .anyMatch(target -> target.endpoint().equals(certificate.endpoint())))
                 .collect(Collectors.groupingBy(StoredCertificate::day));
+        Instant opened = stores.openings()
+                .openedAt(account.source(), account.endpoints().getFirst().routing());
+        Predicate<LocalDate> needsNoStatement = day -> period.contains(account.dayOf(opened))
+                && !account.day(day).to().isAfter(opened)
+                && !open.containsKey(day)
+                && !stores.reports().isBookedSince(account.source(), account.day(day), Instant.EPOCH);
         return period.days().stream()
-                .map(day -> day(
-                        account,
-                        day,
-                        files.getOrDefault(day, List.of()),
-                        certificates.getOrDefault(day, List.of()),
-                        open.getOrDefault(day, 0L)))
+                .map(day -> !files.containsKey(day) && needsNoStatement.test(day)
+                        ? PeriodReport.Day.beforeOpening(day)
+                        : day(
+                                account,
+                                day,
+                                files.getOrDefault(day, List.of()),
+                                certificates.getOrDefault(day, List.of()),
+                                open.getOrDefault(day, 0L)))
                 .toList();
     }
 

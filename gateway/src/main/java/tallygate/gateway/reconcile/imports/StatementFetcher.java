@@ -38,6 +38,14 @@ public final class StatementFetcher {
 
     private static final Duration MIN_RETRY_DELAY = Duration.ofMinutes(5);
     private static final Duration MAX_RETRY_DELAY = Duration.ofHours(2);
+
+    /** A statement that does not exist so long after its day's end stands for an empty day. */
+    private static final Duration EMPTY_AFTER = Duration.ofDays(2);
+
+    /** It may only be late, so it is asked for until then. */
+    private static final Duration EMPTY_ASKED_FOR = Duration.ofDays(7);
+
+    private static final String PRESUMED_EMPTY = "presumed-empty";
     private static final int ATTEMPTS_BEFORE_ALERT = 3;
     /** Applies to days before the account's look-back period. */
     private static final int MAX_ATTEMPTS = 20;
@@ -143,6 +151,9 @@ public final class StatementFetcher {
             switch (feed.source().fetch(wanted, file, tools)) {
                 case Fetched.Whole(String sha1) -> importAndRun(feed, leased, file, sha1);
                 case Fetched.NothingThatDay(String detail) -> recordEmptyDay(feed, leased, detail);
+                case Fetched.NotYet(String why, String state, Duration _)
+                when state.equals(StatementSource.MAY_BE_EMPTY) && looksEmpty(feed.account(), item.day()) ->
+                    presumeEmptyDay(feed, leased, why);
                 case Fetched.NotYet(String why, String resumeToken, Duration notBefore) -> {
                     log.info("account={} day={} statement not available yet: {}", item.source(), item.day(), why);
                     reschedule(feed, leased, notBefore, resumeToken, why);
@@ -188,17 +199,48 @@ public final class StatementFetcher {
             queue.end(leased, Outcome.NONE, detail);
             return;
         }
-        Item item = leased.item();
+        importEmptyDay(feed, leased.item());
+        finish(feed, leased, Period.of(leased.item().day()), Outcome.NONE, detail);
+    }
+
+    private void importEmptyDay(Feed feed, Item item) {
         Optional<Account> kind = item.report().isEmpty()
                 ? Optional.of(feed.account())
                 : feed.account().fund();
         kind.ifPresent(account -> importer.importEmptyDay(account, item.day(), "fetch"));
-        finish(feed, leased, Period.of(item.day()), Outcome.NONE, detail);
+    }
+
+    private boolean looksEmpty(Account account, LocalDate day) {
+        return hasPassed(account, day, EMPTY_AFTER)
+                && !reconciliation.stores().reports().isBookedSince(account.source(), account.day(day), Instant.EPOCH);
+    }
+
+    private boolean hasPassed(Account account, LocalDate day, Duration sinceItsEnd) {
+        return !tools.clock().instant().isBefore(account.day(day).to().plus(sinceItsEnd));
+    }
+
+    private void presumeEmptyDay(Feed feed, Leased leased, String why) throws InterruptedException {
+        Item item = leased.item();
+        if (!leased.resumeToken().equals(PRESUMED_EMPTY)) {
+            importEmptyDay(feed, item);
+            reconcile(feed, item, Period.of(item.day()));
+        }
+        if (hasPassed(feed.account(), item.day(), EMPTY_ASKED_FOR)) {
+            queue.end(leased, Outcome.NONE, why);
+        } else {
+            queue.reschedule(leased, MAX_RETRY_DELAY, PRESUMED_EMPTY, why);
+        }
     }
 
     private void finish(Feed feed, Leased leased, Period days, Outcome outcome, String detail)
             throws InterruptedException {
         Item item = leased.item();
+        reconcile(feed, item, days);
+        queue.end(leased, outcome, detail);
+        log.info("account={} day={} report={} statement fetched: {}", item.source(), item.day(), item.report(), detail);
+    }
+
+    private void reconcile(Feed feed, Item item, Period days) throws InterruptedException {
         reconciliation.run(feed.account(), days, false, Progress.NONE);
         // One after the other, so that no balance is checked before the day's payouts are there.
         List<String> supplements = feed.source().supplements();
@@ -206,8 +248,6 @@ public final class StatementFetcher {
                 .skip(supplements.indexOf(item.report()) + 1L)
                 .findFirst()
                 .ifPresent(next -> queue.enqueueNow(new Item(item.source(), item.day(), next)));
-        queue.end(leased, outcome, detail);
-        log.info("account={} day={} report={} statement fetched: {}", item.source(), item.day(), item.report(), detail);
     }
 
     private void failed(Feed feed, Leased leased, String why, boolean isOurs, Duration notBefore) {

@@ -158,7 +158,9 @@ public final class InquiryProcessor {
                     return;
                 }
                 int recovered = queried.recover(
-                        inquiry, events.stream().map(history::afterFailures).toList());
+                        inquiry,
+                        events.stream().map(history::afterFailures).toList(),
+                        standing == Standing.PAID_THEN_REFUNDED);
                 answered(leased, code(standing), recovered + " recovered");
                 if (inquiry.reason() == Inquiry.Reason.CALLBACK_MISSING && recovered > 0) {
                     explain(inquiry, "the provider reports: " + code(standing));

@@ -13,6 +13,7 @@ import tallygate.gateway.discrepancy.Sentence;
 import tallygate.gateway.reconcile.Account;
 import tallygate.gateway.reconcile.LocalPayment;
 import tallygate.gateway.task.OpeningFacts;
+import tallygate.gateway.task.RecoveredRequests;
 
 /** Stores the events that a provider's response to an inquiry has and no webhook brought. */
 final class QueriedEventRecovery {
@@ -29,11 +30,16 @@ final class QueriedEventRecovery {
     }
 
     /** Returns how many of the events were new. */
-    int recover(Inquiry inquiry, List<PaymentEvent> events) {
-        return recover(inquiry, events, providerClients.target(inquiry.endpoint()));
+    int recover(Inquiry inquiry, List<PaymentEvent> events, boolean isRefunded) {
+        return recover(inquiry, events, providerClients.target(inquiry.endpoint()), "query", isRefunded);
     }
 
-    private int recover(Inquiry inquiry, List<PaymentEvent> events, Optional<Account.Target> target) {
+    private int recover(
+            Inquiry inquiry,
+            List<PaymentEvent> events,
+            Optional<Account.Target> target,
+            String origin,
+            boolean isRefunded) {
         Map<String, LocalPayment> booked = stores.tasks()
                 .byEffects(
                         inquiry.source(),
@@ -48,8 +54,11 @@ final class QueriedEventRecovery {
                     .map(effect -> booked.containsKey(effect.key())
                             || stores.tasks().isIgnored(inquiry.source(), effect.key()))
                     .orElse(false);
+            if (!exists && isRefunded) {
+                recovery.expectRefund(inquiry.source(), target.get(), event);
+            }
             if (!exists
-                    && recovery.recover(inquiry.source(), target.get(), event, "query")
+                    && recovery.recover(inquiry.source(), target.get(), event, origin)
                             instanceof Recovery.Result.Fresh(var task)
                     && !OpeningFacts.isOpeningFact(event.eventId())) {
                 fresh++;
@@ -73,7 +82,9 @@ final class QueriedEventRecovery {
                     providerClients
                             .target(inquiry.endpoint())
                             .map(to -> new Account.Target(
-                                    to.endpoint(), to.provider(), to.routing().withoutOriginals())));
+                                    to.endpoint(), to.provider(), to.routing().withoutOriginals())),
+                    RecoveredRequests.PENDING_REFUND,
+                    false);
         }
     }
 
@@ -87,7 +98,7 @@ final class QueriedEventRecovery {
 
     void recoverFailure(Inquiry inquiry, List<PaymentEvent> events, PaymentHistory history) {
         if (events.stream().anyMatch(event -> event.effect().isPresent())) {
-            recover(inquiry, events);
+            recover(inquiry, events, false);
             return;
         }
         Optional<Account.Target> target = providerClients.target(inquiry.endpoint());

@@ -5,9 +5,12 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
+import tallygate.callback.EffectKind;
 import tallygate.callback.PaymentEvent;
+import tallygate.callback.PaymentFacts;
 import tallygate.gateway.reconcile.Account;
 import tallygate.gateway.task.EventRouting;
 import tallygate.gateway.task.HoldRules;
@@ -65,15 +68,16 @@ public final class Recovery {
 
     /**
      * Deduplicates by event id and effect key. A route with {@code format: original} cannot use the copy. It is held
-     * there until the webhook comes, or only booked if it is one of the {@link OptionalNotices}.
+     * there until the webhook comes, or only booked if it is a refund or one of the {@link OptionalNotices}.
      *
      * @param origin where the event came from, at most 40 characters
      */
     public synchronized Result recover(String source, Account.Target target, PaymentEvent event, String origin) {
-        boolean isOptional = event.effect()
-                .filter(effect -> OptionalNotices.include(target.provider(), effect.kind()))
+        boolean isOnlyBooked = event.effect()
+                .filter(effect -> effect.kind().equals(EffectKind.REFUNDED.code())
+                        || OptionalNotices.include(target.provider(), effect.kind()))
                 .isPresent();
-        EventRouting routing = isOptional ? target.routing().withoutOriginals() : target.routing();
+        EventRouting routing = isOnlyBooked ? target.routing().withoutOriginals() : target.routing();
         return insertAll(
                 routing.route(source, event, EventRouting.Origin.RECONSTRUCTED),
                 target,
@@ -118,6 +122,43 @@ public final class Recovery {
         if (!tasks.isEmpty()) {
             insertAll(tasks, target, request(event.content(), target, RecoveredRequests.MARK + "query"), false);
         }
+    }
+
+    /**
+     * Call before recovering a payment of which money has gone back. It stores a pending refund that no route gets, so
+     * that no checkout ships until a refund of the order is booked.
+     */
+    public synchronized void expectRefund(String source, Account.Target target, PaymentEvent payment) {
+        if (!target.routing().feedsSagas()
+                || payment.bizId().isEmpty()
+                || OpeningFacts.isOpeningFact(payment.eventId())
+                || payment.effect()
+                        .flatMap(effect -> EffectKind.of(effect.kind()))
+                        .filter(kind -> kind == EffectKind.PAID || kind == EffectKind.CAPTURED)
+                        .isEmpty()) {
+            return;
+        }
+        var refund = new PaymentEvent(
+                payment.eventId() + "#refund",
+                "refund.pending",
+                "refund",
+                payment.bizId(),
+                "",
+                "",
+                payment.amountMinor(),
+                payment.currency(),
+                "",
+                payment.occurredAt(),
+                Optional.empty(),
+                payment.digest(),
+                payment.content(),
+                "",
+                PaymentFacts.ofPayment(""));
+        insertAll(
+                target.routing().withoutRoutes().route(source, refund, EventRouting.Origin.RECONSTRUCTED),
+                target,
+                request(refund.content(), target, RecoveredRequests.MARK + "query"),
+                false);
     }
 
     public boolean mayBeImported(String source, PaymentEvent event) {

@@ -62,7 +62,7 @@ public final class Reconciliation {
         this.listener = listener;
     }
 
-    Stores stores() {
+    public Stores stores() {
         return stores;
     }
 

@@ -76,6 +76,13 @@ final class RowMatcher {
             return new MatchResult.Contradiction(
                     Sentence.of("contradiction.row", Amounts.text(other.getAsLong(), row.currency())));
         }
+        if (row.kind().sign() != 0
+                && row.ids()
+                        .firstIn(known.byEffect())
+                        .filter(local -> local.evidence() == LocalPayment.Evidence.ASSUMED_TEST)
+                        .isPresent()) {
+            return new MatchResult.Contradiction(Sentence.of("contradiction.test"));
+        }
         return switch (row.kind()) {
             case PAY -> payment(row, known);
             case REFUND -> refund(row, known);

@@ -64,11 +64,12 @@ final class RowRecovery {
         long collected =
                 Math.max(0, listed.grossMinor() - known.related().parts().notCapturedMinor());
         StatementRow row = listed.as(listed.kind(), collected, listed.currency());
+        boolean isRefunded = known.related().refundedMinor() > 0;
         if (isApproved && isDeliverable(row, result, known)) {
             // The voided event may be an earlier recovery of this row, whose id is taken.
             String idSuffix =
                     known.voided(row).map(voided -> ":after-" + voided.id()).orElse("");
-            return store(List.of(event(row, idSuffix)), Recovery.OPERATOR);
+            return store(List.of(event(row, idSuffix)), Recovery.OPERATOR, isRefunded);
         }
         if (result.action() != MatchResult.Action.ASK) {
             return new Outcome(result, Optional.empty());
@@ -82,7 +83,7 @@ final class RowRecovery {
         }
         return account.rules().recoveryMode() == Account.RecoveryMode.ASK
                 ? queryProvider(row, result)
-                : recover(row, result, List.of(event(row, "")), "statement");
+                : recover(row, result, List.of(event(row, "")), "statement", isRefunded);
     }
 
     /** Whether an operator can have the row delivered. Its callback must find the same effect key if it comes after all. */
@@ -117,7 +118,10 @@ final class RowRecovery {
                 List<PaymentEvent> same = known.events().stream()
                         .filter(event -> isSame(row, event))
                         .toList();
-                yield same.isEmpty() ? notReported(row, result, known) : recover(row, result, same, "query");
+                yield same.isEmpty()
+                        ? notReported(row, result, known)
+                        : recover(
+                                row, result, same, "query", known.standing() == StateQuery.Standing.PAID_THEN_REFUNDED);
             }
             case StateQuery.Found.NoSuch none -> new Outcome(result, RecoveryPolicy.refusal("unknown", none.detail()));
             case StateQuery.Found.NotAskable not ->
@@ -174,7 +178,8 @@ final class RowRecovery {
                 && event.currency().equals(row.currency());
     }
 
-    private Outcome recover(StatementRow row, MatchResult result, List<PaymentEvent> events, String origin) {
+    private Outcome recover(
+            StatementRow row, MatchResult result, List<PaymentEvent> events, String origin, boolean isRefunded) {
         if (recovered + events.size() > account.rules().recoveredMax()) {
             return new Outcome(
                     result, RecoveryPolicy.refusal("limit", account.rules().recoveredMax()));
@@ -188,10 +193,14 @@ final class RowRecovery {
                 .anyMatch(event -> recovery.mayBeImported(account.source(), event))) {
             return new Outcome(result, RecoveryPolicy.refusal("imported"));
         }
-        return store(events, origin);
+        return store(events, origin, isRefunded);
     }
 
-    private Outcome store(List<PaymentEvent> events, String origin) {
+    private Outcome store(List<PaymentEvent> events, String origin, boolean isRefunded) {
+        if (isRefunded) {
+            events.forEach(event ->
+                    recovery.expectRefund(account.source(), account.endpoints().getFirst(), event));
+        }
         List<Recovery.Result> all = events.stream()
                 .map(event ->
                         recovery.recover(account.source(), account.endpoints().getFirst(), event, origin))

@@ -119,6 +119,19 @@ class CheckReceiverCommandTest {
                         .toArray(String[]::new));
     }
 
+    @Test
+    void aUrlThatMayBeOnlyAPrefixIsNotProven() throws IOException {
+        Path file = Files.writeString(
+                folder.resolve("tallygate.yaml"), """
+                    endpoints: [{ name: shop, provider: stripe, secrets: [%s], route: shop, path: /pay/notify }]
+                    routes: { shop: { handler: { kind: http, format: original, url: "%s" } } }
+                    """.formatted(STRIPE_SECRET, serve((_, _) -> "404")));
+
+        assertThat(TestCommands.run("check-receiver", "--config", file.toString())
+                        .out())
+                .contains("[not proven]", "only a prefix");
+    }
+
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
         200    | 400      | 2xx | [passed]
@@ -127,7 +140,8 @@ class CheckReceiverCommandTest {
         204    | 204      | 2xx, html-page: retry | [not proven]
         200    | 204      | 2xx | Set success-when: { status: 200 }
         204    | 400      | 200 | Set success-when: { status: 204 }
-        200 ok | 200 fail | 2xx | Set success-when: { body: "ok" }
+        200 ok | 200 fail | 2xx | [passed]
+        200 ok | 200 no   | 2xx | Set success-when: { body: "ok" }
         204    | 204      | 200 | It has another secret
         200    | 200      | 2xx | counts that as delivered
         500    | 204      | 2xx | its real success response

@@ -413,7 +413,9 @@ class BookingTest {
                 List.of(),
                 true,
                 List.of(),
-                Optional.empty());
+                Optional.empty(),
+                false,
+                false);
         List<NewTask> held = Stream.of(
                         event("1", "paid:pay_1", 100).order("A"),
                         event("2", "authorised:q", 5).ids("q"),

@@ -46,7 +46,9 @@ record SimulatedRoutes(Kind main, boolean everyEvent, boolean isRenamed, boolean
                 hasAdditional ? List.of(additional) : List.of(),
                 true,
                 List.of(),
-                Optional.empty());
+                Optional.empty(),
+                false,
+                false);
     }
 
     GatewayConfig config() {

@@ -100,10 +100,18 @@ public final class Adyen extends Provider {
                 at);
     }
 
+    Webhook denial(String code, Movement movement) {
+        return modification(code, movement, false);
+    }
+
     private Webhook modification(String code, Movement movement) {
+        return modification(code, movement, true);
+    }
+
+    private Webhook modification(String code, Movement movement, boolean success) {
         Order order = movement.order();
         return webhook(
-                new Item(reference(movement), payment(order), order.id(), movement.minor(), code, true),
+                new Item(reference(movement), payment(order), order.id(), movement.minor(), code, success),
                 "",
                 movement.at());
     }

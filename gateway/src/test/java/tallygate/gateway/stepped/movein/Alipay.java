@@ -10,6 +10,7 @@ import java.time.Instant;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.UnaryOperator;
@@ -34,6 +35,7 @@ public final class Alipay extends Provider {
 
     private final Product product;
     private final Map<Order, String> trades = new ConcurrentHashMap<>();
+    private final Set<LocalDate> published = ConcurrentHashMap.newKeySet();
     private int notifications;
 
     public Alipay(Product product) {
@@ -159,6 +161,14 @@ public final class Alipay extends Provider {
     public Reply api(Request request) {
         String form = URLDecoder.decode(request.body(), UTF_8);
         String method = form.replaceFirst("(?s).*\\bmethod=([^&]*).*", "$1");
+        if (request.target().startsWith("/bill/")) {
+            String bill = new String(
+                    statement(LocalDate.parse(request.target().substring("/bill/".length()))), Charset.forName("GBK"));
+            return new Reply(200, Map.of(), bill);
+        }
+        if (method.endsWith("downloadurl.query")) {
+            return signed(method, billAddress(form, request.headers().getFirst("Host")));
+        }
         Stream<String> found = switch (method) {
             case "alipay.trade.query" ->
                 trades.entrySet().stream()
@@ -171,10 +181,26 @@ public final class Alipay extends Provider {
             default -> Stream.empty();
         };
         return found.map(fields -> "{\"code\":\"10000\",\"msg\":\"Success\"," + fields + "}")
-                .map(node -> Reply.json("{\"%s_response\":%s,\"sign\":\"%s\"}"
-                        .formatted(method.replace('.', '_'), node, sign(PROVIDER_KEY, node))))
+                .map(node -> signed(method, node))
                 .findFirst()
                 .orElse(Reply.of(404));
+    }
+
+    private static Reply signed(String method, String node) {
+        return Reply.json("{\"%s_response\":%s,\"sign\":\"%s\"}"
+                .formatted(method.replace('.', '_'), node, sign(PROVIDER_KEY, node)));
+    }
+
+    /** Until then, the day's bill does not exist. A day without sales never has one. */
+    void publishBill(LocalDate day) {
+        published.add(day);
+    }
+
+    private String billAddress(String form, String host) {
+        LocalDate day = LocalDate.parse(form.replaceFirst("(?s).*\"bill_date\":\"([^\"]*).*", "$1"));
+        return published.contains(day) && !movementsOf(day).isEmpty() && form.contains("\"trade\"")
+                ? "{\"code\":\"10000\",\"bill_download_url\":\"http://%s/bill/%s\"}".formatted(host, day)
+                : "{\"code\":\"40004\",\"msg\":\"Business Failed\",\"sub_code\":\"isp.bill_not_exist\"}";
     }
 
     private String describe(Order order, String status) {

@@ -9,13 +9,23 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
+import tallygate.config.GatewayConfig;
+import tallygate.config.Loading;
+import tallygate.gateway.audit.Actor;
+import tallygate.gateway.bootstrap.factory.EndpointFactory;
 import tallygate.gateway.cli.TestCommands;
+import tallygate.gateway.operations.ApprovalStore;
 import tallygate.gateway.stepped.SteppedGateway;
 import tallygate.gateway.stepped.StubReceiver;
 import tallygate.gateway.stepped.movein.Provider.Webhook;
+import tallygate.gateway.task.TaskIds;
 
 /** A shop that sells single orders and verifies its provider's webhooks, with that provider's API beside it. */
 public final class OrderShop implements AutoCloseable {
@@ -28,11 +38,19 @@ public final class OrderShop implements AutoCloseable {
     private final List<Webhook> sent = new CopyOnWriteArrayList<>();
     private final List<Webhook> accepted = new CopyOnWriteArrayList<>();
 
+    private final AtomicInteger calls = new AtomicInteger();
+    private volatile Optional<Function<StubReceiver.Request, StubReceiver.Reply>> script = Optional.empty();
+    private String config = "";
+
     public OrderShop(Provider provider, ShopKind kind) throws IOException {
         this.provider = provider;
         this.kind = kind;
         server.respond("/", provider::api);
         server.respond("/notify", request -> {
+            calls.addAndGet(sent.stream().anyMatch(one -> one.isForwardedAs(request)) ? 1 : 0);
+            if (script.isPresent()) {
+                return script.orElseThrow().apply(request);
+            }
             Optional<Webhook> webhook = sent.stream()
                     .filter(one -> one.isForwardedAs(request))
                     .filter(one -> kind != ShopKind.REFUSES_MOST || one.isEssential())
@@ -42,8 +60,12 @@ public final class OrderShop implements AutoCloseable {
         });
     }
 
-    /** Runs {@code init}, does what it says, and starts a gateway with its endpoint, route and statements. */
+    /** Runs {@code init}, does what it says, and starts a gateway with its endpoint, route and statements. The test uploads the bills. */
     public SteppedGateway moveIn(Path folder, Instant start) throws Exception {
+        return moveIn(folder, start, yaml -> yaml);
+    }
+
+    public SteppedGateway moveIn(Path folder, Instant start, UnaryOperator<String> edit) throws Exception {
         Path secrets = Files.createDirectories(folder.resolve("secrets"));
         for (var key : provider.keys().entrySet()) {
             Files.writeString(secrets.resolve(provider.name() + "." + key.getKey()), key.getValue());
@@ -66,12 +88,40 @@ public final class OrderShop implements AutoCloseable {
                 .filter(word -> word.matches("[A-Z]+(\\.[A-Z]+){2}"))
                 .forEach(types::add);
         provider.register("https://pay.example/callbacks/" + provider.name(), types);
-        String yaml = Files.readString(file).replace(WechatPay.PLACEHOLDER_KEY_ID, WechatPay.KEY_ID);
-        return new SteppedGateway(
-                folder,
-                yaml.substring(yaml.indexOf("\nendpoints:"), yaml.indexOf("\nalerts:"))
-                        + "\nalerts: { channels: [{ name: ops, kind: webhook, url: \"RECEIVER/alerts\" }] }\n",
-                start);
+        String yaml = Files.readString(file)
+                .replace(WechatPay.PLACEHOLDER_KEY_ID, WechatPay.KEY_ID)
+                .replace(", fetch: \"on\"", "");
+        config = edit.apply(yaml.substring(yaml.indexOf("\nendpoints:"), yaml.indexOf("\nalerts:")))
+                + "\nalerts: { channels: [{ name: ops, kind: webhook, url: \"RECEIVER/alerts\" }] }\n";
+        return new SteppedGateway(folder, config, start);
+    }
+
+    String config() {
+        return config;
+    }
+
+    /** Replaces the shop's own responses. */
+    void respondWith(Function<StubReceiver.Request, StubReceiver.Reply> responses) {
+        script = Optional.of(responses);
+    }
+
+    /** How often it has been sent one of the provider's webhooks. */
+    int calls() {
+        return calls.get();
+    }
+
+    /** As a second user. */
+    void approveLatest(SteppedGateway gateway) throws Exception {
+        var loaded = (Loading.Loaded) GatewayConfig.load(gateway.configFile(), Map.of());
+        var ids = new TaskIds(900, 0, gateway.clock());
+        assertThat(gateway.stores()
+                        .approvals(true, EndpointFactory.adjustments(loaded::config, ids::next))
+                        .decide(
+                                gateway.number("SELECT MAX(id) FROM approval"),
+                                true,
+                                new Actor("approver", "test"),
+                                ""))
+                .isEqualTo(ApprovalStore.Outcome.DONE);
     }
 
     public void send(SteppedGateway gateway, Webhook webhook) {

@@ -27,9 +27,15 @@ public abstract sealed class Provider permits Alipay, WechatPay, PayPal, Adyen {
     static final KeyPairs.PemPair PROVIDER_KEY = KeyPairs.keyPair(new SecureRandom(), "RSA", 2048);
     static final KeyPairs.PemPair MERCHANT_KEY = KeyPairs.keyPair(new SecureRandom(), "RSA", 2048);
 
-    public record Order(int number, long minor, Instant placed) {
-        public String id() {
-            return "A-" + number;
+    /** @param number of the provider's payment */
+    public record Order(int number, String id, long minor, Instant placed) {
+        public Order(int number, long minor, Instant placed) {
+            this(number, "A-" + number, minor, placed);
+        }
+
+        /** The customer pays it once more. */
+        Order again(int otherNumber) {
+            return new Order(otherNumber, id, minor, placed);
         }
     }
 

@@ -107,8 +107,7 @@ public record DeliveryView(
                                 new Action("settle", context.text("order.resolve"), context.text("order.final"), true));
             case "pending" ->
                 TaskList.isOnHold(task)
-                        ? List.of(new Action(
-                                "release", context.text("order.release"), context.text("order.release-hint"), true))
+                        ? endsOfHold(context)
                         : isInBackoff(context) ? List.of(retry, cancel) : List.of(cancel);
             case "success" ->
                 List.of(new Action(
@@ -118,6 +117,13 @@ public record DeliveryView(
                         requiresApproval));
             default -> List.of();
         };
+    }
+
+    private List<Action> endsOfHold(PageContext context) {
+        var release = new Action("release", context.text("order.release"), context.text("order.release-hint"), true);
+        var book = new Action(
+                "shop-has-it", context.text("order.shop-has-it"), context.text("order.shop-has-it-hint"), true);
+        return row.isCopyHeldForShop() ? List.of(book, release) : List.of(release);
     }
 
     private boolean isInBackoff(PageContext context) {

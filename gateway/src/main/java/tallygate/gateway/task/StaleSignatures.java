@@ -1,0 +1,12 @@
+package tallygate.gateway.task;
+
+/**
+ * The forwarded webhooks that a shop accepted without a current signature, and may have ignored. They are reported
+ * together, by route. Every method may throw {@link StoreException}.
+ */
+public interface StaleSignatures {
+    void add(TaskId task);
+
+    /** The shop has confirmed it after all, or has had it with a current signature. */
+    void remove(TaskId task, String account);
+}

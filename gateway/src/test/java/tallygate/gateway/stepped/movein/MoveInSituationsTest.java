@@ -1,0 +1,492 @@
+package tallygate.gateway.stepped.movein;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.LocalDate;
+import java.time.YearMonth;
+import java.time.ZoneOffset;
+import java.util.List;
+import java.util.Map;
+import java.util.function.UnaryOperator;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import tallygate.gateway.mysql.payment.LedgerDifferences;
+import tallygate.gateway.stepped.SteppedGateway;
+import tallygate.gateway.stepped.StubReceiver.Reply;
+import tallygate.gateway.stepped.movein.Provider.Order;
+import tallygate.gateway.stepped.movein.Provider.Webhook;
+
+/** What an unchanged shop meets between {@code init} and its first month's close, beside the plain orders of its journey. */
+@Tag("slow")
+@Tag("mysql")
+class MoveInSituationsTest {
+    private static final long PRICE = 10_000;
+    private static final UnaryOperator<String> WITHOUT_API =
+            yaml -> yaml.replaceFirst("format: (wechat|alipay)", "$0, recover: statement");
+    private static final UnaryOperator<String> SANDBOX = yaml -> yaml.replace("environment: live", "environment: test");
+
+    private final YearMonth month = YearMonth.now(ZoneOffset.UTC).plusMonths(2);
+    private final LocalDate day = month.atEndOfMonth();
+    private Provider provider;
+    private OrderShop shop;
+    private SteppedGateway gateway;
+    private int orders;
+
+    @TempDir
+    private Path folder;
+
+    private void moveIn(Provider chosen, UnaryOperator<String> edit) throws Exception {
+        provider = chosen;
+        shop = new OrderShop(provider, ShopKind.TAKES_ALL);
+        gateway = shop.moveIn(folder, day.atTime(9, 0).atZone(provider.zone()).toInstant(), edit);
+        gateway.runUntilIdle();
+    }
+
+    @AfterEach
+    void stop() throws Exception {
+        try (var _ = shop;
+                var running = gateway) {
+            assertThat(running.command("ledger", "verify").exit()).isZero();
+        }
+    }
+
+    private Order order() {
+        return new Order(++orders, PRICE, gateway.now());
+    }
+
+    private Order sell() {
+        Order order = order();
+        send(provider.pay(order, gateway.now()));
+        return order;
+    }
+
+    private void send(List<Webhook> webhooks) {
+        webhooks.forEach(webhook -> shop.send(gateway, webhook));
+        gateway.runUntilIdle();
+    }
+
+    private JsonNode post(String path, String body) {
+        SteppedGateway.Response response = gateway.post("/api/v1/" + path, body);
+        assertThat(response.status()).as(response.body()).isBetween(200, 204);
+        return response.json();
+    }
+
+    private void settle() {
+        gateway.skip(Duration.ofMinutes(2)).advance(Duration.ofSeconds(30));
+    }
+
+    private boolean reconcile(LocalDate date) {
+        return post("statements/%s/%s/run".formatted(provider.name(), date), "{}")
+                .path("complete")
+                .asBoolean();
+    }
+
+    /** On the next morning. What the run recovers is booked and reported afterwards. */
+    private void importBill(LocalDate date) {
+        gateway.skip(Duration.between(
+                gateway.now(),
+                date.plusDays(1).atTime(9, 30).atZone(provider.zone()).toInstant()));
+        var imported = gateway.upload(
+                "/api/v1/statements/%s/%s?name=bill.csv".formatted(provider.name(), date), provider.statement(date));
+        assertThat(imported.status()).as(imported.body()).isBetween(200, 201);
+        reconcile(date);
+        settle();
+    }
+
+    private long liveNet() throws Exception {
+        return gateway.number("SELECT COALESCE(SUM(delta_minor), 0) FROM ledger_entry WHERE NOT is_test");
+    }
+
+    private List<JsonNode> open() {
+        return gateway.get("/api/v1/discrepancies?status=open")
+                .json()
+                .path("items")
+                .valueStream()
+                .toList();
+    }
+
+    private List<String> reports() {
+        return open().stream()
+                .map(report -> report.path("kind").asText() + ": "
+                        + report.path("detail").asText())
+                .toList();
+    }
+
+    private List<JsonNode> alerts(String kinds) {
+        return gateway.get("/api/v1/alerts")
+                .json()
+                .path("items")
+                .valueStream()
+                .filter(alert -> alert.path("kind").asText().matches(kinds))
+                .toList();
+    }
+
+    private void resolve(JsonNode report) {
+        post(
+                "discrepancies/" + report.path("id").asText() + "/resolve",
+                "{\"version\":" + report.path("version") + ",\"reason\":\"seen\"}");
+        settle();
+    }
+
+    @Test
+    void aWechatRefundWithoutANotifyUrlIsBookedQuietly() throws Exception {
+        moveIn(new WechatPay(), WITHOUT_API);
+        Order order = sell();
+        sell();
+        provider.refund(order, 4000, gateway.now());
+
+        importBill(day);
+
+        assertThat(liveNet()).isEqualTo(2 * PRICE - 4000);
+        assertThat(reports()).isEmpty();
+        assertThat(reconcile(day)).isTrue();
+        assertThat(shop.calls()).isEqualTo(2);
+    }
+
+    @Test
+    void aShopThatGetsRefundWebhooksIsToldOfALostOneUntilItComes() throws Exception {
+        moveIn(new WechatPay(), WITHOUT_API);
+        Order order = sell();
+        send(provider.refund(order, 1000, gateway.now()));
+        List<Webhook> lost = provider.refund(order, 4000, gateway.now());
+
+        importBill(day);
+
+        assertThat(liveNet()).isEqualTo(PRICE - 5000);
+        assertThat(reports()).singleElement().asString().contains("webhook-missing", "CNY -40.00", "A-1");
+        assertThat(reconcile(day)).isFalse();
+
+        gateway.reload(shop.config().replace("route: wechatpay-v3", "route: wechatpay-v3\n    tolerance: 7d"));
+        shop.respondWith(_ -> Reply.json("{\"code\":\"SUCCESS\"}"));
+        send(lost);
+        settle();
+
+        assertThat(shop.calls()).isEqualTo(3);
+        assertThat(liveNet()).isEqualTo(PRICE - 5000);
+        assertThat(reports()).isEmpty();
+        assertThat(reconcile(day)).isTrue();
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1})
+    void aLostAlipayPaymentThatWasRefundedInFullIsBookedAndShipsNothing(int daysToRefund) throws Exception {
+        moveIn(new Alipay(Alipay.Product.WEB), yaml -> yaml.replaceFirst("(?s)\nroutes:.*?\nstatements:", """
+
+            routes: { alipay: { handler: { kind: saga, saga: checkout } } }
+            sagas:
+              participants: { shop: { url: "RECEIVER/shop" } }
+              definitions:
+                checkout:
+                  steps:
+                    - { name: pay, await-payment: { within: 4d, amount: /payload/amountMinor, currency: CNY } }
+                    - { name: ship, participant: shop, action: /ship, pivot: true }
+            statements:\
+            """));
+        Order order = order();
+        post("sagas", "{\"saga\":\"checkout\",\"key\":\"k\",\"bizId\":\"A-1\",\"payload\":{\"amountMinor\":10000}}");
+        provider.pay(order, gateway.now());
+        provider.refund(order, PRICE, gateway.now().plus(Duration.ofDays(daysToRefund)));
+
+        importBill(day);
+        if (daysToRefund > 0) {
+            assertThat(liveNet()).isEqualTo(PRICE);
+            importBill(day.plusDays(daysToRefund));
+        }
+
+        assertThat(gateway.column("SELECT delta_minor FROM ledger_entry")).containsExactlyInAnyOrder("10000", "-10000");
+        assertThat(gateway.receiver().requests("/shop/ship")).isEmpty();
+        assertThat(reports()).isEmpty();
+        assertThat(reconcile(day)).isTrue();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"{\"code\":\"FAIL\",\"message\":\"失败\"}", "{\"code\":\"ERROR\"}", "ERROR", "fail\n"})
+    void aFailureWithStatus200IsRetried(String body) throws Exception {
+        moveIn(new WechatPay(), yaml -> yaml);
+        shop.respondWith(_ -> Reply.json(shop.calls() == 1 ? body : "{\"code\":\"SUCCESS\",\"message\":\"no error\"}"));
+
+        sell();
+        gateway.advance(Duration.ofMinutes(1));
+
+        assertThat(shop.calls()).isEqualTo(2);
+    }
+
+    @Test
+    void sandboxMoneyIsATestAndAStatementThatListsItIsReported() throws Exception {
+        moveIn(new Alipay(Alipay.Product.WEB), SANDBOX);
+        settle();
+        assertThat(alerts("test-environment")).isEmpty();
+
+        send(provider.refund(sell(), 1000, gateway.now()));
+        settle();
+
+        assertThat(liveNet()).isZero();
+        assertThat(gateway.number("SELECT SUM(delta_minor) FROM ledger_entry")).isEqualTo(PRICE - 1000);
+        assertThat(shop.accepted()).hasSize(2);
+        assertThat(alerts("test-environment")).singleElement().asString().contains("set environment: live");
+
+        gateway.reload(shop.config().replace("environment: test", "environment: live"));
+        importBill(day);
+
+        assertThat(alerts("test-environment")).isEmpty();
+        assertThat(reports()).hasSize(2).allMatch(report -> report.contains("environment: test"));
+        assertThat(reconcile(day)).isFalse();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void anAccountWithLiveEntriesKeepsItsMoneyLiveAndGetsAWarning(boolean haveTasksExpired) throws Exception {
+        moveIn(new Alipay(Alipay.Product.WEB), yaml -> yaml);
+        sell();
+        if (haveTasksExpired) {
+            gateway.execute(LedgerDifferences.ALLOW_EXPIRY);
+            gateway.execute("DELETE FROM async_task");
+        }
+
+        gateway.reload(SANDBOX.apply(shop.config()));
+        if (haveTasksExpired) {
+            settle();
+        }
+        sell();
+        settle();
+
+        assertThat(liveNet()).isEqualTo(2 * PRICE);
+        assertThat(alerts("test-environment")).singleElement().asString().contains("still count as live");
+    }
+
+    @Test
+    void wechatPayHasNoSandbox() throws Exception {
+        moveIn(new WechatPay(), SANDBOX);
+
+        sell();
+        settle();
+
+        assertThat(liveNet()).isEqualTo(PRICE);
+        assertThat(alerts("test-environment")).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"CAPTURE, false", "CAPTURE, true", "REFUND, false", "REFUND, true"})
+    void adyenRepeatingAMovementAsFailedKeepsTheEntryAndIsReported(String code, boolean comesFirst) throws Exception {
+        var adyen = new Adyen(Adyen.Capture.MANUAL);
+        moveIn(adyen, yaml -> yaml);
+        Order order = code.equals("REFUND") ? sell() : order();
+        List<Webhook> success =
+                code.equals("REFUND") ? adyen.refund(order, 4000, gateway.now()) : adyen.pay(order, gateway.now());
+        List<Webhook> denial = List.of(adyen.denial(code, adyen.movements().getLast()));
+
+        send(comesFirst ? denial : success);
+        settle();
+        assertThat(reports()).isEmpty();
+        send(comesFirst ? success : denial);
+        settle();
+
+        assertThat(liveNet()).isEqualTo(code.equals("REFUND") ? PRICE - 4000 : PRICE);
+        assertThat(reports()).singleElement().asString().contains("amount-conflict", "as failed", "The entry stays");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"before the release", "with the release"})
+    void aRefundThatWasAcceptedAndAdjustedCountsOnceWhenItsWebhookComes(String when) throws Exception {
+        var alipay = new Alipay(Alipay.Product.APP);
+        moveIn(alipay, yaml -> yaml.replace("format: alipay", "format: alipay, recover: never"));
+        Order first = sell();
+        Order second = first.again(++orders);
+        send(alipay.pay(second, gateway.now()));
+        send(alipay.refund(first, PRICE, gateway.now()));
+        List<Webhook> late = alipay.refund(second, PRICE, gateway.now());
+        importBill(day);
+        resolve(open().stream()
+                .filter(report -> report.path("kind").asText().equals("refund-unknown"))
+                .findFirst()
+                .orElseThrow());
+        var adjusted = gateway.command(
+                "ledger adjust --endpoint alipay --order A-1 --currency CNY --kind refunded --amount 100 --booked --reason seen"
+                        .split(" "));
+        assertThat(adjusted.exit()).as(adjusted.err()).isZero();
+        shop.approveLatest(gateway);
+        settle();
+        String adjustment = question().path("taskId").asText();
+        if (when.startsWith("before")) {
+            send(late);
+        }
+        post("tasks/" + adjustment + "/release", "{\"reason\":\"another refund\"}");
+        send(late);
+        settle();
+        for (int answers = 0; answers < 4 && reports().toString().contains("booked-by-hand"); answers++) {
+            resolve(question());
+        }
+
+        assertThat(liveNet()).isZero();
+        assertThat(reports()).allMatch(report -> report.startsWith("paid-twice"));
+    }
+
+    private JsonNode question() {
+        return open().stream()
+                .filter(report -> report.path("kind").asText().equals("booked-by-hand"))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"expiry, 200, false", "expiry, 500, false", "refund, 200, false", "payment, 200, true"})
+    void onlyARefusedPaymentRaisesAnAlert(String refused, int status, boolean alerts) throws Exception {
+        moveIn(new Alipay(Alipay.Product.APP), yaml -> yaml.replace("four-days", "[5s, 2m]"));
+        Order paid = sell();
+        gateway.skip(Duration.ofMinutes(5));
+        shop.respondWith(_ -> new Reply(status, Map.of(), "error"));
+
+        send(
+                switch (refused) {
+                    case "expiry" -> provider.expire(order(), gateway.now());
+                    case "refund" -> provider.refund(paid, PRICE, gateway.now());
+                    default -> provider.pay(order(), gateway.now());
+                });
+
+        for (Duration time : List.of(Duration.ofSeconds(90), Duration.ofMinutes(2))) {
+            gateway.advance(time).runDueJobs();
+            assertThat(!alerts(".*(failing|failed).*").isEmpty()).isEqualTo(alerts);
+        }
+        assertThat(shop.calls()).isEqualTo(4);
+    }
+
+    @Test
+    void aShopThatHasNeverAcceptedAnythingIsNotExcused() throws Exception {
+        moveIn(new Alipay(Alipay.Product.APP), yaml -> yaml);
+        shop.respondWith(_ -> provider.response(false));
+
+        send(provider.expire(order(), gateway.now()));
+        gateway.advance(Duration.ofSeconds(90)).runDueJobs();
+
+        assertThat(alerts("route-failing")).hasSize(1);
+    }
+
+    @Test
+    void theFirstMonthClosesWithoutBillsFromBeforeTheOpening() throws Exception {
+        moveIn(new Alipay(Alipay.Product.WEB), yaml -> yaml);
+        sell();
+        gateway.skip(Duration.ofHours(16));
+        String close = "/api/v1/books/alipay/close?month=" + month;
+        assertThat(gateway.post(close, "{}").status()).isEqualTo(409);
+
+        importBill(day);
+
+        assertThat(gateway.post(close, "{}").json().path("complete").asBoolean())
+                .isTrue();
+        assertThat(gateway.get("/api/v1/books/alipay?month=" + month.minusMonths(1))
+                        .json()
+                        .path("complete")
+                        .asBoolean(true))
+                .isFalse();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"no sale", "a sale", "a lost sale"})
+    void aBillThatDoesNotExistAfterTwoDaysMeansAnEmptyDayUnlessTheLedgerHasMoney(String history) throws Exception {
+        var alipay = new Alipay(Alipay.Product.WEB);
+        moveIn(alipay, yaml -> yaml.replace("format: alipay", "format: alipay, fetch: \"on\", fetch-days: 1"));
+        if (history.equals("a sale")) {
+            sell();
+        } else if (history.equals("a lost sale")) {
+            alipay.pay(order(), gateway.now());
+        }
+
+        gateway.skip(Duration.ofHours(26)).skip(Duration.ofHours(36)).advance(Duration.ofMinutes(5));
+        assertThat(reconcile(day)).isFalse();
+        gateway.skip(Duration.ofHours(2)).advance(Duration.ofMinutes(5));
+        assertThat(reconcile(day)).isEqualTo(!history.equals("a sale"));
+
+        alipay.publishBill(day);
+        gateway.skip(Duration.ofDays(4)).advance(Duration.ofMinutes(10));
+
+        assertThat(reports()).hasSize(history.equals("a lost sale") ? 1 : 0);
+        assertThat(reconcile(day)).isEqualTo(!history.equals("a lost sale"));
+    }
+
+    private void sellDuringAnOutage(int sales, Reply afterwards) {
+        shop.respondWith(_ -> Reply.of(502));
+        for (int i = 0; i < sales; i++) {
+            sell();
+        }
+        gateway.skip(Duration.ofMinutes(6));
+        shop.respondWith(_ -> afterwards);
+        gateway.advance(Duration.ofMinutes(10));
+        settle();
+    }
+
+    @Test
+    void oldSignaturesThatTheShopConfirmsAreNotReported() throws Exception {
+        moveIn(new WechatPay(), yaml -> yaml);
+
+        sellDuringAnOutage(3, Reply.json("{\"code\":\"SUCCESS\",\"message\":\"成功\"}"));
+
+        assertThat(gateway.get("/api/v1/tasks?status=success").json().path("items"))
+                .hasSize(3);
+        assertThat(reports()).isEmpty();
+    }
+
+    @Test
+    void otherOldSignaturesShareAReportThatClosesWhenNoneIsLeft() throws Exception {
+        moveIn(new WechatPay(), yaml -> yaml);
+        sellDuringAnOutage(1, Reply.json("{}"));
+        resolve(open().getFirst());
+
+        sellDuringAnOutage(2, Reply.json("{}"));
+        assertThat(reports()).singleElement().asString().contains("signature-stale", "CNY 200.00", "Orders: A-2, A-3.");
+
+        shop.respondWith(_ -> Reply.json("{\"code\":\"SUCCESS\"}"));
+        resend("A-2");
+        assertThat(reports()).singleElement().asString().contains("CNY 100.00", "Orders: A-3.");
+        resend("A-3");
+        assertThat(reports()).isEmpty();
+    }
+
+    private void resend(String order) throws Exception {
+        var asked = gateway.command("deliveries", "resend", taskOf(order), "--reason", "checked");
+        assertThat(asked.exit()).as(asked.err()).isZero();
+        shop.approveLatest(gateway);
+        settle();
+    }
+
+    private String taskOf(String order) throws Exception {
+        return gateway.column("SELECT id FROM async_task WHERE biz_id = '" + order + "'")
+                .getFirst();
+    }
+
+    @Test
+    void aLostPaymentThatTheShopHasTakesOneAction() throws Exception {
+        moveIn(new Alipay(Alipay.Product.WEB), yaml -> yaml);
+        sell();
+        List<Webhook> lost = provider.pay(order(), gateway.now());
+        importBill(day);
+        assertThat(reports()).singleElement().asString().contains("copy-held", "A-2", "The shop has it");
+        String reason = "{\"reason\":\"the order is paid\"}";
+        assertThat(gateway.post("/api/v1/tasks/" + taskOf("A-1") + "/shop-has-it", reason)
+                        .status())
+                .isEqualTo(409);
+
+        post("tasks/" + taskOf("A-2") + "/shop-has-it", reason);
+        settle();
+
+        assertThat(liveNet()).isEqualTo(2 * PRICE);
+        assertThat(shop.calls()).isOne();
+        assertThat(reports()).isEmpty();
+        assertThat(reconcile(day)).isTrue();
+        assertThat(gateway.stores().auditChain().unexplained(10)).isEmpty();
+
+        send(lost);
+        settle();
+
+        assertThat(liveNet()).isEqualTo(2 * PRICE);
+        assertThat(shop.calls()).isEqualTo(2);
+        assertThat(reports()).isEmpty();
+    }
+}
