@@ -1,6 +1,7 @@
 package tallygate.gateway.cli.init;
 
 import java.security.SecureRandom;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -96,7 +97,7 @@ final class EndpointKeys {
         if (isLive || left.keySet().stream().noneMatch(TrialCredentials::isPublicKey)) {
             left.keySet().removeIf(key -> key.kind() == Kind.TEST_PRIVATE_KEY);
         }
-        return left;
+        return Collections.unmodifiableMap(left);
     }
 
     Map<CredentialKey, String> values() {

@@ -29,9 +29,6 @@ import tallygate.gateway.stepped.movein.Provider.Webhook;
 @Tag("mysql")
 class MoveInSituationsTest {
     private static final long PRICE = 10_000;
-    private static final UnaryOperator<String> WITHOUT_API =
-            yaml -> yaml.replaceFirst("format: (wechat|alipay)", "$0, recover: statement");
-    private static final UnaryOperator<String> SANDBOX = yaml -> yaml.replace("environment: live", "environment: test");
 
     private final YearMonth month = YearMonth.now(ZoneOffset.UTC).plusMonths(2);
     private final LocalDate day = month.atEndOfMonth();
@@ -42,6 +39,14 @@ class MoveInSituationsTest {
 
     @TempDir
     private Path folder;
+
+    private static String withoutApi(String yaml) {
+        return yaml.replaceFirst("format: (wechat|alipay)", "$0, recover: statement");
+    }
+
+    private static String inSandbox(String yaml) {
+        return yaml.replace("environment: live", "environment: test");
+    }
 
     private void moveIn(Provider chosen, UnaryOperator<String> edit) throws Exception {
         provider = chosen;
@@ -138,7 +143,7 @@ class MoveInSituationsTest {
 
     @Test
     void aWechatRefundWithoutANotifyUrlIsBookedQuietly() throws Exception {
-        moveIn(new WechatPay(), WITHOUT_API);
+        moveIn(new WechatPay(), MoveInSituationsTest::withoutApi);
         Order order = sell();
         sell();
         provider.refund(order, 4000, gateway.now());
@@ -153,7 +158,7 @@ class MoveInSituationsTest {
 
     @Test
     void aShopThatGetsRefundWebhooksIsToldOfALostOneUntilItComes() throws Exception {
-        moveIn(new WechatPay(), WITHOUT_API);
+        moveIn(new WechatPay(), MoveInSituationsTest::withoutApi);
         Order order = sell();
         send(provider.refund(order, 1000, gateway.now()));
         List<Webhook> lost = provider.refund(order, 4000, gateway.now());
@@ -221,7 +226,7 @@ class MoveInSituationsTest {
 
     @Test
     void sandboxMoneyIsATestAndAStatementThatListsItIsReported() throws Exception {
-        moveIn(new Alipay(Alipay.Product.WEB), SANDBOX);
+        moveIn(new Alipay(Alipay.Product.WEB), MoveInSituationsTest::inSandbox);
         settle();
         assertThat(alerts("test-environment")).isEmpty();
 
@@ -251,7 +256,7 @@ class MoveInSituationsTest {
             gateway.execute("DELETE FROM async_task");
         }
 
-        gateway.reload(SANDBOX.apply(shop.config()));
+        gateway.reload(inSandbox(shop.config()));
         if (haveTasksExpired) {
             settle();
         }
@@ -264,7 +269,7 @@ class MoveInSituationsTest {
 
     @Test
     void wechatPayHasNoSandbox() throws Exception {
-        moveIn(new WechatPay(), SANDBOX);
+        moveIn(new WechatPay(), MoveInSituationsTest::inSandbox);
 
         sell();
         settle();
