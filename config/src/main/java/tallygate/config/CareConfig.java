@@ -17,7 +17,8 @@ import tallygate.config.key.Section;
  * @param poison consecutive permanent failures that pause the handler version; 0 disables it
  * @param version the handler version; if empty, a digest of its configuration
  * @param order empty if tasks may run in any order
- * @param probe empty if outcomes are not verified
+ * @param probe empty unless a URL is asked about outcomes
+ * @param databaseProbe empty unless the shop's database is asked instead
  */
 public record CareConfig(
         int priority,
@@ -27,7 +28,8 @@ public record CareConfig(
         Optional<String> version,
         BreakerConfig breaker,
         Optional<OrderConfig> order,
-        Optional<ProbeConfig> probe) {
+        Optional<ProbeConfig> probe,
+        Optional<DatabaseProbeConfig> databaseProbe) {
     private static final Key<Integer> PRIORITY =
             Key.of("care.priority", Kinds.integer(0, 9)).or("5");
     private static final Key<Integer> LEAST =
@@ -47,7 +49,29 @@ public record CareConfig(
             Group.Branch.one("order", OrderConfig.GROUP),
             Group.Branch.one("probe", ProbeConfig.GROUP));
 
+    private record Probes(Optional<ProbeConfig> url, Optional<DatabaseProbeConfig> database) {
+        static Optional<Probes> from(Section probe) {
+            return Optional.of(
+                    DatabaseProbeConfig.isWritten(probe)
+                            ? new Probes(Optional.empty(), DatabaseProbeConfig.from(probe))
+                            : new Probes(ProbeConfig.from(probe), Optional.empty()));
+        }
+    }
+
+    public CareConfig(
+            int priority,
+            int concurrencyLeast,
+            Duration scan,
+            int poison,
+            Optional<String> version,
+            BreakerConfig breaker,
+            Optional<OrderConfig> order,
+            Optional<ProbeConfig> probe) {
+        this(priority, concurrencyLeast, scan, poison, version, breaker, order, probe, Optional.empty());
+    }
+
     static CareConfig from(Section route, boolean sendsOriginal) {
+        Optional<Probes> probes = route.optional("probe", Probes::from);
         return new CareConfig(
                 route.value(PRIORITY),
                 route.value(LEAST),
@@ -56,6 +80,7 @@ public record CareConfig(
                 route.optional(VERSION),
                 route.one("breaker", BreakerConfig::from),
                 OrderConfig.of(route, sendsOriginal),
-                route.optional("probe", ProbeConfig::from));
+                probes.flatMap(Probes::url),
+                probes.flatMap(Probes::database));
     }
 }

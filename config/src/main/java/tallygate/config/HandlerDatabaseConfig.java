@@ -11,7 +11,7 @@ import tallygate.config.value.Secret;
 import tallygate.config.value.UnfitException;
 
 /**
- * The user's database, in which a local handler's transactions run.
+ * The user's database, in which a local handler's transactions or a probe's queries run.
  *
  * @param url of any JDBC driver, whose parameters may hold secrets; empty for a schema on the embedded server
  */
@@ -36,6 +36,22 @@ public record HandlerDatabaseConfig(
                     "routes.NAME.handler.database", "handler-database.section", URL, USERNAME, PASSWORD, POOL_SIZE)
             .hint("user", "write username");
 
+    private static final Key<Secret> PROBE_URL =
+            Key.of("probe-database.url", URL.kind()).since("0.9.0");
+    private static final Key<String> PROBE_USERNAME = USERNAME.since("0.9.0");
+    private static final Key<Secret> PROBE_PASSWORD = PASSWORD.since("0.9.0");
+    private static final Key<Integer> PROBE_POOL_SIZE =
+            Key.of("probe-database.pool-size", POOL_SIZE.kind()).or("1").since("0.9.0");
+
+    static final Group OF_PROBE = Group.of(
+                    "routes.NAME.probe.database",
+                    "probe-database.section",
+                    PROBE_URL,
+                    PROBE_USERNAME,
+                    PROBE_PASSWORD,
+                    PROBE_POOL_SIZE)
+            .hint("user", "write username");
+
     private static Secret checkedUrl(String text) {
         if (!text.matches("jdbc:[A-Za-z0-9-]+:\\S.*")) {
             throw new UnfitException("is not a JDBC URL");
@@ -52,5 +68,14 @@ public record HandlerDatabaseConfig(
                 section.optional(USERNAME),
                 section.optional(PASSWORD),
                 section.value(POOL_SIZE));
+    }
+
+    static Optional<HandlerDatabaseConfig> ofProbe(Section section) {
+        var config = new HandlerDatabaseConfig(
+                section.required(PROBE_URL),
+                section.optional(PROBE_USERNAME),
+                section.optional(PROBE_PASSWORD),
+                section.value(PROBE_POOL_SIZE));
+        return config.url().map(_ -> config);
     }
 }

@@ -33,24 +33,25 @@ public record ProbeConfig(
         DISCREPANCY
     }
 
-    private static final Key<URI> URL = Key.of("probe.url", Kinds.serviceUrl());
-    private static final Key<Duration> AFTER =
+    private static final Key<URI> URL = Key.optional("probe.url", Kinds.serviceUrl());
+    static final Key<Duration> AFTER =
             Key.of("probe.after", Kinds.duration("1s", "30d")).or("10m");
-    private static final Key<Duration> TIMEOUT =
+    static final Key<Duration> TIMEOUT =
             Key.of("probe.timeout", Kinds.duration("100ms", "20s")).or("5s");
     private static final Key<List<Secret>> SECRET =
             Key.optional("probe.secret", Kinds.oneOrMore(WebhookSecret.KIND, 5));
-    private static final Key<Integer> BATCH =
+    static final Key<Integer> BATCH =
             Key.of("probe.batch", Kinds.integer(1, 256)).or("100");
     private static final Key<Integer> ASKS_MOST =
             Key.of("probe.asks-most", Kinds.integer(1, 100)).or("10");
-    private static final Key<WhenMissing> WHEN_MISSING =
+    static final Key<WhenMissing> WHEN_MISSING =
             Key.of("probe.when-missing", Kinds.choice(WhenMissing.class)).or("reopen");
 
     static final Group GROUP = Group.of(
                     "probe",
                     "probe.section",
                     URL,
+                    DatabaseProbeConfig.SQL,
                     AFTER,
                     TIMEOUT,
                     SECRET,
@@ -59,7 +60,7 @@ public record ProbeConfig(
                     WHEN_MISSING,
                     HttpClientConfig.HEADERS,
                     HttpClientConfig.PROXY)
-            .with(HttpClientConfig.AUTH, HttpClientConfig.TLS);
+            .with(DatabaseProbeConfig.DATABASE, HttpClientConfig.AUTH, HttpClientConfig.TLS);
 
     public ProbeConfig {
         secrets = List.copyOf(secrets);

@@ -112,7 +112,7 @@ class ArchitectureTest {
             Map.entry("operations", Set.of("audit", "discrepancy", "identity", "task")),
             Map.entry("order", Set.of("ledger", "payment", "task")),
             Map.entry("ledger", Set.of()),
-            Map.entry("local", Set.of("alert", "privacy", "runtime")),
+            Map.entry("local", Set.of("alert", "privacy", "runtime", "task")),
             Map.entry("payment", Set.of("alert", "audit", "discrepancy", "ledger", "provider", "runtime", "task")),
             Map.entry("privacy", Set.of()),
             Map.entry("publicurl", Set.of("alert")),
@@ -125,7 +125,16 @@ class ArchitectureTest {
             Map.entry("trace", Set.of()),
             Map.entry(
                     "worker",
-                    Set.of("alert", "audit", "discrepancy", "payment", "runtime", "selection", "task", "trace")));
+                    Set.of(
+                            "alert",
+                            "audit",
+                            "discrepancy",
+                            "ledger",
+                            "payment",
+                            "runtime",
+                            "selection",
+                            "task",
+                            "trace")));
 
     /** The modules that each module may depend on. */
     private static final Map<String, Set<String>> MODULES = Map.of(

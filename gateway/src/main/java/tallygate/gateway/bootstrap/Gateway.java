@@ -67,6 +67,7 @@ import tallygate.gateway.publicurl.CheckProtocol;
 import tallygate.gateway.runtime.RuntimeContext;
 import tallygate.gateway.runtime.TimeLeft;
 import tallygate.gateway.task.StoreException;
+import tallygate.gateway.worker.OrderProbes;
 import tallygate.gateway.worker.Worker;
 import tallygate.gateway.worker.policy.WorkConfig;
 import tallygate.gateway.worker.policy.WorkRoute;
@@ -191,6 +192,8 @@ public final class Gateway {
                 stores.probes(),
                 stores.admin(),
                 stores.discrepancies(),
+                Optional.of(new OrderProbes(
+                        stores.orderProbes(), stores.admin(), stores.discrepancies(), stores.stuckEntries(), runtime)),
                 new WorkConfig(
                         lease.incarnation(),
                         loaded.config().work().lease(),

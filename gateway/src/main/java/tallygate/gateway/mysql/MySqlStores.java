@@ -93,6 +93,7 @@ import tallygate.gateway.mysql.task.LateResultLease;
 import tallygate.gateway.mysql.task.MySqlArrivalStore;
 import tallygate.gateway.mysql.task.MySqlBackoffStore;
 import tallygate.gateway.mysql.task.MySqlLaneStore;
+import tallygate.gateway.mysql.task.MySqlOrderProbeStore;
 import tallygate.gateway.mysql.task.MySqlProbeStore;
 import tallygate.gateway.mysql.task.MySqlSelectionStore;
 import tallygate.gateway.mysql.task.MySqlShopStore;
@@ -136,6 +137,7 @@ import tallygate.gateway.task.IntakeStore;
 import tallygate.gateway.task.LaneStore;
 import tallygate.gateway.task.LateState;
 import tallygate.gateway.task.LeasedTask;
+import tallygate.gateway.task.OrderProbeStore;
 import tallygate.gateway.task.ProbeStore;
 import tallygate.gateway.task.RejectedStore;
 import tallygate.gateway.task.RetentionStore;
@@ -316,6 +318,10 @@ public final class MySqlStores implements AutoCloseable {
 
     public ArrivalStore arrivals() {
         return new MySqlArrivalStore(pool);
+    }
+
+    public OrderProbeStore orderProbes() {
+        return new MySqlOrderProbeStore(pool);
     }
 
     public ProbeStore probes() {

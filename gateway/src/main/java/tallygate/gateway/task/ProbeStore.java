@@ -11,7 +11,9 @@ public interface ProbeStore {
         /** It ended in success. */
         DONE(0),
         /** It failed, but its last attempt may have taken effect. */
-        FAILED(1);
+        FAILED(1),
+        /** A discrepancy says that the shop may lack its payment. Only the shop's database is asked about these. */
+        REPORTED(2);
 
         private final int code;
 

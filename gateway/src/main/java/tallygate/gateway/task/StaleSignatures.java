@@ -7,6 +7,6 @@ package tallygate.gateway.task;
 public interface StaleSignatures {
     void add(TaskId task);
 
-    /** The shop has confirmed it after all, or has had it with a current signature. */
+    /** The shop has confirmed it after all, has had it with a current signature, or shows its order as paid. */
     void remove(TaskId task, String account);
 }

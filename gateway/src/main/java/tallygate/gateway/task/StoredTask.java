@@ -56,6 +56,12 @@ public sealed interface StoredTask permits LeasedTask, TaskRow {
         return subject().payment();
     }
 
+    /** Whether the event reports that real money was collected. */
+    default boolean isLivePayment() {
+        return EffectKeys.collects("account:" + payment().ledger().effect())
+                && !payment().isTest();
+    }
+
     default int retryCount() {
         return history().retryCount();
     }

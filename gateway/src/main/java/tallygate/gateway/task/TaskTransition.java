@@ -12,8 +12,13 @@ public sealed interface TaskTransition {
      * To SUCCESS.
      *
      * @param probeAfter delay before the outcome probe; zero for no probe
+     * @param response the receiver's, which the probe keeps for its report
      */
-    record Done(Lease lease, Duration probeAfter) implements TaskTransition {
+    record Done(Lease lease, Duration probeAfter, String response) implements TaskTransition {
+        public Done(Lease lease, Duration probeAfter) {
+            this(lease, probeAfter, "");
+        }
+
         public Done(Lease lease) {
             this(lease, Duration.ZERO);
         }

@@ -6,6 +6,8 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import tallygate.callback.handler.OutcomeProbe;
@@ -19,6 +21,7 @@ import tallygate.gateway.runtime.NextRun;
 import tallygate.gateway.runtime.RuntimeContext;
 import tallygate.gateway.task.AdminStore;
 import tallygate.gateway.task.ChangeResult;
+import tallygate.gateway.task.OrderQuery;
 import tallygate.gateway.task.ProbeStore;
 import tallygate.gateway.task.StateChange;
 import tallygate.gateway.task.StoreException;
@@ -30,18 +33,19 @@ import tallygate.gateway.worker.policy.WorkRoute;
 /**
  * Asks receivers in batches whether successful tasks really took effect. A negative reply reopens the task once, with
  * an audit entry, or opens a discrepancy. A missing reply is never treated as negative. Failed tasks with an unknown
- * outcome are checked too, so that an operator knows before compensating.
+ * outcome are checked too, so that an operator knows before compensating. {@link OrderProbes} has the rules for a shop's database.
  */
 final class OutcomeProbeJob {
     static final String KIND = DiscrepancyKind.EFFECT_MISSING.code();
     private static final Logger log = LoggerFactory.getLogger(OutcomeProbeJob.class);
-    private static final Actor PROBE = new Actor("probe", "gateway");
+    static final Actor PROBE = new Actor("probe", "gateway");
     private static final Duration INITIAL_RETRY_DELAY = Duration.ofMinutes(1);
     private static final Duration MAX_RETRY_DELAY = Duration.ofHours(6);
 
     private final ProbeStore probes;
     private final AdminStore tasks;
     private final DiscrepancyStore discrepancies;
+    private final Optional<OrderProbes> orders;
     private final Duration interval;
     private final RuntimeContext runtime;
     private final WorkerMetrics metrics;
@@ -51,12 +55,14 @@ final class OutcomeProbeJob {
             ProbeStore probes,
             AdminStore tasks,
             DiscrepancyStore discrepancies,
+            Optional<OrderProbes> orders,
             Duration interval,
             RuntimeContext runtime,
             WorkerMetrics metrics) {
         this.probes = probes;
         this.tasks = tasks;
         this.discrepancies = discrepancies;
+        this.orders = orders;
         this.interval = interval;
         this.runtime = runtime;
         this.metrics = metrics;
@@ -78,6 +84,10 @@ final class OutcomeProbeJob {
 
     NextRun runOnce() {
         boolean isMore = false;
+        orders.ifPresent(all -> all.retain(rules.entrySet().stream()
+                .filter(rule -> rule.getValue().asksAboutOrders())
+                .map(Map.Entry::getKey)
+                .collect(Collectors.toSet())));
         for (Map.Entry<String, ProbeRule> rule : rules.entrySet()) {
             try {
                 isMore |= probeRoute(rule.getKey(), rule.getValue());
@@ -93,6 +103,14 @@ final class OutcomeProbeJob {
     }
 
     private boolean probeRoute(String route, ProbeRule rule) throws InterruptedException {
+        if (rule.probe() instanceof OrderQuery query) {
+            return orders.orElseThrow()
+                    .run(
+                            route,
+                            query,
+                            rule.batch(),
+                            answer -> counter(route, answer).increment());
+        }
         List<ProbeStore.Probe> due = probes.claim(route, rule.batch(), INITIAL_RETRY_DELAY);
         if (due.isEmpty()) {
             return false;
@@ -124,7 +142,7 @@ final class OutcomeProbeJob {
 
     private void handleMissingEffect(ProbeStore.Probe probe, ProbeRule rule) {
         TaskId id = probe.task().id();
-        if (probe.cause() == ProbeStore.Cause.FAILED) {
+        if (probe.cause() != ProbeStore.Cause.DONE) {
             probes.settle(id, ProbeStore.Answer.NOT_APPLIED, "the receiver reports: not applied", false);
             return;
         }
@@ -167,8 +185,12 @@ final class OutcomeProbeJob {
             alert(probe, detail);
             return;
         }
-        Duration delay = INITIAL_RETRY_DELAY.multipliedBy(1L << Math.min(probe.asked(), 9));
-        probes.postpone(id, delay.compareTo(MAX_RETRY_DELAY) < 0 ? delay : MAX_RETRY_DELAY);
+        probes.postpone(id, retryDelay(probe.asked()));
+    }
+
+    static Duration retryDelay(int earlierQueries) {
+        Duration delay = INITIAL_RETRY_DELAY.multipliedBy(1L << Math.min(earlierQueries, 9));
+        return delay.compareTo(MAX_RETRY_DELAY) < 0 ? delay : MAX_RETRY_DELAY;
     }
 
     private void alert(ProbeStore.Probe probe, String summary) {

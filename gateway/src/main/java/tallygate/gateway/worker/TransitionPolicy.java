@@ -24,11 +24,22 @@ public final class TransitionPolicy {
     private TransitionPolicy() {}
 
     static TaskTransition after(Outcome outcome, LeasedTask task, WorkRoute route, RandomGenerator random) {
-        return withProbe(after(outcome, task, route.policy(), random), route);
+        TaskTransition transition = after(outcome, task, route.policy(), random);
+        if (transition instanceof TaskTransition.Done && outcome instanceof Outcome.Done done && task.isLivePayment()) {
+            Optional<ProbeRule> ofOrders = route.rules().probe().filter(ProbeRule::asksAboutOrders);
+            if (ofOrders.isPresent()) {
+                return new TaskTransition.Done(task.lease(), ofOrders.get().after(), done.detail());
+            }
+        }
+        return withProbe(transition, route);
     }
 
     private static TaskTransition withProbe(TaskTransition transition, WorkRoute route) {
-        return route.rules().probe().map(rule -> withProbe(transition, rule)).orElse(transition);
+        return route.rules()
+                .probe()
+                .filter(rule -> !rule.asksAboutOrders())
+                .map(rule -> withProbe(transition, rule))
+                .orElse(transition);
     }
 
     /** Schedules an outcome probe after a success, or after a failure that may have taken effect. */

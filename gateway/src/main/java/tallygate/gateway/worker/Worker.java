@@ -83,11 +83,12 @@ public final class Worker {
             ProbeStore probes,
             AdminStore tasks,
             DiscrepancyStore discrepancies,
+            Optional<OrderProbes> orders,
             WorkConfig config,
             RuntimeContext runtime) {
         return new Worker(
                 store,
-                Optional.of(new WorkerEngine.ClusterStores(lanes, probes, tasks, discrepancies)),
+                Optional.of(new WorkerEngine.ClusterStores(lanes, probes, tasks, discrepancies, orders)),
                 config,
                 runtime);
     }

@@ -35,7 +35,12 @@ record WorkerEngine(
     private static final Duration SUSPENDED_INTERVAL = Duration.ofSeconds(1);
 
     /** Stores for lane pauses and outcome probes. */
-    record ClusterStores(LaneStore lanes, ProbeStore probes, AdminStore tasks, DiscrepancyStore discrepancies) {}
+    record ClusterStores(
+            LaneStore lanes,
+            ProbeStore probes,
+            AdminStore tasks,
+            DiscrepancyStore discrepancies,
+            Optional<OrderProbes> orders) {}
 
     static WorkerEngine of(
             WorkStore store,
@@ -77,6 +82,7 @@ record WorkerEngine(
                         stores.probes(),
                         stores.tasks(),
                         stores.discrepancies(),
+                        stores.orders(),
                         config.tuning().probe(),
                         runtime,
                         metrics)),

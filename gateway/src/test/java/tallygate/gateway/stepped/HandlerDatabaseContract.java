@@ -13,6 +13,7 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -24,10 +25,16 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import tallygate.callback.handler.OutcomeProbe.Answer;
 import tallygate.callback.receiver.DeliveryRefusedException;
 import tallygate.callback.receiver.Envelope;
 import tallygate.callback.receiver.Receiver;
+import tallygate.config.DatabaseProbeConfig;
+import tallygate.config.HandlerDatabaseConfig;
+import tallygate.config.value.Secret;
+import tallygate.gateway.local.DatabaseProbe;
 import tallygate.gateway.stepped.ScriptedHandler.Mistake;
+import tallygate.gateway.task.OrderQuery.Reply;
 
 /**
  * Locks in the shop's database: between routes, between releases, and after a timeout. Each subclass brings a server.
@@ -368,5 +375,49 @@ abstract class HandlerDatabaseContract {
                 run(transaction, "UPDATE busy SET n = 2");
             }
         };
+    }
+
+    private Reply probe(String sql, String order) {
+        var database =
+                new HandlerDatabaseConfig(Optional.of(new Secret(server.url())), Optional.empty(), Optional.empty(), 1);
+        var config = new DatabaseProbeConfig(database, sql, Duration.ofMinutes(1), Duration.ofSeconds(1), 10);
+        try (var probe = new DatabaseProbe("shop", config, System::nanoTime)) {
+            return probe.askAbout(List.of(order)).get(order);
+        }
+    }
+
+    @Test
+    void aProbeReadsTheFirstColumnAndWritesNothing() throws Exception {
+        execute("INSERT INTO booked VALUES ('A''1', 'points', 500), ('B', 'points', 0), ('C', 'points', NULL)");
+        String amount = "SELECT amount FROM booked WHERE order_no = ?";
+
+        assertThat(List.of(
+                        probe(amount, "A'1"),
+                        probe("SELECT amount > 0 FROM booked WHERE order_no = ?", "A'1"),
+                        probe("SELECT COUNT(*) / 2.0 FROM orders WHERE id = ?", "1")))
+                .allMatch(reply -> reply.answer() == Answer.APPLIED);
+        assertThat(List.of(
+                        probe(amount, "B"),
+                        probe(amount, "C"),
+                        probe(amount, "' OR ''='"),
+                        probe("SELECT n > 0 FROM orders WHERE id = ?", "1"),
+                        probe("SELECT 1 FROM orders WHERE id = ?", DatabaseProbe.NO_SUCH_ORDER)))
+                .allMatch(reply -> reply.answer() == Answer.NOT_APPLIED);
+        assertThat(List.of(
+                        probe("SELECT what FROM booked WHERE order_no = ?", "B"),
+                        probe("SELECT amount FROM booked WHERE order_no = ? AND what = ?", "B"),
+                        probe("DELETE FROM booked WHERE order_no = ? RETURNING 1", "B")))
+                .allMatch(reply -> reply.answer() == Answer.UNKNOWN);
+        assertThat(bookings("B")).isOne();
+    }
+
+    @Test
+    void aProbeGivesUpOnALockedTable() throws Exception {
+        try (Connection holder = transaction()) {
+            run(holder, server.lockTable().formatted("booked"));
+
+            assertThat(probe("SELECT 1 FROM booked WHERE order_no = ?", "A").answer())
+                    .isEqualTo(Answer.UNKNOWN);
+        }
     }
 }

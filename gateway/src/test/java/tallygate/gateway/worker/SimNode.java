@@ -85,7 +85,11 @@ final class SimNode {
                 store,
                 world.plan().hasRules()
                         ? Optional.of(new WorkerEngine.ClusterStores(
-                                store, world.store().probes(), SimAdmin.of(world), world.discrepancies()))
+                                store,
+                                world.store().probes(),
+                                SimAdmin.of(world),
+                                world.discrepancies(),
+                                Optional.empty()))
                         : Optional.empty(),
                 config,
                 this::launch,

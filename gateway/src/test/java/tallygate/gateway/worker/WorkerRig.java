@@ -98,6 +98,7 @@ final class WorkerRig {
                 store.probes(),
                 store,
                 discrepancies,
+                Optional.empty(),
                 new WorkConfig(workers.size() + 1L, WorkConfig.LEASE_DEFAULT, BRISK, List.of(routes)),
                 runtime);
         workers.add(worker);

@@ -29,6 +29,7 @@ import tallygate.config.source.Origin;
 import tallygate.config.source.Problem;
 import tallygate.gateway.http.tls.PemKey;
 import tallygate.gateway.http.tls.TlsFilesException;
+import tallygate.gateway.local.DatabaseProbe;
 import tallygate.signature.Header;
 
 /** Reads the files that outbound settings refer to. Unusable files cause an IllegalArgumentException that names them. */
@@ -51,6 +52,11 @@ public final class ClientOptionsLoader {
             route.care()
                     .probe()
                     .ifPresent(probe -> checks.put("routes." + name + ".probe", () -> load(probe.client())));
+            route.care()
+                    .databaseProbe()
+                    .ifPresent(probe -> checks.put(
+                            "routes." + name + ".probe.database",
+                            () -> new DatabaseProbe(name, probe, System::nanoTime).close()));
         });
         config.sagas()
                 .participants()

@@ -20,6 +20,7 @@ import tallygate.config.ProbeConfig;
 import tallygate.config.RetryConfig;
 import tallygate.config.RouteConfig;
 import tallygate.config.value.Secret;
+import tallygate.gateway.local.DatabaseProbe;
 import tallygate.gateway.local.LocalHandlers;
 import tallygate.gateway.task.LastOutcome;
 import tallygate.gateway.task.Ordering;
@@ -80,7 +81,7 @@ public final class WorkRouteFactory {
                         byBizType,
                         roundingStep(scan, route.care().scan())),
                 new WorkRoute.Limits(route.concurrency(), route.waiting(), route.runMax(), route.rate()),
-                rules(route.care(), tools).scannedEvery(scan));
+                rules(route.name(), route.care(), tools).scannedEvery(scan));
     }
 
     /** The configured version, or else a digest of the handler's settings without its credentials, and of local code. */
@@ -120,7 +121,7 @@ public final class WorkRouteFactory {
                 step);
     }
 
-    private static RouteRules rules(CareConfig care, HandlerTools tools) {
+    private static RouteRules rules(String route, CareConfig care, HandlerTools tools) {
         return new RouteRules(
                 care.priority(),
                 care.concurrencyLeast(),
@@ -128,7 +129,15 @@ public final class WorkRouteFactory {
                 care.poison(),
                 Optional.of(care.breaker()).filter(breaker -> breaker.calls() > 0),
                 care.order().map(WorkRouteFactory::order),
-                care.probe().map(probe -> probe(probe, tools)));
+                care.probe()
+                        .map(probe -> probe(probe, tools))
+                        .or(() -> care.databaseProbe()
+                                .map(probe -> new ProbeRule(
+                                        new DatabaseProbe(route, probe, tools.nanos()),
+                                        probe.after(),
+                                        probe.batch(),
+                                        Integer.MAX_VALUE,
+                                        false))));
     }
 
     private static ProbeRule probe(ProbeConfig probe, HandlerTools tools) {

@@ -28,7 +28,6 @@ public final class ActivityWatch implements AutoCloseable {
             "work-claimer",
             "work-patrol",
             "work-lanes",
-            "work-probe",
             "work-backlog",
             "work-readings",
             "payment-linking",

@@ -29,6 +29,7 @@ import tallygate.gateway.cli.support.BaseCommand;
 import tallygate.gateway.cli.support.ConfigFiles;
 import tallygate.gateway.cli.support.DatabaseReport;
 import tallygate.gateway.cli.support.Exit;
+import tallygate.gateway.cli.support.Terminal;
 import tallygate.gateway.local.ClassPathJars;
 import tallygate.gateway.local.HandlerChecks;
 import tallygate.gateway.mysql.MySqlStores;
@@ -89,6 +90,8 @@ public final class CheckConfigCommand extends BaseCommand implements Callable<In
                 && exit == Exit.OK
                 && GatewayConfig.load(file, ConfigFiles.environment(file)) instanceof Loading.Loaded loaded) {
             exit = connect(loaded.config(), out);
+            int ofProbes = runProbes(loaded.config(), out);
+            exit = exit == Exit.OK ? ofProbes : exit;
             exit = exit == Exit.OK && isHandlerDatabaseUnchecked ? Exit.UNAVAILABLE : exit;
         }
         out.println(
@@ -102,6 +105,20 @@ public final class CheckConfigCommand extends BaseCommand implements Callable<In
                 });
         out.flush();
         return exit;
+    }
+
+    private static int runProbes(GatewayConfig config, PrintWriter out) {
+        List<ReceiverFinding> findings = config.routes().values().stream()
+                .flatMap(route -> ProbeChecks.of(route).stream())
+                .map(ProbeChecks::unknownOrder)
+                .toList();
+        findings.forEach(finding -> out.println(finding.text().in(Terminal.language())));
+        if (findings.stream().anyMatch(finding -> finding.kind() == ReceiverFinding.Kind.FAILED)) {
+            return Exit.CONFIG;
+        }
+        return findings.stream().allMatch(finding -> finding.kind() == ReceiverFinding.Kind.PASSED)
+                ? Exit.OK
+                : Exit.UNAVAILABLE;
     }
 
     private int connect(GatewayConfig config, PrintWriter out) {

@@ -101,16 +101,27 @@ public final class CheckReceiverCommand extends BaseCommand implements Callable<
         List<RouteConfig> routes = checks.routes().stream()
                 .filter(route -> routeName.map(route.name()::equals).orElse(true))
                 .toList();
-        if (routes.isEmpty()) {
+        List<ProbeChecks> probes = config.routes().values().stream()
+                .filter(route -> routeName.map(route.name()::equals).orElse(true))
+                .flatMap(route -> ProbeChecks.of(route).stream())
+                .toList();
+        if (routes.isEmpty() && probes.isEmpty()) {
             return fail(
                     Exit.CONFIG, routeName.map(name -> text("no-route", name)).orElseGet(() -> text("no-routes")));
         }
-        if (order.isPresent() && (routes.size() > 1 || routes.getFirst().sendsOriginal())) {
+        if (order.isPresent() && (routes.size() > 1 || routes.stream().allMatch(RouteConfig::sendsOriginal))) {
             throw usageError(text("usage.one-route"));
         }
         List<ReceiverFinding> findings = new ArrayList<>();
         for (RouteConfig route : routes) {
             findings.addAll(checks.check(route, this::testRules));
+        }
+        for (ProbeChecks probe : probes) {
+            ReceiverFinding unknown = probe.unknownOrder();
+            findings.add(unknown);
+            if (unknown.kind() == ReceiverFinding.Kind.PASSED) {
+                findings.add(probe.latestOrder(file));
+            }
         }
         return report(findings);
     }

@@ -201,11 +201,7 @@ public final class MySqlStuckEntries implements StuckEntryStore {
     public void remove(TaskId task, String account) {
         database.update("end stale signature", END_STALE, column(Watched.stale(task)));
         // Before 0.9.0, each delivery had a report of its own.
-        discrepancies.explain(
-                account,
-                task.toString(),
-                DiscrepancyKind.SIGNATURE_STALE.code(),
-                "delivered again with a current signature");
+        discrepancies.explain(account, task.toString(), DiscrepancyKind.SIGNATURE_STALE.code(), "the shop has it");
     }
 
     @Override

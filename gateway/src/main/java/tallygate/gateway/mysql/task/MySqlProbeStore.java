@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import tallygate.gateway.mysql.jdbc.Batches;
 import tallygate.gateway.mysql.jdbc.MultiRowSql;
 import tallygate.gateway.mysql.jdbc.TextColumns;
@@ -48,7 +49,10 @@ public final class MySqlProbeStore implements ProbeStore {
     }
 
     private static Cause cause(int code) {
-        return code == Cause.DONE.code() ? Cause.DONE : Cause.FAILED;
+        return Stream.of(Cause.values())
+                .filter(cause -> cause.code() == code)
+                .findFirst()
+                .orElse(Cause.FAILED);
     }
 
     @Override

@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
+import tallygate.gateway.mysql.jdbc.TextColumns;
 import tallygate.gateway.task.Lease;
 import tallygate.gateway.task.ProbeStore.Cause;
 import tallygate.gateway.task.TaskId;
@@ -33,6 +34,7 @@ public final class ProbeScheduler {
                         ProbeSql.SCHEDULE,
                         cause.code(),
                         delay,
+                        transition instanceof TaskTransition.Done done ? TextColumns.error(done.response()) : "",
                         transition.lease().id(),
                         transition.target().code());
             }

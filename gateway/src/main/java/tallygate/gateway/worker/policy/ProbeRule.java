@@ -3,6 +3,7 @@ package tallygate.gateway.worker.policy;
 import java.time.Duration;
 import tallygate.callback.handler.OutcomeProbe;
 import tallygate.config.value.DurationText;
+import tallygate.gateway.task.OrderQuery;
 
 /**
  * Settings of a route's outcome probe.
@@ -19,5 +20,10 @@ public record ProbeRule(OutcomeProbe probe, Duration after, int batch, int maxQu
             throw new IllegalArgumentException("invalid probe after, batch or maxQueries: " + DurationText.format(after)
                     + ", " + batch + ", " + maxQueries);
         }
+    }
+
+    /** If so, only delivered payments are asked about. */
+    public boolean asksAboutOrders() {
+        return probe instanceof OrderQuery;
     }
 }

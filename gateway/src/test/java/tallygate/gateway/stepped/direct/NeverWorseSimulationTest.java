@@ -23,7 +23,8 @@ import tallygate.gateway.stepped.direct.ProviderHistory.Sender;
 
 /**
  * Plays each history twice: straight to a shop, and through the gateway with recovery on, on the routes that {@code init} writes. The
- * shop behind the gateway must not end worse unreported.
+ * shop behind the gateway must not end worse unreported. Where a probe asks its database, each payment that it has accepted without
+ * booking it must be reported, and no other.
  * {@code -Dshop.seed=N} sets the first seed, and {@code -Dshop.seeds} their number.
  */
 @Tag("slow")
@@ -44,6 +45,8 @@ class NeverWorseSimulationTest {
     private static final Duration TICK = Duration.ofMinutes(4);
 
     private final Map<String, String> routes = new HashMap<>();
+    private final List<String> probeFaults = new ArrayList<>();
+    private int unbookedPayments;
 
     @TempDir
     Path folder;
@@ -64,7 +67,8 @@ class NeverWorseSimulationTest {
                 .filter(order -> order.isRight() && order.isOutOfOrder())
                 .count();
         log.warn(
-                "orders={} rightDirectly={} right={} wrongAndReported={} rightAndReported={} rightAndOutOfOrder={}",
+                "orders={} rightDirectly={} right={} wrongAndReported={} rightAndReported={} rightAndOutOfOrder={}"
+                        + " unbooked={}",
                 verdicts.size(),
                 rightDirectly,
                 right,
@@ -74,12 +78,15 @@ class NeverWorseSimulationTest {
                 verdicts.stream()
                         .filter(order -> order.isRight() && order.isReported())
                         .count(),
-                rightAndOutOfOrder);
+                rightAndOutOfOrder,
+                unbookedPayments);
+        assertThat(probeFaults).isEmpty();
         assertThat(verdicts.stream().flatMap(order -> order.faults().stream()).collect(Collectors.joining("\n")))
                 .isEmpty();
         // A gateway that reported orders instead of getting them right would have no faults. A replay of a few seeds is
         // too small a sample.
         if (SEEDS >= SEEDS_PER_GATEWAY) {
+            assertThat(unbookedPayments).isPositive();
             assertThat((double) right / verdicts.size())
                     .as("the share of right orders")
                     .isGreaterThanOrEqualTo(RIGHT_SHARE - SAMPLING_MARGIN);
@@ -98,6 +105,7 @@ class NeverWorseSimulationTest {
             routes: { idle: { handler: { kind: log } } }
             """;
         try (var gateway = new SteppedGateway(home, idle)) {
+            gateway.execute(ShopDatabase.TABLE);
             List<SimulatedAccount> accounts = new ArrayList<>();
             var endpoints = new StringBuilder("endpoints:\n");
             var ownRoutes = new StringBuilder("routes:\n");
@@ -109,7 +117,7 @@ class NeverWorseSimulationTest {
                 account.sendWebhooks();
                 account.begin(0);
                 endpoints.append(account.endpoint());
-                ownRoutes.append(route(history));
+                ownRoutes.append(route(history)).append(account.probe());
                 statements.append("  %s: { format: stripe, recover: statement }\n".formatted(history.account()));
             }
             gateway.writeConfig("" + endpoints + ownRoutes + statements);
@@ -125,13 +133,25 @@ class NeverWorseSimulationTest {
                     account.sendWebhooks();
                 }
                 gateway.runDueJobs();
+                for (SimulatedAccount account : accounts) {
+                    account.bookPayments();
+                }
             }
-            gateway.advance(Duration.ofHours(1));
+            for (int step = 0; step < 10; step++) {
+                gateway.pass(Duration.ofMinutes(6));
+                gateway.runDueJobs();
+                for (SimulatedAccount account : accounts) {
+                    account.bookPayments();
+                }
+            }
+            gateway.runUntilIdle();
 
             assertThat(gateway.command("ledger", "verify").exit()).isZero();
             List<Verdict> verdicts = new ArrayList<>();
             for (SimulatedAccount account : accounts) {
                 verdicts.addAll(account.verdicts());
+                probeFaults.addAll(account.probeFaults());
+                unbookedPayments += account.unbookedPayments();
             }
             // A long run shows its faults as it goes.
             verdicts.forEach(order -> order.faults().forEach(log::error));

@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import tallygate.gateway.stepped.SteppedGateway;
@@ -35,12 +36,15 @@ final class SimulatedAccount {
     private final Play play;
     private final LocalDate yesterday;
     private final Map<Event, Instant> happened = new ConcurrentHashMap<>();
+    private final Set<String> forwardedPayments = ConcurrentHashMap.newKeySet();
+    private final ShopDatabase database;
     private volatile int tick;
 
     SimulatedAccount(ProviderHistory history, SteppedGateway gateway) {
         this.history = history;
         this.gateway = gateway;
         this.play = new Play(history);
+        this.database = new ShopDatabase(history, gateway);
         this.yesterday = LocalDate.ofInstant(gateway.now(), ZoneOffset.UTC).minusDays(1);
         gateway.receiver().respond("/api/" + history.account() + "/", this::api);
         gateway.receiver().respond("/shop/" + history.account() + "/", request -> {
@@ -62,6 +66,22 @@ final class SimulatedAccount {
         };
         return ("  - { name: #, route: #, provider: " + history.provider().id + ", " + keys + " }\n")
                 .replace("#", history.account());
+    }
+
+    String probe() {
+        return database.probe();
+    }
+
+    void bookPayments() throws SQLException {
+        database.follow(play.shop);
+    }
+
+    int unbookedPayments() throws SQLException {
+        return database.unbooked(forwardedPayments).size();
+    }
+
+    List<String> probeFaults() throws SQLException {
+        return database.faults(forwardedPayments);
     }
 
     /** The events of the tick happen. */
@@ -212,6 +232,11 @@ final class SimulatedAccount {
                 && history.events().stream()
                         .filter(event -> request.body().contains(ProviderMessages.id(event)))
                         .allMatch(play.shop::tell);
+        history.events().stream()
+                .filter(event -> isAccepted
+                        && event.step() == Step.PAID
+                        && request.body().contains(ProviderMessages.id(event)))
+                .forEach(event -> forwardedPayments.add(event.order()));
         return history.provider() == Sender.WECHAT
                 ? new Reply(200, Map.of(), ProviderMessages.xml(Map.of("return_code", isAccepted ? "SUCCESS" : "FAIL")))
                 : Reply.of(
@@ -221,8 +246,9 @@ final class SimulatedAccount {
     }
 
     List<Verdict> verdicts() throws GeneralSecurityException, SQLException {
-        List<String> open = gateway.column(
-                "SELECT CONCAT(kind, ' ', detail) FROM discrepancy WHERE resolved_at IS NULL AND source = '"
+        List<String> open =
+                gateway.column("SELECT CONCAT(kind, ' ', detail) FROM discrepancy WHERE resolved_at IS NULL AND kind <>"
+                        + " 'effect-missing' AND source = '"
                         + history.account() + "'");
         return Verdict.of(
                 history,

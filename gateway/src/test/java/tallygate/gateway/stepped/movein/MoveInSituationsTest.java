@@ -3,23 +3,15 @@ package tallygate.gateway.stepped.movein;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import java.nio.file.Path;
 import java.time.Duration;
-import java.time.LocalDate;
-import java.time.YearMonth;
-import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Map;
-import java.util.function.UnaryOperator;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import tallygate.gateway.mysql.payment.LedgerDifferences;
-import tallygate.gateway.stepped.SteppedGateway;
 import tallygate.gateway.stepped.StubReceiver.Reply;
 import tallygate.gateway.stepped.movein.Provider.Order;
 import tallygate.gateway.stepped.movein.Provider.Webhook;
@@ -27,118 +19,13 @@ import tallygate.gateway.stepped.movein.Provider.Webhook;
 /** What an unchanged shop meets between {@code init} and its first month's close, beside the plain orders of its journey. */
 @Tag("slow")
 @Tag("mysql")
-class MoveInSituationsTest {
-    private static final long PRICE = 10_000;
-
-    private final YearMonth month = YearMonth.now(ZoneOffset.UTC).plusMonths(2);
-    private final LocalDate day = month.atEndOfMonth();
-    private Provider provider;
-    private OrderShop shop;
-    private SteppedGateway gateway;
-    private int orders;
-
-    @TempDir
-    private Path folder;
-
+class MoveInSituationsTest extends MovedInShop {
     private static String withoutApi(String yaml) {
         return yaml.replaceFirst("format: (wechat|alipay)", "$0, recover: statement");
     }
 
     private static String inSandbox(String yaml) {
         return yaml.replace("environment: live", "environment: test");
-    }
-
-    private void moveIn(Provider chosen, UnaryOperator<String> edit) throws Exception {
-        provider = chosen;
-        shop = new OrderShop(provider, ShopKind.TAKES_ALL);
-        gateway = shop.moveIn(folder, day.atTime(9, 0).atZone(provider.zone()).toInstant(), edit);
-        gateway.runUntilIdle();
-    }
-
-    @AfterEach
-    void stop() throws Exception {
-        try (var _ = shop;
-                var running = gateway) {
-            assertThat(running.command("ledger", "verify").exit()).isZero();
-        }
-    }
-
-    private Order order() {
-        return new Order(++orders, PRICE, gateway.now());
-    }
-
-    private Order sell() {
-        Order order = order();
-        send(provider.pay(order, gateway.now()));
-        return order;
-    }
-
-    private void send(List<Webhook> webhooks) {
-        webhooks.forEach(webhook -> shop.send(gateway, webhook));
-        gateway.runUntilIdle();
-    }
-
-    private JsonNode post(String path, String body) {
-        SteppedGateway.Response response = gateway.post("/api/v1/" + path, body);
-        assertThat(response.status()).as(response.body()).isBetween(200, 204);
-        return response.json();
-    }
-
-    private void settle() {
-        gateway.skip(Duration.ofMinutes(2)).advance(Duration.ofSeconds(30));
-    }
-
-    private boolean reconcile(LocalDate date) {
-        return post("statements/%s/%s/run".formatted(provider.name(), date), "{}")
-                .path("complete")
-                .asBoolean();
-    }
-
-    /** On the next morning. What the run recovers is booked and reported afterwards. */
-    private void importBill(LocalDate date) {
-        gateway.skip(Duration.between(
-                gateway.now(),
-                date.plusDays(1).atTime(9, 30).atZone(provider.zone()).toInstant()));
-        var imported = gateway.upload(
-                "/api/v1/statements/%s/%s?name=bill.csv".formatted(provider.name(), date), provider.statement(date));
-        assertThat(imported.status()).as(imported.body()).isBetween(200, 201);
-        reconcile(date);
-        settle();
-    }
-
-    private long liveNet() throws Exception {
-        return gateway.number("SELECT COALESCE(SUM(delta_minor), 0) FROM ledger_entry WHERE NOT is_test");
-    }
-
-    private List<JsonNode> open() {
-        return gateway.get("/api/v1/discrepancies?status=open")
-                .json()
-                .path("items")
-                .valueStream()
-                .toList();
-    }
-
-    private List<String> reports() {
-        return open().stream()
-                .map(report -> report.path("kind").asText() + ": "
-                        + report.path("detail").asText())
-                .toList();
-    }
-
-    private List<JsonNode> alerts(String kinds) {
-        return gateway.get("/api/v1/alerts")
-                .json()
-                .path("items")
-                .valueStream()
-                .filter(alert -> alert.path("kind").asText().matches(kinds))
-                .toList();
-    }
-
-    private void resolve(JsonNode report) {
-        post(
-                "discrepancies/" + report.path("id").asText() + "/resolve",
-                "{\"version\":" + report.path("version") + ",\"reason\":\"seen\"}");
-        settle();
     }
 
     @Test
@@ -416,17 +303,6 @@ class MoveInSituationsTest {
         assertThat(reconcile(day)).isEqualTo(!history.equals("a lost sale"));
     }
 
-    private void sellDuringAnOutage(int sales, Reply afterwards) {
-        shop.respondWith(_ -> Reply.of(502));
-        for (int i = 0; i < sales; i++) {
-            sell();
-        }
-        gateway.skip(Duration.ofMinutes(6));
-        shop.respondWith(_ -> afterwards);
-        gateway.advance(Duration.ofMinutes(10));
-        settle();
-    }
-
     @Test
     void oldSignaturesThatTheShopConfirmsAreNotReported() throws Exception {
         moveIn(new WechatPay(), yaml -> yaml);
@@ -459,11 +335,6 @@ class MoveInSituationsTest {
         assertThat(asked.exit()).as(asked.err()).isZero();
         shop.approveLatest(gateway);
         settle();
-    }
-
-    private String taskOf(String order) throws Exception {
-        return gateway.column("SELECT id FROM async_task WHERE biz_id = '" + order + "'")
-                .getFirst();
     }
 
     @Test

@@ -1,0 +1,196 @@
+package tallygate.gateway.local;
+
+import java.math.BigDecimal;
+import java.nio.charset.StandardCharsets;
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLDataException;
+import java.sql.SQLException;
+import java.sql.SQLTimeoutException;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+import tallygate.config.DatabaseProbeConfig;
+import tallygate.config.HandlerDatabaseConfig;
+import tallygate.config.value.Secret;
+import tallygate.gateway.task.OrderQuery;
+import tallygate.signature.HashAlgorithm;
+
+/** Runs a route's query on the shop's database, read-only and for one order at a time. It connects when it is first asked. */
+public final class DatabaseProbe implements OrderQuery {
+    /** No order has this number. It fits an integer column too. */
+    public static final String NO_SUCH_ORDER = "2147483647";
+
+    /** A run starts no query after this, because the probes of all routes share one thread. */
+    private static final Duration RUN_MAX = Duration.ofSeconds(10);
+
+    private static final int ERRORS_PER_RUN_MAX = 3;
+
+    private final String route;
+    private final DatabaseProbeConfig config;
+    private final String url;
+    private final HandlerDatabaseConfig settings;
+    private final LongSupplier nanos;
+    private @Nullable HandlerDatabase database;
+    private boolean isClosed;
+
+    /** @throws IllegalArgumentException if no driver takes the URL */
+    public DatabaseProbe(String route, DatabaseProbeConfig config, LongSupplier nanos) {
+        this.route = route;
+        this.config = config;
+        this.nanos = nanos;
+        try {
+            this.url = HandlerDatabase.url(config.database());
+        } catch (HandlerSetupException e) {
+            throw new IllegalArgumentException(e.getMessage(), e);
+        }
+        HandlerDatabaseConfig given = config.database();
+        this.settings = new HandlerDatabaseConfig(
+                Optional.of(new Secret(withUntypedText(url))), given.username(), given.password(), given.poolSize());
+    }
+
+    /** Lets PostgreSQL compare the order number with a numeric column, as MySQL does. */
+    private static String withUntypedText(String url) {
+        return url.startsWith("jdbc:postgresql:") && !url.contains("stringtype=")
+                ? url + (url.contains("?") ? "&" : "?") + "stringtype=unspecified"
+                : url;
+    }
+
+    @Override
+    public String sql() {
+        return config.sql();
+    }
+
+    @Override
+    public String digest() {
+        return HashAlgorithm.SHA256.hex((url + "\n" + config.sql()).getBytes(StandardCharsets.UTF_8));
+    }
+
+    @Override
+    public Map<String, Reply> askAbout(Collection<String> orders) {
+        Map<String, Reply> replies = new LinkedHashMap<>();
+        if (orders.isEmpty()) {
+            return replies;
+        }
+        long start = nanos.getAsLong();
+        int errors = 0;
+        try (Connection connection = database().borrow();
+                PreparedStatement query = prepare(connection)) {
+            for (String order : orders) {
+                if (errors == ERRORS_PER_RUN_MAX || nanos.getAsLong() - start > RUN_MAX.toNanos()) {
+                    break;
+                }
+                try {
+                    replies.put(order, run(query, order));
+                } catch (SQLException e) {
+                    replies.put(order, failure(e));
+                    errors = e instanceof SQLTimeoutException ? ERRORS_PER_RUN_MAX : errors + 1;
+                }
+                // Holds no lock on the shop's tables between two queries, and clears PostgreSQL's error state.
+                connection.rollback();
+            }
+        } catch (SQLException e) {
+            orders.stream()
+                    .filter(order -> !replies.containsKey(order))
+                    .findFirst()
+                    .ifPresent(order -> replies.put(order, failure(e)));
+        }
+        return replies;
+    }
+
+    /** @param isUnreachable it has no answer because the database does not respond */
+    public record Checked(Reply reply, boolean isUnreachable) {}
+
+    /** One query on a connection of its own, for commands. */
+    public Checked check(String order) {
+        try (Connection connection = HandlerDatabase.connect(settings)) {
+            connection.setAutoCommit(false);
+            try (PreparedStatement query = prepare(connection)) {
+                return new Checked(run(query, order), false);
+            }
+        } catch (SQLException e) {
+            // Class 08: no connection. 57: cancelled. MySQL's driver has no state for a timeout.
+            return new Checked(
+                    failure(e), e.getSQLState() == null || e.getSQLState().matches("(08|57).*"));
+        }
+    }
+
+    private PreparedStatement prepare(Connection connection) throws SQLException {
+        // JDBC counts whole seconds. The server cancels the query, and a silent one is cut off a second later.
+        int seconds = (int) Math.ceilDiv(config.timeout().toMillis(), 1000);
+        connection.setNetworkTimeout(Runnable::run, (seconds + 1) * 1000);
+        connection.setReadOnly(true);
+        PreparedStatement query = connection.prepareStatement(config.sql());
+        query.setQueryTimeout(seconds);
+        query.setMaxRows(1);
+        return query;
+    }
+
+    private static Reply run(PreparedStatement query, String order) throws SQLException {
+        query.setString(1, order);
+        try (ResultSet rows = query.executeQuery()) {
+            if (!rows.next()) {
+                return new Reply(Answer.NOT_APPLIED, "no row");
+            }
+            Object value = rows.getObject(1);
+            if (value == null) {
+                return new Reply(Answer.NOT_APPLIED, "NULL");
+            }
+            return isTrue(value) ? new Reply(Answer.APPLIED, "true") : new Reply(Answer.NOT_APPLIED, "false");
+        }
+    }
+
+    private static boolean isTrue(Object value) throws SQLException {
+        try {
+            return switch (value) {
+                case Boolean flag -> flag;
+                case Number _, String _ -> new BigDecimal(value.toString().strip()).signum() != 0;
+                default -> throw new NumberFormatException();
+            };
+        } catch (NumberFormatException _) {
+            // The value may be a customer's data, so it is not quoted.
+            throw new SQLDataException("the first column is neither a boolean nor a number", "42804");
+        }
+    }
+
+    private Reply failure(SQLException error) {
+        return new Reply(Answer.UNKNOWN, reason(error));
+    }
+
+    /** The first line of the driver's message, without secrets. */
+    private String reason(SQLException error) {
+        // The pool wraps the reason why it has no connection.
+        Throwable cause = error.getCause() instanceof SQLException wrapped ? wrapped : error;
+        String text = Objects.toString(cause.getMessage(), cause.toString());
+        for (String secret :
+                List.of(url, config.database().password().map(Secret::reveal).orElse(""))) {
+            text = secret.length() > 4 ? text.replace(secret, "•••") : text;
+        }
+        return text.lines().findFirst().orElse("");
+    }
+
+    private synchronized HandlerDatabase database() throws SQLException {
+        if (isClosed) {
+            throw new SQLException("the configuration was reloaded");
+        }
+        if (database == null) {
+            database = new HandlerDatabase("probe-" + route, settings);
+        }
+        return database;
+    }
+
+    @Override
+    public synchronized void close() {
+        isClosed = true;
+        if (database != null) {
+            database.close();
+        }
+    }
+}

@@ -1,0 +1,44 @@
+package tallygate.gateway.cli.check;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import tallygate.gateway.cli.TestCommands;
+import tallygate.gateway.mysql.TestDatabases;
+
+/** What {@code check-config --connect} says of a probe on the shop's database. */
+class ProbeChecksTest {
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+        database: SHOP, sql: 'SELECT ? = 1'                                 | 0  | says no to an order that does not exist
+        database: SHOP, sql: 'SELECT ? > 0'                                 | 78 | says yes to order 2147483647
+        database: SHOP, sql: 'SELECT 1 FROM no_orders WHERE id = ?'         | 78 | no_orders
+        database: { url: 'jdbc:mysql://127.0.0.1:1/shop' }, sql: 'SELECT ?' | 69 | does not respond
+        database: { url: 'jdbc:oracle:thin:@db' }, sql: 'SELECT ?'          | 78 | put the driver's jar into lib/ext
+        database: { username: reader }, sql: 'SELECT ?'                     | 78 | probe.database.url
+        database: SHOP, sql: 'SELECT 1'                                     | 78 | has no ? for the order number
+        database: SHOP                                                      | 78 | probe.sql
+        sql: 'SELECT ?'                                                     | 78 | probe.database
+        database: SHOP, sql: 'SELECT ?', when-missing: reopen               | 78 | might book twice
+        database: SHOP, sql: 'SELECT ?', url: 'http://shop/probe'           | 78 | cannot be combined
+        """)
+    void namesWhatIsWrong(String probe, int exit, String expected, @TempDir Path folder) throws IOException {
+        var shop = TestDatabases.embedded().settings();
+        String database =
+                "{ url: '%s', username: '%s', password: '%s' }".formatted(shop.url(), shop.username(), shop.password());
+        Path file = Files.writeString(folder.resolve("tallygate.yaml"), """
+            endpoints: [{ name: shop, provider: stripe, secrets: [whsec_0123456789abcdef], route: shop }]
+            routes: { shop: { handler: { kind: log }, probe: { %s } } }
+            """.formatted(probe.replace("SHOP", database)));
+
+        TestCommands.Result result = TestCommands.run("check-config", "--connect", file.toString());
+
+        assertThat(result.out()).contains(expected);
+        assertThat(result.exit()).isEqualTo(exit);
+    }
+}
