@@ -8,6 +8,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import tallygate.callback.EffectKind;
 import tallygate.callback.PaymentEvent;
 import tallygate.callback.PaymentFacts;
 import tallygate.callback.provider.StateQuery;
@@ -21,6 +22,7 @@ import tallygate.gateway.reconcile.recovery.ProviderClients;
 import tallygate.gateway.reconcile.recovery.Recovery;
 import tallygate.gateway.reconcile.statement.RowKind;
 import tallygate.gateway.reconcile.statement.StatementRow;
+import tallygate.gateway.task.OptionalNotices;
 import tallygate.gateway.task.RecoveredRequests;
 import tallygate.signature.HashAlgorithm;
 
@@ -29,6 +31,19 @@ import tallygate.signature.HashAlgorithm;
  * certain.
  */
 final class RowRecovery {
+    /** How much of a payment is known to have gone back. */
+    private enum Refunded {
+        NOT,
+        IN_PART,
+        IN_FULL;
+
+        static Refunded of(long refundedMinor, long paidMinor) {
+            if (refundedMinor <= 0) {
+                return NOT;
+            }
+            return refundedMinor < paidMinor ? IN_PART : IN_FULL;
+        }
+    }
 
     private final Account account;
     private final Recovery recovery;
@@ -64,12 +79,12 @@ final class RowRecovery {
         long collected =
                 Math.max(0, listed.grossMinor() - known.related().parts().notCapturedMinor());
         StatementRow row = listed.as(listed.kind(), collected, listed.currency());
-        boolean isRefunded = known.related().refundedMinor() > 0;
+        Refunded refunded = Refunded.of(known.related().refundedMinor(), collected);
         if (isApproved && isDeliverable(row, result, known)) {
             // The voided event may be an earlier recovery of this row, whose id is taken.
             String idSuffix =
                     known.voided(row).map(voided -> ":after-" + voided.id()).orElse("");
-            return store(List.of(event(row, idSuffix)), Recovery.OPERATOR, isRefunded);
+            return store(List.of(event(row, idSuffix)), Recovery.OPERATOR, refunded);
         }
         if (result.action() != MatchResult.Action.ASK) {
             return new Outcome(result, Optional.empty());
@@ -83,7 +98,7 @@ final class RowRecovery {
         }
         return account.rules().recoveryMode() == Account.RecoveryMode.ASK
                 ? queryProvider(row, result)
-                : recover(row, result, List.of(event(row, "")), "statement", isRefunded);
+                : recover(row, result, List.of(event(row, "")), "statement", refunded);
     }
 
     /** Whether an operator can have the row delivered. Its callback must find the same effect key if it comes after all. */
@@ -121,7 +136,13 @@ final class RowRecovery {
                 yield same.isEmpty()
                         ? notReported(row, result, known)
                         : recover(
-                                row, result, same, "query", known.standing() == StateQuery.Standing.PAID_THEN_REFUNDED);
+                                row,
+                                result,
+                                same,
+                                "query",
+                                known.standing() == StateQuery.Standing.PAID_THEN_REFUNDED
+                                        ? Refunded.IN_FULL
+                                        : Refunded.NOT);
             }
             case StateQuery.Found.NoSuch none -> new Outcome(result, RecoveryPolicy.refusal("unknown", none.detail()));
             case StateQuery.Found.NotAskable not ->
@@ -179,7 +200,7 @@ final class RowRecovery {
     }
 
     private Outcome recover(
-            StatementRow row, MatchResult result, List<PaymentEvent> events, String origin, boolean isRefunded) {
+            StatementRow row, MatchResult result, List<PaymentEvent> events, String origin, Refunded refunded) {
         if (recovered + events.size() > account.rules().recoveredMax()) {
             return new Outcome(
                     result, RecoveryPolicy.refusal("limit", account.rules().recoveredMax()));
@@ -193,17 +214,22 @@ final class RowRecovery {
                 .anyMatch(event -> recovery.mayBeImported(account.source(), event))) {
             return new Outcome(result, RecoveryPolicy.refusal("imported"));
         }
-        return store(events, origin, isRefunded);
+        return store(events, origin, refunded);
     }
 
-    private Outcome store(List<PaymentEvent> events, String origin, boolean isRefunded) {
-        if (isRefunded) {
-            events.forEach(event ->
-                    recovery.expectRefund(account.source(), account.endpoints().getFirst(), event));
+    private Outcome store(List<PaymentEvent> events, String origin, Refunded refunded) {
+        Account.Target first = account.endpoints().getFirst();
+        if (refunded != Refunded.NOT) {
+            events.forEach(event -> recovery.expectRefund(account.source(), first, event));
         }
+        // Such a shop has made the refund itself, so it needs no webhook of the payment either.
+        Account.Target target = refunded == Refunded.IN_FULL
+                        && OptionalNotices.include(first.provider(), EffectKind.REFUNDED.code())
+                ? new Account.Target(
+                        first.endpoint(), first.provider(), first.routing().withoutOriginals())
+                : first;
         List<Recovery.Result> all = events.stream()
-                .map(event ->
-                        recovery.recover(account.source(), account.endpoints().getFirst(), event, origin))
+                .map(event -> recovery.recover(account.source(), target, event, origin))
                 .toList();
         List<Recovery.Result> fresh =
                 all.stream().filter(Recovery.Result.Fresh.class::isInstance).toList();

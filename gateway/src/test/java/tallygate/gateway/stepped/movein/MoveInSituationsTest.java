@@ -100,6 +100,22 @@ class MoveInSituationsTest extends MovedInShop {
     }
 
     @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void anUnchangedShopNeedsNoWebhookOfAPaymentThatItHasRefundedInFull(boolean asksAlipay) throws Exception {
+        moveIn(new Alipay(Alipay.Product.WEB), yaml -> asksAlipay ? yaml : withoutApi(yaml));
+        Order order = order();
+        provider.pay(order, gateway.now());
+        provider.refund(order, PRICE, gateway.now());
+
+        importBill(day);
+
+        assertThat(gateway.column("SELECT delta_minor FROM ledger_entry")).containsExactlyInAnyOrder("10000", "-10000");
+        assertThat(reports()).isEmpty();
+        assertThat(reconcile(day)).isTrue();
+        assertThat(shop.calls()).isZero();
+    }
+
+    @ParameterizedTest
     @ValueSource(strings = {"{\"code\":\"FAIL\",\"message\":\"失败\"}", "{\"code\":\"ERROR\"}", "ERROR", "fail\n"})
     void aFailureWithStatus200IsRetried(String body) throws Exception {
         moveIn(new WechatPay(), yaml -> yaml);
