@@ -73,7 +73,10 @@ class ExampleFileTest {
         String text = Files.readString(EXAMPLE)
                 .replace("    bind: 0.0.0.0:8080", "    bind: 0.0.0.0:8080\n    " + tls)
                 .replace("    bind: 127.0.0.1:8081", "    bind: 127.0.0.1:8081\n    " + tls)
-                .replace("  # points:", "  points: { handler: { kind: local, class: shop.Points, database: {} } }")
+                .replace(
+                        "  # points:",
+                        "  points: { handler: { kind: local, class: shop.Points, database: {} }, probe: { database: {"
+                                + " url: 'jdbc:x:y' }, sql: '?' } }")
                 .replace("# - { name: pay,", "- { name: pay,")
                 .concat("\ntracing: { endpoint: \"http://collector:4318/v1/traces\" }\n");
         var problems = new Problems();

@@ -49,7 +49,10 @@ public interface OrderProbeStore {
     /** Makes the probes due that had a no before. */
     void recordFirstYes(Query query);
 
-    /** Registers a new query, and makes the probes due that its predecessor said no to. */
+    /** Makes the route's probes due that have had a no. */
+    void askAgain(String route);
+
+    /** Registers a new query, and then asks again. */
     Standing review(Query query);
 
     /**

@@ -189,6 +189,9 @@ public final class OrderProbes {
         if (last != null && last.query().equals(id) && now - last.atNanos() < REVIEW_INTERVAL.toNanos()) {
             return last;
         }
+        if (last != null && !last.query().equals(id)) {
+            store.askAgain(route); // also after an edit back to a known query
+        }
         OrderProbeStore.Standing standing = store.review(id);
         if (standing.lastingError().isPresent()) {
             alert(

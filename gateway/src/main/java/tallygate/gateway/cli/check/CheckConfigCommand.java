@@ -85,14 +85,17 @@ public final class CheckConfigCommand extends BaseCommand implements Callable<In
         }
         warnings.forEach(warning -> out.println(message("check-config.warning", warning)));
         problems.forEach(out::println);
+        boolean isProbeWrong = false;
         int exit = problems.isEmpty() ? Exit.OK : Exit.CONFIG;
         if (connects
                 && exit == Exit.OK
                 && GatewayConfig.load(file, ConfigFiles.environment(file)) instanceof Loading.Loaded loaded) {
             exit = connect(loaded.config(), out);
-            int ofProbes = runProbes(loaded.config(), out);
-            exit = exit == Exit.OK ? ofProbes : exit;
-            exit = exit == Exit.OK && isHandlerDatabaseUnchecked ? Exit.UNAVAILABLE : exit;
+            List<ReceiverFinding.Kind> probes = runProbes(loaded.config(), out);
+            isProbeWrong = exit == Exit.OK && probes.contains(ReceiverFinding.Kind.FAILED);
+            boolean isUnchecked = isHandlerDatabaseUnchecked || probes.contains(ReceiverFinding.Kind.UNPROVEN);
+            exit = isProbeWrong ? Exit.CONFIG : exit;
+            exit = exit == Exit.OK && isUnchecked ? Exit.UNAVAILABLE : exit;
         }
         out.println(
                 switch (exit) {
@@ -100,25 +103,20 @@ public final class CheckConfigCommand extends BaseCommand implements Callable<In
                     case Exit.UNAVAILABLE -> message("check-config.unchecked", file);
                     default ->
                         problems.isEmpty()
-                                ? message("check-config.refused", file)
+                                ? message(isProbeWrong ? "check-config.probe" : "check-config.refused", file)
                                 : message("check-config.invalid", file, problems.size());
                 });
         out.flush();
         return exit;
     }
 
-    private static int runProbes(GatewayConfig config, PrintWriter out) {
+    private static List<ReceiverFinding.Kind> runProbes(GatewayConfig config, PrintWriter out) {
         List<ReceiverFinding> findings = config.routes().values().stream()
                 .flatMap(route -> ProbeChecks.of(route).stream())
                 .map(ProbeChecks::unknownOrder)
                 .toList();
         findings.forEach(finding -> out.println(finding.text().in(Terminal.language())));
-        if (findings.stream().anyMatch(finding -> finding.kind() == ReceiverFinding.Kind.FAILED)) {
-            return Exit.CONFIG;
-        }
-        return findings.stream().allMatch(finding -> finding.kind() == ReceiverFinding.Kind.PASSED)
-                ? Exit.OK
-                : Exit.UNAVAILABLE;
+        return findings.stream().map(ReceiverFinding::kind).toList();
     }
 
     private int connect(GatewayConfig config, PrintWriter out) {

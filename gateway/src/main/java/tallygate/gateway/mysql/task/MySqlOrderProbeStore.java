@@ -38,9 +38,14 @@ public final class MySqlOrderProbeStore implements OrderProbeStore {
         UPDATE task_probe SET answer = ?, asked = asked + ?, answered_at = UTC_TIMESTAMP(3)
          WHERE task_id = ? AND cause <> {cause.done}
         """;
+
+    /** Precedes the shop's response in {@code detail}, which an order's timeline shows. */
+    private static final String UNPAID = "unpaid in the shop's database; ";
+
     private static final String NO = """
         UPDATE task_probe
-           SET asked = asked + 1, answered_at = UTC_TIMESTAMP(3), due_at = UTC_TIMESTAMP(3) + INTERVAL ? MICROSECOND
+           SET detail = IF(asked = 0, LEFT(CONCAT(?, detail), 512), detail), asked = asked + 1,
+               answered_at = UTC_TIMESTAMP(3), due_at = UTC_TIMESTAMP(3) + INTERVAL ? MICROSECOND
          WHERE task_id = ? AND answer = {answer.open}
         """;
     private static final String ASK_AGAIN = """
@@ -132,7 +137,7 @@ public final class MySqlOrderProbeStore implements OrderProbeStore {
                             row.taskId("task_id"),
                             row.getInt("cause") == ProbeStore.Cause.DONE.code(),
                             row.getInt("asked"),
-                            row.getString("detail")));
+                            row.getString("detail").replace(UNPAID, "")));
             Batches.updateAll(session, CLAIM, taken.stream().map(Due::task).toList(), again);
             return taken;
         });
@@ -190,7 +195,7 @@ public final class MySqlOrderProbeStore implements OrderProbeStore {
 
     @Override
     public void recordNo(TaskId task, Duration nextQuestion) {
-        database.update("record a no", NO, nextQuestion, task);
+        database.update("record a no", NO, UNPAID, nextQuestion, task);
     }
 
     @Override
@@ -208,6 +213,11 @@ public final class MySqlOrderProbeStore implements OrderProbeStore {
                 session -> session.update(YES, query.route(), query.digest()) == 1
                         ? session.update(ASK_AGAIN, query.route())
                         : 0);
+    }
+
+    @Override
+    public void askAgain(String route) {
+        database.update("ask about orders again", ASK_AGAIN, route);
     }
 
     @Override

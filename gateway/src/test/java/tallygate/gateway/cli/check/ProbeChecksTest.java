@@ -18,7 +18,7 @@ class ProbeChecksTest {
         database: SHOP, sql: 'SELECT ? = 1'                                 | 0  | says no to an order that does not exist
         database: SHOP, sql: 'SELECT ? > 0'                                 | 78 | says yes to order 2147483647
         database: SHOP, sql: 'SELECT 1 FROM no_orders WHERE id = ?'         | 78 | no_orders
-        database: { url: 'jdbc:mysql://127.0.0.1:1/shop' }, sql: 'SELECT ?' | 69 | does not respond
+        database: { url: 'jdbc:mysql://127.0.0.1:1/shop' }, sql: 'SELECT ?' | 69 | did not respond
         database: { url: 'jdbc:oracle:thin:@db' }, sql: 'SELECT ?'          | 78 | put the driver's jar into lib/ext
         database: { username: reader }, sql: 'SELECT ?'                     | 78 | probe.database.url
         database: SHOP, sql: 'SELECT 1'                                     | 78 | has no ? for the order number
@@ -38,7 +38,7 @@ class ProbeChecksTest {
 
         TestCommands.Result result = TestCommands.run("check-config", "--connect", file.toString());
 
-        assertThat(result.out()).contains(expected);
+        assertThat(result.out()).contains(expected).doesNotContain("serve would not start");
         assertThat(result.exit()).isEqualTo(exit);
     }
 }

@@ -86,7 +86,7 @@ class DatabaseProbeFlowTest extends MovedInShop {
         sell();
         pass(10);
         assertThat(questions()).isEqualTo(3);
-        assertThat(reports()).hasSize(2).anyMatch(report -> report.contains("A-3 has CNY 70.00"));
+        assertThat(reports()).hasSize(2).anyMatch(report -> report.contains("CNY 70.00 for order A-3"));
 
         send(provider.refund(partly, 7000, gateway.now()));
         pass(2);
@@ -121,7 +121,7 @@ class DatabaseProbeFlowTest extends MovedInShop {
                 .asString()
                 .contains("alipay", "paid = 2", "never said yes");
 
-        ask(RIGHT + " AND paid = 1");
+        ask(RIGHT);
         pass(0);
 
         assertThat(reports()).singleElement().asString().contains("A-4");
