@@ -146,6 +146,7 @@ public final class Worker {
         leaseRenewer.join(last.remaining().plus(JOIN_GRACE));
         outcomeJob.join(last.remaining().plus(JOIN_GRACE));
         engine.handlers().closeAll();
+        engine.probe().ifPresent(job -> job.routes(List.of())); // closes the probes
         return left;
     }
 
