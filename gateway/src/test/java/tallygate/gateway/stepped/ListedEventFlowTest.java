@@ -139,6 +139,34 @@ class ListedEventFlowTest {
     }
 
     @Test
+    void theShopsDatabaseVouchesOnlyForAnOrdersOnlyPayment() throws Exception {
+        var database = gateway.database().settings();
+        gateway.reload(CONFIG.replace(
+                "retry:",
+                "probe: { database: { url: '%s', username: '%s', password: '%s' }, sql: \"SELECT ? <> 'B'\" }, retry:"
+                        .formatted(database.url(), database.username(), database.password())));
+        webhookLeadsTo("pay.example", "\"2025-03-31.basil\"");
+        paid("A");
+        paid("B");
+        paid("C");
+        happen("refundA", "refund.created", """
+            {"id":"re_1","object":"refund","amount":1000,"currency":"usd","status":"succeeded","payment_intent":"pi_A"}\
+            """);
+        happen("renewalC", "invoice.paid", """
+            {"id":"in_7","object":"invoice","amount_paid":5000,"currency":"usd","status":"paid","payment_intent":"pi_C",\
+            "billing_reason":"subscription_cycle","subscription":"sub_1","metadata":{"order_id":"C"}}\
+            """);
+
+        gateway.advance(NEXT_CHECK).advance(Duration.ofMinutes(2));
+
+        assertThat(gateway.ledger()).containsEntry("A", 4000L).containsEntry("C", 5000L);
+        assertThat(open())
+                .contains("webhook-missing paidB", "webhook-missing paidC", "webhook-missing refundA")
+                .doesNotContain("webhook-missing paidA");
+        assertThat(plugin()).isEmpty();
+    }
+
+    @Test
     void aForwardedCopyStandsInForItsWebhookUnlessItsDeliveryFailed() throws Exception {
         webhookLeadsTo("pay.example", "null");
         String delivered = paid("A");

@@ -293,7 +293,7 @@ public final class MySqlOrderProbeStore implements OrderProbeStore {
     /** A subscription may have begun before the gateway, so any of its payments may be a renewal. */
     private static boolean isOfAnotherPayment(TaskRow task, String effect) {
         return (task.isLivePayment() && !task.payment().ledger().effect().equals(effect))
-                || task.bizType().equals("subscription")
+                || task.bizType().matches("subscription|invoice")
                 || !Subscriptions.idsAmong(task.payment().ids()).isEmpty();
     }
 }
