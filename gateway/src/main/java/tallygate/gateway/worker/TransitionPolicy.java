@@ -25,9 +25,9 @@ public final class TransitionPolicy {
 
     static TaskTransition after(Outcome outcome, LeasedTask task, WorkRoute route, RandomGenerator random) {
         TaskTransition transition = after(outcome, task, route.policy(), random);
-        if (transition instanceof TaskTransition.Done && outcome instanceof Outcome.Done done && task.isLivePayment()) {
+        if (transition instanceof TaskTransition.Done && outcome instanceof Outcome.Done done) {
             Optional<ProbeRule> ofOrders = route.rules().probe().filter(ProbeRule::asksAboutOrders);
-            if (ofOrders.isPresent()) {
+            if (ofOrders.isPresent() && task.isLivePayment()) {
                 return new TaskTransition.Done(task.lease(), ofOrders.get().after(), done.detail());
             }
         }
