@@ -1,6 +1,7 @@
 package tallygate.gateway.mysql.task;
 
 import tallygate.gateway.mysql.encryption.PayloadRows;
+import tallygate.gateway.mysql.jdbc.MultiRowSql;
 
 /** SQL for operators' task queries and changes. */
 public final class AdminSql {
@@ -15,6 +16,8 @@ public final class AdminSql {
         """;
 
     public static final String FIND = COLUMNS + " WHERE t.id = ?";
+
+    static final MultiRowSql FIND_ALL = MultiRowSql.of(COLUMNS + " WHERE t.id IN ((…))", "?");
 
     /** Locks the row for a read-modify-write. */
     public static final String FIND_LOCKED = """

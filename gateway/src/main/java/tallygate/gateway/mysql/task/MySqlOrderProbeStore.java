@@ -146,8 +146,9 @@ public final class MySqlOrderProbeStore implements OrderProbeStore {
 
     private static List<Probe> read(JdbcSession session, List<Due> due) throws SQLException {
         Map<TaskId, TaskRow> tasks = new HashMap<>();
-        for (Due probe : due) {
-            TaskRows.one(session.prepare(AdminSql.FIND, probe.task())).ifPresent(task -> tasks.put(task.id(), task));
+        for (List<TaskId> part : Batches.parts(due.stream().map(Due::task).toList())) {
+            TaskRows.read(session.prepare(AdminSql.FIND_ALL.exactly(part.size()), part.toArray()))
+                    .forEach(task -> tasks.put(task.id(), task));
         }
         List<byte[]> orders = IdColumns.columns(
                 tasks.values().stream().map(TaskRow::bizId).distinct().toList());

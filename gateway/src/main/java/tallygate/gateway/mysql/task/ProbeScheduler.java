@@ -2,13 +2,18 @@ package tallygate.gateway.mysql.task;
 
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import tallygate.gateway.mysql.jdbc.Batches;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
 import tallygate.gateway.mysql.jdbc.TextColumns;
 import tallygate.gateway.task.Lease;
 import tallygate.gateway.task.ProbeStore.Cause;
 import tallygate.gateway.task.TaskId;
+import tallygate.gateway.task.TaskStatus;
 import tallygate.gateway.task.TaskTransition;
 
 /** Schedules an outcome probe in the transaction that completes the task. */
@@ -25,19 +30,33 @@ public final class ProbeScheduler {
         };
     }
 
+    /** One statement for all tasks that ended alike, which on one route are most. */
     static void schedule(JdbcSession session, List<TaskTransition> probed, Set<Lease> lost) throws SQLException {
+        Map<Probe, List<TaskId>> tasks = new LinkedHashMap<>();
         for (TaskTransition transition : probed) {
             if (!lost.contains(transition.lease())) {
-                Cause cause = transition instanceof TaskTransition.Done ? Cause.DONE : Cause.FAILED;
-                Duration delay = transition instanceof TaskTransition.Done done ? done.probeAfter() : Duration.ZERO;
-                session.update(
-                        ProbeSql.SCHEDULE,
-                        cause.code(),
-                        delay,
-                        transition instanceof TaskTransition.Done done ? TextColumns.error(done.response()) : "",
-                        transition.lease().id(),
-                        transition.target().code());
+                tasks.computeIfAbsent(Probe.after(transition), _ -> new ArrayList<>())
+                        .add(transition.lease().id());
             }
+        }
+        for (var alike : tasks.entrySet()) {
+            Probe probe = alike.getKey();
+            Batches.updateAll(
+                    session,
+                    ProbeSql.SCHEDULE,
+                    alike.getValue(),
+                    probe.cause().code(),
+                    probe.delay(),
+                    probe.response(),
+                    probe.status().code());
+        }
+    }
+
+    private record Probe(Cause cause, Duration delay, String response, TaskStatus status) {
+        static Probe after(TaskTransition transition) {
+            return transition instanceof TaskTransition.Done done
+                    ? new Probe(Cause.DONE, done.probeAfter(), TextColumns.error(done.response()), done.target())
+                    : new Probe(Cause.FAILED, Duration.ZERO, "", transition.target());
         }
     }
 

@@ -4,14 +4,14 @@ import tallygate.gateway.mysql.jdbc.MultiRowSql;
 
 /** Statements on {@code task_probe}. */
 public final class ProbeSql {
-    static final String SCHEDULE = """
+    static final MultiRowSql SCHEDULE = MultiRowSql.of("""
         INSERT INTO task_probe (task_id, route, cause, due_at, detail)
         SELECT id, route, ?, UTC_TIMESTAMP(3) + INTERVAL ? MICROSECOND, ?
-          FROM async_task
-         WHERE id = ? AND status = ?
+          FROM async_task FORCE INDEX (PRIMARY)
+         WHERE status = ? AND id IN ((…))
             ON DUPLICATE KEY UPDATE cause = VALUES(cause), due_at = VALUES(due_at), asked = 0, answer = {answer.open},
                detail = VALUES(detail), answered_at = NULL
-        """;
+        """, "?");
 
     public static final String DUE = """
         SELECT task_id, cause, asked, reopened
