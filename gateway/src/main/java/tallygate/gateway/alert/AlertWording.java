@@ -12,7 +12,7 @@ import org.slf4j.LoggerFactory;
 import tallygate.config.text.Language;
 import tallygate.config.text.Messages;
 import tallygate.config.value.DurationText;
-import tallygate.gateway.ledger.Money;
+import tallygate.gateway.text.AmountText;
 import tallygate.gateway.text.OutcomeWordings;
 
 /**
@@ -86,7 +86,7 @@ public record AlertWording(Language language) {
         String receiver = facts.getOrDefault(RECEIVER, "");
         text = receiver.isEmpty() ? text : messages.get("receiver", receiver, text);
         String waiting = facts.getOrDefault(WAITING, "");
-        return waiting.isEmpty() ? text : messages.get("waiting", text, Money.textOfPlain(waiting));
+        return waiting.isEmpty() ? text : messages.get("waiting", text, AmountText.ofPlain(waiting));
     }
 
     /** The facts that {@link #describe} leaves out, with their names in words. */

@@ -16,10 +16,10 @@ import tallygate.gateway.confirm.ConfirmationHandler;
 import tallygate.gateway.confirm.OlderRefunds;
 import tallygate.gateway.discrepancy.DiscrepancyStore;
 import tallygate.gateway.ingest.CallbackIntake;
-import tallygate.gateway.ingest.UnsignedNotifications;
 import tallygate.gateway.provider.ProviderClient;
 import tallygate.gateway.reconcile.recovery.GapStore;
 import tallygate.gateway.runtime.RuntimeContext;
+import tallygate.gateway.task.InquiryTasks;
 import tallygate.gateway.worker.policy.RetryPolicy;
 import tallygate.gateway.worker.policy.RouteRules;
 import tallygate.gateway.worker.policy.WorkRoute;
@@ -73,16 +73,16 @@ final class ConfirmationModule {
     }
 
     static Set<String> names(Collection<EndpointConfig> endpoints, Providers providers) {
-        Set<String> names = new TreeSet<>(Set.of(UnsignedNotifications.ROUTE));
+        Set<String> names = new TreeSet<>(Set.of(InquiryTasks.ROUTE));
         endpoints.stream()
                 .map(EndpointConfig::provider)
                 .filter(provider -> providers.named(provider).stream().anyMatch(ProviderDefinition::hasHints))
-                .forEach(provider -> names.add(UnsignedNotifications.route(provider)));
+                .forEach(provider -> names.add(InquiryTasks.route(provider)));
         endpoints.stream()
                 .filter(endpoint -> ApiQueries.fetchesFullEvents(
                         endpoint.provider(),
                         key -> endpoint.credentials().value(key).isPresent()))
-                .forEach(endpoint -> names.add(UnsignedNotifications.route(endpoint.provider())));
+                .forEach(endpoint -> names.add(InquiryTasks.route(endpoint.provider())));
         return names;
     }
 }

@@ -68,6 +68,7 @@ import tallygate.gateway.runtime.RuntimeContext;
 import tallygate.gateway.runtime.TimeLeft;
 import tallygate.gateway.task.StoreException;
 import tallygate.gateway.worker.OrderProbes;
+import tallygate.gateway.worker.OutcomeProbeJob;
 import tallygate.gateway.worker.Worker;
 import tallygate.gateway.worker.policy.WorkConfig;
 import tallygate.gateway.worker.policy.WorkRoute;
@@ -186,20 +187,21 @@ public final class Gateway {
         NodeLease lease = node.start();
         sagas.open(loaded.config(), lease.incarnation());
 
-        Worker started = Worker.of(
-                stores.work(),
-                stores.lanes(),
+        var work = new WorkConfig(
+                lease.incarnation(),
+                loaded.config().work().lease(),
+                WorkRouteFactory.tuning(loaded.config().work()),
+                workRoutes(loaded.config(), bindings));
+        var orders = new OrderProbes(
+                stores.orderProbes(), stores.admin(), stores.discrepancies(), stores.stuckEntries(), runtime);
+        var probe = new OutcomeProbeJob(
                 stores.probes(),
                 stores.admin(),
                 stores.discrepancies(),
-                Optional.of(new OrderProbes(
-                        stores.orderProbes(), stores.admin(), stores.discrepancies(), stores.stuckEntries(), runtime)),
-                new WorkConfig(
-                        lease.incarnation(),
-                        loaded.config().work().lease(),
-                        WorkRouteFactory.tuning(loaded.config().work()),
-                        workRoutes(loaded.config(), bindings)),
+                Optional.of(orders),
+                work.tuning().probe(),
                 runtime);
+        Worker started = Worker.of(stores.work(), stores.lanes(), stores.admin(), probe, work, runtime);
         worker = started;
         setSuspended(clock.isSkewed());
         started.start();

@@ -20,7 +20,6 @@ import tallygate.callback.provider.StateQuery.Found;
 import tallygate.gateway.confirm.ConfirmMetrics.Result;
 import tallygate.gateway.ingest.ConfirmedEventWriter;
 import tallygate.gateway.ingest.ConfirmedEventWriter.WriteResult;
-import tallygate.gateway.ingest.UnsignedNotifications;
 import tallygate.gateway.ingest.endpoint.Endpoint;
 import tallygate.gateway.provider.ProviderClient;
 import tallygate.gateway.provider.ProviderClient.Reply;
@@ -116,7 +115,7 @@ public final class ConfirmationHandler implements Handler {
         Instant answeredFor = answered.getIfPresent(key);
         if (answeredFor != null
                 && answeredFor.isAfter(
-                        delivery.receivedAt().plus(UnsignedNotifications.WINDOW).plus(CLOCKS_MARGIN))) {
+                        delivery.receivedAt().plus(InquiryTasks.WINDOW).plus(CLOCKS_MARGIN))) {
             metrics.count(endpoint.name(), Result.SHARED);
             return new Outcome.Done("covered by a later inquiry");
         }

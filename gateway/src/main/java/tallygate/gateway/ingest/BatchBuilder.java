@@ -8,6 +8,7 @@ import java.util.function.IntUnaryOperator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import tallygate.gateway.task.HandOver;
+import tallygate.gateway.task.InquiryTasks;
 import tallygate.gateway.task.NewTask.Start;
 import tallygate.gateway.task.PaymentInfo;
 
@@ -82,7 +83,7 @@ final class BatchBuilder {
             return new Start.Held(pending.row.hold());
         }
         if (pending.row.isInquiry()) {
-            return new Start.Later(UnsignedNotifications.WINDOW);
+            return new Start.Later(InquiryTasks.WINDOW);
         }
         PaymentInfo payment = pending.row.routed().payment();
         boolean isPayment =

@@ -9,7 +9,6 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import tallygate.callback.saga.Reply;
 import tallygate.gateway.http.LogThrottle;
 import tallygate.gateway.http.RequestHandler;
 import tallygate.gateway.http.codec.HttpReply;

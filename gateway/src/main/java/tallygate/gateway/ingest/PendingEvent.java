@@ -6,6 +6,7 @@ import tallygate.callback.PaymentEvent;
 import tallygate.gateway.ingest.endpoint.Endpoint;
 import tallygate.gateway.task.DedupKey;
 import tallygate.gateway.task.EventRouting;
+import tallygate.gateway.task.InquiryTasks;
 import tallygate.gateway.task.NewTask;
 import tallygate.gateway.task.NewTask.Start;
 import tallygate.gateway.task.PaymentInfo;
@@ -22,18 +23,13 @@ final class PendingEvent {
      *
      * @param hold why the task is held for an operator; empty if it is not
      * @param isInquiry true for an unsigned notification, whose inquiry is delayed by {@link
-     *     UnsignedNotifications#WINDOW}
+     *     InquiryTasks#WINDOW}
      * @param bytes this row's share of the memory that the request takes
      */
     record Row(EventRouting.Routed routed, RawRequest request, String hold, boolean isInquiry, int bytes) {
         static Row inquiry(Endpoint endpoint, PaymentEvent event, RawRequest request) {
             var routed = new EventRouting.Routed(
-                    endpoint.account(),
-                    UnsignedNotifications.route(endpoint.provider()),
-                    event,
-                    "",
-                    PaymentInfo.NONE,
-                    "");
+                    endpoint.account(), InquiryTasks.route(endpoint.provider()), event, "", PaymentInfo.NONE, "");
             return new Row(routed, request, "", true, request.body().length + event.content().length);
         }
 

@@ -2,7 +2,6 @@ package tallygate.gateway.ingest;
 
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -24,16 +23,10 @@ import tallygate.signature.RawRequest;
  * id, {@code hint:<id>:<number>}; under the claimed id, a forgery would make the real event a duplicate. It has no
  * effect key or amount and never reaches a merchant's handler.
  *
- * <p>Notifications for one id share an inquiry if they arrive concurrently or within {@link #WINDOW} of its insert. No
- * update is missed, provided the inquiry runs at least {@link #WINDOW} after the row's {@code created_at}.
+ * <p>Notifications for one id share an inquiry if they arrive concurrently or within {@link InquiryTasks#WINDOW} of its insert. No
+ * update is missed, provided the inquiry runs at least {@link InquiryTasks#WINDOW} after the row's {@code created_at}.
  */
 public final class UnsignedNotifications {
-    /** Minimum delay between {@code created_at} and the inquiry. */
-    public static final Duration WINDOW = Duration.ofSeconds(2);
-
-    /** Prefix of the inquiry routes. Configured routes cannot have such a name. */
-    public static final String ROUTE = InquiryTasks.ROUTE;
-
     public static final String PREFIX = InquiryTasks.ID_PREFIX;
     private static final int REMEMBERED_MAX = 100_000;
 
@@ -55,19 +48,14 @@ public final class UnsignedNotifications {
                 .executor(Runnable::run)
                 .ticker(nanos::getAsLong)
                 .maximumSize(REMEMBERED_MAX)
-                .expireAfterWrite(WINDOW)
+                .expireAfterWrite(InquiryTasks.WINDOW)
                 .build();
-    }
-
-    /** One route per provider, so that one provider's outage does not delay the others. */
-    public static String route(String provider) {
-        return ROUTE + ":" + provider;
     }
 
     void accept(CallbackExchange exchange, NeedsConfirmation hint) {
         DedupKey key = new DedupKey(exchange.endpoint().account(), hint.hintId());
         StoredInquiry before = recent.getIfPresent(key);
-        if (before != null && nanos.getAsLong() - before.sentAt < WINDOW.toNanos()) {
+        if (before != null && nanos.getAsLong() - before.sentAt < InquiryTasks.WINDOW.toNanos()) {
             exchange.acknowledge(Acknowledgement.unsigned(hint, before.receipt), ResponseKind.HINT, List.of());
             return;
         }

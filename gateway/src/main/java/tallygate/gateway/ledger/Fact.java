@@ -8,6 +8,7 @@ import java.util.stream.Stream;
 import tallygate.callback.Announcement;
 import tallygate.callback.EffectKind;
 import tallygate.callback.PaymentFacts.Mode;
+import tallygate.gateway.task.DedupKey;
 
 /**
  * What one event says about its payment.
@@ -28,7 +29,7 @@ public record Fact(
         Announcement announcement) {
 
     /** Starts the event id of a movement that an operator has entered. */
-    public static final String ADJUSTMENT_PREFIX = "adjustment-";
+    public static final String ADJUSTMENT_PREFIX = DedupKey.ADJUSTMENT_PREFIX;
 
     /** With an event's id, the id of the fact that names the order on which its movement was booked by hand. */
     public static final String BY_HAND_PREFIX = "#by-hand:";

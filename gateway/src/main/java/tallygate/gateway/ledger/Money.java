@@ -4,11 +4,10 @@ import static tallygate.callback.provider.read.Amounts.isoDecimals;
 
 import java.math.BigDecimal;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Function;
-import java.util.regex.Pattern;
+import tallygate.gateway.text.AmountText;
 
 /**
  * An amount in minor units. Negative amounts leave the merchant.
@@ -16,30 +15,18 @@ import java.util.regex.Pattern;
  * @param currency ISO 4217; empty if the provider named none
  */
 public record Money(long minor, String currency) {
-    private static final Pattern PLAIN = Pattern.compile("(-?\\d+(?:\\.\\d+)?) ([A-Z]{3})\\b");
-
     public Money withMinor(long other) {
         return new Money(other, currency);
     }
 
     /** The format for people, such as {@code EUR -1,025.00}. */
     public String text() {
-        return text(major(), currency);
-    }
-
-    public static String text(BigDecimal major, String currency) {
-        return String.format(Locale.ROOT, "%s %,." + Math.max(0, major.scale()) + "f", currency, major)
-                .strip();
+        return AmountText.of(major(), currency);
     }
 
     /** Such as {@code -1025.00 EUR}. Stored fingerprints and released fields have this form, so it never changes. */
     public String plain() {
         return (major().toPlainString() + " " + currency).strip();
-    }
-
-    /** Formats a list of {@link #plain} amounts for people. */
-    public static String textOfPlain(String amounts) {
-        return PLAIN.matcher(amounts).replaceAll(found -> text(new BigDecimal(found.group(1)), found.group(2)));
     }
 
     private BigDecimal major() {

@@ -114,7 +114,7 @@ public final class PaymentStep {
                 saga,
                 feeds.apply(saga.type()),
                 wait.map(SagaLogEntry::requestId).orElse(""),
-                wait.flatMap(entry -> waited(entry.response())).orElse(Duration.ZERO));
+                wait.flatMap(SagaLogEntry::waited).orElse(Duration.ZERO));
     }
 
     /** The price that the saga is waiting for; empty unless its payment step has begun and is open. */
@@ -158,12 +158,6 @@ public final class PaymentStep {
                                 + DurationText.format(step.paymentWait().orElseThrow()),
                         "");
         };
-    }
-
-    /** How long the step with this result has waited; empty unless it ended with its payment. */
-    static Optional<Duration> waited(String result) {
-        String millis = StepInput.read(result).scalarAt("/waitedMillis");
-        return millis.isEmpty() ? Optional.empty() : Optional.of(Duration.ofMillis(Long.parseLong(millis)));
     }
 
     /** The step's pointers that lead to no whole amount, or to no currency code. */

@@ -94,8 +94,7 @@ public record SagaDefinition(String name, int version, Duration timeLimit, Lock 
         }
         return switch (wait.get().status()) {
             // If an operator has skipped the wait, its length is not known.
-            case DONE ->
-                PaymentStep.waited(wait.get().response()).map(saga.age()::minus).orElse(Duration.ZERO);
+            case DONE -> wait.get().waited().map(saga.age()::minus).orElse(Duration.ZERO);
             case FAILED ->
                 Collections.max(List.of(
                         Duration.ZERO,

@@ -1,6 +1,7 @@
 package tallygate.gateway.saga;
 
 import java.time.Duration;
+import java.util.Optional;
 
 /**
  * The state of one request ({@code saga_log}).
@@ -125,5 +126,11 @@ public record SagaLogEntry(
     public String toString() {
         return requestId + "[" + status + " tries=" + attempts + " misses=" + misses + " asks=" + queries + " due="
                 + due + "]";
+    }
+
+    /** How long a payment step has waited; empty unless it ended with its payment. */
+    Optional<Duration> waited() {
+        String millis = StepInput.read(response).scalarAt("/waitedMillis");
+        return millis.isEmpty() ? Optional.empty() : Optional.of(Duration.ofMillis(Long.parseLong(millis)));
     }
 }

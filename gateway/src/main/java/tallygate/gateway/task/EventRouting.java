@@ -10,7 +10,6 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import tallygate.callback.PaymentEvent;
 import tallygate.callback.PaymentFacts;
-import tallygate.gateway.ledger.Fact;
 import tallygate.gateway.task.PaymentInfo.Flag;
 
 /**
@@ -206,7 +205,7 @@ public record EventRouting(
                 | Flag.HOLD_IF_LIVE.when(!trial
                         && (test
                                 ? !statesEnvironment
-                                : isSandbox && !event.eventId().startsWith(Fact.ADJUSTMENT_PREFIX)))
+                                : isSandbox && !event.eventId().startsWith(DedupKey.ADJUSTMENT_PREFIX)))
                 | Flag.LIVE.when(facts.mode() == PaymentFacts.Mode.LIVE && !trial);
         String paymentId =
                 facts.paymentId().isEmpty() && collects ? EffectKeys.reference(effectKey) : facts.paymentId();

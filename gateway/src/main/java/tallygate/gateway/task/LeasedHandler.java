@@ -15,4 +15,9 @@ public interface LeasedHandler extends Handler {
      * @throws InterruptedException when the node stops or the lease is lost
      */
     Outcome handle(LeasedTask task) throws InterruptedException;
+
+    /** Lets a task skip this handler's step, and with it perhaps the thread that the step needs. */
+    default Handler handlerFor(LeasedTask task) {
+        return this;
+    }
 }

@@ -6,10 +6,10 @@ import tallygate.callback.Outcome;
 import tallygate.callback.handler.Handler;
 
 /** Adds a step before or after a route's handler, which it owns. */
-abstract class HandlerDecorator implements Handler {
-    final Handler delegate;
+public abstract class HandlerDecorator implements Handler {
+    protected final Handler delegate;
 
-    HandlerDecorator(Handler delegate) {
+    protected HandlerDecorator(Handler delegate) {
         this.delegate = delegate;
     }
 

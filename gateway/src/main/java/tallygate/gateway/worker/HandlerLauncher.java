@@ -28,8 +28,8 @@ final class HandlerLauncher implements TaskDispatcher.Launcher {
     @Override
     public void launch(InFlightTask inFlight, TaskDispatcher dispatcher) {
         Handler handler = inFlight.route().handler();
-        if (handler instanceof PreparingHandler preparing) {
-            handler = preparing.handlerFor(inFlight.task());
+        if (handler instanceof LeasedHandler leased) {
+            handler = leased.handlerFor(inFlight.task());
         }
         // A traced attempt needs its own thread for the log context.
         if (handler instanceof NonBlockingHandler nonBlocking

@@ -2,7 +2,9 @@ package tallygate.gateway.worker;
 
 import io.micrometer.core.instrument.Counter;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -35,7 +37,7 @@ import tallygate.gateway.worker.policy.WorkRoute;
  * an audit entry, or opens a discrepancy. A missing reply is never treated as negative. Failed tasks with an unknown
  * outcome are checked too, so that an operator knows before compensating. {@link OrderProbes} has the rules for a shop's database.
  */
-final class OutcomeProbeJob {
+public final class OutcomeProbeJob implements ProbeJob {
     static final String KIND = DiscrepancyKind.EFFECT_MISSING.code();
     private static final Logger log = LoggerFactory.getLogger(OutcomeProbeJob.class);
     static final Actor PROBE = new Actor("probe", "gateway");
@@ -48,41 +50,40 @@ final class OutcomeProbeJob {
     private final Optional<OrderProbes> orders;
     private final Duration interval;
     private final RuntimeContext runtime;
-    private final WorkerMetrics metrics;
     private volatile Map<String, ProbeRule> rules = Map.of();
 
-    OutcomeProbeJob(
+    public OutcomeProbeJob(
             ProbeStore probes,
             AdminStore tasks,
             DiscrepancyStore discrepancies,
             Optional<OrderProbes> orders,
             Duration interval,
-            RuntimeContext runtime,
-            WorkerMetrics metrics) {
+            RuntimeContext runtime) {
         this.probes = probes;
         this.tasks = tasks;
         this.discrepancies = discrepancies;
         this.orders = orders;
         this.interval = interval;
         this.runtime = runtime;
-        this.metrics = metrics;
     }
 
     /** Compares probes by identity, so that one still in use is not closed. */
+    @Override
     @SuppressWarnings("ReferenceEquality")
-    void routes(Collection<WorkRoute> routes) {
-        var next = new java.util.HashMap<String, ProbeRule>();
+    public void routes(Collection<WorkRoute> routes) {
+        var next = new HashMap<String, ProbeRule>();
         routes.forEach(route -> route.rules().probe().ifPresent(rule -> next.put(route.name(), rule)));
         // Prometheus cannot see an increase from nothing.
         next.keySet().forEach(route -> counter(route, OutcomeProbe.Answer.NOT_APPLIED));
-        var retired = new java.util.ArrayList<>(rules.values());
+        var retired = new ArrayList<>(rules.values());
         retired.removeIf(rule -> next.values().stream().anyMatch(kept -> kept.probe() == rule.probe()));
         rules = Map.copyOf(next);
         // This aborts any query in progress; it is repeated later.
         retired.forEach(rule -> rule.probe().close());
     }
 
-    NextRun runOnce() {
+    @Override
+    public NextRun runOnce() {
         boolean isMore = false;
         orders.ifPresent(all -> all.retain(rules.entrySet().stream()
                 .filter(rule -> rule.getValue().asksAboutOrders())
@@ -92,7 +93,7 @@ final class OutcomeProbeJob {
             try {
                 isMore |= probeRoute(rule.getKey(), rule.getValue());
             } catch (StoreException e) {
-                metrics.storeFailed(WorkerMetrics.Loop.PROBE, e.kind());
+                WorkerMetrics.storeFailed(runtime.meters(), WorkerMetrics.Loop.PROBE, e.kind());
                 log.debug("loop=probe kind={} outcome probe failed: {}; will retry", e.kind(), e.getMessage());
             } catch (InterruptedException _) {
                 Thread.currentThread().interrupt();
@@ -131,7 +132,7 @@ final class OutcomeProbeJob {
 
     private Counter counter(String route, OutcomeProbe.Answer answer) {
         String label = answer.name().toLowerCase(Locale.ROOT).replace('_', '-');
-        return metrics.registry().counter("tallygate.probe", "route", route, "answer", label);
+        return runtime.meters().counter("tallygate.probe", "route", route, "answer", label);
     }
 
     private static OutcomeProbe.Question question(ProbeStore.Probe probe) {

@@ -20,7 +20,8 @@ public final class PreparingHandler extends HandlerDecorator implements LeasedHa
     }
 
     /** The route's own handler if the task needs no preparation; otherwise this one. */
-    Handler handlerFor(LeasedTask task) {
+    @Override
+    public Handler handlerFor(LeasedTask task) {
         return DeliveryPreparer.isComplete(task, originalFormat) ? delegate : this;
     }
 

@@ -166,8 +166,10 @@ public final class TaskAlerts {
         }
     }
 
+    /** The discrepancy has the same code as the alert. */
     private boolean isEffectInDoubt(TaskRow task) {
-        return task.status() != TaskStatus.COMPENSATED && !health.hasResolvedDiscrepancy(task, OutcomeProbeJob.KIND);
+        return task.status() != TaskStatus.COMPENSATED
+                && !health.hasResolvedDiscrepancy(task, AlertKind.EFFECT_MISSING.code());
     }
 
     private static boolean isInquiry(TaskRow task) {

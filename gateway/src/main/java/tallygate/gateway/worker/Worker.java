@@ -5,7 +5,6 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import tallygate.gateway.discrepancy.DiscrepancyStore;
 import tallygate.gateway.runtime.BackgroundJob;
 import tallygate.gateway.runtime.JobScheduler;
 import tallygate.gateway.runtime.RuntimeContext;
@@ -14,7 +13,6 @@ import tallygate.gateway.task.AdminStore;
 import tallygate.gateway.task.HandOver;
 import tallygate.gateway.task.LaneStore;
 import tallygate.gateway.task.LeasedTask;
-import tallygate.gateway.task.ProbeStore;
 import tallygate.gateway.task.WorkStore;
 import tallygate.gateway.worker.policy.WorkConfig;
 import tallygate.gateway.worker.policy.WorkRoute;
@@ -40,8 +38,7 @@ public final class Worker {
     private final Optional<BackgroundJob> lanes;
     private final Optional<BackgroundJob> probe;
 
-    private Worker(
-            WorkStore store, Optional<WorkerEngine.ClusterStores> cluster, WorkConfig config, RuntimeContext runtime) {
+    private Worker(WorkStore store, Optional<WorkerEngine.Cluster> cluster, WorkConfig config, RuntimeContext runtime) {
         var metrics = WorkerMetrics.in(runtime.meters());
         this.engine =
                 WorkerEngine.of(store, cluster, config, new HandlerLauncher(runtime), wakeUps(), runtime, metrics);
@@ -80,17 +77,11 @@ public final class Worker {
     public static Worker of(
             WorkStore store,
             LaneStore lanes,
-            ProbeStore probes,
             AdminStore tasks,
-            DiscrepancyStore discrepancies,
-            Optional<OrderProbes> orders,
+            ProbeJob probe,
             WorkConfig config,
             RuntimeContext runtime) {
-        return new Worker(
-                store,
-                Optional.of(new WorkerEngine.ClusterStores(lanes, probes, tasks, discrepancies, orders)),
-                config,
-                runtime);
+        return new Worker(store, Optional.of(new WorkerEngine.Cluster(lanes, tasks, probe)), config, runtime);
     }
 
     private BackgroundJob loop(String name, JobScheduler.PacedTask runOnce) {

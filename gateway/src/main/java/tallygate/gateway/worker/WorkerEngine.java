@@ -6,12 +6,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
-import tallygate.gateway.discrepancy.DiscrepancyStore;
 import tallygate.gateway.runtime.NextRun;
 import tallygate.gateway.runtime.RuntimeContext;
 import tallygate.gateway.task.AdminStore;
 import tallygate.gateway.task.LaneStore;
-import tallygate.gateway.task.ProbeStore;
 import tallygate.gateway.task.TaskTransition;
 import tallygate.gateway.task.WorkStore;
 import tallygate.gateway.worker.policy.WorkConfig;
@@ -30,21 +28,16 @@ record WorkerEngine(
         LateResultHandler results,
         HandlerMonitor readings,
         Optional<PausedLaneMonitor> lanes,
-        Optional<OutcomeProbeJob> probe,
+        Optional<ProbeJob> probe,
         WorkerMetrics metrics) {
     private static final Duration SUSPENDED_INTERVAL = Duration.ofSeconds(1);
 
-    /** Stores for lane pauses and outcome probes. */
-    record ClusterStores(
-            LaneStore lanes,
-            ProbeStore probes,
-            AdminStore tasks,
-            DiscrepancyStore discrepancies,
-            Optional<OrderProbes> orders) {}
+    /** What a node of a cluster needs besides its {@link WorkStore}: lane pauses, backlog metrics and outcome probes. */
+    record Cluster(LaneStore lanes, AdminStore tasks, ProbeJob probe) {}
 
     static WorkerEngine of(
             WorkStore store,
-            Optional<ClusterStores> shared,
+            Optional<Cluster> cluster,
             WorkConfig config,
             TaskDispatcher.Launcher launcher,
             WakeUps wakeUps,
@@ -76,16 +69,9 @@ record WorkerEngine(
                 new LeaseRenewer(store, config.lease(), inFlightTasks, dispatcher, runtime, metrics),
                 new LateResultHandler(store, config.owner(), config.lease(), runtime, metrics),
                 new HandlerMonitor(metrics),
-                shared.map(stores ->
-                        new PausedLaneMonitor(stores.lanes(), inFlightTasks, badHandlerDetector, runtime, metrics)),
-                shared.map(stores -> new OutcomeProbeJob(
-                        stores.probes(),
-                        stores.tasks(),
-                        stores.discrepancies(),
-                        stores.orders(),
-                        config.tuning().probe(),
-                        runtime,
-                        metrics)),
+                cluster.map(shared ->
+                        new PausedLaneMonitor(shared.lanes(), inFlightTasks, badHandlerDetector, runtime, metrics)),
+                cluster.map(Cluster::probe),
                 metrics);
         engine.routes(config.routes());
         metrics.registerGauges(inFlightTasks);
@@ -126,7 +112,7 @@ record WorkerEngine(
     }
 
     /** Runs the outcome probe unless the worker is suspended. */
-    NextRun runProbe(OutcomeProbeJob probeJob) {
+    NextRun runProbe(ProbeJob probeJob) {
         return inFlightTasks.isSuspended() ? NextRun.after(SUSPENDED_INTERVAL) : probeJob.runOnce();
     }
 

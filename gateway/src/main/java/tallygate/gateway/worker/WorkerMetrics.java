@@ -141,6 +141,10 @@ public record WorkerMetrics(
     }
 
     void storeFailed(Loop loop, StoreException.Kind kind) {
+        storeFailed(registry, loop, kind);
+    }
+
+    static void storeFailed(MeterRegistry registry, Loop loop, StoreException.Kind kind) {
         storeFailures(registry, loop, kind).increment();
     }
 

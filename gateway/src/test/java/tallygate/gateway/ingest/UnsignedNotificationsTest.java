@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import tallygate.gateway.task.InquiryTasks;
 import tallygate.gateway.task.TaskRow;
 import tallygate.gateway.task.TaskStatus;
 
@@ -19,8 +20,8 @@ class UnsignedNotificationsTest {
         assertThat(exchange.body()).isEqualTo("hint taken");
         TaskRow row = rig.rows().getFirst();
         assertThat(row.status()).isEqualTo(TaskStatus.PENDING);
-        assertThat(row.route()).startsWith(UnsignedNotifications.ROUTE + ":");
-        assertThat(Duration.between(row.createdAt(), row.nextRetryTime())).isEqualTo(UnsignedNotifications.WINDOW);
+        assertThat(row.route()).startsWith(InquiryTasks.ROUTE + ":");
+        assertThat(Duration.between(row.createdAt(), row.nextRetryTime())).isEqualTo(InquiryTasks.WINDOW);
         assertThat(row.eventId()).startsWith("hint:tr_1:");
         assertThat(row.effectKey()).isEmpty();
         assertThat(row.amountMinor()).isEmpty();
@@ -47,7 +48,7 @@ class UnsignedNotificationsTest {
     @Test
     void sharesInquiryOnlyWithinWindow() {
         rig.deliver("hint tr_1");
-        rig.clock.tick(UnsignedNotifications.WINDOW.minusMillis(1));
+        rig.clock.tick(InquiryTasks.WINDOW.minusMillis(1));
         assertThat(rig.post("hint tr_1").body()).isEqualTo("hint taken");
         assertThat(rig.rows()).hasSize(1);
         rig.clock.tick(Duration.ofMillis(1));

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import tallygate.gateway.text.AmountText;
 
 class MoneyTest {
     @Test
@@ -11,7 +12,7 @@ class MoneyTest {
         List<Money> amounts = List.of(new Money(5000, "JPY"), new Money(-102_600, "EUR"), new Money(100, "EUR"));
 
         assertThat(Money.sums(amounts, Money::plain)).isEqualTo("-1025.00 EUR, 5000 JPY");
-        assertThat(Money.textOfPlain("-1025.00 EUR, 5000 JPY"))
+        assertThat(AmountText.ofPlain("-1025.00 EUR, 5000 JPY"))
                 .isEqualTo(Money.sums(amounts))
                 .isEqualTo("EUR -1,025.00, JPY 5,000");
     }

@@ -14,9 +14,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import tallygate.gateway.discrepancy.DiscrepancyStatus;
-import tallygate.gateway.ingest.UnsignedNotifications;
 import tallygate.gateway.stepped.StubReceiver.Reply;
 import tallygate.gateway.stepped.StubReceiver.Request;
+import tallygate.gateway.task.InquiryTasks;
 
 /** Stripe's thin events, alone and beside snapshot events. */
 @Tag("mysql")
@@ -149,7 +149,7 @@ class ThinEventFlowTest {
         gateway.receiver().respond("/v1/events/evt_1", status);
         send(thin);
         assertThat(gateway.column("SELECT route FROM async_task WHERE status = 0"))
-                .containsExactly(UnsignedNotifications.route("stripe"));
+                .containsExactly(InquiryTasks.route("stripe"));
 
         knows("/v1/events/evt_1", snapshot);
         gateway.crashAndRestart().advance(Duration.ofMinutes(10));

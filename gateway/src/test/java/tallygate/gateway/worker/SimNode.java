@@ -84,12 +84,16 @@ final class SimNode {
         this.engine = WorkerEngine.of(
                 store,
                 world.plan().hasRules()
-                        ? Optional.of(new WorkerEngine.ClusterStores(
+                        ? Optional.of(new WorkerEngine.Cluster(
                                 store,
-                                world.store().probes(),
                                 SimAdmin.of(world),
-                                world.discrepancies(),
-                                Optional.empty()))
+                                new OutcomeProbeJob(
+                                        world.store().probes(),
+                                        SimAdmin.of(world),
+                                        world.discrepancies(),
+                                        Optional.empty(),
+                                        config.tuning().probe(),
+                                        runtime)))
                         : Optional.empty(),
                 config,
                 this::launch,

@@ -95,10 +95,8 @@ final class WorkerRig {
         Worker worker = Worker.of(
                 store,
                 lanes,
-                store.probes(),
                 store,
-                discrepancies,
-                Optional.empty(),
+                new OutcomeProbeJob(store.probes(), store, discrepancies, Optional.empty(), BRISK.probe(), runtime),
                 new WorkConfig(workers.size() + 1L, WorkConfig.LEASE_DEFAULT, BRISK, List.of(routes)),
                 runtime);
         workers.add(worker);

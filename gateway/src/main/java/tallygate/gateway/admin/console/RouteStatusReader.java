@@ -10,10 +10,10 @@ import java.util.stream.Stream;
 import tallygate.gateway.admin.console.view.ConfigSummary;
 import tallygate.gateway.admin.console.view.LaneView;
 import tallygate.gateway.admin.console.view.RouteFailure;
-import tallygate.gateway.ingest.UnsignedNotifications;
 import tallygate.gateway.node.NodeStore;
 import tallygate.gateway.task.AdminStore;
 import tallygate.gateway.task.BackoffStore;
+import tallygate.gateway.task.InquiryTasks;
 import tallygate.gateway.task.LaneStore;
 import tallygate.gateway.task.TaskCounts;
 import tallygate.gateway.task.TaskHealthStore;
@@ -62,7 +62,7 @@ public final class RouteStatusReader {
                 .map(LaneStore.LaneRow::route)
                 .filter(route ->
                         configured.stream().noneMatch(known -> known.name().equals(route)))
-                .filter(route -> !route.startsWith(UnsignedNotifications.ROUTE)
+                .filter(route -> !route.startsWith(InquiryTasks.ROUTE)
                         || counts.counts().stream()
                                 .anyMatch(count -> count.route().equals(route) && count.rows() > 0))
                 .map(route -> new ConfigSummary.RouteFact(route, "", "", "", 0));

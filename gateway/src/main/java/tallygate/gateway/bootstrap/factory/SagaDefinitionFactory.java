@@ -8,13 +8,13 @@ import tallygate.config.EndpointConfig;
 import tallygate.config.GatewayConfig;
 import tallygate.config.SagaConfig;
 import tallygate.config.SagaStepConfig;
-import tallygate.gateway.ingest.UnsignedNotifications;
 import tallygate.gateway.mysql.MySqlStores;
 import tallygate.gateway.saga.PaymentFeed;
 import tallygate.gateway.saga.RetryDelays;
 import tallygate.gateway.saga.SagaDefinition;
 import tallygate.gateway.saga.Step;
 import tallygate.gateway.saga.TimeoutRule;
+import tallygate.gateway.task.InquiryTasks;
 import tallygate.gateway.task.StoreException;
 
 /** Builds saga definitions from the configuration. */
@@ -60,7 +60,7 @@ public final class SagaDefinitionFactory {
         return new PaymentFeed(
                 routes,
                 endpoints.stream()
-                        .map(endpoint -> UnsignedNotifications.route(endpoint.provider()))
+                        .map(endpoint -> InquiryTasks.route(endpoint.provider()))
                         .distinct()
                         .toList(),
                 endpoints.stream().filter(declares).anyMatch(endpoint -> !EndpointFactory.isTest(endpoint)),

@@ -14,8 +14,8 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import tallygate.gateway.cli.support.AdminApiMixin;
 import tallygate.gateway.cli.support.Table;
-import tallygate.gateway.ledger.Money;
 import tallygate.gateway.reconcile.statement.Amounts;
+import tallygate.gateway.text.AmountText;
 
 /** Reads and corrects the ledger through the management API. */
 @Command(
@@ -101,8 +101,8 @@ public final class LedgerCommand {
                                 response.path("refusal").asText())
                         : message(
                                 "ledger.rebuild-net",
-                                Money.textOfPlain(response.path("netBefore").asText()),
-                                Money.textOfPlain(response.path("netAfter").asText())));
+                                AmountText.ofPlain(response.path("netBefore").asText()),
+                                AmountText.ofPlain(response.path("netAfter").asText())));
         if (!response.path("entries").isEmpty()) {
             lines.add(message("ledger.rebuild-due") + "\n" + CorrectionOptions.table(response));
         }

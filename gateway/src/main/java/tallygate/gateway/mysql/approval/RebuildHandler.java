@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.Optional;
 import tallygate.gateway.discrepancy.Sentence;
 import tallygate.gateway.identity.Permission;
-import tallygate.gateway.ledger.Money;
 import tallygate.gateway.mysql.approval.ActionHandler.Change;
 import tallygate.gateway.mysql.approval.ActionHandler.Proposal;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
@@ -16,6 +15,7 @@ import tallygate.gateway.operations.Approval;
 import tallygate.gateway.operations.OperatorAction.RebuildPayment;
 import tallygate.gateway.payment.LedgerFindings;
 import tallygate.gateway.payment.RebuildPreview;
+import tallygate.gateway.text.AmountText;
 import tallygate.signature.HashAlgorithm;
 
 /** Rebuilds a damaged payment. The detail is a digest of the preview and then the order, so any other result outdates the request. */
@@ -35,8 +35,8 @@ final class RebuildHandler extends ActionHandler<RebuildPayment> {
         Sentence summary = Sentence.of(
                 "effect.rebuild",
                 preview.payment(),
-                Money.textOfPlain(preview.netBefore()),
-                Money.textOfPlain(preview.netAfter()));
+                AmountText.ofPlain(preview.netBefore()),
+                AmountText.ofPlain(preview.netAfter()));
         return new Proposal(
                 new Approval.Action(NAME, "payment", preview.payment()),
                 digest(preview) + " " + action.order(),

@@ -5,13 +5,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.function.ToIntFunction;
 import java.util.regex.Pattern;
-import tallygate.gateway.discrepancy.DiscrepancyFinding;
-import tallygate.gateway.discrepancy.DiscrepancyStatus;
-import tallygate.gateway.operations.Approval;
-import tallygate.gateway.operations.BulkJob;
-import tallygate.gateway.reconcile.statement.RowKind;
-import tallygate.gateway.saga.SagaStatus;
-import tallygate.gateway.saga.StepStatus;
 import tallygate.gateway.task.LastOutcome;
 import tallygate.gateway.task.PaymentInfo;
 import tallygate.gateway.task.ProbeStore;
@@ -77,19 +70,24 @@ public final class Codes {
         add("flag", PaymentInfo.Flag.values(), PaymentInfo.Flag::bit);
         add("cause", ProbeStore.Cause.values(), ProbeStore.Cause::code);
         add("answer", ProbeStore.Answer.values(), ProbeStore.Answer::code);
-        add("saga", SagaStatus.values(), SagaStatus::code);
-        add("step", StepStatus.values(), StepStatus::code);
         add("letter", DeadLetter.values(), Enum::ordinal);
-        add("discrepancy", DiscrepancyStatus.values(), DiscrepancyStatus::code);
-        add("delivery", DiscrepancyFinding.Delivery.values(), Enum::ordinal);
-        add("approval", Approval.State.values(), Enum::ordinal);
-        add("job", BulkJob.State.values(), Enum::ordinal);
         add("item", BulkItem.values(), Enum::ordinal);
         add("revocation", Revocation.values(), Enum::ordinal);
         add("file", StatementFile.values(), Enum::ordinal);
-        add("row", RowKind.values(), RowKind::code);
         add("fetch", Fetch.values(), Enum::ordinal);
         add("inquiry", Inquiry.values(), Enum::ordinal);
+
+        // The types of these columns are in other modules, and CodesTest compares them with the lists.
+        addFromZero("saga", "created running completed compensating compensated compensation_failed");
+        addFromZero("step", "sent done failed compensated compensation_failed unknown");
+        addFromZero("discrepancy", "open in_work resolved");
+        addFromZero("delivery", "unavailable available approved");
+        addFromZero("approval", "open done refused overtaken");
+        addFromZero("job", "planned runs paused done stopped waits_for_approval dropped");
+        addFromZero(
+                "row",
+                "pay refund reversed chargeback chargeback_reversed fee payout other not_captured test"
+                        + " refund_reversed unknown unread_file");
     }
 
     private Codes() {}
@@ -97,6 +95,13 @@ public final class Codes {
     private static <E extends Enum<E>> void add(String group, E[] values, ToIntFunction<E> code) {
         for (E value : values) {
             CODES.put(group + "." + value.name().toLowerCase(Locale.ROOT), code.applyAsInt(value));
+        }
+    }
+
+    private static void addFromZero(String group, String names) {
+        int code = 0;
+        for (String name : names.split(" ")) {
+            CODES.put(group + "." + name, code++);
         }
     }
 

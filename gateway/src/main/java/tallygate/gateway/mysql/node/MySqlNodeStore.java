@@ -8,8 +8,6 @@ import tallygate.gateway.mysql.jdbc.JdbcSession;
 import tallygate.gateway.mysql.jdbc.Row;
 import tallygate.gateway.mysql.jdbc.TextColumns;
 import tallygate.gateway.mysql.jdbc.Transactor;
-import tallygate.gateway.mysql.payment.LedgerHistory;
-import tallygate.gateway.mysql.payment.LedgerHours;
 import tallygate.gateway.node.NodeLease;
 import tallygate.gateway.node.NodeStore;
 import tallygate.gateway.task.StoreException;
@@ -19,9 +17,17 @@ import tallygate.gateway.task.TaskIds;
 public final class MySqlNodeStore implements NodeStore {
     private static final int MAX_ATTEMPTS = 20;
 
-    private final Transactor transactor;
+    /** Runs in the transaction in which a node joins, while the table still shows only the nodes before it. */
+    @FunctionalInterface
+    public interface BeforeJoin {
+        void run(JdbcSession session) throws SQLException;
+    }
 
-    public MySqlNodeStore(Transactor transactor) {
+    private final Transactor transactor;
+    private final BeforeJoin beforeJoin;
+
+    public MySqlNodeStore(Transactor transactor, BeforeJoin beforeJoin) {
+        this.beforeJoin = beforeJoin;
         this.transactor = transactor;
     }
 
@@ -47,7 +53,7 @@ public final class MySqlNodeStore implements NodeStore {
                 .orElseThrow();
     }
 
-    private static Optional<NodeLease> tryJoin(JdbcSession session, Registration registration, Duration term)
+    private Optional<NodeLease> tryJoin(JdbcSession session, Registration registration, Duration term)
             throws SQLException {
         int node;
         long floor = 0;
@@ -58,8 +64,7 @@ public final class MySqlNodeStore implements NodeStore {
         if (node < 0) {
             node = add(session);
         }
-        LedgerHistory.reopenAfterOlderNodes(session);
-        LedgerHours.restartAfterOlderNodes(session);
+        beforeJoin.run(session);
         int taken = session.update(
                 NodeSql.LEASE,
                 TextColumns.truncate(registration.name(), 255),

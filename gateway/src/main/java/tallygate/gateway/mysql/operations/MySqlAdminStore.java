@@ -8,11 +8,7 @@ import java.util.Optional;
 import tallygate.gateway.audit.Actor;
 import tallygate.gateway.audit.AuditRow;
 import tallygate.gateway.mysql.audit.AuditSql;
-import tallygate.gateway.mysql.encryption.BatchRequests;
 import tallygate.gateway.mysql.encryption.PayloadCipher;
-import tallygate.gateway.mysql.encryption.PayloadRows;
-import tallygate.gateway.mysql.encryption.PaymentColumns;
-import tallygate.gateway.mysql.encryption.UnreadableException;
 import tallygate.gateway.mysql.ingest.MySqlAccounts;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
 import tallygate.gateway.mysql.jdbc.Params;
@@ -26,7 +22,6 @@ import tallygate.gateway.task.AdminStore;
 import tallygate.gateway.task.ChangeResult;
 import tallygate.gateway.task.DuplicateCount;
 import tallygate.gateway.task.StateChange;
-import tallygate.gateway.task.StoreException;
 import tallygate.gateway.task.TaskContent;
 import tallygate.gateway.task.TaskCounts;
 import tallygate.gateway.task.TaskId;
@@ -65,21 +60,7 @@ public final class MySqlAdminStore implements AdminStore {
 
     @Override
     public Optional<TaskContent> content(TaskId id) {
-        return transactor.read("task content", session -> content(session, id, cipher));
-    }
-
-    /** @throws StoreException REFUSED if it cannot be decrypted */
-    public static Optional<TaskContent> content(JdbcSession session, TaskId id, PayloadCipher cipher)
-            throws SQLException {
-        try (Row rows = session.prepare(AdminSql.CONTENT, id).rows()) {
-            if (!rows.next()) {
-                return Optional.empty();
-            }
-            TaskContent own = PayloadRows.read(rows, id.value(), cipher).content();
-            return Optional.of(new BatchRequests(session, cipher).restore(own, PaymentColumns.read(rows)));
-        } catch (UnreadableException e) {
-            throw new StoreException(StoreException.Kind.REFUSED, "task " + id + ": " + e.getMessage());
-        }
+        return transactor.read("task content", session -> TaskRows.content(session, id, cipher));
     }
 
     @Override

@@ -103,7 +103,7 @@ public final class MySqlOperationsStore implements OperationsStore {
     @Override
     public Optional<TaskContent> readPayload(TaskId task, Actor actor, String what) {
         return transactor.transaction("read payload", session -> {
-            Optional<TaskContent> content = MySqlAdminStore.content(session, task, cipher);
+            Optional<TaskContent> content = TaskRows.content(session, task, cipher);
             if (content.isPresent()) {
                 AuditSql.write(
                         session, actor, new AuditSql.Entry("payload-read", "task", task.toString(), "", what, ""));

@@ -27,10 +27,10 @@ import tallygate.gateway.mysql.encryption.PayloadCipher;
 import tallygate.gateway.mysql.ingest.LedgerTaskInserts;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
 import tallygate.gateway.mysql.jdbc.TextColumns;
-import tallygate.gateway.mysql.operations.MySqlAdminStore;
 import tallygate.gateway.mysql.payment.PaymentTaskRows.Damage;
 import tallygate.gateway.mysql.payment.PaymentTaskRows.PayloadReader;
 import tallygate.gateway.mysql.task.LaneIds;
+import tallygate.gateway.mysql.task.TaskRows;
 import tallygate.gateway.payment.BookingContext;
 import tallygate.gateway.payment.BookingPlanner;
 import tallygate.gateway.payment.BookingResult;
@@ -78,7 +78,7 @@ final class BookingTransaction {
             BookingContext context,
             Supplier<TaskId> newIds) {
         List<PaymentEvent> readPayload(JdbcSession session, TaskId task, String endpoint) throws SQLException {
-            return MySqlAdminStore.content(session, task, cipher)
+            return TaskRows.content(session, task, cipher)
                     .map(content -> context.read(endpoint, content.request()))
                     .orElse(List.of());
         }

@@ -11,8 +11,8 @@ import java.util.Optional;
 import java.util.Set;
 import tallygate.gateway.mysql.encryption.PayloadCipher;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
-import tallygate.gateway.mysql.operations.MySqlAdminStore;
 import tallygate.gateway.mysql.task.RelatedTasks;
+import tallygate.gateway.mysql.task.TaskRows;
 import tallygate.gateway.task.LateState;
 import tallygate.gateway.task.LeasedTask;
 import tallygate.gateway.task.RelatedEvent;
@@ -71,7 +71,7 @@ public final class LateStates {
             return Optional.empty();
         }
         try {
-            return MySqlAdminStore.content(session, task.task(), cipher)
+            return TaskRows.content(session, task.task(), cipher)
                     .flatMap(stored -> StripeEvents.billingOf(event.type(), stored.content()));
         } catch (StoreException e) {
             if (e.kind() != StoreException.Kind.REFUSED) {

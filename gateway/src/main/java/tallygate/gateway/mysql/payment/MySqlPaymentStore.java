@@ -15,9 +15,9 @@ import tallygate.gateway.mysql.encryption.PayloadCipher;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
 import tallygate.gateway.mysql.jdbc.SqlErrorClassifier;
 import tallygate.gateway.mysql.jdbc.Transactor;
-import tallygate.gateway.mysql.operations.MySqlAdminStore;
 import tallygate.gateway.mysql.task.LaneIds;
 import tallygate.gateway.mysql.task.Relatives;
+import tallygate.gateway.mysql.task.TaskRows;
 import tallygate.gateway.payment.BookingContext;
 import tallygate.gateway.payment.LedgerState;
 import tallygate.gateway.payment.PaymentStore;
@@ -260,7 +260,7 @@ public final class MySqlPaymentStore implements PaymentStore {
 
     @Override
     public Optional<TaskContent> content(TaskId task) {
-        return database.read("task content", session -> MySqlAdminStore.content(session, task, tools.cipher()));
+        return database.read("task content", session -> TaskRows.content(session, task, tools.cipher()));
     }
 
     @Override

@@ -18,8 +18,8 @@ import tallygate.gateway.mysql.jdbc.MultiRowSql;
 import tallygate.gateway.mysql.jdbc.Row;
 import tallygate.gateway.mysql.jdbc.TextColumns;
 import tallygate.gateway.mysql.jdbc.Transactor;
-import tallygate.gateway.mysql.operations.MySqlAdminStore;
 import tallygate.gateway.mysql.task.LongIds;
+import tallygate.gateway.mysql.task.TaskRows;
 import tallygate.gateway.reconcile.recovery.Inquiry;
 import tallygate.gateway.reconcile.recovery.InquiryStore;
 import tallygate.gateway.task.StoreException;
@@ -268,7 +268,7 @@ public final class MySqlInquiryStore implements InquiryStore {
 
     private byte[] content(JdbcSession session, TaskId task) throws SQLException {
         try {
-            return MySqlAdminStore.content(session, task, cipher)
+            return TaskRows.content(session, task, cipher)
                     .map(TaskContent::content)
                     .orElse(new byte[0]);
         } catch (StoreException _) {

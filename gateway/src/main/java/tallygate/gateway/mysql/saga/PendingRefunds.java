@@ -16,7 +16,7 @@ import tallygate.gateway.mysql.encryption.PaymentColumns;
 import tallygate.gateway.mysql.jdbc.IdColumns;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
 import tallygate.gateway.mysql.jdbc.Row;
-import tallygate.gateway.mysql.operations.MySqlAdminStore;
+import tallygate.gateway.mysql.task.TaskRows;
 import tallygate.gateway.payment.BookingContext;
 import tallygate.gateway.saga.OrderMoney;
 import tallygate.gateway.saga.PaymentFeed;
@@ -142,7 +142,7 @@ public final class PendingRefunds {
 
     private Optional<String> status(JdbcSession session, Event event) throws SQLException {
         try {
-            return MySqlAdminStore.content(session, event.task(), cipher).stream()
+            return TaskRows.content(session, event.task(), cipher).stream()
                     .flatMap(content -> context.read(event.endpoint(), content.request()).stream())
                     .filter(read -> read.eventType().equals(event.type())
                             && read.providerTxnId().equals(event.refund()))

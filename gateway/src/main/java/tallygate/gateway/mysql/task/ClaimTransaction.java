@@ -46,13 +46,12 @@ public final class ClaimTransaction {
     private final LaneIds lanes;
     private final LowWaterMarks lowWater = new LowWaterMarks();
     private final PayloadCipher cipher;
-    private final KnownRefusals refusals;
+    private final ClaimOrder order;
     /** The queries force an index, so they fail outright if it was dropped. */
     private boolean isIndexMissing;
 
-    public ClaimTransaction(
-            DedicatedConnection connection, LaneIds lanes, PayloadCipher cipher, KnownRefusals refusals) {
-        this.refusals = refusals;
+    public ClaimTransaction(DedicatedConnection connection, LaneIds lanes, PayloadCipher cipher, ClaimOrder order) {
+        this.order = order;
         this.cipher = cipher;
         this.connection = connection;
         this.lanes = lanes;
@@ -205,7 +204,7 @@ public final class ClaimTransaction {
         }
         Request claimRequest = step.request();
         List<LeasedRows.Claimed> eligible = claimRequest.ordering().isPresent()
-                ? new OrderedClaimFilter(session, claimRequest.ordering().get(), refusals).heads(taken)
+                ? order.heads(session, claimRequest.ordering().get(), taken)
                 : taken;
         lease(session, claimRequest, eligible);
         List<LeasedTask> claimed = new ArrayList<>(eligible.size());

@@ -31,8 +31,10 @@ public final class CompletionTransaction {
 
     private final DedicatedConnection connection;
     private final AttemptResponses responses;
+    private final ClaimOrder order;
 
-    public CompletionTransaction(DedicatedConnection connection, AttemptResponses responses) {
+    public CompletionTransaction(DedicatedConnection connection, AttemptResponses responses, ClaimOrder order) {
+        this.order = order;
         this.responses = responses;
         this.connection = connection;
     }
@@ -190,9 +192,9 @@ public final class CompletionTransaction {
                 .forEach(bizId -> wakeNext(route, bizId));
     }
 
-    boolean wakeRelated(List<TaskId> ended, KnownRefusals refusals) {
+    boolean wakeRelated(List<TaskId> ended) {
         return connection.autocommit("wake related", session -> {
-            Set<TaskId> next = Relatives.nextAfter(session, ended, refusals);
+            Set<TaskId> next = order.nextAfter(session, ended);
             Batches.updateAll(session, TaskOrderingSql.WAKE, next);
             return !next.isEmpty();
         });

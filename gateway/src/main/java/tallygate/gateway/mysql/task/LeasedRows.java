@@ -29,6 +29,10 @@ public final class LeasedRows {
 
     /** A leased task, and what only the store needs. */
     record Claimed(LeasedTask task, Instant due, long effectOf) {
+        TaskId id() {
+            return task.lease().id();
+        }
+
         boolean needsBooking() {
             return task.payment()
                     .needsBooking(effectOf != 0 || !task.effectKey().isEmpty());

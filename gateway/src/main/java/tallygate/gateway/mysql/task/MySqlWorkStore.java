@@ -60,7 +60,7 @@ public final class MySqlWorkStore implements WorkStore {
 
     @Override
     public boolean wakeRelated(List<TaskId> ended) {
-        return completions.wakeRelated(ended, refusals);
+        return completions.wakeRelated(ended);
     }
 
     @Override

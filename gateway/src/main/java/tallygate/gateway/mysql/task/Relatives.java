@@ -36,7 +36,7 @@ import tallygate.gateway.task.WaitReason;
  * <pre>
  * Caller             Method        Question
  * a booking          inOrder       Which new tasks may run at once, without a claim?
- * a claim            ofCandidates  What does {@link OrderedClaimFilter} need to know about these due tasks?
+ * a claim            ofCandidates  What does {@link PaymentClaim} need to know about these due tasks?
  * an ended attempt   nextAfter     Which waiting tasks should be woken?
  * </pre>
  *

@@ -6,7 +6,12 @@ import java.util.List;
 import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import tallygate.gateway.mysql.encryption.BatchRequests;
+import tallygate.gateway.mysql.encryption.PayloadCipher;
+import tallygate.gateway.mysql.encryption.PayloadRows;
 import tallygate.gateway.mysql.encryption.PaymentColumns;
+import tallygate.gateway.mysql.encryption.UnreadableException;
+import tallygate.gateway.mysql.jdbc.JdbcSession;
 import tallygate.gateway.mysql.jdbc.Params;
 import tallygate.gateway.mysql.jdbc.Row;
 import tallygate.gateway.task.AttemptHistory;
@@ -14,6 +19,7 @@ import tallygate.gateway.task.LastOutcome;
 import tallygate.gateway.task.PaymentInfo;
 import tallygate.gateway.task.PaymentInfo.Flag;
 import tallygate.gateway.task.StoreException;
+import tallygate.gateway.task.TaskContent;
 import tallygate.gateway.task.TaskId;
 import tallygate.gateway.task.TaskRow;
 import tallygate.gateway.task.TaskStatus;
@@ -98,5 +104,19 @@ public final class TaskRows {
                 row.instant("created_at"),
                 row.instant("updated_at"),
                 suppressed ? Optional.of(TaskStatus.of(row.getInt("carrier_status"))) : Optional.empty());
+    }
+
+    /** @throws StoreException REFUSED if it cannot be decrypted */
+    public static Optional<TaskContent> content(JdbcSession session, TaskId id, PayloadCipher cipher)
+            throws SQLException {
+        try (Row rows = session.prepare(AdminSql.CONTENT, id).rows()) {
+            if (!rows.next()) {
+                return Optional.empty();
+            }
+            TaskContent own = PayloadRows.read(rows, id.value(), cipher).content();
+            return Optional.of(new BatchRequests(session, cipher).restore(own, PaymentColumns.read(rows)));
+        } catch (UnreadableException e) {
+            throw new StoreException(StoreException.Kind.REFUSED, "task " + id + ": " + e.getMessage());
+        }
     }
 }

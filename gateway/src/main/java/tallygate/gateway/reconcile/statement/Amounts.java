@@ -4,7 +4,7 @@ import static tallygate.callback.provider.read.Amounts.isoDecimals;
 
 import java.math.BigDecimal;
 import java.math.RoundingMode;
-import tallygate.gateway.ledger.Money;
+import tallygate.gateway.text.AmountText;
 
 /** Converts between minor and major units. */
 public final class Amounts {
@@ -41,6 +41,6 @@ public final class Amounts {
     }
 
     public static String text(BigDecimal major, String currency) {
-        return Money.text(scaled(major, currency), currency);
+        return AmountText.of(scaled(major, currency), currency);
     }
 }

@@ -7,8 +7,17 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Locale;
+import java.util.function.ToIntFunction;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import tallygate.gateway.discrepancy.DiscrepancyFinding;
+import tallygate.gateway.discrepancy.DiscrepancyStatus;
+import tallygate.gateway.operations.Approval;
+import tallygate.gateway.operations.BulkJob;
+import tallygate.gateway.reconcile.statement.RowKind;
+import tallygate.gateway.saga.SagaStatus;
+import tallygate.gateway.saga.StepStatus;
 
 class CodesTest {
     @Test
@@ -20,6 +29,24 @@ class CodesTest {
     @Test
     void anUnknownNameIsRefused() {
         assertThatThrownBy(() -> Codes.expand("status = {task.faild}")).hasMessage("unknown code {task.faild}");
+    }
+
+    @Test
+    void theListsAgreeWithTheTypesOfOtherModules() {
+        assertCodes("saga", SagaStatus.values(), SagaStatus::code);
+        assertCodes("step", StepStatus.values(), StepStatus::code);
+        assertCodes("discrepancy", DiscrepancyStatus.values(), DiscrepancyStatus::code);
+        assertCodes("delivery", DiscrepancyFinding.Delivery.values(), Enum::ordinal);
+        assertCodes("approval", Approval.State.values(), Enum::ordinal);
+        assertCodes("job", BulkJob.State.values(), Enum::ordinal);
+        assertCodes("row", RowKind.values(), RowKind::code);
+    }
+
+    private static <E extends Enum<E>> void assertCodes(String group, E[] values, ToIntFunction<E> code) {
+        for (E value : values) {
+            String name = "{" + group + "." + value.name().toLowerCase(Locale.ROOT) + "}";
+            assertThat(Codes.expand(name)).as(name).isEqualTo(Integer.toString(code.applyAsInt(value)));
+        }
     }
 
     /** Names are replaced when a statement is prepared, so a typo in a rare statement would otherwise go unnoticed. */

@@ -1,0 +1,262 @@
+package tallygate.gateway.mysql.core;
+
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+import tallygate.gateway.alert.AlertLedger;
+import tallygate.gateway.audit.AuditChainStore;
+import tallygate.gateway.mysql.audit.MySqlAuditChainStore;
+import tallygate.gateway.mysql.encryption.AttemptResponses;
+import tallygate.gateway.mysql.encryption.MySqlPayloadVault;
+import tallygate.gateway.mysql.encryption.PayloadCipher;
+import tallygate.gateway.mysql.encryption.PayloadKeys;
+import tallygate.gateway.mysql.encryption.ResultKey;
+import tallygate.gateway.mysql.encryption.WrappingKeys;
+import tallygate.gateway.mysql.ingest.LiveAccounts;
+import tallygate.gateway.mysql.ingest.MySqlAccounts;
+import tallygate.gateway.mysql.ingest.MySqlDuplicateStore;
+import tallygate.gateway.mysql.ingest.MySqlIntakeStore;
+import tallygate.gateway.mysql.ingest.MySqlPublicUrlStore;
+import tallygate.gateway.mysql.ingest.MySqlRejectedStore;
+import tallygate.gateway.mysql.ingest.MySqlWebhookHistory;
+import tallygate.gateway.mysql.jdbc.ConnectionFactory;
+import tallygate.gateway.mysql.jdbc.ConnectionPool;
+import tallygate.gateway.mysql.jdbc.DatabaseSettings;
+import tallygate.gateway.mysql.jdbc.DedicatedConnection;
+import tallygate.gateway.mysql.jdbc.JdbcSession;
+import tallygate.gateway.mysql.jdbc.ShortDeadline;
+import tallygate.gateway.mysql.jdbc.Transactor;
+import tallygate.gateway.mysql.node.MySqlAlertLedger;
+import tallygate.gateway.mysql.node.MySqlNodeStore;
+import tallygate.gateway.mysql.schema.Migrations;
+import tallygate.gateway.mysql.task.ClaimOrder;
+import tallygate.gateway.mysql.task.ClaimTransaction;
+import tallygate.gateway.mysql.task.CompletionTransaction;
+import tallygate.gateway.mysql.task.KeyOrder;
+import tallygate.gateway.mysql.task.KnownRefusals;
+import tallygate.gateway.mysql.task.LaneIds;
+import tallygate.gateway.mysql.task.LateResultLease;
+import tallygate.gateway.mysql.task.MySqlArrivalStore;
+import tallygate.gateway.mysql.task.MySqlBackoffStore;
+import tallygate.gateway.mysql.task.MySqlLaneStore;
+import tallygate.gateway.mysql.task.MySqlShopStore;
+import tallygate.gateway.mysql.task.MySqlWorkStore;
+import tallygate.gateway.node.NodeStore;
+import tallygate.gateway.privacy.PayloadVault;
+import tallygate.gateway.publicurl.PublicUrlStore;
+import tallygate.gateway.task.ArrivalStore;
+import tallygate.gateway.task.BackoffStore;
+import tallygate.gateway.task.DuplicateStore;
+import tallygate.gateway.task.IntakeStore;
+import tallygate.gateway.task.LaneStore;
+import tallygate.gateway.task.RejectedStore;
+import tallygate.gateway.task.Sandboxes;
+import tallygate.gateway.task.ShopStore;
+import tallygate.gateway.task.TaskId;
+import tallygate.gateway.task.WebhookHistory;
+import tallygate.gateway.task.WorkStore;
+
+/**
+ * The connections to one MySQL or MariaDB database, and the stores that carry a callback from its commit to its
+ * delivery. Connections are opened lazily, so the gateway can start without the database.
+ */
+public class CoreStores implements AutoCloseable {
+    protected static final Duration WORK_TIMEOUT = Duration.ofSeconds(5);
+
+    protected final KnownRefusals refusals = new KnownRefusals();
+    protected final DatabaseSettings settings;
+    protected final ConnectionFactory connector;
+    protected final LongSupplier nanos;
+    protected final ConnectionPool pool;
+
+    /** For the threads whose one stuck statement would stop a node's sagas, bookings or deliveries. */
+    protected final Transactor urgent;
+
+    protected final LaneIds lanes;
+    protected final PayloadKeys keys;
+    protected final PayloadCipher cipher;
+    private final LiveAccounts liveAccounts;
+    private final List<DedicatedConnection> dedicated = new CopyOnWriteArrayList<>();
+    private final List<Runnable> connectionLossListeners = new CopyOnWriteArrayList<>();
+
+    /**
+     * @param wrapping wraps the keys that encrypt tasks, rejected requests and conflicts
+     * @param nanos a monotonic clock, for pauses between connection attempts
+     */
+    public CoreStores(DatabaseSettings settings, WrappingKeys wrapping, LongSupplier nanos) {
+        this.settings = settings;
+        this.nanos = nanos;
+        this.connector = new ConnectionFactory(settings);
+        this.pool = new ConnectionPool(settings, connector);
+        this.urgent = new ShortDeadline(pool, settings, nanos);
+        connectionLossListeners.add(pool::validateNextConnections);
+        this.lanes = new LaneIds(pool);
+        this.keys = new PayloadKeys(wrapping, pool);
+        this.cipher = new PayloadCipher(keys);
+        this.liveAccounts = new LiveAccounts(nanos);
+    }
+
+    protected ClaimOrder claimOrder() {
+        return new KeyOrder();
+    }
+
+    /** See {@link MySqlNodeStore.BeforeJoin}. */
+    protected void beforeJoin(JdbcSession session) throws SQLException {}
+
+    /** See {@link ConnectionFactory#usePassword}. */
+    public void usePassword(String configured, Supplier<Optional<String>> reread) {
+        connector.usePassword(configured, reread);
+    }
+
+    public DatabaseSettings settings() {
+        return settings;
+    }
+
+    public PayloadVault vault() {
+        return new MySqlPayloadVault(pool, keys, cipher);
+    }
+
+    /** Why the configured keys cannot be used on this database; empty if they can. Writes nothing. */
+    public Optional<String> checkPayloadKeys() {
+        return keys.check();
+    }
+
+    /** Migrates the schema and returns the number of migrations that were pending. */
+    public int migrate() {
+        return Migrations.apply(connector, settings.timeouts().statement());
+    }
+
+    /**
+     * An intake store with a dedicated connection, which leaves the events of payments in the booking lane.
+     *
+     * @param newIds replaces an id after a collision
+     */
+    public IntakeStore webhookIntake(String writer, Supplier<TaskId> newIds) {
+        return new MySqlIntakeStore(
+                openDedicated(writer, settings.writerTimeout()), lanes, newIds, cipher, liveAccounts);
+    }
+
+    /** A work store with two dedicated connections. */
+    public WorkStore work() {
+        ClaimOrder order = claimOrder();
+        return new MySqlWorkStore(
+                new ClaimTransaction(openDedicated("claimer", WORK_TIMEOUT).inTransactions(), lanes, cipher, order),
+                new CompletionTransaction(
+                        openDedicated("completer", WORK_TIMEOUT), new AttemptResponses(cipher), order),
+                new LateResultLease(pool, cipher),
+                refusals);
+    }
+
+    public byte[] resultKey() {
+        return ResultKey.of(pool);
+    }
+
+    public LaneStore lanes() {
+        return new MySqlLaneStore(urgent, lanes);
+    }
+
+    /** A thread-safe intake store for tasks that the merchant submits. */
+    public IntakeStore shopIntake(Supplier<TaskId> newIds) {
+        return new MySqlIntakeStore(pool, lanes, newIds, cipher, liveAccounts);
+    }
+
+    public Sandboxes sandboxes() {
+        return liveAccounts.sandboxes(pool);
+    }
+
+    public ShopStore shop() {
+        return new MySqlShopStore(pool, new AttemptResponses(cipher));
+    }
+
+    public ArrivalStore arrivals() {
+        return new MySqlArrivalStore(pool);
+    }
+
+    public DuplicateStore duplicates() {
+        return new MySqlDuplicateStore(pool);
+    }
+
+    public RejectedStore rejected() {
+        return new MySqlRejectedStore(pool, cipher);
+    }
+
+    public PublicUrlStore publicUrls() {
+        return new MySqlPublicUrlStore(pool);
+    }
+
+    public NodeStore nodes() {
+        return new MySqlNodeStore(urgent, this::beforeJoin);
+    }
+
+    public BackoffStore backoff() {
+        return new MySqlBackoffStore(pool);
+    }
+
+    public WebhookHistory webhookHistory() {
+        return new MySqlWebhookHistory(pool);
+    }
+
+    public AuditChainStore auditChain() {
+        return new MySqlAuditChainStore(pool);
+    }
+
+    /** The open alerts of all live nodes, oldest first. */
+    public List<AlertLedger.Aged> openAlerts() {
+        return MySqlAlertLedger.open(pool);
+    }
+
+    /** @param incarnation this node's */
+    public AlertLedger alertLedger(long incarnation) {
+        return new MySqlAlertLedger(pool, incarnation);
+    }
+
+    public MySqlAccounts accounts() {
+        return new MySqlAccounts(pool);
+    }
+
+    /** Connections that are kept outside the pool. */
+    public int dedicatedConnections() {
+        return dedicated.size();
+    }
+
+    /** Connections of the pool that are in use now. */
+    public int busyConnections() {
+        return pool.busy();
+    }
+
+    /** Requests that wait for a connection of the pool now. */
+    public int waitingForConnections() {
+        return pool.waiting();
+    }
+
+    /**
+     * Notifies the listener whenever a dedicated connection breaks. The worker polls several times a second, so a
+     * failed server is noticed that quickly, and before its successor is used.
+     */
+    public void addConnectionLossListener(Runnable listener) {
+        connectionLossListeners.add(listener);
+    }
+
+    /** Opens the dedicated connections now, so that the first webhook does not wait for a handshake. */
+    public void connectAll() {
+        dedicated.forEach(DedicatedConnection::connect);
+    }
+
+    protected final DedicatedConnection openDedicated(String name, Duration socketTimeout) {
+        DedicatedConnection connection = new DedicatedConnection(
+                name, connector, socketTimeout, nanos, () -> connectionLossListeners.forEach(Runnable::run));
+        dedicated.add(connection);
+        return connection;
+    }
+
+    /** Closes all connections; stores that were handed out fail from then on. */
+    @Override
+    public void close() {
+        dedicated.forEach(DedicatedConnection::close);
+        pool.close();
+    }
+}
