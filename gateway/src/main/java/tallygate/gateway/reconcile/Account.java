@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import tallygate.gateway.reconcile.statement.Period;
+import tallygate.gateway.reconcile.statement.ProviderFormat;
 import tallygate.gateway.reconcile.statement.ReadOptions;
 import tallygate.gateway.reconcile.statement.StatementFormat;
 import tallygate.gateway.task.EventRouting;
@@ -102,7 +103,7 @@ public record Account(
 
     /** Adyen reports payout batches, for which the day is only a label. */
     public boolean settlesInBatches() {
-        return format instanceof StatementFormat.Adyen;
+        return format == ProviderFormat.ADYEN;
     }
 
     public List<String> formerNames() {

@@ -31,7 +31,7 @@ import tallygate.gateway.identity.Role;
 import tallygate.gateway.reconcile.Account;
 import tallygate.gateway.reconcile.SampleAccounts;
 import tallygate.gateway.reconcile.imports.StatementImport;
-import tallygate.gateway.reconcile.statement.StatementFormat;
+import tallygate.gateway.reconcile.statement.ProviderFormat;
 import tallygate.gateway.task.TaskId;
 import tallygate.signature.Header;
 
@@ -103,7 +103,7 @@ class ApiResponsesTest {
     private void reconcileADay() {
         Account account = SampleAccounts.account(
                 "stripe-eu",
-                new StatementFormat.Stripe(),
+                ProviderFormat.STRIPE,
                 ZoneOffset.UTC,
                 Set.of(),
                 SampleAccounts.rules("", 3, Account.RecoveryMode.NEVER, 0),

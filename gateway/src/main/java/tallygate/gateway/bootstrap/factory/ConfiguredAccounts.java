@@ -30,6 +30,7 @@ import tallygate.gateway.reconcile.books.Coverage;
 import tallygate.gateway.reconcile.imports.StatementFetcher;
 import tallygate.gateway.reconcile.statement.CsvMapping;
 import tallygate.gateway.reconcile.statement.Notation;
+import tallygate.gateway.reconcile.statement.ProviderFormat;
 import tallygate.gateway.reconcile.statement.ReadOptions;
 import tallygate.gateway.reconcile.statement.RowKind;
 import tallygate.gateway.reconcile.statement.StatementFormat;
@@ -184,19 +185,9 @@ public final class ConfiguredAccounts {
 
     private static StatementFormat format(StatementConfig statement) {
         ZoneId zone = statement.zone().orElse(ZoneOffset.UTC);
-        return switch (statement.format()) {
-            case "wechat" -> new StatementFormat.Wechat();
-            case "alipay" -> new StatementFormat.Alipay();
-            case "unionpay" -> new StatementFormat.UnionPay();
-            case "stripe" -> new StatementFormat.Stripe();
-            case "paypal" -> new StatementFormat.PayPal();
-            case "adyen" -> new StatementFormat.Adyen();
-            case "square" -> new StatementFormat.Square();
-            case "mollie" -> new StatementFormat.Mollie();
-            case "razorpay" -> new StatementFormat.Razorpay();
-            case "csv" -> new StatementFormat.Mapped(mapping(statement.csv().orElseThrow(), zone));
-            default -> throw new IllegalStateException("unknown statement format " + statement.format());
-        };
+        return statement.format().equals("csv")
+                ? new StatementFormat.Mapped(mapping(statement.csv().orElseThrow(), zone))
+                : ProviderFormat.of(statement.format()).orElseThrow();
     }
 
     private Account account(StatementConfig statement, List<Account.Target> targets) {

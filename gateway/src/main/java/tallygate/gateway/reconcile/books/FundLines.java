@@ -25,9 +25,9 @@ import tallygate.gateway.reconcile.run.Reconciliation;
 import tallygate.gateway.reconcile.run.TradeFunds;
 import tallygate.gateway.reconcile.statement.Amounts;
 import tallygate.gateway.reconcile.statement.Period;
+import tallygate.gateway.reconcile.statement.ProviderFormat;
 import tallygate.gateway.reconcile.statement.RefundState;
 import tallygate.gateway.reconcile.statement.RowKind;
-import tallygate.gateway.reconcile.statement.StatementFormat;
 import tallygate.gateway.reconcile.statement.StatementRow;
 
 /**
@@ -228,7 +228,7 @@ final class FundLines {
         boolean isOfLastDay = account.dayOf(pair.time).equals(period.last());
         boolean hasFeeAccount = !paysFees || sums.containsKey(Settled.FundLine.FEE_ACCOUNT);
         // Only Alipay gives a returned fee a row of its own.
-        boolean needsFeeRow = pair.key.kind() == RowKind.PAY || account.format() instanceof StatementFormat.Alipay;
+        boolean needsFeeRow = pair.key.kind() == RowKind.PAY || account.format() == ProviderFormat.ALIPAY;
         // On earlier days, the next balance shows that no fee row is missing.
         if (pair.lacksOnlyFee() && (hasFeeAccount || !isOfLastDay || !needsFeeRow)) {
             return Settled.FundLine.FEE_ACCOUNT;

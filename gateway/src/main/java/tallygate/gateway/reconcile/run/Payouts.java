@@ -23,8 +23,8 @@ import tallygate.gateway.reconcile.RowGroup;
 import tallygate.gateway.reconcile.statement.Amounts;
 import tallygate.gateway.reconcile.statement.PayoutRecord;
 import tallygate.gateway.reconcile.statement.Period;
+import tallygate.gateway.reconcile.statement.ProviderFormat;
 import tallygate.gateway.reconcile.statement.RowKind;
-import tallygate.gateway.reconcile.statement.StatementFormat;
 
 /** Explains an account's payouts by their rows, on whatever days those are. */
 public final class Payouts {
@@ -101,8 +101,7 @@ public final class Payouts {
 
     /** PayPal, WeChat Pay and Alipay have no payout batches: the merchant withdraws from a balance. */
     private boolean hasWithdrawals() {
-        return account.format() instanceof StatementFormat.PayPal
-                || account.fund().isPresent();
+        return account.format() == ProviderFormat.PAYPAL || account.fund().isPresent();
     }
 
     private static Period days(List<RowGroup> groups) {

@@ -9,6 +9,7 @@ import tallygate.callback.EffectKind;
 import tallygate.gateway.discrepancy.Sentence;
 import tallygate.gateway.reconcile.Account;
 import tallygate.gateway.reconcile.MatchResult;
+import tallygate.gateway.reconcile.statement.ProviderFormat;
 import tallygate.gateway.reconcile.statement.RefundState;
 import tallygate.gateway.reconcile.statement.RowIds;
 import tallygate.gateway.reconcile.statement.RowKind;
@@ -50,7 +51,7 @@ final class RecoveryPolicy {
             return refusal("no-order");
         }
         // Alipay's callbacks carry running totals, so a later one includes the refunds whose callbacks were lost.
-        if (account.format() instanceof StatementFormat.Alipay && exceedsListedRefunds(row, known)) {
+        if (account.format() == ProviderFormat.ALIPAY && exceedsListedRefunds(row, known)) {
             return refusal("running-total");
         }
         return account.rules().recoveryMode() == Account.RecoveryMode.STATEMENT

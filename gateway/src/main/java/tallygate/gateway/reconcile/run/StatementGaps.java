@@ -8,6 +8,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import tallygate.gateway.discrepancy.Sentence;
 import tallygate.gateway.reconcile.statement.Period;
+import tallygate.gateway.reconcile.statement.ProviderFormat;
 import tallygate.gateway.reconcile.statement.StatementFormat;
 
 /**
@@ -43,7 +44,7 @@ public record StatementGaps(StatementFormat format, boolean isOfFunds, List<Loca
         if (format.fund().isPresent()) {
             return Sentence.of("balance.no-fund-bills");
         }
-        return Sentence.of(format instanceof StatementFormat.Stripe ? "balance.unknown" : "balance.not-stated");
+        return Sentence.of(format == ProviderFormat.STRIPE ? "balance.unknown" : "balance.not-stated");
     }
 
     private Sentence fundAdvice() {
@@ -56,8 +57,7 @@ public record StatementGaps(StatementFormat format, boolean isOfFunds, List<Loca
         }
         if (!quiet.isEmpty()) {
             // Alipay's bills state their own period, which an entered one cannot widen.
-            String remedy =
-                    format instanceof StatementFormat.Alipay ? "balance.import-monthly" : "balance.enter-period";
+            String remedy = format == ProviderFormat.ALIPAY ? "balance.import-monthly" : "balance.enter-period";
             advice = advice.then(Sentence.of("balance.quiet-days", ranges(quiet)))
                     .then(Sentence.of(remedy));
         }

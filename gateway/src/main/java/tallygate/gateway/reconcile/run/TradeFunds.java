@@ -10,8 +10,8 @@ import tallygate.gateway.reconcile.Account;
 import tallygate.gateway.reconcile.FundStore;
 import tallygate.gateway.reconcile.RowGroup;
 import tallygate.gateway.reconcile.StoredStatementRow;
+import tallygate.gateway.reconcile.statement.ProviderFormat;
 import tallygate.gateway.reconcile.statement.RowKind;
-import tallygate.gateway.reconcile.statement.StatementFormat;
 import tallygate.gateway.reconcile.statement.StatementRow;
 
 /** Where the rows of an account's trade bills are found in its fund bills. */
@@ -31,7 +31,7 @@ public final class TradeFunds {
 
     /** Whether a refund's movement has the id of its payment. */
     boolean refundsByPayment() {
-        return account.format() instanceof StatementFormat.Alipay;
+        return account.format() == ProviderFormat.ALIPAY;
     }
 
     /** The id that the row's movements have. */

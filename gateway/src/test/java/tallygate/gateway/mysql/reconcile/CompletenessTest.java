@@ -27,9 +27,9 @@ import tallygate.gateway.reconcile.imports.StatementImport;
 import tallygate.gateway.reconcile.run.RunReport;
 import tallygate.gateway.reconcile.statement.Notation;
 import tallygate.gateway.reconcile.statement.Period;
+import tallygate.gateway.reconcile.statement.ProviderFormat;
 import tallygate.gateway.reconcile.statement.ReadOptions;
 import tallygate.gateway.reconcile.statement.StatementFixtures;
-import tallygate.gateway.reconcile.statement.StatementFormat;
 
 /** A day is complete only if every row is accounted for, and recovery delivers only what is certain. */
 @Tag("mysql")
@@ -45,7 +45,7 @@ class CompletenessTest extends ReconcileRig {
     private static Account stripe(Account.RecoveryMode recovering, String prefix, String... nonPaymentKinds) {
         return new Account(
                 "shop",
-                new StatementFormat.Stripe(),
+                ProviderFormat.STRIPE,
                 ZoneOffset.UTC,
                 Set.of(),
                 SampleAccounts.rules(prefix, 3, recovering, 100),

@@ -20,6 +20,7 @@ import tallygate.gateway.reconcile.SampleAccounts;
 import tallygate.gateway.reconcile.imports.StatementImport;
 import tallygate.gateway.reconcile.run.RunReport;
 import tallygate.gateway.reconcile.statement.CsvMapping;
+import tallygate.gateway.reconcile.statement.ProviderFormat;
 import tallygate.gateway.reconcile.statement.RowKind;
 import tallygate.gateway.reconcile.statement.StatementFixtures;
 import tallygate.gateway.reconcile.statement.StatementFormat;
@@ -65,7 +66,7 @@ class FormatSpecificResultsTest extends ReconcileRig {
     @Test
     void reportsALateStripeBooking() throws Exception {
         task("stripe-eu", "paid:pi_1", "PG-1", 2_000, "EUR");
-        RunReport report = run(of("stripe-eu", new StatementFormat.Stripe(), Optional.empty()), DAY.plusDays(1), """
+        RunReport report = run(of("stripe-eu", ProviderFormat.STRIPE, Optional.empty()), DAY.plusDays(1), """
             balance_transaction_id,created_utc,currency,gross,fee,net,reporting_category,source_id,payment_intent_id
             txn_1,2026-05-02 09:00:12,eur,20.00,0.85,19.15,charge,ch_1,pi_1
             """);
@@ -76,7 +77,7 @@ class FormatSpecificResultsTest extends ReconcileRig {
     @Test
     void reportsAPayoutGapUntilTheReportIsCorrected() throws Exception {
         task("adyen-eu", "authorised:PSP1", "PG-1", 4_990, "EUR");
-        Account adyen = of("adyen-eu", new StatementFormat.Adyen(), Optional.empty());
+        Account adyen = of("adyen-eu", ProviderFormat.ADYEN, Optional.empty());
         String settled = "Co,PSP1,PG-1,2026-05-01 10:11:12,UTC,Settled,MOD1,EUR,,49.90,EUR,,49.21,0.69,77\n";
         String paidOut = "Co,,,2026-05-03 02:00:00,UTC,MerchantPayout,TX77,,,,EUR,49.00,,,77\n";
         RunReport report = run(adyen, DAY, ADYEN_HEADER + settled + paidOut);
@@ -91,7 +92,7 @@ class FormatSpecificResultsTest extends ReconcileRig {
     @Test
     void sumsPartialAdyenCaptures() throws Exception {
         task("adyen-eu", "authorised:PSP1", "PG-1", 4_000, "EUR");
-        Account adyen = of("adyen-eu", new StatementFormat.Adyen(), Optional.empty());
+        Account adyen = of("adyen-eu", ProviderFormat.ADYEN, Optional.empty());
         String part = "Co,PSP1,PG-1,2026-05-01 10:11:12,UTC,Settled,MOD%d,EUR,,20.00,EUR,,20.00,,77\n";
         String refund = "Co,PSP1,PG-1,2026-05-01 11:11:12,UTC,Refunded,MOD9,EUR,30.00,,EUR,30.00,,,77\n";
         RunReport report = run(adyen, DAY, ADYEN_HEADER + part.formatted(1) + part.formatted(2) + refund);
@@ -103,7 +104,7 @@ class FormatSpecificResultsTest extends ReconcileRig {
         String live =
                 StatementFixtures.unionPay("01", "0502101530", "000000012345", "202605021015301000018", "PG-1", "");
         String test = live.replace("898111122223333", "777290058110097").replace("202605021015301", "202605021015302");
-        Account unionPay = of("cup", new StatementFormat.UnionPay(), Optional.empty());
+        Account unionPay = of("cup", ProviderFormat.UNIONPAY, Optional.empty());
         task("cup", "paid:202605021015301000018", "PG-1", 12_345, "CNY");
         RunReport report = run(unionPay, DAY, (live + "\n" + test + "\n").getBytes(StandardCharsets.ISO_8859_1));
         assertThat(report.rows()).isEqualTo(Map.of("matched", 1L, "environment", 1L));

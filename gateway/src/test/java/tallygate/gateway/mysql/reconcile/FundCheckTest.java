@@ -27,8 +27,8 @@ import tallygate.gateway.reconcile.books.Settled;
 import tallygate.gateway.reconcile.imports.StatementImport;
 import tallygate.gateway.reconcile.statement.PayoutRecord;
 import tallygate.gateway.reconcile.statement.Period;
+import tallygate.gateway.reconcile.statement.ProviderFormat;
 import tallygate.gateway.reconcile.statement.StatementFixtures;
-import tallygate.gateway.reconcile.statement.StatementFormat;
 
 /** Fund statements against trade statements, on a real database. */
 @Tag("mysql")
@@ -261,7 +261,7 @@ class FundCheckTest extends ReconcileRig {
     void matchesAlipayRefundsByPaymentWithOrWithoutFee() throws Exception {
         Account alipay = SampleAccounts.account(
                 "alipay-shop",
-                new StatementFormat.Alipay(),
+                ProviderFormat.ALIPAY,
                 ZoneOffset.ofHours(8),
                 Set.of(),
                 SampleAccounts.rules("", 3, Account.RecoveryMode.NEVER, 100),

@@ -22,8 +22,8 @@ import tallygate.gateway.reconcile.SampleAccounts;
 import tallygate.gateway.reconcile.ShopOrder;
 import tallygate.gateway.reconcile.imports.StatementImport;
 import tallygate.gateway.reconcile.run.RunReport;
+import tallygate.gateway.reconcile.statement.ProviderFormat;
 import tallygate.gateway.reconcile.statement.StatementFixtures;
-import tallygate.gateway.reconcile.statement.StatementFormat;
 
 /** Results that depend on order states, other accounts or agreed fees. */
 @Tag("mysql")
@@ -154,7 +154,7 @@ class MatchResultsTest extends ReconcileRig {
         LocalDate day = LocalDate.parse("2026-05-02");
         Account stripe = SampleAccounts.account(
                 "stripe-eu",
-                new StatementFormat.Stripe(),
+                ProviderFormat.STRIPE,
                 ZoneOffset.UTC,
                 Set.of(),
                 SampleAccounts.rules("", 3, Account.RecoveryMode.NEVER, 100),

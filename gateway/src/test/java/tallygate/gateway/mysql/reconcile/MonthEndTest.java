@@ -48,6 +48,7 @@ import tallygate.gateway.reconcile.run.Reconciliation;
 import tallygate.gateway.reconcile.statement.CsvMapping;
 import tallygate.gateway.reconcile.statement.PayoutRecord;
 import tallygate.gateway.reconcile.statement.Period;
+import tallygate.gateway.reconcile.statement.ProviderFormat;
 import tallygate.gateway.reconcile.statement.RowKind;
 import tallygate.gateway.reconcile.statement.StatedBalance;
 import tallygate.gateway.reconcile.statement.StatementFormat;
@@ -63,7 +64,7 @@ class MonthEndTest extends ReconcileRig {
     private static final String HEADER =
             "balance_transaction_id,created_utc,currency,gross,fee,net,reporting_category,source_id,payment_intent_id,payment_metadata[order_id],automatic_payout_id\n";
     private static final Actor OPERATOR = new Actor("ops", "test");
-    private static final Account STRIPE = account(new StatementFormat.Stripe(), Account.RecoveryMode.STATEMENT);
+    private static final Account STRIPE = account(ProviderFormat.STRIPE, Account.RecoveryMode.STATEMENT);
 
     private static Account account(StatementFormat format, Account.RecoveryMode mode) {
         return SampleAccounts.account(
@@ -207,7 +208,7 @@ class MonthEndTest extends ReconcileRig {
 
     @Test
     void explainsAPayPalWithdrawalByTheBalance() throws Exception {
-        Account payPal = account(new StatementFormat.PayPal(), Account.RecoveryMode.NEVER);
+        Account payPal = account(ProviderFormat.PAYPAL, Account.RecoveryMode.NEVER);
         String content = """
             Date,Time,TimeZone,Type,Status,Currency,Gross,Fee,Net,Transaction ID,Balance
             2026-05-02,10:00:00,GMT,Express Checkout Payment,Completed,USD,50.00,-2.00,48.00,A1,48.00
@@ -232,7 +233,7 @@ class MonthEndTest extends ReconcileRig {
 
     @Test
     void deliversAMissingPaymentOnceItIsApproved() throws Exception {
-        Account manual = account(new StatementFormat.Stripe(), Account.RecoveryMode.NEVER);
+        Account manual = account(ProviderFormat.STRIPE, Account.RecoveryMode.NEVER);
         close(reconciliation(), manual, HEADER + charge(1));
         long id = rig().number("SELECT id FROM discrepancy WHERE kind = 'callback-missing'");
         ApprovalStore approvals = rig().stores().approvals();
@@ -328,8 +329,7 @@ class MonthEndTest extends ReconcileRig {
     void aMonthWithKnownBalancesNeverClosesWithARowOfAnyKindDroppedRepeatedOrAltered(boolean isPayPal)
             throws Exception {
         bookEveryKind(isPayPal);
-        Account account = account(
-                isPayPal ? new StatementFormat.PayPal() : new StatementFormat.Stripe(), Account.RecoveryMode.NEVER);
+        Account account = account(isPayPal ? ProviderFormat.PAYPAL : ProviderFormat.STRIPE, Account.RecoveryMode.NEVER);
         String header = isPayPal
                 ? "Date,Time,Time Zone,Currency,Description,Gross,Fee,Net,Balance,Transaction ID,Reference Txn ID\n"
                 : HEADER;
@@ -391,7 +391,7 @@ class MonthEndTest extends ReconcileRig {
         book(intake, "refunded", "re_1", 1, 300, "2026-05-05T10:00:00Z");
 
         PeriodReport report =
-                close(reconciliation(), account(new StatementFormat.PayPal(), Account.RecoveryMode.STATEMENT), """
+                close(reconciliation(), account(ProviderFormat.PAYPAL, Account.RecoveryMode.STATEMENT), """
                     Date,Time,TimeZone,Type,Status,Currency,Gross,Fee,Net,Transaction ID,Reference Txn ID,Balance
                     2026-05-02,09:00:00,GMT,Płatność,Zakończone,EUR,11.00,0.00,11.00,pi_1,,11.00
                     2026-05-03,09:00:00,GMT,Autoryzacja,Zakończone,EUR,-5.00,0.00,-5.00,A1,,11.00
@@ -587,12 +587,11 @@ class MonthEndTest extends ReconcileRig {
 
     @Test
     void aCurrencyThatIsConvertedAtOnceHasABalanceOfZero() throws Exception {
-        PeriodReport report =
-                close(reconciliation(), account(new StatementFormat.PayPal(), Account.RecoveryMode.NEVER), """
-                    Date,Time,TimeZone,Type,Status,Currency,Gross,Fee,Net,Transaction ID,Balance
-                    2026-05-02,10:00:00,GMT,General Currency Conversion,Completed,USD,-48.00,0.00,-48.00,A2,0.00
-                    2026-05-02,10:00:00,GMT,Express Checkout Payment,Completed,USD,50.00,-2.00,48.00,A1,48.00
-                    """);
+        PeriodReport report = close(reconciliation(), account(ProviderFormat.PAYPAL, Account.RecoveryMode.NEVER), """
+            Date,Time,TimeZone,Type,Status,Currency,Gross,Fee,Net,Transaction ID,Balance
+            2026-05-02,10:00:00,GMT,General Currency Conversion,Completed,USD,-48.00,0.00,-48.00,A2,0.00
+            2026-05-02,10:00:00,GMT,Express Checkout Payment,Completed,USD,50.00,-2.00,48.00,A1,48.00
+            """);
         assertThat(report.settled().getFirst().balance().difference()).contains(new BigDecimal("0.00"));
         assertThat(report.totals()).containsEntry("USD settled.closing", new BigDecimal("0.00"));
     }

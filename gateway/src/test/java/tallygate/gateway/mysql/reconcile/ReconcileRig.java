@@ -47,8 +47,8 @@ import tallygate.gateway.reconcile.recovery.Recovery;
 import tallygate.gateway.reconcile.run.Reconciliation;
 import tallygate.gateway.reconcile.run.ReconciliationNotifier;
 import tallygate.gateway.reconcile.run.RunReport;
+import tallygate.gateway.reconcile.statement.ProviderFormat;
 import tallygate.gateway.reconcile.statement.StatementFixtures;
-import tallygate.gateway.reconcile.statement.StatementFormat;
 import tallygate.gateway.task.EventRouting;
 import tallygate.gateway.task.IntakeStore;
 import tallygate.gateway.task.NewTask;
@@ -101,7 +101,7 @@ abstract class ReconcileRig {
     static Account account(Account.RecoveryMode recovering) {
         return SampleAccounts.account(
                 "wechat-shop",
-                new StatementFormat.Wechat(),
+                ProviderFormat.WECHAT,
                 ZoneOffset.ofHours(8),
                 Set.of("1900000555"),
                 SampleAccounts.rules("PG-", 3, recovering, 100),

@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.stream.Collectors;
 import tallygate.gateway.reconcile.statement.Period;
+import tallygate.gateway.reconcile.statement.ProviderFormat;
 import tallygate.gateway.reconcile.statement.StatementFixtures;
 import tallygate.gateway.reconcile.statement.StatementFormat;
 
@@ -176,8 +177,8 @@ final class SeededMonth {
 
     StatementFormat format() {
         return merchant == Merchant.STRIPE
-                ? new StatementFormat.Stripe()
-                : isAlipay() ? new StatementFormat.Alipay() : new StatementFormat.Wechat();
+                ? ProviderFormat.STRIPE
+                : isAlipay() ? ProviderFormat.ALIPAY : ProviderFormat.WECHAT;
     }
 
     ZoneOffset zone() {

@@ -39,10 +39,10 @@ import tallygate.gateway.reconcile.run.RunReport;
 import tallygate.gateway.reconcile.statement.Contents;
 import tallygate.gateway.reconcile.statement.Fee;
 import tallygate.gateway.reconcile.statement.Period;
+import tallygate.gateway.reconcile.statement.ProviderFormat;
 import tallygate.gateway.reconcile.statement.RowIds;
 import tallygate.gateway.reconcile.statement.RowKind;
 import tallygate.gateway.reconcile.statement.Settlement;
-import tallygate.gateway.reconcile.statement.StatementFormat;
 import tallygate.gateway.reconcile.statement.StatementRow;
 import tallygate.gateway.task.StoreException;
 import tallygate.gateway.task.TaskIds;
@@ -309,7 +309,7 @@ class SeededResultsTest extends ReconcileRig {
                 new Account.Rules("A-", poolBills, mode, 100, 1000, Optional.of(new AgreedFee(BigDecimal.ZERO, 30)));
         Account account = SampleAccounts.account(
                 "shop",
-                new StatementFormat.Stripe(),
+                ProviderFormat.STRIPE,
                 ZoneOffset.UTC,
                 Set.of(),
                 rules,

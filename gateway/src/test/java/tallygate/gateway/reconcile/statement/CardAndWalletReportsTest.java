@@ -30,7 +30,7 @@ class CardAndWalletReportsTest {
                 file.getBytes(StandardCharsets.ISO_8859_1));
 
         List<StatementRow> rows =
-                Read.rows(new StatementFormat.UnionPay(), zip, Read.expected("2026-05-02", "898111122223333"));
+                Read.rows(ProviderFormat.UNIONPAY, zip, Read.expected("2026-05-02", "898111122223333"));
 
         assertThat(rows).extracting(StatementRow::kind).containsExactly(RowKind.PAY, RowKind.REFUND);
         assertThat(rows).extracting(StatementRow::grossMinor).containsExactly(12_345L, 5_000L);
@@ -44,7 +44,7 @@ class CardAndWalletReportsTest {
         String file = StatementFixtures.unionPay("01", "1231235000", "000000000100", "q1", "PG-1", "");
 
         assertThat(Read.rows(
-                        new StatementFormat.UnionPay(),
+                        ProviderFormat.UNIONPAY,
                         file.getBytes(StandardCharsets.ISO_8859_1),
                         Read.expected("2027-01-01")))
                 .singleElement()
@@ -55,7 +55,7 @@ class CardAndWalletReportsTest {
     void refusesAUnionPayRecordOfWrongLength() {
         String good = StatementFixtures.unionPay("01", "0502101530", "000000012345", "q1", "PG-1", "");
         Read.refusal(
-                        new StatementFormat.UnionPay(),
+                        ProviderFormat.UNIONPAY,
                         (good + "\n" + good.stripTrailing() + "\n").getBytes(StandardCharsets.ISO_8859_1),
                         ANY)
                 .hasMessageContaining("line 2: has ")
@@ -73,7 +73,7 @@ class CardAndWalletReportsTest {
 
     @Test
     void readsStripesCustomerFacingAmount() {
-        List<StatementRow> rows = Read.rows(new StatementFormat.Stripe(), STRIPE, ANY);
+        List<StatementRow> rows = Read.rows(ProviderFormat.STRIPE, STRIPE, ANY);
 
         assertThat(rows)
                 .extracting(row -> row.kind() + " " + row.grossMinor() + " " + row.currency() + " "
@@ -89,14 +89,13 @@ class CardAndWalletReportsTest {
 
     @Test
     void refusesAnInconsistentStripeNetAmount() {
-        Read.refusal(new StatementFormat.Stripe(), STRIPE.replace("17.52", "17.53"), ANY)
+        Read.refusal(ProviderFormat.STRIPE, STRIPE.replace("17.52", "17.53"), ANY)
                 .hasMessageContaining("line 2: gross 18.37 less fee 0.85 is not net 17.53");
     }
 
     @Test
     void refusesAnUnclosedQuote() {
-        Read.refusal(
-                new StatementFormat.Stripe(), STRIPE.replace("\"\"quoted", "\"\"\"quoted") + "x".repeat(200_000), ANY);
+        Read.refusal(ProviderFormat.STRIPE, STRIPE.replace("\"\"quoted", "\"\"\"quoted") + "x".repeat(200_000), ANY);
     }
 
     private static final String ADYEN = """
@@ -108,7 +107,7 @@ class CardAndWalletReportsTest {
 
     @Test
     void readsAdyenAmountsFeesAndZones() {
-        List<StatementRow> rows = Read.rows(new StatementFormat.Adyen(), ADYEN, Read.expected("2026-05-02", "CoECOM"));
+        List<StatementRow> rows = Read.rows(ProviderFormat.ADYEN, ADYEN, Read.expected("2026-05-02", "CoECOM"));
 
         assertThat(rows).extracting(StatementRow::kind).containsExactly(RowKind.PAY, RowKind.REFUND, RowKind.PAYOUT);
         assertThat(rows).extracting(StatementRow::grossMinor).containsExactly(4_990L, 2_000L, 2_921L);
@@ -119,7 +118,7 @@ class CardAndWalletReportsTest {
 
     @Test
     void refusesAnotherAdyenMerchant() {
-        Read.refusal(new StatementFormat.Adyen(), ADYEN, Read.expected("2026-05-02", "Other"))
+        Read.refusal(ProviderFormat.ADYEN, ADYEN, Read.expected("2026-05-02", "Other"))
                 .hasMessageContaining("merchant CoECOM is not in the account's merchants");
     }
 
@@ -139,7 +138,7 @@ class CardAndWalletReportsTest {
 
     @Test
     void readsPayPalAmountsAsHundredths() {
-        List<StatementRow> rows = Read.rows(new StatementFormat.PayPal(), PAYPAL, Read.expected("2026-05-02", "ACC1"));
+        List<StatementRow> rows = Read.rows(ProviderFormat.PAYPAL, PAYPAL, Read.expected("2026-05-02", "ACC1"));
 
         assertThat(rows).extracting(StatementRow::grossMinor).containsExactly(2_500L, 3_000L, 1_000L);
         assertThat(rows).extracting(row -> row.ids().order()).containsExactly("PG-1", "C-2", "PG-1");
@@ -150,13 +149,13 @@ class CardAndWalletReportsTest {
 
     @Test
     void checksPayPalControlTotals() {
-        Read.refusal(new StatementFormat.PayPal(), PAYPAL.replace("\"RC\",\"3\"", "\"RC\",\"4\""), ANY)
+        Read.refusal(ProviderFormat.PAYPAL, PAYPAL.replace("\"RC\",\"3\"", "\"RC\",\"4\""), ANY)
                 .hasMessageContaining("RC row count is '4': the rows sum to 3");
-        Read.refusal(new StatementFormat.PayPal(), PAYPAL.replace("\"FF\",\"3\"\n", ""), ANY)
+        Read.refusal(ProviderFormat.PAYPAL, PAYPAL.replace("\"FF\",\"3\"\n", ""), ANY)
                 .hasMessageContaining("without its FF record");
-        Read.refusal(new StatementFormat.PayPal(), PAYPAL.replace("\"CR\",\"2500\"", "\"CR\",\"9500\""), ANY)
+        Read.refusal(ProviderFormat.PAYPAL, PAYPAL.replace("\"CR\",\"2500\"", "\"CR\",\"9500\""), ANY)
                 .hasMessageContaining("SF USD credits is '2500': the rows sum to 9500");
-        Read.refusal(new StatementFormat.PayPal(), PAYPAL, Read.expected("2026-05-02", "ACC2"))
+        Read.refusal(ProviderFormat.PAYPAL, PAYPAL, Read.expected("2026-05-02", "ACC2"))
                 .hasMessageContaining("merchant ACC1 is not in the account's merchants");
     }
 
@@ -182,11 +181,11 @@ class CardAndWalletReportsTest {
 
     @Test
     void dayLengthFollowsDaylightSaving() {
-        StatementFormat stripe = new StatementFormat.Stripe();
+        StatementFormat stripe = ProviderFormat.STRIPE;
         StatementFormat.Day day =
                 stripe.days(Period.of(LocalDate.of(2026, 3, 29)), java.time.ZoneId.of("Europe/Berlin"));
         StatementFormat.Day union =
-                new StatementFormat.UnionPay().days(Period.of(LocalDate.of(2026, 5, 2)), ZoneOffset.ofHours(8));
+                ProviderFormat.UNIONPAY.days(Period.of(LocalDate.of(2026, 5, 2)), ZoneOffset.ofHours(8));
 
         assertThat(java.time.Duration.between(day.from(), day.to()).toHours()).isEqualTo(23);
         assertThat(union.from()).isEqualTo(Instant.parse("2026-05-01T15:00:00Z"));
@@ -196,9 +195,8 @@ class CardAndWalletReportsTest {
     void checksTheUnionPayDayAndAcceptsLeapDays() {
         byte[] file = StatementFixtures.unionPay("01", "0229101530", "000000000100", "q1", "PG-1", "")
                 .getBytes(StandardCharsets.ISO_8859_1);
-        assertThat(Read.rows(new StatementFormat.UnionPay(), file, Read.expected("2024-02-29")))
+        assertThat(Read.rows(ProviderFormat.UNIONPAY, file, Read.expected("2024-02-29")))
                 .hasSize(1);
-        Read.refusal(new StatementFormat.UnionPay(), file, Read.expected("2024-03-01"))
-                .hasMessageContaining("statement day");
+        Read.refusal(ProviderFormat.UNIONPAY, file, Read.expected("2024-03-01")).hasMessageContaining("statement day");
     }
 }

@@ -24,7 +24,7 @@ class HostileFilesTest {
     void refusesAGzipBomb() {
         byte[] bomb = StatementFixtures.gzip("\n".repeat(64 << 20).getBytes(StandardCharsets.UTF_8));
 
-        Read.refusal(new StatementFormat.Wechat(), bomb, DAY).hasMessageContaining("decompression bomb");
+        Read.refusal(ProviderFormat.WECHAT, bomb, DAY).hasMessageContaining("decompression bomb");
     }
 
     @Test
@@ -32,7 +32,7 @@ class HostileFilesTest {
         byte[] bomb = StatementFixtures.zip(
                 StatementFixtures.GBK, "readme.txt", "\n".repeat(64 << 20).getBytes(StandardCharsets.UTF_8));
 
-        Read.refusal(new StatementFormat.Alipay(), bomb, DAY).hasMessageContaining("decompression bomb");
+        Read.refusal(ProviderFormat.ALIPAY, bomb, DAY).hasMessageContaining("decompression bomb");
     }
 
     @Test
@@ -43,13 +43,13 @@ class HostileFilesTest {
             members[i + 1] = new byte[1];
         }
 
-        Read.refusal(new StatementFormat.Alipay(), StatementFixtures.zip(StatementFixtures.GBK, members), DAY)
+        Read.refusal(ProviderFormat.ALIPAY, StatementFixtures.zip(StatementFixtures.GBK, members), DAY)
                 .hasMessageContaining("more than 1000 files");
     }
 
     @Test
     void refusesAnOverlongLine() {
-        Read.refusal(new StatementFormat.Wechat(), "交易时间" + "x".repeat(100_000), DAY)
+        Read.refusal(ProviderFormat.WECHAT, "交易时间" + "x".repeat(100_000), DAY)
                 .hasMessageContaining("longer than 65536 characters");
     }
 
@@ -58,12 +58,12 @@ class HostileFilesTest {
         byte[] rubbish = new byte[5_000];
         new java.util.SplittableRandom(7).nextBytes(rubbish);
         for (StatementFormat format : new StatementFormat[] {
-            new StatementFormat.Wechat(),
-            new StatementFormat.Alipay(),
-            new StatementFormat.UnionPay(),
-            new StatementFormat.Stripe(),
-            new StatementFormat.PayPal(),
-            new StatementFormat.Adyen()
+            ProviderFormat.WECHAT,
+            ProviderFormat.ALIPAY,
+            ProviderFormat.UNIONPAY,
+            ProviderFormat.STRIPE,
+            ProviderFormat.PAYPAL,
+            ProviderFormat.ADYEN
         }) {
             Read.refusal(format, rubbish, DAY);
             Read.refusal(format, new byte[0], DAY);
@@ -85,7 +85,7 @@ class HostileFilesTest {
         System.gc();
         long before = runtime.totalMemory() - runtime.freeMemory();
 
-        SampleAccounts.statementReader().read(new StatementFormat.Wechat(), in, DAY, row -> {
+        SampleAccounts.statementReader().read(ProviderFormat.WECHAT, in, DAY, row -> {
             sum.addAndGet(row.grossMinor());
             if (rows.incrementAndGet() % 250_000 == 0) {
                 System.gc();
@@ -124,7 +124,7 @@ class HostileFilesTest {
                 new ByteArrayInputStream(StatementFixtures.wechatPaid("2026-05-02 09:12:44", "42", "PG", "1.23", "1.23")
                         .getBytes(StandardCharsets.UTF_8)));
 
-        assertThatThrownBy(() -> SampleAccounts.statementReader().read(new StatementFormat.Wechat(), date, DAY, _ -> {
+        assertThatThrownBy(() -> SampleAccounts.statementReader().read(ProviderFormat.WECHAT, date, DAY, _ -> {
                     throw new IOException("the database went away");
                 }))
                 .isInstanceOf(IOException.class)

@@ -76,7 +76,7 @@ class LargeBillTest {
     record Format(StatementFormat format, String first, String row, String last) {
         /** Fixed-width records use one character per byte. */
         Charset charset() {
-            return format instanceof StatementFormat.UnionPay ? StandardCharsets.ISO_8859_1 : StandardCharsets.UTF_8;
+            return format == ProviderFormat.UNIONPAY ? StandardCharsets.ISO_8859_1 : StandardCharsets.UTF_8;
         }
 
         @Override
@@ -90,23 +90,23 @@ class LargeBillTest {
         String moved = StatementFixtures.wechatMoved("2026-05-02 09:12:45", "4200#", "F#", "交易", "收入", "1.00 1.00");
         return Stream.of(
                 new Format(
-                        new StatementFormat.Wechat(),
+                        ProviderFormat.WECHAT,
                         StatementFixtures.WECHAT_HEADER + "\n",
                         paid + "\n",
                         StatementFixtures.WECHAT_SUMMARY
                                 + "\n`20000,`20000.00,`0.00,`0.00,`1200.00000,`20000.00,`0.00\n"),
                 new Format(
-                        new StatementFormat.WechatFund(),
+                        ProviderFormat.WECHAT_FUND,
                         "记账时间,微信支付业务单号,资金流水单号,业务名称,业务类型,收支类型,收支金额(元),账户结余(元),资金变更提交申请人,备注,业务凭证号\n",
                         moved + "\n",
                         "资金流水总笔数,收入笔数,收入金额,支出笔数,支出金额\n`20000,`20000,`20000.00,`0,`0.00\n"),
                 new Format(
-                        new StatementFormat.Stripe(),
+                        ProviderFormat.STRIPE,
                         "balance_transaction_id,created_utc,currency,gross,fee,net,reporting_category,source_id\n",
                         "txn_#,2026-05-02 09:00:12,eur,20.00,0.85,19.15,charge,ch_#\n",
                         ""),
                 new Format(
-                        new StatementFormat.UnionPay(),
+                        ProviderFormat.UNIONPAY,
                         StatementFixtures.unionPay("01", "0502101530", "000000012345", "q0", "PG-0", "") + "\n",
                         StatementFixtures.unionPay("01", "0502101530", "000000012345", "q0000000", "PG-1", "") + "\n",
                         ""));

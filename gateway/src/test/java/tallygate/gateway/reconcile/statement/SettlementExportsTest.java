@@ -26,7 +26,7 @@ class SettlementExportsTest {
 
     @Test
     void readsSquareWithoutItsCashInTheDeposit() {
-        assertThat(read(new StatementFormat.Square(), """
+        assertThat(read(ProviderFormat.SQUARE, """
             Date,Time,Time Zone,Total Collected,Cash,Fees,Net Total,Transaction ID,Payment ID,Event Type,Deposit ID
             2026-05-02,09:00:00,Pacific Time (US & Canada),$22.50,$0.00,-$0.95,$21.55,T1,P1,Payment,D1
             2026-05-02,10:00:00,Pacific Time (US & Canada),$5.00,$5.00,$0.00,$5.00,T2,P2,Payment,
@@ -48,7 +48,7 @@ class SettlementExportsTest {
                         + " consument,Uitbetalingsvaluta,Uitbetalingsbedrag,Uitbetalingsreferentie,Teruggestort bedrag"
             })
     void readsMollieWithItsWithheldFeesAndReserve(String header) {
-        assertThat(read(new StatementFormat.Mollie(), header + "\n" + """
+        assertThat(read(ProviderFormat.MOLLIE, header + "\n" + """
             2026-05-02 10:00:00,ideal,EUR,25.00,paidout,tr_1,Ticket,,,,EUR,25.00,77.2605.01,5.00
             2026-05-02 11:00:00,refund,EUR,-5.00,refunded,re_1,Ticket,,,,EUR,-5.00,77.2605.01,
             2026-05-02 23:59:59,rollingreserve,EUR,-2.00,,,Withheld,,,,EUR,-2.00,77.2605.01,
@@ -63,7 +63,7 @@ class SettlementExportsTest {
 
     @Test
     void readsStripePayoutsFromTheDashboard() {
-        assertThat(read(new StatementFormat.Stripe(), """
+        assertThat(read(ProviderFormat.STRIPE, """
             id,Amount,Created (UTC),Currency,Livemode,Arrival Date (UTC),Source Type,Destination,Status,Type,Method,Description,\
             Balance Transaction,Failure Balance Transaction,Failure Message,Failure Code,Statement Descriptor,Trace ID,Trace ID Status
             po_1,43.21,2026-04-30 00:18,eur,true,2026-05-02 00:00,card,ba_1,paid,bank_account,standard,STRIPE PAYOUT,txn_1,,,,Shop,T1,supported
@@ -72,16 +72,15 @@ class SettlementExportsTest {
 
     @Test
     void aPartialCaptureOfAStripePayoutCountsWithWhatWasCaptured() {
-        assertThat(read(new StatementFormat.Stripe(), """
+        assertThat(read(ProviderFormat.STRIPE, """
             Type,ID,Created,Description,Amount,Currency,Converted Amount,Fees,Net,Converted Currency,Details,Customer ID,Customer Email
             Charge,ch_1,2026-05-02 10:00,,50.00,eur,30.00,0.50,29.50,eur,,,
-            """))
-                .containsExactly("pay EUR 30.00 29.50 with-ch_1 [paid:ch_1]");
+            """)).containsExactly("pay EUR 30.00 29.50 with-ch_1 [paid:ch_1]");
     }
 
     @Test
     void readsAPayPalStatementInAnUnknownLanguageByPositionAndSign() {
-        assertThat(read(new StatementFormat.PayPal(), """
+        assertThat(read(ProviderFormat.PAYPAL, """
             Data,Godzina,Strefa czasowa,Opis,Waluta,Brutto,Opłata,Netto,Saldo,Numer transakcji,Z adresu e-mail,Nazwa,Nazwa banku,\
             Rachunek bankowy,Koszt wysyłki,Podatek,Numer faktury,Numer pomocniczy transakcji
             2026-05-02,10:00:00,Europe/Warsaw,Płatność,PLN,"49,00","-1,86","47,14","47,14",S1,,,,,,,A-1,
@@ -93,7 +92,7 @@ class SettlementExportsTest {
 
     @Test
     void readsAPayPalDownloadThatUsesOneColumnNameTwice() {
-        assertThat(read(new StatementFormat.PayPal(), """
+        assertThat(read(ProviderFormat.PAYPAL, """
             Data,Orario,Fuso orario,Nome,Tipo,Stato,Valuta,Lordo,Tariffa,Netto,Codice transazione,Saldo,Città,Stato,CAP
             2026-05-02,10:00:00,CEST,,Pagamento Express Checkout,Completata,EUR,"49,00","-1,86","47,14",S1,"47,14",Roma,RM,00100
             """)).containsExactly("pay EUR 49.00 47.14  [paid:S1]");
@@ -101,7 +100,7 @@ class SettlementExportsTest {
 
     @Test
     void readsRazorpay() {
-        assertThat(read(new StatementFormat.Razorpay(), """
+        assertThat(read(ProviderFormat.RAZORPAY, """
             transaction_entity,entity_id,amount,currency,fee (exclusive tax),tax,debit,credit,entity_created_at,dispute_id,settlement_id
             payment,pay_1,1000.00,INR,20.00,3.60,0,976.40,2026-05-02 10:00:00,,setl_1
             adjustment,adj_1,200.00,INR,0,0,200.00,0,2026-05-02 11:00:00,disp_1,setl_1
@@ -113,16 +112,15 @@ class SettlementExportsTest {
 
     @Test
     void readsAConvertedPaymentOfAStripePayout() {
-        assertThat(read(new StatementFormat.Stripe(), """
+        assertThat(read(ProviderFormat.STRIPE, """
             Type,ID,Created,Amount,Currency,Converted Amount,Fees,Net,Converted Currency
             Charge,ch_1,2026-05-02 10:00,50.00,usd,45.00,0.50,44.50,eur
-            """))
-                .containsExactly("pay USD 50.00 44.50 with-ch_1 [paid:ch_1]");
+            """)).containsExactly("pay USD 50.00 44.50 with-ch_1 [paid:ch_1]");
     }
 
     @Test
     void readsPayPalInFrench() {
-        assertThat(read(new StatementFormat.PayPal(), """
+        assertThat(read(ProviderFormat.PAYPAL, """
             Date;Heure;Fuseau horaire;Type;État;Devise;Avant commission;Commission;Net;Numéro de transaction
             02.05.2026;10:02:11;Europe/Paris;Paiement Express Checkout;Terminé;EUR;12,00;-0,77;11,23;T1
             """)).containsExactly("pay EUR 12.00 11.23  [paid:T1]");
@@ -147,14 +145,14 @@ class SettlementExportsTest {
             2026-05-02,11:44:49,Europe/Berlin,%s,EUR,%s,T1,A-1
             """.formatted(type, gross);
 
-        assertThat(Read.rows(new StatementFormat.PayPal(), file, Read.expected("2026-05-02")))
+        assertThat(Read.rows(ProviderFormat.PAYPAL, file, Read.expected("2026-05-02")))
                 .extracting(StatementRow::kind, row -> row.ids().order())
                 .containsExactly(tuple(kind, "A-1"));
     }
 
     @Test
     void refusesAFileInTheReadersLanguage() {
-        Read.refusal(new StatementFormat.Mollie(), "a,b,c\n", Read.expected("2026-05-02"))
+        Read.refusal(ProviderFormat.MOLLIE, "a,b,c\n", Read.expected("2026-05-02"))
                 .satisfies(refusal -> assertThat(
                                 ((BadStatementException) refusal).reason().in(Language.CHINESE))
                         .contains("没有可识别的表头", "Mollie"));

@@ -22,7 +22,7 @@ import tallygate.gateway.reconcile.SampleAccounts;
 
 /** Re-saved files give the same rows as the original, or a refusal that names the cause. */
 class TableReadingTest {
-    private static final StatementFormat STRIPE = new StatementFormat.Stripe();
+    private static final StatementFormat STRIPE = ProviderFormat.STRIPE;
     private static final ExpectedStatement DAY = Read.expected("2026-05-21");
     private static final String HEADER =
             "created_utc,currency,gross,reporting_category,source_id,payment_metadata[order_id]\n";
@@ -117,7 +117,7 @@ class TableReadingTest {
 
     @Test
     void namesAnotherReportOfTheProvider() {
-        Read.refusal(new StatementFormat.Adyen(), "Psp Reference,Main Amount,Record Type\n", DAY)
+        Read.refusal(ProviderFormat.ADYEN, "Psp Reference,Main Amount,Record Type\n", DAY)
                 .hasMessageContainingAll("payment accounting report", "upload Adyen's settlement details report");
     }
 
@@ -136,7 +136,7 @@ class TableReadingTest {
 
     @Test
     void countsOnlyCompletedIncomingPayPalActivityAsPayments() {
-        assertThat(read(new StatementFormat.PayPal(), utf8("""
+        assertThat(read(ProviderFormat.PAYPAL, utf8("""
             Date,Time,TimeZone,Type,Status,Currency,Gross,Transaction ID,Invoice Number
             05/21/2026,08:00:00,PDT,Express Checkout Payment,Completed,USD,"1,084.00",4E123456789012345,A
             05/21/2026,08:00:00,PDT,Website Payment,Pending,USD,5.00,T2,B
@@ -150,11 +150,10 @@ class TableReadingTest {
                         "OTHER T3 C 500 USD 2026-05-21T15:00:00Z",
                         "REFUND T4 A 400 USD 2026-05-21T15:00:00Z",
                         "UNKNOWN T5 D 900 USD 2026-05-21T15:00:00Z");
-        assertThat(read(new StatementFormat.PayPal(), utf8("""
+        assertThat(read(ProviderFormat.PAYPAL, utf8("""
             Datum;Uhrzeit;Zeitzone;Typ;Status;Währung;Brutto;Transaktionscode;Rechnungsnummer
             21.05.2026;08:00:00;CEST;Website-Zahlung;Abgeschlossen;EUR;1.084,00;T1;A
-            """)))
-                .containsExactly("PAY T1 A 108400 EUR 2026-05-21T06:00:00Z");
+            """))).containsExactly("PAY T1 A 108400 EUR 2026-05-21T06:00:00Z");
     }
 
     @Test

@@ -1,5 +1,16 @@
 package tallygate.gateway.reconcile.statement.reader;
 
+import static tallygate.gateway.reconcile.statement.ProviderFormat.ADYEN;
+import static tallygate.gateway.reconcile.statement.ProviderFormat.ALIPAY;
+import static tallygate.gateway.reconcile.statement.ProviderFormat.ALIPAY_FUND;
+import static tallygate.gateway.reconcile.statement.ProviderFormat.MOLLIE;
+import static tallygate.gateway.reconcile.statement.ProviderFormat.PAYPAL;
+import static tallygate.gateway.reconcile.statement.ProviderFormat.RAZORPAY;
+import static tallygate.gateway.reconcile.statement.ProviderFormat.SQUARE;
+import static tallygate.gateway.reconcile.statement.ProviderFormat.STRIPE;
+import static tallygate.gateway.reconcile.statement.ProviderFormat.WECHAT;
+import static tallygate.gateway.reconcile.statement.ProviderFormat.WECHAT_FUND;
+
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
@@ -40,70 +51,65 @@ final class Reports {
 
     /** The first match wins, among those of the account's format and then among the others. */
     private static final List<Report> KNOWN = List.of(
-            report("wechat", "WeChat Pay trade bill", WechatTradeParser::new, "微信订单号", "交易状态"),
-            report("wechat-fund", "WeChat Pay fund bill", WechatFundParser::new, "记账时间", "资金流水单号"),
-            unsupported("wechat", "WeChat personal wallet bill", "交易对方", "交易单号"),
-            report("alipay-fund", "Alipay account bill", AlipayFundParser::new, "账务流水号", "业务流水号"),
-            report("alipay", "Alipay trade bill", AlipayTradeParser::new, "支付宝交易号", "业务类型"),
-            unsupported("alipay", "Alipay personal transaction history", "交易对方", "收/支"),
-            unsupported("stripe", "Stripe summary report", "reporting_category", "count"),
-            report("stripe", "Stripe balance summary", StripeSummaryParser::new, "category", "net_amount"),
-            report("stripe", "Stripe payouts report", StripePayoutListParser::new, "payout_id", "payout_status"),
-            report("stripe", "Stripe payouts export", StripePayoutListParser::new, "id", "Arrival Date (UTC)"),
-            report("stripe", "Stripe itemized report", StripeBalanceParser::new, "reporting_category"),
-            report("stripe", "Stripe balance export", StripeBalanceParser::new, "id", "Type", "Source", "Amount"),
-            report("stripe", "Stripe payout export", StripePayoutParser::new, "Type", "ID", "Fees", "Net", "Amount"),
-            report("stripe", "Stripe payments export", StripePaymentsParser::new, "id", "Amount Refunded"),
-            report("stripe", "Stripe payments export", StripePaymentsParser::new, "id", "Created date (UTC)", "Status"),
-            unsupported("stripe", "Stripe invoices export", "id", "Amount Due"),
+            report(WECHAT, "WeChat Pay trade bill", WechatTradeParser::new, "微信订单号", "交易状态"),
+            report(WECHAT_FUND, "WeChat Pay fund bill", WechatFundParser::new, "记账时间", "资金流水单号"),
+            unsupported(WECHAT, "WeChat personal wallet bill", "交易对方", "交易单号"),
+            report(ALIPAY_FUND, "Alipay account bill", AlipayFundParser::new, "账务流水号", "业务流水号"),
+            report(ALIPAY, "Alipay trade bill", AlipayTradeParser::new, "支付宝交易号", "业务类型"),
+            unsupported(ALIPAY, "Alipay personal transaction history", "交易对方", "收/支"),
+            unsupported(STRIPE, "Stripe summary report", "reporting_category", "count"),
+            report(STRIPE, "Stripe balance summary", StripeSummaryParser::new, "category", "net_amount"),
+            report(STRIPE, "Stripe payouts report", StripePayoutListParser::new, "payout_id", "payout_status"),
+            report(STRIPE, "Stripe payouts export", StripePayoutListParser::new, "id", "Arrival Date (UTC)"),
+            report(STRIPE, "Stripe itemized report", StripeBalanceParser::new, "reporting_category"),
+            report(STRIPE, "Stripe balance export", StripeBalanceParser::new, "id", "Type", "Source", "Amount"),
+            report(STRIPE, "Stripe payout export", StripePayoutParser::new, "Type", "ID", "Fees", "Net", "Amount"),
+            report(STRIPE, "Stripe payments export", StripePaymentsParser::new, "id", "Amount Refunded"),
+            report(STRIPE, "Stripe payments export", StripePaymentsParser::new, "id", "Created date (UTC)", "Status"),
+            unsupported(STRIPE, "Stripe invoices export", "id", "Amount Due"),
             report(
-                    "paypal",
+                    PAYPAL,
                     "PayPal transaction detail report (TRR)",
                     PayPalSettlementParser::new,
                     "CH",
                     "Transactional Status"),
-            report("paypal", "PayPal settlement report", PayPalSettlementParser::new, "CH", "Transaction Event Code"),
-            unsupported("paypal", "PayPal subscription agreement report", "CH", "Subscription ID"),
+            report(PAYPAL, "PayPal settlement report", PayPalSettlementParser::new, "CH", "Transaction Event Code"),
+            unsupported(PAYPAL, "PayPal subscription agreement report", "CH", "Subscription ID"),
             report(
-                    "square",
+                    SQUARE,
                     "Square transactions export",
                     SquareParser::new,
                     "Total Collected",
                     "Net Total",
                     "Payment ID"),
-            unsupported("square", "Square item details export", "Price Point Name", "Payment ID"),
+            unsupported(SQUARE, "Square item details export", "Price Point Name", "Payment ID"),
+            report(MOLLIE, "Mollie settlement export", MollieParser::new, "Settlement reference", "Settlement amount"),
             report(
-                    "mollie",
-                    "Mollie settlement export",
-                    MollieParser::new,
-                    "Settlement reference",
-                    "Settlement amount"),
-            report(
-                    "mollie",
+                    MOLLIE,
                     "Mollie settlement export",
                     MollieParser::new,
                     "Uitbetalingsreferentie",
                     "Uitbetalingsbedrag"),
             report(
-                    "razorpay",
+                    RAZORPAY,
                     "Razorpay settlement reconciliation report",
                     RazorpayParser::new,
                     "entity_id",
                     "settlement_id",
                     "debit"),
-            unsupported("adyen", "Adyen payment accounting report", "Psp Reference", "Record Type", "Main Amount"),
-            unsupported("adyen", "Adyen dispute report", "Psp Reference", "Dispute Reason"),
-            unsupported("adyen", "Adyen received payment details report", "Psp Reference", "Risk Scoring", "Amount"),
-            report("adyen", "Adyen settlement details report", AdyenSettlementParser::new, "Psp Reference"));
+            unsupported(ADYEN, "Adyen payment accounting report", "Psp Reference", "Record Type", "Main Amount"),
+            unsupported(ADYEN, "Adyen dispute report", "Psp Reference", "Dispute Reason"),
+            unsupported(ADYEN, "Adyen received payment details report", "Psp Reference", "Risk Scoring", "Amount"),
+            report(ADYEN, "Adyen settlement details report", AdyenSettlementParser::new, "Psp Reference"));
 
     private Reports() {}
 
-    private static Report report(String format, String name, ParserFactory parser, String... signature) {
-        return new Report(format, name, parser, List.of(signature));
+    private static Report report(StatementFormat format, String name, ParserFactory parser, String... signature) {
+        return new Report(format.code(), name, parser, List.of(signature));
     }
 
-    private static Report unsupported(String format, String name, String... signature) {
-        return new Report(format, name, null, List.of(signature));
+    private static Report unsupported(StatementFormat format, String name, String... signature) {
+        return new Report(format.code(), name, null, List.of(signature));
     }
 
     static Optional<Report> recognize(StatementFormat format, Columns header) {
@@ -113,7 +119,7 @@ final class Reports {
                                 .count()
                         >= 2) {
             return Optional.of(report(
-                    "csv", "custom table", (columns, context) -> new CustomTableParser(mapping, columns, context)));
+                    format, "custom table", (columns, context) -> new CustomTableParser(mapping, columns, context)));
         }
         List<Report> matches = KNOWN.stream()
                 .filter(report -> report.signature().stream().allMatch(header::has))
@@ -122,9 +128,9 @@ final class Reports {
                 .filter(report -> report.format().equals(format.code()))
                 .findFirst()
                 .or(() -> matches.stream().findFirst())
-                .or(() -> PayPalActivityParser.reportName(header, format instanceof StatementFormat.PayPal)
-                        .map(name -> report("paypal", name, PayPalActivityParser::of)))
-                .or(() -> Optional.of(report(format.code(), "order list", OrderListParser::new))
+                .or(() -> PayPalActivityParser.reportName(header, format == PAYPAL)
+                        .map(name -> report(PAYPAL, name, PayPalActivityParser::of)))
+                .or(() -> Optional.of(report(format, "order list", OrderListParser::new))
                         .filter(_ -> !format.isFund() && OrderListParser.recognizes(header)));
     }
 

@@ -25,6 +25,7 @@ import tallygate.gateway.reconcile.statement.DelimitedTableReader;
 import tallygate.gateway.reconcile.statement.ExpectedStatement;
 import tallygate.gateway.reconcile.statement.Fee;
 import tallygate.gateway.reconcile.statement.Period;
+import tallygate.gateway.reconcile.statement.ProviderFormat;
 import tallygate.gateway.reconcile.statement.ReadContext;
 import tallygate.gateway.reconcile.statement.ReportParser;
 import tallygate.gateway.reconcile.statement.RowIds;
@@ -126,7 +127,7 @@ public final class StatementReader {
         /** @return whether the text was a statement */
         private boolean readText(String name, BufferedInputStream content) throws IOException {
             int maxChars = limits.lineCharsMax();
-            if (format instanceof StatementFormat.UnionPay && UnionPayParser.recognizes(name, content)) {
+            if (format == ProviderFormat.UNIONPAY && UnionPayParser.recognizes(name, content)) {
                 found = true;
                 context.startFile(name, "UnionPay ZM file");
                 UnionPayParser.read(new TextLines(content, StandardCharsets.ISO_8859_1, maxChars), context);

@@ -7,6 +7,7 @@ import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import tallygate.gateway.reconcile.statement.ExpectedStatement;
+import tallygate.gateway.reconcile.statement.ProviderFormat;
 import tallygate.gateway.reconcile.statement.Read;
 import tallygate.gateway.reconcile.statement.RowIds;
 import tallygate.gateway.reconcile.statement.RowKind;
@@ -15,7 +16,7 @@ import tallygate.gateway.reconcile.statement.StatementFormat;
 import tallygate.gateway.reconcile.statement.StatementRow;
 
 class AlipayBillTest {
-    private static final StatementFormat ALIPAY = new StatementFormat.Alipay();
+    private static final StatementFormat ALIPAY = ProviderFormat.ALIPAY;
     private static final ExpectedStatement DAY = Read.expected("2026-05-02", "2088123412341234");
     private static final String PAID =
             StatementFixtures.alipayRow("2026050222001", "PG-1", "交易", "2026-05-02 10:00:21", "59.90", " ");

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import tallygate.gateway.reconcile.statement.ExpectedStatement;
+import tallygate.gateway.reconcile.statement.ProviderFormat;
 import tallygate.gateway.reconcile.statement.Read;
 import tallygate.gateway.reconcile.statement.RowKind;
 import tallygate.gateway.reconcile.statement.StatementFixtures;
@@ -14,8 +15,8 @@ import tallygate.gateway.reconcile.statement.StatementRow;
 /** WeChat Pay's and Alipay's fund statements. */
 class FundBillsTest {
     private static final ExpectedStatement DAY = Read.expected("2026-05-02");
-    private static final StatementFormat WECHAT = new StatementFormat.WechatFund();
-    private static final StatementFormat ALIPAY = new StatementFormat.AlipayFund();
+    private static final StatementFormat WECHAT = ProviderFormat.WECHAT_FUND;
+    private static final StatementFormat ALIPAY = ProviderFormat.ALIPAY_FUND;
     private static final List<String> MOVED = List.of(
             StatementFixtures.wechatMoved("2026-05-02 09:12:45", "420001", "F1", "交易", "收入", "88.00 1088.00"),
             StatementFixtures.wechatMoved("2026-05-02 09:12:45", "420001", "F2", "扣除交易手续费", "支出", "0.53 1087.47"),
@@ -53,7 +54,7 @@ class FundBillsTest {
         Read.refusal(WECHAT, cut.substring(0, cut.indexOf("资金流水总笔数")), DAY).hasMessageContaining("cut off");
         Read.refusal(WECHAT, StatementFixtures.wechatFund(MOVED, SUMS), Read.expected("2026-05-03"))
                 .hasMessageContaining("2026-05-03");
-        Read.refusal(new StatementFormat.Wechat(), StatementFixtures.wechatFund(MOVED, SUMS), DAY)
+        Read.refusal(ProviderFormat.WECHAT, StatementFixtures.wechatFund(MOVED, SUMS), DAY)
                 .hasMessageContaining("is the WeChat Pay fund bill");
     }
 
@@ -78,7 +79,7 @@ class FundBillsTest {
     void refusesAnAlipayMovementWithoutAnAmount() {
         String bill =
                 StatementFixtures.alipayFund(List.of("7001,T1,PG-1,cup,2026-05-02 10:00:21,x,%s,159.90,支付宝,在线支付,"));
-        var format = new StatementFormat.AlipayFund();
+        var format = ProviderFormat.ALIPAY_FUND;
         var day = Read.expected("2026-05-02");
         for (String amounts : List.of(",0.00", "0.00,", ",")) {
             Read.refusal(format, bill.formatted(amounts), day).hasMessageContainingAll("line 5", "元) is empty");

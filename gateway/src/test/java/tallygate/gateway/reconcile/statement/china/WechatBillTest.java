@@ -7,6 +7,7 @@ import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import tallygate.gateway.reconcile.statement.ExpectedStatement;
+import tallygate.gateway.reconcile.statement.ProviderFormat;
 import tallygate.gateway.reconcile.statement.Read;
 import tallygate.gateway.reconcile.statement.RowIds;
 import tallygate.gateway.reconcile.statement.RowKind;
@@ -15,7 +16,7 @@ import tallygate.gateway.reconcile.statement.StatementFormat;
 import tallygate.gateway.reconcile.statement.StatementRow;
 
 class WechatBillTest {
-    private static final StatementFormat WECHAT = new StatementFormat.Wechat();
+    private static final StatementFormat WECHAT = ProviderFormat.WECHAT;
     private static final ExpectedStatement DAY = Read.expected("2026-05-02", "1900000555");
     private static final String PAID =
             StatementFixtures.wechatPaid("2026-05-02 09:12:44", "420001", "PG-1", "95.00", "100.00");
