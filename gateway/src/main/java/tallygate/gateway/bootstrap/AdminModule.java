@@ -364,7 +364,10 @@ public final class AdminModule {
                         stores.probes(),
                         stores.backoff(),
                         stores.taskHealth(),
-                        stores.admin())
+                        stores.admin(),
+                        route -> Optional.ofNullable(config().routes().get(route))
+                                .map(RouteConfig::concurrency)
+                                .orElse(0))
                 .routes());
         routes.addAll(new PaymentsApi(orderLedger(), reconciliation.backfill()).routes());
         var ledger = new LedgerApi(

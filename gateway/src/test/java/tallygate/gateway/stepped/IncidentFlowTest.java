@@ -210,6 +210,24 @@ class IncidentFlowTest {
     }
 
     @Test
+    void theConsoleTheApiAndTheCommandGiveOneStatusAfterAnOutage() throws Exception {
+        gateway.receiver().respond("/orders", 503);
+        for (String order : List.of("A", "B", "C", "D")) {
+            pay(order);
+        }
+        pass(1);
+        gateway.receiver().respond("/orders", 204);
+        gateway.post("/api/v1/lanes/orders/retry-now", "{}");
+        pass(1);
+
+        assertThat(gateway.get("/lanes").body()).contains("throttled");
+        assertThat(gateway.command("routes", "list").out())
+                .containsPattern("orders +active \\(throttled\\)")
+                .doesNotContain("tallygate:confirm");
+        assertThat(gateway.get("/api/v1/lanes").body()).contains("\"status\":\"throttled\"", "tallygate:confirm");
+    }
+
+    @Test
     void theOverviewCountsAttemptsThatWillBeRetried() throws Exception {
         pay("A");
         gateway.receiver().respond("/orders", 500);

@@ -2,10 +2,13 @@ package tallygate.gateway.admin.api;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.ToIntFunction;
+import tallygate.gateway.admin.RouteStatus;
 import tallygate.gateway.admin.web.AdminRequest;
 import tallygate.gateway.admin.web.AdminResponse;
 import tallygate.gateway.admin.web.AdminRoute;
@@ -29,11 +32,13 @@ public final class LanesApi {
     /**
      * A route across all nodes.
      *
+     * @param status a {@link RouteStatus#code}
      * @param nodes the live nodes that serve it, as of their last heartbeats
      * @param lastError of the latest attempt, if no success has followed it
      */
     public record LaneView(
             String route,
+            String status,
             boolean isPaused,
             boolean isOrdered,
             Optional<Instant> since,
@@ -44,9 +49,29 @@ public final class LanesApi {
             Optional<String> lastError,
             int pending) {
         static LaneView of(
-                LaneStore.LaneRow lane, List<NodeStore.NodeRow> nodes, List<TaskRow> failing, TaskCounts counts) {
+                LaneStore.LaneRow lane,
+                List<NodeStore.NodeRow> nodes,
+                List<TaskRow> failing,
+                int concurrency,
+                TaskCounts counts) {
+            List<OnNode> onNodes = new ArrayList<>();
+            List<LaneReading> readings = new ArrayList<>();
+            for (NodeStore.NodeRow node : nodes) {
+                for (LaneReading reading : node.lanes()) {
+                    if (node.isAlive() && reading.route().equals(lane.route())) {
+                        onNodes.add(OnNode.of(node, reading));
+                        readings.add(reading);
+                    }
+                }
+            }
+            Optional<String> lastError = failing.stream()
+                    .filter(task -> task.route().equals(lane.route()))
+                    .map(TaskRow::lastError)
+                    .findFirst();
             return new LaneView(
                     lane.route(),
+                    RouteStatus.of(Optional.of(lane), readings, lastError.isPresent(), concurrency, counts)
+                            .code(),
                     lane.pause().isPresent(),
                     lane.isOrdered(),
                     lane.pause().map(LaneStore.Pause::since),
@@ -60,16 +85,8 @@ public final class LanesApi {
                                     version.getValue().why()))
                             .sorted(Comparator.comparing(PausedVersion::version))
                             .toList(),
-                    nodes.stream()
-                            .filter(NodeStore.NodeRow::isAlive)
-                            .flatMap(node -> node.lanes().stream()
-                                    .filter(reading -> reading.route().equals(lane.route()))
-                                    .map(reading -> OnNode.of(node, reading)))
-                            .toList(),
-                    failing.stream()
-                            .filter(task -> task.route().equals(lane.route()))
-                            .map(TaskRow::lastError)
-                            .findFirst(),
+                    onNodes,
+                    lastError,
                     counts.counts().stream()
                             .filter(count -> count.route().equals(lane.route()) && count.status() == TaskStatus.PENDING)
                             .mapToInt(TaskCounts.Count::rows)
@@ -120,14 +137,18 @@ public final class LanesApi {
     private final BackoffStore backoff;
     private final TaskHealthStore health;
     private final AdminStore tasks;
+    private final ToIntFunction<String> concurrency;
 
+    /** @param concurrency by route, as configured on this node; 0 for an unknown route */
     public LanesApi(
             LaneStore lanes,
             NodeStore nodes,
             ProbeStore probes,
             BackoffStore backoff,
             TaskHealthStore health,
-            AdminStore tasks) {
+            AdminStore tasks,
+            ToIntFunction<String> concurrency) {
+        this.concurrency = concurrency;
         this.lanes = lanes;
         this.nodes = nodes;
         this.probes = probes;
@@ -167,7 +188,7 @@ public final class LanesApi {
         List<TaskRow> failing = health.failingFor(Duration.ZERO);
         TaskCounts counts = tasks.counts();
         List<LaneView> all = lanes.lanes().stream()
-                .map(lane -> LaneView.of(lane, now, failing, counts))
+                .map(lane -> LaneView.of(lane, now, failing, concurrency.applyAsInt(lane.route()), counts))
                 .toList();
         return AdminResponse.ok(Page.of(all, Math.max(1, all.size()), LaneView::route));
     }
@@ -180,8 +201,12 @@ public final class LanesApi {
     }
 
     private AdminResponse view(String route) {
-        return AdminResponse.ok(
-                LaneView.of(find(route), nodes.nodes(), health.failingFor(Duration.ZERO), tasks.counts()));
+        return AdminResponse.ok(LaneView.of(
+                find(route),
+                nodes.nodes(),
+                health.failingFor(Duration.ZERO),
+                concurrency.applyAsInt(route),
+                tasks.counts()));
     }
 
     private AdminResponse pause(AdminRequest call) {

@@ -13,6 +13,7 @@ import picocli.CommandLine.Parameters;
 import tallygate.gateway.admin.web.LocalUrls;
 import tallygate.gateway.cli.support.AdminApiMixin;
 import tallygate.gateway.cli.support.Table;
+import tallygate.gateway.task.InquiryTasks;
 import tallygate.gateway.task.TaskCounts;
 
 /** Shows, pauses, resumes and retries routes, which the API calls lanes. */
@@ -40,23 +41,32 @@ public final class RoutesCommand {
                                         .rows(lane.path("nodes")));
     }
 
+    /** A route that delivers is always called active, because scripts look for that word. */
     private static String status(JsonNode lane) {
-        if (lane.path("isPaused").asBoolean()) {
-            return message("route.paused");
-        }
-        if (!lane.path("pausedVersions").isEmpty()) {
-            return message("route.version-paused");
-        }
-        if (lane.path("nodes").isEmpty()) {
-            return message("route.no-node");
-        }
-        return lane.path("nodes")
-                .valueStream()
-                .map(node -> node.path("breaker").asText())
-                .filter(state -> !state.equals("closed"))
-                .findFirst()
-                .map(state -> message("route.breaker", state))
-                .orElseGet(() -> message(lane.hasNonNull("lastError") ? "route.failing" : "state.active"));
+        String status = lane.path("status").asText();
+        return switch (status) {
+            case "active" -> message("state.active");
+            case "paused", "version-paused", "failing", "no-node", "at-limit", "throttled" ->
+                message("route." + status);
+            case "breaker-open" ->
+                message(
+                        "route.breaker",
+                        lane.path("nodes")
+                                .valueStream()
+                                .map(node -> node.path("breaker").asText())
+                                .filter(state -> !state.equals("closed"))
+                                .findFirst()
+                                .orElse("open"));
+            default -> status; // from a gateway of another version
+        };
+    }
+
+    /** An internal route is listed only while it needs attention. */
+    private static boolean isListed(JsonNode lane) {
+        return !lane.path("route").asText().startsWith(InquiryTasks.ROUTE)
+                || lane.path("pending").asInt() > 0
+                || !List.of("active", "throttled", "no-node")
+                        .contains(lane.path("status").asText());
     }
 
     private static String detail(JsonNode lane) {
@@ -91,7 +101,12 @@ public final class RoutesCommand {
 
     @Command(mixinStandardHelpOptions = true)
     int list(@Mixin AdminApiMixin gateway) {
-        return gateway.run(api -> api.get("/api/v1/lanes"), table()::page);
+        return gateway.run(
+                api -> api.get("/api/v1/lanes"),
+                page -> table().rows(page.path("items")
+                        .valueStream()
+                        .filter(RoutesCommand::isListed)
+                        .toList()));
     }
 
     @Command(mixinStandardHelpOptions = true)

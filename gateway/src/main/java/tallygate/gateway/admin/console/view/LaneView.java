@@ -1,6 +1,5 @@
 package tallygate.gateway.admin.console.view;
 
-import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
@@ -8,6 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import tallygate.gateway.admin.RouteStatus;
 import tallygate.gateway.admin.console.view.Listing.Cell;
 import tallygate.gateway.admin.web.LocalUrls;
 import tallygate.gateway.alert.AlertKind;
@@ -26,6 +26,7 @@ import tallygate.gateway.task.TaskStatus;
  */
 public record LaneView(
         String route,
+        RouteStatus status,
         String handler,
         String receiver,
         String receiverName,
@@ -35,8 +36,6 @@ public record LaneView(
         TaskCounts counts,
         List<OnNode> nodes,
         Optional<RouteFailure> failure) {
-    private static final Duration QUEUED_TOO_LONG = Duration.ofSeconds(5);
-
     /** A node's last heartbeat. */
     public record OnNode(String name, Instant at, LaneReading reading) {}
 
@@ -57,8 +56,15 @@ public record LaneView(
                         .filter(reading -> reading.route().equals(route.name()))
                         .map(reading -> new OnNode(node.name(), node.heartbeatAt(), reading)))
                 .toList();
+        Optional<RouteFailure> failure = Optional.ofNullable(snapshot.failures().get(route.name()));
         return new LaneView(
                 route.name(),
+                RouteStatus.of(
+                        row,
+                        nodes.stream().map(OnNode::reading).toList(),
+                        failure.isPresent(),
+                        route.concurrency(),
+                        snapshot.counts()),
                 route.handler(),
                 route.receiver(),
                 route.receiverName(),
@@ -67,7 +73,7 @@ public record LaneView(
                 row.map(LaneStore.LaneRow::isOrdered).orElse(false),
                 snapshot.counts(),
                 nodes,
-                Optional.ofNullable(snapshot.failures().get(route.name())));
+                failure);
     }
 
     /** A pause of the whole route, or else of one handler version. */
@@ -92,34 +98,30 @@ public record LaneView(
     }
 
     public Cell state(PageContext context) {
-        if (pauseReason.isPresent()) {
-            return Cell.withIcon(
-                    "waits",
-                    context.text("route.paused-by", pauseReason.get().pause().by()),
-                    pauseReason.get().why(context));
-        }
-        if (tripped() > 0) {
-            return Cell.withIcon(
-                    "failed",
-                    context.text("route.circuit-breaker-open"),
-                    context.text("route.breaker-nodes", tripped(), nodes.size()));
-        }
-        if (failure.isPresent()) {
-            return Cell.withIcon(
-                    "failed",
-                    context.text("route.failing"),
-                    context.text(OutcomeText.read(failure.get().error())));
-        }
-        if (nodes.isEmpty()) {
-            return Cell.withIcon("idle", context.text("route.no-report"));
-        }
-        if (isSaturated()) {
-            return Cell.withIcon("warn", context.text("route.at-limit"));
-        }
-        boolean isSlowed = nodes.stream().anyMatch(node -> node.reading().limit() < concurrencyMax);
-        return isSlowed
-                ? Cell.withIcon("warn", context.text("route.throttled"), context.text("route.throttled-hint"))
-                : Cell.withIcon("good", context.text("route.active"));
+        return switch (status) {
+            case PAUSED, VERSION_PAUSED ->
+                Cell.withIcon(
+                        "waits",
+                        context.text(
+                                "route.paused-by",
+                                pauseReason.orElseThrow().pause().by()),
+                        pauseReason.orElseThrow().why(context));
+            case BREAKER_OPEN ->
+                Cell.withIcon(
+                        "failed",
+                        context.text("route.circuit-breaker-open"),
+                        context.text("route.breaker-nodes", tripped(), nodes.size()));
+            case FAILING ->
+                Cell.withIcon(
+                        "failed",
+                        context.text("route.failing"),
+                        context.text(OutcomeText.read(failure.orElseThrow().error())));
+            case NO_NODE -> Cell.withIcon("idle", context.text("route.no-report"));
+            case AT_LIMIT -> Cell.withIcon("warn", context.text("route.at-limit"));
+            case THROTTLED ->
+                Cell.withIcon("warn", context.text("route.throttled"), context.text("route.throttled-hint"));
+            case ACTIVE -> Cell.withIcon("good", context.text("route.active"));
+        };
     }
 
     /** In-flight calls and the current limit, summed over all nodes. */
@@ -202,7 +204,7 @@ public record LaneView(
     }
 
     boolean isFailing() {
-        return pauseReason.isEmpty() && (tripped() > 0 || failure.isPresent());
+        return status == RouteStatus.BREAKER_OPEN || status == RouteStatus.FAILING;
     }
 
     /** The kind of alert that stands for its obstacle. */
@@ -220,24 +222,13 @@ public record LaneView(
         return "/lanes/" + LocalUrls.encode(route) + "/retry-now";
     }
 
-    /** Due tasks have queued for a while and every node is using all of its slots. */
-    private boolean isSaturated() {
-        return !nodes.isEmpty()
-                && nodes.stream()
-                        .allMatch(node ->
-                                node.reading().running() + node.reading().waiting()
-                                        >= node.reading().limit())
-                && counts.oldestDue().stream()
-                        .anyMatch(age -> age.route().equals(route) && age.due().compareTo(QUEUED_TOO_LONG) > 0);
-    }
-
     /** What keeps this route from delivering on time, if anything. */
     Optional<OverviewView.Verdict> obstacle(PageContext context) {
         Optional<Listing.Note> note = note(context);
         if (note.isPresent()) {
             return verdict("fault", faultTitle(context), note.get().text());
         }
-        if (isSaturated()) {
+        if (status == RouteStatus.AT_LIMIT) {
             boolean isReduced = nodes.stream().anyMatch(node -> node.reading().limit() < concurrencyMax);
             return verdict(
                     "wait",
