@@ -1,6 +1,7 @@
 package tallygate.gateway.ledger;
 
 import java.time.Instant;
+import tallygate.gateway.task.ErrorCause;
 
 /**
  * A movement that a person has booked: an adjustment, or a missing webhook that was accepted. The provider may still report it,
@@ -23,7 +24,7 @@ public record HandBooking(
         Instant bookedAt) {
 
     /** Version 0.5.0 marks a task that waits for an answer by this last error alone. */
-    public static final String HOLD = "may be booked already: resolve it if it is, otherwise release it";
+    public static final String HOLD = ErrorCause.MAY_BE_BOOKED.text();
 
     /** The names are stored. */
     public enum State {

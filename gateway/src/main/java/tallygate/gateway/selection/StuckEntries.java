@@ -20,10 +20,10 @@ import tallygate.gateway.ledger.EffectKey;
 import tallygate.gateway.ledger.Entry;
 import tallygate.gateway.ledger.EntryRules;
 import tallygate.gateway.ledger.Fact;
-import tallygate.gateway.ledger.HandBooking;
 import tallygate.gateway.ledger.Money;
 import tallygate.gateway.payment.Payment;
 import tallygate.gateway.task.DedupKey;
+import tallygate.gateway.task.ErrorCause;
 import tallygate.gateway.task.EventRouting;
 import tallygate.gateway.task.IntakeStore;
 import tallygate.gateway.task.NewTask;
@@ -180,7 +180,7 @@ public final class StuckEntries {
         boolean isHeld = task.status() == TaskStatus.PENDING && task.waitReason() == WaitReason.HELD;
         if (!isHeld
                 || task.payment().ledger().byHand().isAsked()
-                || task.lastError().equals(HandBooking.HOLD)
+                || task.has(ErrorCause.MAY_BE_BOOKED)
                 || effect.sign() == 0
                 || payments.content(task.id()).filter(StuckEntries::isCopy).isEmpty()) {
             return Optional.empty();
@@ -262,7 +262,7 @@ public final class StuckEntries {
     /** The present settings of a copy's route, if the copy is held because of them. */
     private static Optional<EventRouting.Subscription> holdingRoute(Stuck stuck) {
         TaskRow task = stuck.task();
-        if (!List.of(EventRouting.LACKS_TYPE, EventRouting.LACKS_WEBHOOK).contains(task.lastError())) {
+        if (!task.isIncompleteCopy()) {
             return Optional.empty();
         }
         EventRouting routing = stuck.endpoint().routing();

@@ -32,13 +32,6 @@ public record EventRouting(
     /** Event and order ids of the test webhooks that the console sends start with this. */
     public static final String TRIAL_PREFIX = "tallygate-test-";
 
-    /** Why a recovered event is held on a route that selects by event type. It is stored as the task's last error. */
-    public static final String LACKS_TYPE =
-            "recovered without its webhook's event type: release it if the route should get it";
-    /** The same on a route with {@code format: original}. */
-    public static final String LACKS_WEBHOOK =
-            "recovered by reconciliation, but this route needs the original callback";
-
     /** How one route wants its events. */
     public record Subscription(String route, EventSelector events, boolean everyEvent, boolean originalFormat) {}
 
@@ -148,7 +141,7 @@ public record EventRouting(
                 && origin.equals(Origin.RECONSTRUCTED)
                 && event.effect().isPresent()
                 && main.events().hasTypePatterns();
-        String hold = undecided ? LACKS_TYPE : "";
+        String hold = undecided ? ErrorCause.COPY_LACKS_TYPE.text() : "";
         boolean ignored = !selected && !undecided;
         // A stated opening decides about a restatement here. The stored one does so when the task is inserted.
         PaymentEvent decided =

@@ -17,12 +17,6 @@ public final class InquiryTasks {
     /** Minimum delay between an inquiry's {@code created_at} and its query. */
     public static final Duration WINDOW = Duration.ofSeconds(2);
 
-    /** How the error of a refused inquiry begins. */
-    public static final String REFUSED = "the provider cannot be queried";
-
-    /** How it begins if the event is known to move no money. */
-    public static final String REFUSED_WITHOUT_MONEY = REFUSED + " for an event that moves no money";
-
     private InquiryTasks() {}
 
     /** One route per provider, so that one provider's outage does not delay the others. */
@@ -31,14 +25,14 @@ public final class InquiryTasks {
     }
 
     public static String refusal(String why, boolean mayMoveMoney) {
-        return (mayMoveMoney ? REFUSED : REFUSED_WITHOUT_MONEY) + ": " + why;
+        return (mayMoveMoney ? ErrorCause.QUERY_REFUSED : ErrorCause.QUERY_REFUSED_WITHOUT_MONEY).text() + ": " + why;
     }
 
     public static boolean isRefused(TaskRow task) {
-        return task.lastError().startsWith(REFUSED);
+        return task.has(ErrorCause.QUERY_REFUSED);
     }
 
     public static boolean mayMoveMoney(TaskRow refused) {
-        return !refused.lastError().startsWith(REFUSED_WITHOUT_MONEY);
+        return !refused.has(ErrorCause.QUERY_REFUSED_WITHOUT_MONEY);
     }
 }

@@ -63,6 +63,16 @@ public record TaskRow(
         return status == TaskStatus.PENDING
                 && waitReason == WaitReason.HELD
                 && payment().forwardsOriginal()
-                && (lastError.equals(EventRouting.LACKS_WEBHOOK) || lastError.equals(EventRouting.LACKS_TYPE));
+                && isIncompleteCopy();
+    }
+
+    /** Whether its last error says that it was recovered without something that its route needs. */
+    public boolean isIncompleteCopy() {
+        return has(ErrorCause.COPY_LACKS_WEBHOOK) || has(ErrorCause.COPY_LACKS_TYPE);
+    }
+
+    /** Whether its last error has this cause. */
+    public boolean has(ErrorCause cause) {
+        return cause.explains(lastError);
     }
 }

@@ -44,10 +44,10 @@ import tallygate.gateway.provider.ProviderClient;
 import tallygate.gateway.runtime.RuntimeContext;
 import tallygate.gateway.task.DuplicateStore;
 import tallygate.gateway.task.EffectKeys;
+import tallygate.gateway.task.ErrorCause;
 import tallygate.gateway.task.EventRouting;
 import tallygate.gateway.task.HandOver;
 import tallygate.gateway.task.InMemoryStore;
-import tallygate.gateway.task.InquiryTasks;
 import tallygate.gateway.task.LeasedTask;
 import tallygate.gateway.task.TaskIds;
 import tallygate.gateway.task.TaskRow;
@@ -287,7 +287,8 @@ class ConfirmationHandlerTest {
 
     /** The alert follows from the task's stored error. */
     private static boolean raisesCriticalAlert(Outcome outcome) {
-        return outcome instanceof Outcome.Misconfigured(String error) && error.startsWith(InquiryTasks.REFUSED + ":");
+        return outcome instanceof Outcome.Misconfigured(String error)
+                && error.startsWith(ErrorCause.QUERY_REFUSED.text() + ":");
     }
 
     @Test

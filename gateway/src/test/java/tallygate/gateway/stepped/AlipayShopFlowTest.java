@@ -28,7 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import tallygate.gateway.stepped.StubReceiver.Reply;
-import tallygate.gateway.task.EventRouting;
+import tallygate.gateway.task.ErrorCause;
 import tallygate.gateway.task.PaymentInfo;
 
 /** The books of an Alipay shop under {@code format: original}. It responds {@code failure} to {@code TRADE_CLOSED}. */
@@ -221,8 +221,8 @@ class AlipayShopFlowTest {
         if (history.equals("accepted")) {
             accept();
         } else if (history.equals("held for its type")) {
-            gateway.execute(
-                    "UPDATE async_task SET last_error = \"%s\" WHERE id = %s".formatted(EventRouting.LACKS_TYPE, copy));
+            gateway.execute("UPDATE async_task SET last_error = \"%s\" WHERE id = %s"
+                    .formatted(ErrorCause.COPY_LACKS_TYPE.text(), copy));
         }
 
         upgrade();
@@ -274,10 +274,11 @@ class AlipayShopFlowTest {
             statements: { shop: { format: alipay, recover: statement } }
             """);
         reconcile();
-        String copy = gateway.column("SELECT id FROM async_task WHERE last_error = \"" + EventRouting.LACKS_TYPE + "\"")
+        String copy = gateway.column(
+                        "SELECT id FROM async_task WHERE last_error = \"" + ErrorCause.COPY_LACKS_TYPE.text() + "\"")
                 .getFirst();
         gateway.execute("UPDATE async_task SET payment_flags = payment_flags | %d, last_error = '%s' WHERE id = %s"
-                .formatted(PaymentInfo.Flag.ORIGINAL_FORMAT.bit(), EventRouting.LACKS_WEBHOOK, copy));
+                .formatted(PaymentInfo.Flag.ORIGINAL_FORMAT.bit(), ErrorCause.COPY_LACKS_WEBHOOK.text(), copy));
         return copy;
     }
 

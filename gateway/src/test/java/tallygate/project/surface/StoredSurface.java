@@ -18,6 +18,7 @@ import java.util.regex.Pattern;
 import tallygate.gateway.discrepancy.DiscrepancyStore;
 import tallygate.gateway.mysql.schema.ReleasedSchema;
 import tallygate.gateway.stepped.SteppedGateway;
+import tallygate.gateway.task.ErrorCause;
 import tallygate.project.Repository;
 
 /**
@@ -157,10 +158,9 @@ final class StoredSurface {
             surface.add("text", shortName(type) + "." + shortName(constant), "'" + value + "'");
         }
         surface.add("text DiscrepancyStore.RECONCILE", DiscrepancyStore.RECONCILE.name());
-        Pattern.compile("(?<=last_error (NOT )?LIKE )'\\w[^']*'")
-                .matcher(String.join("\n", classes.literals(GATEWAY + "mysql.")))
-                .results()
-                .forEach(pattern -> surface.add("text last_error", pattern.group()));
+        for (ErrorCause cause : ErrorCause.values()) {
+            cause.prefixes().forEach(prefix -> surface.add("text last_error", "'" + prefix + "%'"));
+        }
         Pattern.compile(" (\\w+\\.)")
                 .matcher(String.join("\n", classes.literals(GATEWAY + "reconcile.books.PeriodReport")))
                 .results()

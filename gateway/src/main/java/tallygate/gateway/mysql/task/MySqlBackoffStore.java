@@ -17,6 +17,7 @@ import tallygate.gateway.mysql.jdbc.Params;
 import tallygate.gateway.mysql.jdbc.Row;
 import tallygate.gateway.mysql.jdbc.Transactor;
 import tallygate.gateway.task.BackoffStore;
+import tallygate.gateway.task.ErrorCause;
 import tallygate.gateway.task.WaitReason;
 
 /**
@@ -36,7 +37,8 @@ public final class MySqlBackoffStore implements BackoffStore {
     private static final String NOT_DUE = "status = {task.pending} AND next_retry_time > UTC_TIMESTAMP(3)";
     private static final String AFTER_FAILURE = "wait_reason = {wait.none} AND retry_count > 0";
     private static final String IN_BACKOFF = NOT_DUE + " AND (" + AFTER_FAILURE + " OR wait_reason = {wait.breaker})";
-    private static final String MAY_FOLLOW = AFTER_FAILURE + " AND last_error NOT LIKE 'HTTP 429%'";
+    private static final String MAY_FOLLOW =
+            AFTER_FAILURE + " AND NOT " + ErrorSql.has("last_error", ErrorCause.RATE_LIMITED);
 
     /** Tasks that fail again meanwhile are left alone. A time in the future is from before the clock went back. */
     private static final String BACKOFF_IDS = """

@@ -2,7 +2,6 @@ package tallygate.gateway.mysql.task;
 
 import java.sql.SQLException;
 import java.util.Optional;
-import tallygate.callback.Outcome;
 import tallygate.gateway.audit.Actor;
 import tallygate.gateway.mysql.audit.AuditSql;
 import tallygate.gateway.mysql.encryption.AttemptResponses;
@@ -10,6 +9,7 @@ import tallygate.gateway.mysql.jdbc.IdColumns;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
 import tallygate.gateway.mysql.jdbc.Transactor;
 import tallygate.gateway.task.DedupKey;
+import tallygate.gateway.task.ErrorCause;
 import tallygate.gateway.task.ShopStore;
 import tallygate.gateway.task.TaskId;
 
@@ -29,18 +29,19 @@ public final class MySqlShopStore implements ShopStore {
      * An attempt leaves no row while it runs, if its node dies, if it is the first and succeeds, or if a result
      * replaces it. The row of such a result looks like that of a refused connection, so its audit entry tells.
      */
-    private static final String UNFINISHED = """
-        SELECT t.route, t.wait_reason = {wait.held} AS is_held, (%s) AS is_submitted,
-               t.status = {task.processing} OR t.last_outcome = {outcome.unknown} OR t.status_url IS NOT NULL
-               OR t.attempts > (SELECT COUNT(*) FROM task_attempt a WHERE a.task_id = t.id)
-               OR t.attempts > 0 AND EXISTS (
-                  SELECT 1 FROM task_attempt a
-                   WHERE a.task_id = t.id
-                     AND (a.last_outcome = {outcome.unknown} OR a.outcome = 'done' OR a.refusal_status > 0 OR a.error LIKE '%s%%'))
-               OR EXISTS (%s AND before_state = 'sent') AS was_sent
-          FROM async_task t
-         WHERE t.id = ? AND t.status IN ({task.pending}, {task.processing})
-        """.formatted(IS_SUBMITTED, Outcome.Park.EARLY, RESULTS);
+    private static final String UNFINISHED =
+            """
+            SELECT t.route, t.wait_reason = {wait.held} AS is_held, (%s) AS is_submitted,
+                   t.status = {task.processing} OR t.last_outcome = {outcome.unknown} OR t.status_url IS NOT NULL
+                   OR t.attempts > (SELECT COUNT(*) FROM task_attempt a WHERE a.task_id = t.id)
+                   OR t.attempts > 0 AND EXISTS (
+                      SELECT 1 FROM task_attempt a
+                       WHERE a.task_id = t.id
+                         AND (a.last_outcome = {outcome.unknown} OR a.outcome = 'done' OR a.refusal_status > 0 OR %s))
+                   OR EXISTS (%s AND before_state = 'sent') AS was_sent
+              FROM async_task t
+             WHERE t.id = ? AND t.status IN ({task.pending}, {task.processing})
+            """.formatted(IS_SUBMITTED, ErrorSql.has("a.error", ErrorCause.TOO_EARLY), RESULTS);
 
     private static final String REPORTED = RESULTS + " AND actor = ? AND reason = ?";
     private static final String SUBMITTED =

@@ -14,6 +14,7 @@ import java.util.function.Function;
 import tallygate.gateway.mysql.jdbc.IdColumns;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
 import tallygate.gateway.mysql.jdbc.Transactor;
+import tallygate.gateway.task.ErrorCause;
 import tallygate.gateway.task.InquiryTasks;
 import tallygate.gateway.task.RefusedType;
 import tallygate.gateway.task.TaskHealthStore;
@@ -81,9 +82,11 @@ public final class MySqlTaskHealthStore implements TaskHealthStore {
                 UNION ALL
                 (SELECT id, endpoint, last_error
                    FROM async_task WHERE status = {task.processing} AND lane = ? ORDER BY next_retry_time LIMIT 200)) t
-         WHERE last_error LIKE CONCAT(?, '%')
-         ORDER BY last_error LIKE CONCAT(?, '%'), id
-        """;
+         WHERE %s
+         ORDER BY %s, id
+        """.formatted(
+                    ErrorSql.has("last_error", ErrorCause.QUERY_REFUSED),
+                    ErrorSql.has("last_error", ErrorCause.QUERY_REFUSED_WITHOUT_MONEY));
 
     private static final String OPEN_CONFLICTS =
             "SELECT endpoint, task_id FROM callback_conflict WHERE resolved_at IS NULL ORDER BY id DESC LIMIT 1000";
@@ -278,12 +281,7 @@ public final class MySqlTaskHealthStore implements TaskHealthStore {
         return transactor.read("refused inquiries", session -> {
             Map<String, Long> byEndpoint = new HashMap<>();
             for (LaneIds.Lane lane : List.copyOf(troubledInquiryLanes)) {
-                List<Map.Entry<String, Long>> refused = session.prepare(
-                                REFUSED_INQUIRIES,
-                                lane.number(),
-                                lane.number(),
-                                InquiryTasks.REFUSED,
-                                InquiryTasks.REFUSED_WITHOUT_MONEY)
+                List<Map.Entry<String, Long>> refused = session.prepare(REFUSED_INQUIRIES, lane.number(), lane.number())
                         .list(row -> Map.entry(row.getString("endpoint"), row.getLong("id")));
                 refused.forEach(task -> byEndpoint.putIfAbsent(task.getKey(), task.getValue()));
                 if (refused.isEmpty()) {

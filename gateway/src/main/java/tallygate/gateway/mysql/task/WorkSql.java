@@ -1,8 +1,8 @@
 package tallygate.gateway.mysql.task;
 
 import java.util.Collections;
-import tallygate.callback.Outcome;
 import tallygate.gateway.mysql.jdbc.MultiRowSql;
+import tallygate.gateway.task.ErrorCause;
 import tallygate.gateway.task.PaymentInfo.Flag;
 
 /**
@@ -58,8 +58,8 @@ public final class WorkSql {
     public static final String UNAPPLIED_ATTEMPTS = """
         (SELECT COUNT(*) FROM task_attempt a
           WHERE a.task_id = t.id
-            AND (a.last_outcome = {outcome.refused} OR a.outcome = 'park' AND (a.error LIKE '%s%%' OR a.error LIKE '%s%%')))
-        """.formatted(Outcome.Park.EARLY, Outcome.Park.FORMER_EARLY);
+            AND (a.last_outcome = {outcome.refused} OR a.outcome = 'park' AND %s))
+        """.formatted(ErrorSql.has("a.error", ErrorCause.TOO_EARLY));
 
     /** Whether each attempt of the task is known not to have been applied. */
     static final String IS_ANSWERED =

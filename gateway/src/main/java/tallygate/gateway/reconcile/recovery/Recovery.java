@@ -12,6 +12,7 @@ import tallygate.callback.EffectKind;
 import tallygate.callback.PaymentEvent;
 import tallygate.callback.PaymentFacts;
 import tallygate.gateway.reconcile.Account;
+import tallygate.gateway.task.ErrorCause;
 import tallygate.gateway.task.EventRouting;
 import tallygate.gateway.task.HoldRules;
 import tallygate.gateway.task.Insertion;
@@ -205,7 +206,7 @@ public final class Recovery {
                 && !routed.payment().isIgnored()
                 && routed.payment().isRecovered();
         if (hold.isEmpty() && lacksWebhook) {
-            return new NewTask.Start.Held(EventRouting.LACKS_WEBHOOK);
+            return new NewTask.Start.Held(ErrorCause.COPY_LACKS_WEBHOOK.text());
         }
         return hold.isEmpty() ? new NewTask.Start.Due() : new NewTask.Start.Held(hold);
     }
