@@ -34,6 +34,7 @@ import tallygate.gateway.node.ProcessInfo;
 import tallygate.gateway.runtime.JobScheduler;
 import tallygate.gateway.runtime.NextRun;
 import tallygate.gateway.runtime.RuntimeContext;
+import tallygate.gateway.task.TaskHealthStore;
 import tallygate.gateway.worker.RefusedTypeAlerts;
 import tallygate.gateway.worker.TaskAlerts;
 
@@ -113,10 +114,10 @@ final class AlertModule implements AutoCloseable {
                 SandboxAlertsJob.INTERVAL,
                 new SandboxAlertsJob(alertManager, stores.sandboxes(), config)::run);
         jobs.schedule("task-alerts", TaskAlerts.INTERVAL, () -> {
-            taskAlerts.update();
-            refusedTypes.update(health.refusedTypes(), taskAlerts.failing());
+            TaskHealthStore.Survey survey = taskAlerts.update();
+            refusedTypes.update(survey.refusedTypes(), taskAlerts.failing());
             rules.routesWithFailedTasks(taskAlerts.routesWithFailedTasks());
-            rules.failureCaps(health.recentFailures());
+            rules.failureCaps(survey.recentFailures());
             money.addTo(alertManager);
         });
     }

@@ -6,49 +6,42 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Bounded queries for tasks that need an operator's attention. A {@link RefusedType} never makes its route fail, and
- * its failed tasks count only if they concern money.
+ * Bounded queries for tasks that need an operator's attention. A refusal is <em>harmless</em> if the receiver has no
+ * use for the event: it is of a {@link RefusedType}, or reports the end of an order. Harmless refusals never make a
+ * route fail, and are left out of the failed tasks unless they concern money.
  */
 public interface TaskHealthStore {
-    /** For each route with failed tasks, the one that failed last. */
-    List<TaskRow> latestFailed();
-
     /**
-     * At most one task of each route in each list.
+     * The state of all routes. Each list of tasks has at most one for each route.
      *
-     * @param routes tasks that show their route to be failing: no attempt on it has succeeded since they failed
-     * @param deliveries tasks that fail alone. Example: A-1 is refused, A-2 is accepted, and A-1 is refused again
+     * @param latestFailed the task that ran out of retries last
+     * @param failingRoutes a task since whose failure no attempt on its route has succeeded
+     * @param failingDeliveries a task that fails alone. Example: A-1 is refused, A-2 is accepted, and A-1 is refused
+     *     again
+     * @param refusedInquiries for each endpoint whose provider refuses {@link InquiryTasks}, one that is still retried,
+     *     if possible about money
+     * @param recentFailures for each route with a refused type, how many tasks have failed in the last ten minutes,
+     *     apart from the harmless ones
      */
-    record Failing(List<TaskRow> routes, List<TaskRow> deliveries) {}
+    record Survey(
+            List<TaskRow> latestFailed,
+            List<TaskRow> failingRoutes,
+            List<TaskRow> failingDeliveries,
+            List<TaskRow> refusedInquiries,
+            List<RefusedType> refusedTypes,
+            Map<String, Long> recentFailures) {}
 
-    /** Considers the tasks that are older than the period. A route must have had no success for that long. */
-    Failing failing(Duration period);
+    /** A route or a delivery is failing once it has been so for the period. */
+    Survey survey(Duration period);
 
-    /** For each route whose attempts have only failed for at least the period, a task that is still being retried. */
-    default List<TaskRow> failingFor(Duration period) {
-        return failing(period).routes();
-    }
+    /** Only {@link Survey#failingRoutes}, which is cheaper. */
+    List<TaskRow> failingFor(Duration period);
 
-    /**
-     * As found by the last calls of {@link #latestFailed} and {@link #failingFor}, so that a healthy route costs no
-     * query.
-     */
-    List<RefusedType> refusedTypes();
-
-    /** Likewise, for each route with a refused type, the failures of the last ten minutes that count. */
-    Map<String, Long> recentFailures();
-
-    /** Whether the task's latest attempt is a refusal that does not count. */
+    /** Whether the task's latest attempt is a harmless refusal. */
     boolean isHarmless(TaskRow task);
 
     /** @param since by the database's clock */
     boolean hasSucceededSince(String route, Instant since);
-
-    /**
-     * For each endpoint with refused {@link InquiryTasks} that are still retried, one of them, if possible about money.
-     * It looks only where {@link #failingFor} has seen a failed attempt, so that a healthy route costs no query.
-     */
-    List<TaskRow> refusedInquiries();
 
     /** By endpoint, the task of its latest unresolved conflict. */
     Map<String, TaskRow> latestConflicts();

@@ -48,16 +48,17 @@ public final class TaskAlerts {
         this.alerts = alerts;
     }
 
-    public void update() {
-        List<TaskRow> failed = health.latestFailed();
+    /** Returns what the alerts are based on. */
+    public TaskHealthStore.Survey update() {
+        TaskHealthStore.Survey survey = health.survey(FAILING_PERIOD);
+        List<TaskRow> failed = survey.latestFailed();
         routesWithFailedTasks = failed.stream().map(TaskRow::route).collect(Collectors.toSet());
         alerts.replace(
                 AlertKind.TASK_FAILED,
                 failed.stream().map(TaskAlerts::taskFailed).toList());
-        TaskHealthStore.Failing failing = health.failing(FAILING_PERIOD);
-        updateFailingRoutes(failing.routes());
-        updateFailingDeliveries(failing.deliveries());
-        updateFailingInquiries(failing.deliveries());
+        updateFailingRoutes(survey.failingRoutes());
+        updateFailingDeliveries(survey.failingDeliveries());
+        updateFailingInquiries(survey.refusedInquiries(), survey.failingDeliveries());
         alerts.replace(
                 AlertKind.EVENT_CONFLICT,
                 health.latestConflicts().entrySet().stream()
@@ -71,6 +72,7 @@ public final class TaskAlerts {
         keepWhile(AlertKind.ORDER_BLOCKED, task -> task.status() == TaskStatus.FAILED);
         keepWhile(AlertKind.EARLY_OVERDUE, TaskAlerts::isUnsettled);
         keepWhile(AlertKind.EFFECT_MISSING, this::isEffectInDoubt);
+        return survey;
     }
 
     /** As of the last update. */
@@ -131,10 +133,10 @@ public final class TaskAlerts {
     }
 
     /** Inquiries that the provider refuses, or that have failed for a minute, whether or not others succeed. */
-    private void updateFailingInquiries(List<TaskRow> failingAlone) {
+    private void updateFailingInquiries(List<TaskRow> refused, List<TaskRow> failingAlone) {
         Alerts ofInquiries = alerts.forCause("inquiries");
         Set<String> endpoints = new HashSet<>();
-        List<TaskRow> failing = new ArrayList<>(health.refusedInquiries());
+        List<TaskRow> failing = new ArrayList<>(refused);
         Stream.concat(failingRoutes.values().stream(), failingAlone.stream())
                 .filter(task -> isInquiry(task) && !InquiryTasks.isRefused(task))
                 .forEach(failing::add);

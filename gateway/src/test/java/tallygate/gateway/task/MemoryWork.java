@@ -96,9 +96,9 @@ final class MemoryWork {
                 boolean takesBack = !removed.contains(InMemoryStore.Guard.WAIT_TAKES_START_BACK);
                 int takenBack = park.reason().isBeforeStart() && takesBack ? 1 : 0;
                 row.retryCount += removed.contains(InMemoryStore.Guard.WAIT_IS_NO_TRY) ? 1 : 0;
-                boolean isThere = park.reason() == WaitReason.EARLY && row.isSignalled;
-                WaitReason reason = isThere ? WaitReason.NONE : park.reason();
-                toPending(tasks, row, isThere ? now : later(now, park.delay()), reason, takenBack);
+                boolean hasOrderArrived = park.reason() == WaitReason.EARLY && row.isSignalled;
+                WaitReason reason = hasOrderArrived ? WaitReason.NONE : park.reason();
+                toPending(tasks, row, hasOrderArrived ? now : later(now, park.delay()), reason, takenBack);
                 row.statusUrl = park.reason().isBeforeStart() ? row.statusUrl : park.statusUrl();
                 row.crashes = park.reason().isBeforeStart() ? row.crashes : 0;
                 if (reason != WaitReason.BREAKER || row.lastOutcome == LastOutcome.NONE) {

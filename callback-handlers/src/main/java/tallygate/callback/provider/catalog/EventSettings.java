@@ -54,11 +54,13 @@ record EventSettings(List<OrderField> orderFields, EndpointOptions.Environment e
                 && environment.holdsTestEvents()
                 && event.facts().mode() == PaymentFacts.Mode.TEST;
         String order = orderFields.isEmpty() ? event.bizId() : OrderField.find(orderFields, event);
-        boolean keepsRank = orderFields.isEmpty()
+        // The order field outranks every other source of an order, unless it is absent from an event whose order is
+        // only a stand-in, such as the provider's own id.
+        boolean isRankUnchanged = orderFields.isEmpty()
                 || (order.isEmpty() && event.facts().orderRank() == PaymentFacts.PROVISIONAL_RANK);
         return event.withSettings(
                 order,
                 isHeldTest ? "test" : event.hold(),
-                keepsRank ? event.facts() : event.facts().withOrderRank(PaymentFacts.ORDER_FIELD_RANK));
+                isRankUnchanged ? event.facts() : event.facts().withOrderRank(PaymentFacts.ORDER_FIELD_RANK));
     }
 }

@@ -4,6 +4,7 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -33,35 +34,48 @@ public final class LateStates {
     public static Optional<LateState> find(JdbcSession session, LeasedTask task, PayloadCipher cipher)
             throws SQLException {
         TaskId id = task.lease().id();
-        Optional<Billing> own = StripeEvents.billingOf(task.eventType(), task.content())
+        Optional<Billing> billing = StripeEvents.billingOf(task.eventType(), task.content())
                 .filter(_ -> StripeEvents.setsSubscription(task.eventType()));
-        String subscription = own.map(Billing::subscription).orElse("");
-        Optional<RelatedTasks.Family> family = RelatedTasks.of(session, id, subscription);
-        if (family.isEmpty()) {
+        String subscription = billing.map(Billing::subscription).orElse("");
+        Optional<RelatedTasks.WithRelated> stored = RelatedTasks.of(session, id, subscription);
+        if (stored.isEmpty()) {
             return Optional.empty();
         }
-        Set<RelatedTask> related = new LinkedHashSet<>(family.get().related());
-        Map<TaskId, Billing> billing = new HashMap<>();
-        own.ifPresent(said -> billing.put(id, said));
+        Set<RelatedTask> related = new LinkedHashSet<>(stored.get().related());
+        Map<TaskId, Billing> billingByTask = new HashMap<>();
+        billing.ifPresent(known -> billingByTask.put(id, known));
         if (!subscription.isEmpty()) {
-            // No index leads from a subscription to its invoices, but they share a ledger record or a customer.
-            Instant time = family.get().own().event().time();
-            Set<TaskId> ofCustomer = CustomerIndex.tasksOfCustomer(session, id, time.minus(CLOCK_MARGIN));
-            Set<RelatedTask> candidates = new LinkedHashSet<>(related);
-            candidates.addAll(RelatedTasks.among(session, family.get().source(), ofCustomer));
-            for (RelatedTask other : candidates) {
-                if (other.isSent() && other.event().time().isAfter(time)) {
-                    billingOf(session, other, cipher)
-                            .filter(said -> said.subscription().equals(subscription))
-                            .ifPresent(said -> {
-                                billing.put(other.task(), said);
-                                related.add(other);
-                            });
-                }
+            newerOfSubscription(session, stored.get(), subscription, cipher).forEach((newer, itsBilling) -> {
+                billingByTask.put(newer.task(), itsBilling);
+                related.add(newer);
+            });
+        }
+        int earlierLeases = task.lease().epoch() - 1;
+        boolean wasDelayed = LateState.wasDelayed(earlierLeases, task.age());
+        return LateState.of(stored.get().task(), wasDelayed, List.copyOf(related), billingByTask);
+    }
+
+    /**
+     * The subscription's later events that the shop has been sent. No index leads from a subscription to its invoices,
+     * but they share a ledger record or a customer.
+     */
+    private static Map<RelatedTask, Billing> newerOfSubscription(
+            JdbcSession session, RelatedTasks.WithRelated stored, String subscription, PayloadCipher cipher)
+            throws SQLException {
+        Instant time = stored.task().event().time();
+        Set<TaskId> ofCustomer =
+                CustomerIndex.tasksOfCustomer(session, stored.task().task(), time.minus(CLOCK_MARGIN));
+        Set<RelatedTask> candidates = new LinkedHashSet<>(stored.related());
+        candidates.addAll(RelatedTasks.among(session, stored.source(), ofCustomer));
+        Map<RelatedTask, Billing> newer = new LinkedHashMap<>();
+        for (RelatedTask other : candidates) {
+            if (other.isSent() && other.event().time().isAfter(time)) {
+                billingOf(session, other, cipher)
+                        .filter(billing -> billing.subscription().equals(subscription))
+                        .ifPresent(billing -> newer.put(other, billing));
             }
         }
-        boolean wasDelayed = LateState.wasDelayed(task.lease().epoch() - 1, task.age());
-        return LateState.of(family.get().own(), wasDelayed, List.copyOf(related), billing);
+        return newer;
     }
 
     private static Optional<Billing> billingOf(JdbcSession session, RelatedTask task, PayloadCipher cipher)

@@ -51,18 +51,13 @@ public final class LateResultLease {
         if (!request.routes().contains(task.route())) {
             return new TakeOverResult.OtherRoute(task.route());
         }
+        // The row was read as a new lease, whose epoch is one above the stored one.
+        int storedEpoch = task.lease().epoch() - 1;
         if (request.delivery().isPresent()
-                && !isApplicable(
-                        session, id, request.delivery().get(), task.lease().epoch() - 1)) {
+                && !isApplicable(session, id, request.delivery().get(), storedEpoch)) {
             return new TakeOverResult.Superseded();
         }
-        int taken = session.update(
-                WorkSql.TAKE_OVER,
-                owner,
-                lease,
-                id.value(),
-                status,
-                task.lease().epoch() - 1);
+        int taken = session.update(WorkSql.TAKE_OVER, owner, lease, id.value(), status, storedEpoch);
         if (taken != 1) {
             throw new IllegalStateException(
                     taken + " rows were taken over for task " + id.value() + ": its state changed under the lock");
@@ -71,6 +66,7 @@ public final class LateResultLease {
                 task, session.prepare(WorkSql.IS_ANSWERED, id.value()).exists());
     }
 
+    /** The latest attempt's result always applies. An earlier one's applies if it is a success and no operator has acted. */
     private static boolean isApplicable(JdbcSession session, TaskId id, DeliveryRef delivery, int epoch)
             throws SQLException {
         if (delivery.epoch() >= epoch) {

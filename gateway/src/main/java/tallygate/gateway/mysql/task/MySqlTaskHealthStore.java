@@ -99,7 +99,12 @@ public final class MySqlTaskHealthStore implements TaskHealthStore {
 
     private record FailureSpan(Instant first, Instant last) {}
 
-    /** Of a route's failing tasks, at most this many are examined. If all of them fail alone, the rest is left. */
+    private record Failing(List<TaskRow> routes, List<TaskRow> deliveries) {}
+
+    /**
+     * Only a route's latest failures are examined. If a success has come between the attempts of each, the route
+     * works, whatever the older ones show.
+     */
     private static final int EXAMINED_MAX = 20;
 
     private final Transactor transactor;
@@ -118,7 +123,25 @@ public final class MySqlTaskHealthStore implements TaskHealthStore {
     }
 
     @Override
-    public List<TaskRow> latestFailed() {
+    public Survey survey(Duration period) {
+        // These two note which routes have failures. The rest looks only there, so a healthy route costs it no query.
+        List<TaskRow> latestFailed = latestFailed();
+        Failing failing = failing(period);
+        return new Survey(
+                latestFailed,
+                failing.routes(),
+                failing.deliveries(),
+                refusedInquiries(),
+                refusedTypes(),
+                recentFailures());
+    }
+
+    @Override
+    public List<TaskRow> failingFor(Duration period) {
+        return failing(period).routes();
+    }
+
+    private List<TaskRow> latestFailed() {
         return transactor.read("latest failed tasks", session -> {
             List<TaskRow> tasks = new ArrayList<>();
             for (LaneIds.Lane lane : LaneIds.all(session)) {
@@ -141,8 +164,7 @@ public final class MySqlTaskHealthStore implements TaskHealthStore {
         });
     }
 
-    @Override
-    public Failing failing(Duration period) {
+    private Failing failing(Duration period) {
         return transactor.read("failing routes", session -> {
             var failing = new Failing(new ArrayList<>(), new ArrayList<>());
             for (LaneIds.Lane lane : LaneIds.all(session)) {
@@ -167,6 +189,9 @@ public final class MySqlTaskHealthStore implements TaskHealthStore {
     }
 
     /**
+     * Decides whether the route is failing, or only single deliveries are. A task fails alone if another has succeeded
+     * between its first failure and its latest.
+     *
      * @param retried the latest failure first
      * @param isIdle no newer task is failing
      */
@@ -238,15 +263,13 @@ public final class MySqlTaskHealthStore implements TaskHealthStore {
         return route;
     }
 
-    @Override
-    public List<RefusedType> refusedTypes() {
+    private List<RefusedType> refusedTypes() {
         return refusals.values().stream()
                 .flatMap(route -> route.types().stream())
                 .toList();
     }
 
-    @Override
-    public Map<String, Long> recentFailures() {
+    private Map<String, Long> recentFailures() {
         Map<String, Long> counts = new HashMap<>();
         refusals.forEach((name, route) -> {
             if (!route.types().isEmpty()) {
@@ -273,8 +296,7 @@ public final class MySqlTaskHealthStore implements TaskHealthStore {
         return transactor.read("last success", session -> succeededSince(session, route, since));
     }
 
-    @Override
-    public List<TaskRow> refusedInquiries() {
+    private List<TaskRow> refusedInquiries() {
         if (troubledInquiryLanes.isEmpty()) {
             return List.of();
         }

@@ -62,20 +62,20 @@ public final class RelatedTasks {
     }
 
     /** A stored task with the events that are related to it, and where to look for more. */
-    public record Family(RelatedTask own, String source, List<RelatedTask> related) {}
+    public record WithRelated(RelatedTask task, String source, List<RelatedTask> related) {}
 
     /**
      * Empty if the task has no time to compare.
      *
      * @param subscription whose own events count too; empty for none
      */
-    public static Optional<Family> of(JdbcSession session, TaskId task, String subscription) throws SQLException {
+    public static Optional<WithRelated> of(JdbcSession session, TaskId task, String subscription) throws SQLException {
         return session.prepare(BY_ID, task).first(row -> {
             String source = row.text("source");
             List<RelatedTask> related = new ArrayList<>(find(session, BY_OBJECT, subscription, source));
             related.addAll(
                     of(session, source, row.text("biz_id"), row.text("provider_txn_id"), PaymentColumns.read(row)));
-            return new Family(read(row), source, related);
+            return new WithRelated(read(row), source, related);
         });
     }
 

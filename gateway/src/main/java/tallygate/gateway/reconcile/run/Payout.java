@@ -34,7 +34,10 @@ public record Payout(
 
     /** What its amount can be checked against. */
     public enum Evidence {
-        /** The balance agrees on all its days, so no row is missing. What its rows leave open came from the balance. */
+        /**
+         * The balance agrees on all its days, so no row is missing. Example: a payout of 120.00 whose rows add up to
+         * 100.00 took the other 20.00 from the balance, as when a reserve is released.
+         */
         BALANCE,
         /** A report has listed it whole. */
         ALL_ROWS,

@@ -30,12 +30,13 @@ public final class Attention {
     private static final Set<String> DECISIONS = Set.of(AlertKind.SAGA_HELD.code(), AlertKind.SAGA_ROLLED_BACK.code());
 
     /**
+     * @param icon the CSS class of its status icon
      * @param runbook the kind of alert whose runbook applies; may be empty
      * @param retryAction where to post to retry a route's deliveries; empty for other items
      * @param alerts the open alerts that it stands for
      */
     public record Item(
-            String sign,
+            String icon,
             String title,
             String text,
             String href,
@@ -46,19 +47,21 @@ public final class Attention {
     private final PageContext context;
     private final OverviewView now;
     private final List<Item> items = new ArrayList<>();
-    private final List<AlertView> unsaid;
+
+    /** The open alerts that no item stands for yet. */
+    private final List<AlertView> unlisted;
 
     public Attention(PageContext context, OverviewView now) {
         this.context = context;
         this.now = now;
-        this.unsaid = new ArrayList<>(now.alerts());
-        unsaid.removeIf(alert -> Incidents.isSymptom(alert.facts()) && !DECISIONS.contains(alert.kind()));
+        this.unlisted = new ArrayList<>(now.alerts());
+        unlisted.removeIf(alert -> Incidents.isSymptom(alert.facts()) && !DECISIONS.contains(alert.kind()));
         addRoutes();
         addQueues();
         addRejections();
 
         addAlerts();
-        items.sort(Comparator.comparing(item -> !URGENT.contains(item.sign())));
+        items.sort(Comparator.comparing(item -> !URGENT.contains(item.icon())));
     }
 
     /** Most urgent first. */
@@ -89,22 +92,22 @@ public final class Attention {
     }
 
     /** Takes the alerts that an item stands for, so that they get no item of their own. */
-    private List<AlertView> take(BiPredicate<AlertKind, AlertView> saysTheSame) {
-        List<AlertView> taken = unsaid.stream()
+    private List<AlertView> take(BiPredicate<AlertKind, AlertView> isSameProblem) {
+        List<AlertView> taken = unlisted.stream()
                 .filter(alert -> AlertKind.of(alert.kind())
-                        .filter(kind -> saysTheSame.test(kind, alert))
+                        .filter(kind -> isSameProblem.test(kind, alert))
                         .isPresent())
                 .toList();
-        unsaid.removeAll(taken);
+        unlisted.removeAll(taken);
         return taken;
     }
 
     private void addRoutes() {
-        Set<String> held = new HashSet<>();
+        Set<String> obstructed = new HashSet<>();
         for (LaneView route : now.routes()) {
             boolean mayRetry = context.may("operate") && route.isFailing();
             obstacle(route).ifPresent(obstacle -> {
-                held.add(route.route());
+                obstructed.add(route.route());
                 items.add(new Item(
                         obstacle.sign(),
                         obstacle.title(),
@@ -118,8 +121,8 @@ public final class Attention {
         }
 
         now.late()
-                .filter(age -> !held.contains(age.route())
-                        && unsaid.stream()
+                .filter(age -> !obstructed.contains(age.route())
+                        && unlisted.stream()
                                 .noneMatch(alert -> alert.subject().equals(age.route())
                                         && alert.severity().equals("critical")))
                 .ifPresent(age -> add(
@@ -164,7 +167,7 @@ public final class Attention {
     }
 
     /** @param kinds the alerts that say the same; the first names the runbook */
-    private void addQueue(int count, String sign, String key, String href, AlertKind... kinds) {
+    private void addQueue(int count, String icon, String key, String href, AlertKind... kinds) {
         if (count > 0) {
             List<AlertView> alerts = take((kind, _) -> List.of(kinds).contains(kind));
             String text = alerts.stream()
@@ -174,14 +177,14 @@ public final class Attention {
                     .reduce((one, other) -> one + " " + other)
                     .orElse(context.text(key + "-hint"));
             String title = context.text(key, count >= 1_000 ? "1,000+" : count);
-            add(sign, title, text, href, kinds.length == 0 ? "" : kinds[0].code(), alerts);
+            add(icon, title, text, href, kinds.length == 0 ? "" : kinds[0].code(), alerts);
         }
     }
 
     private void addRejections() {
         Map<String, Long> rejections = now.rejections();
         if (rejections.isEmpty()
-                || unsaid.stream()
+                || unlisted.stream()
                         .map(AlertView::kind)
                         .anyMatch(AlertKind.ENDPOINT_REFUSES_EVERYTHING.code()::equals)) {
             return;
@@ -200,7 +203,7 @@ public final class Attention {
 
     /** One item per kind, worded as its most severe alert. */
     private void addAlerts() {
-        Map<String, List<AlertView>> byKind = unsaid.stream()
+        Map<String, List<AlertView>> byKind = unlisted.stream()
                 .collect(Collectors.groupingBy(AlertView::kind, LinkedHashMap::new, Collectors.toList()));
         byKind.forEach((kind, alerts) -> {
             AlertView first = alerts.getFirst();
@@ -223,7 +226,7 @@ public final class Attention {
         return context.alertWording().describe(alert.kind(), alert.subject(), alert.summary(), alert.facts());
     }
 
-    private void add(String sign, String title, String text, String href, String runbook, List<AlertView> alerts) {
-        items.add(new Item(sign, title, text, href, runbook, "", alerts));
+    private void add(String icon, String title, String text, String href, String runbook, List<AlertView> alerts) {
+        items.add(new Item(icon, title, text, href, runbook, "", alerts));
     }
 }
