@@ -5,8 +5,8 @@ import java.util.Locale;
 import java.util.stream.Stream;
 
 /**
- * What an event says about who paid: the provider's customer ids and e-mail addresses. They are personal data, and serve only
- * to find the payment.
+ * What an event says about who paid: the provider's customer ids and e-mail addresses. They are personal data, and
+ * serve only to find the payment.
  *
  * @param terms distinct and {@linkplain #normalise normalised}
  */

@@ -3,8 +3,8 @@ package tallygate.callback;
 import java.util.function.Consumer;
 
 /**
- * The HTTP exchange of an attempt that did not succeed. It is kept apart from {@link Outcome}, whose text is logged and stored
- * unencrypted.
+ * The HTTP exchange of an attempt that did not succeed. It is kept apart from {@link Outcome}, whose text is logged and
+ * stored unencrypted.
  *
  * @param url without credentials or query
  * @param status 0 if there was no response
@@ -21,8 +21,8 @@ public record FailedCall(String url, int status, long durationMillis, String bod
     }
 
     /**
-     * Whether the receiver's own code may have turned this event down. No response, a redirect, a maintenance page, a rate limit and a
-     * proxy's error concern every event.
+     * Whether the receiver's own code may have turned this event down. No response, a redirect, a maintenance page, a
+     * rate limit and a proxy's error concern every event.
      */
     public boolean isRefusal() {
         return status / 100 == 2

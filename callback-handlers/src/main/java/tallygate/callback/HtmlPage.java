@@ -2,7 +2,10 @@ package tallygate.callback;
 
 import java.util.regex.Pattern;
 
-/** Recognises a maintenance or login page by its body. The content type is no guide: WooCommerce accepts with an empty {@code text/html}. */
+/**
+ * Recognises a maintenance or login page by its body. The content type is no guide: WooCommerce accepts with an empty
+ * {@code text/html}.
+ */
 public final class HtmlPage {
     /** The start of a page, after any comments and XML declaration. A comment may run past the size limit. */
     private static final Pattern START = Pattern.compile(

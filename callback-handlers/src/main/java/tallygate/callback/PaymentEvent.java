@@ -21,8 +21,8 @@ import java.util.OptionalLong;
  * @param digest SHA-256 over the business fields: equal for two deliveries of one event
  * @param content the readable content (decrypted where needed), as UTF-8 text; equal to the body when nothing was
  *     encrypted
- * @param hold why the event is stored but not delivered automatically: {@code test} for a test event on a live endpoint,
- *     {@code unreadable} for signed content that the definition cannot parse; empty to deliver it
+ * @param hold why the event is stored but not delivered automatically: {@code test} for a test event on a live
+ *     endpoint, {@code unreadable} for signed content that the definition cannot parse; empty to deliver it
  * @param facts how the event relates to its payment and how its amount is counted
  */
 public record PaymentEvent(

@@ -42,7 +42,9 @@ public final class EffectiveConfig {
         return new EffectiveConfig(mixed, next.databasePassword);
     }
 
-    /** Resolves the placeholders of {@code database.password} again. Empty if it is not set, or its file cannot be read. */
+    /**
+     * Resolves the placeholders of {@code database.password} again. Empty if it is not set, or its file cannot be read.
+     */
     public Optional<Secret> rereadDatabasePassword() {
         return databasePassword.get();
     }

@@ -5,7 +5,9 @@ import java.security.MessageDigest;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
-/** A thread-safe HMAC. The key is set up once and copied for each message, which also suits short-lived virtual threads. */
+/**
+ * A thread-safe HMAC. The key is set up once and copied for each message, which also suits short-lived virtual threads.
+ */
 public final class Hmac {
     /** The hash under the HMAC. */
     public enum Hash {

@@ -15,7 +15,9 @@ import org.slf4j.LoggerFactory;
 import tallygate.callback.Delivery;
 import tallygate.callback.Outcome;
 
-/** Passes consumer results to waiting attempts, and late ones to the store. Results without a valid token are dropped. */
+/**
+ * Passes consumer results to waiting attempts, and late ones to the store. Results without a valid token are dropped.
+ */
 final class AwaitedResults {
     private static final Logger log = LoggerFactory.getLogger(AwaitedResults.class);
 

@@ -5,8 +5,8 @@ import tallygate.callback.outbound.HttpTarget;
 import tallygate.signature.HashAlgorithm;
 
 /**
- * Marks forwarded webhooks with {@code Via} (RFC 9110, 7.6.3), so that a gateway recognises its own. The mark is derived from the
- * route's URL: all nodes share it, and another gateway further down the line has a different one.
+ * Marks forwarded webhooks with {@code Via} (RFC 9110, 7.6.3), so that a gateway recognises its own. The mark is
+ * derived from the route's URL: all nodes share it, and another gateway further down the line has a different one.
  */
 public final class DeliveryMark {
     public static final String HEADER = "Via";

@@ -9,8 +9,8 @@ import java.util.regex.Pattern;
 import tallygate.callback.outbound.Called;
 
 /**
- * Recognises an error that an application reports in the body of a 2xx response: {@code {"code":500,"msg":"…"}}, or a word such as
- * {@code FAIL} as the {@code code} or as the whole body.
+ * Recognises an error that an application reports in the body of a 2xx response: {@code {"code":500,"msg":"…"}}, or a
+ * word such as {@code FAIL} as the {@code code} or as the whole body.
  */
 public final class ErrorBody {
     private static final JsonFactory JSON = new JsonFactory();

@@ -21,8 +21,8 @@ import software.amazon.smithy.jmespath.ast.ProjectionExpression;
 import software.amazon.smithy.jmespath.ast.Subexpression;
 
 /**
- * Checks an expression's functions, depth and field names. The library's linter cannot do this for a whole expression: it evaluates
- * it without a budget, and rejects lists whose elements have an unknown type.
+ * Checks an expression's functions, depth and field names. The library's linter cannot do this for a whole expression:
+ * it evaluates it without a budget, and rejects lists whose elements have an unknown type.
  */
 final class ExpressionCheck {
     private static final int DEPTH_MAX = 300;

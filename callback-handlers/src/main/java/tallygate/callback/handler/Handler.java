@@ -6,7 +6,10 @@ import java.util.function.Predicate;
 import tallygate.callback.Delivery;
 import tallygate.callback.Outcome;
 
-/** Delivers one task to its destination. Called at least once for each task, so it must be idempotent on the delivery's key. */
+/**
+ * Delivers one task to its destination. Called at least once for each task, so it must be idempotent on the delivery's
+ * key.
+ */
 public interface Handler extends AutoCloseable {
     /**
      * Runs on a virtual thread and may block up to its own timeout.

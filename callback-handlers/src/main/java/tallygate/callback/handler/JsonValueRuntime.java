@@ -14,7 +14,8 @@ import tallygate.callback.provider.read.JsonWriter;
 /**
  * Lets JMESPath work on {@link JsonValue}, so that numbers keep their digits and members their order.
  *
- * <p>An instance serves one evaluation and holds its budget. JMESPath has no loops, but each stage of a pipe can double the work.
+ * <p>An instance serves one evaluation and holds its budget. JMESPath has no loops, but each stage of a pipe can double
+ * the work.
  */
 final class JsonValueRuntime implements JmespathRuntime<JsonValue> {
     /** In characters. A value that is read or built counts as {@link #VALUE_COST} of them. */

@@ -16,7 +16,9 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Consumes the result topic in a group shared by all nodes. An offset is committed only after its result is applied. */
+/**
+ * Consumes the result topic in a group shared by all nodes. An offset is committed only after its result is applied.
+ */
 final class KafkaResults implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(KafkaResults.class);
     private static final Duration PAUSE = Duration.ofSeconds(1);

@@ -7,10 +7,13 @@ import tallygate.callback.Delivery;
 import tallygate.callback.FailedCall;
 import tallygate.callback.Outcome;
 
-/** A handler that can make most attempts on its own I/O thread, which saves a virtual thread and two hand-offs per task. */
+/**
+ * A handler that can make most attempts on its own I/O thread, which saves a virtual thread and two hand-offs per task.
+ */
 public interface NonBlockingHandler extends Handler {
     /**
-     * Starts the attempt if nothing has to be waited for first, such as a new connection. Dependent stages must not block.
+     * Starts the attempt if nothing has to be waited for first, such as a new connection. Dependent stages must not
+     * block.
      *
      * @param cancelled completing it has the effect that an interrupt has on {@link #handle}
      * @param onFailedCall takes the place of {@link FailedCall#LISTENER}

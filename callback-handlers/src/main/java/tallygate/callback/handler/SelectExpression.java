@@ -15,8 +15,8 @@ import tallygate.callback.provider.read.JsonValue;
 import tallygate.callback.provider.read.UnreadableException;
 
 /**
- * A JMESPath condition on the envelope. As in SQL, a test of a missing field is unknown rather than true or false. Otherwise
- * {@code site != 'b'} would select a payment of site b through any of its events that does not name the site.
+ * A JMESPath condition on the envelope. As in SQL, a test of a missing field is unknown rather than true or false.
+ * Otherwise {@code site != 'b'} would select a payment of site b through any of its events that does not name the site.
  */
 public final class SelectExpression {
     /** The value of the condition for one event. */

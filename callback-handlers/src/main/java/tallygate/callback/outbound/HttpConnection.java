@@ -130,7 +130,9 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
         abort("the connection closed before the response was complete");
     }
 
-    /** Socket and TLS errors name addresses and causes. Decoder errors may quote the response, so they are not shown. */
+    /**
+     * Socket and TLS errors name addresses and causes. Decoder errors may quote the response, so they are not shown.
+     */
     @Override
     public void exceptionCaught(ChannelHandlerContext context, Throwable failure) {
         Throwable cause = failure.getCause() instanceof SSLException tls ? tls : failure;

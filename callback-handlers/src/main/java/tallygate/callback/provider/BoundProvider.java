@@ -11,8 +11,8 @@ import tallygate.callback.PaymentEvent;
 import tallygate.signature.RawRequest;
 
 /**
- * Verifies and parses the callbacks of one endpoint: a provider's definition with that endpoint's credentials. Thread-safe.
- * It does no I/O and never throws for bad input.
+ * Verifies and parses the callbacks of one endpoint: a provider's definition with that endpoint's credentials.
+ * Thread-safe. It does no I/O and never throws for bad input.
  */
 public interface BoundProvider {
     /**
@@ -26,8 +26,8 @@ public interface BoundProvider {
     Answer tryAgain();
 
     /**
-     * How the provider tells success from failure in the body of a response to this webhook. The test takes the body without a byte
-     * order mark and surrounding whitespace.
+     * How the provider tells success from failure in the body of a response to this webhook. The test takes the body
+     * without a byte order mark and surrounding whitespace.
      *
      * @return empty if the provider reads only the status
      */
@@ -149,7 +149,9 @@ public interface BoundProvider {
         return List.of();
     }
 
-    /** Whether no event of this provider has an amount, so that a receiver fetches it and books under the effect key. */
+    /**
+     * Whether no event of this provider has an amount, so that a receiver fetches it and books under the effect key.
+     */
     default boolean leavesAmountsToReceiver() {
         return false;
     }

@@ -15,7 +15,10 @@ public record CredentialKey(String name, Kind kind, boolean isRequired, String m
         SECRET,
         /** One secret, or a list of secrets that are all valid. */
         SECRETS,
-        /** As {@link #SECRETS}, for a provider that signs without a secret until the merchant sets one: an entry may be empty. */
+        /**
+         * As {@link #SECRETS}, for a provider that signs without a secret until the merchant sets one: an entry may be
+         * empty.
+         */
         SECRETS_MAYBE_EMPTY,
         /** Secrets by the id that the provider sends. */
         SECRETS_BY_ID,

@@ -25,7 +25,9 @@ public interface EventList {
         return new Webhooks.Unknown("the provider does not list its webhooks");
     }
 
-    /** The types that count as subscribed whatever the account's webhooks say. A trailing {@code *} matches any ending. */
+    /**
+     * The types that count as subscribed whatever the account's webhooks say. A trailing {@code *} matches any ending.
+     */
     default Set<String> assumedTypes() {
         return Set.of();
     }

@@ -10,7 +10,10 @@ public interface ProviderDefinition {
     /** The display name. */
     String title();
 
-    /** The provider's configuration keys, in addition to the common ones ({@code public-url}, {@code merchant-id} and so on). */
+    /**
+     * The provider's configuration keys, in addition to the common ones ({@code public-url}, {@code merchant-id} and so
+     * on).
+     */
     List<CredentialKey> keys();
 
     /**

@@ -13,7 +13,9 @@ public interface StatementSource {
     /** The default kind, which reconciliation reads. */
     String TRADE = "trade";
 
-    /** The state in a {@link Fetched.NotYet} if the provider responds in the same way for a day without transactions. */
+    /**
+     * The state in a {@link Fetched.NotYet} if the provider responds in the same way for a day without transactions.
+     */
     String MAY_BE_EMPTY = "may-be-empty";
 
     /** How long after the end of a day its statement becomes available. */
@@ -34,7 +36,9 @@ public interface StatementSource {
         return true;
     }
 
-    /** Whether the event with this id announces a batch report of this account, and not of another on the same endpoint. */
+    /**
+     * Whether the event with this id announces a batch report of this account, and not of another on the same endpoint.
+     */
     default boolean isOwnReport(String eventId) {
         return true;
     }

@@ -47,7 +47,9 @@ public final class HttpParticipant implements Participant {
         this(base, secrets, connect, client, clock, nanos, Optional.empty());
     }
 
-    /** @param success which response to an action or a compensation means done; empty for any 2xx with JSON or no body */
+    /**
+     * @param success which response to an action or a compensation means done; empty for any 2xx with JSON or no body
+     */
     public HttpParticipant(
             URI base,
             List<String> secrets,

@@ -9,8 +9,8 @@ import tallygate.callback.provider.read.JsonWriter;
 import tallygate.callback.provider.read.UnreadableException;
 
 /**
- * A participant's message on the result queue: {@code {"requestId", "resultToken", "result": "done" | "failed", "response",
- * "reason"}}, or {@code {"heartbeat": NAME}}. The token identifies the attempt that it responds to.
+ * A participant's message on the result queue: {@code {"requestId", "resultToken", "result": "done" | "failed",
+ * "response", "reason"}}, or {@code {"heartbeat": NAME}}. The token identifies the attempt that it responds to.
  */
 sealed interface StepResult {
     int BYTES_MAX = 64 * 1024;

@@ -9,8 +9,8 @@ import tallygate.config.source.Paths;
 import tallygate.config.source.Problems;
 
 /**
- * Standard spellings of released keys. Both are accepted. The released name stays the internal one, so that nodes of different
- * versions compute the same configuration digest.
+ * Standard spellings of released keys. Both are accepted. The released name stays the internal one, so that nodes of
+ * different versions compute the same configuration digest.
  */
 public final class KeyAliases {
     private static final Map<String, String> STANDARD_BY_RELEASED = Map.ofEntries(

@@ -6,9 +6,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * One message bundle in one language, read from {@code tallygate/messages/NAME_en.properties} or {@code NAME_zh.properties}.
- * Arguments replace {@code {0}}, {@code {1}} and so on. Unlike with MessageFormat, apostrophes and other braces need no escaping, and
- * ids and ports get no thousands separators. {@code {0|day|days}} is the first word if the argument is 1, and otherwise the second.
+ * One message bundle in one language, read from {@code tallygate/messages/NAME_en.properties} or
+ * {@code NAME_zh.properties}. Arguments replace {@code {0}}, {@code {1}} and so on. Unlike with MessageFormat,
+ * apostrophes and other braces need no escaping, and ids and ports get no thousands separators. {@code {0|day|days}} is
+ * the first word if the argument is 1, and otherwise the second.
  */
 public final class Messages {
     private static final Pattern PLACEHOLDER = Pattern.compile("\\{(\\d+)(?:\\|([^|{}]*)\\|([^|{}]*))?}");

@@ -4,7 +4,10 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/** Alert state shared between nodes, so that only one sends notifications. Calls may block, but do not throw on store failures. */
+/**
+ * Alert state shared between nodes, so that only one sends notifications. Calls may block, but do not throw on store
+ * failures.
+ */
 public interface AlertLedger {
     /** An alert with the time since it was raised or sent. */
     record Aged(Alert alert, Duration age) {}

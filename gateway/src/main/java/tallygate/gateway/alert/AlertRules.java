@@ -229,7 +229,10 @@ public final class AlertRules {
         }
     }
 
-    /** The increase of these counters within the window, by the value of a label, or for this node if the label is empty. */
+    /**
+     * The increase of these counters within the window, by the value of a label, or for this node if the label is
+     * empty.
+     */
     private Map<String, Double> increases(Search counters, String label, long now) {
         Map<String, Double> bySubject = new HashMap<>();
         for (Counter counter : counters.counters()) {

@@ -132,7 +132,10 @@ final class ChannelNotifier {
         };
     }
 
-    /** A refused type is sent once, and again if it turns out to move money. A sandbox is no fault, so it is sent once too. */
+    /**
+     * A refused type is sent once, and again if it turns out to move money. A sandbox is no fault, so it is sent once
+     * too.
+     */
     private boolean needsReminder(Alert alert, SentAlert before, long nowNanos) {
         return nowNanos - before.atNanos() >= intervals.remind().toNanos()
                 && !(List.of(AlertKind.EVENT_TYPE_REFUSED.code(), AlertKind.TEST_ENVIRONMENT.code())
@@ -202,7 +205,9 @@ final class ChannelNotifier {
         return waiting.isEmpty() ? alert : alert.withFact(AlertWording.WAITING, waiting);
     }
 
-    /** Only a message shows that a channel works again. Unless another just has, that is the alert about its failure. */
+    /**
+     * Only a message shows that a channel works again. Unless another just has, that is the alert about its failure.
+     */
     boolean takes(Alert alert, long nowNanos) {
         return alert.key().equals(failureKey())
                 ? sentNanos.isEmpty() || nowNanos - sentNanos.getLast() > RECOVERY.toNanos()
@@ -230,7 +235,9 @@ final class ChannelNotifier {
         }
     }
 
-    /** Raises the alert about this channel after three failures in a row, and resolves it once a message has arrived. */
+    /**
+     * Raises the alert about this channel after three failures in a row, and resolves it once a message has arrived.
+     */
     void reportTo(Alerts alerts) {
         if (failures >= FAILURES_TO_ALERT) {
             alerts.raise(new Alert(

@@ -142,7 +142,10 @@ public enum ChatKind {
         return parts;
     }
 
-    /** The robot's error code, which tells a wrong secret from a missing keyword or a rate limit. Its message may echo the token. */
+    /**
+     * The robot's error code, which tells a wrong secret from a missing keyword or a rate limit. Its message may echo
+     * the token.
+     */
     static String errorCode(byte[] response) {
         try {
             JsonNode body = PlainJson.MAPPER.readTree(response);

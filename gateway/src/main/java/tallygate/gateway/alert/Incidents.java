@@ -13,8 +13,8 @@ import tallygate.signature.Reason;
 
 /**
  * Tells causes from their symptoms, so that one outage is one incident. A symptom stays open and gets the fact
- * {@value #CAUSE}; channels and pages leave it out. A cause becomes as severe as its symptoms, so no channel loses both.
- * Not thread-safe.
+ * {@value #CAUSE}; channels and pages leave it out. A cause becomes as severe as its symptoms, so no channel loses
+ * both. Not thread-safe.
  */
 public final class Incidents {
     /** The fact that marks a symptom. It names the kind of the alert that explains it. */

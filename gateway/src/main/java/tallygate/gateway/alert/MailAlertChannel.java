@@ -33,7 +33,8 @@ public final class MailAlertChannel implements AlertChannel {
     private final InstantSource clock;
 
     /**
-     * @param server {@code smtp://user:password@host:587} (STARTTLS if offered, and required with a password) or {@code smtps://…:465}
+     * @param server {@code smtp://user:password@host:587} (STARTTLS if offered, and required with a password) or
+     *     {@code smtps://…:465}
      */
     public record Settings(String name, Alert.Severity minSeverity, URI server, String from, List<String> to) {
         public Settings {

@@ -11,8 +11,9 @@ import java.util.stream.Collectors;
 import tallygate.gateway.alert.AlertLedger.Aged;
 
 /**
- * Decides how long the alerts of a stopped node stay open. A restart repairs nothing, so they stay until a live node has
- * raised them again, has seen their cause end, or has had the time to observe it. Any thread may call {@link #resolved}.
+ * Decides how long the alerts of a stopped node stay open. A restart repairs nothing, so they stay until a live node
+ * has raised them again, has seen their cause end, or has had the time to observe it. Any thread may call
+ * {@link #resolved}.
  */
 final class OrphanedAlerts {
     /** Enough for a restart, and for the stopped node's leases to pass to another. */

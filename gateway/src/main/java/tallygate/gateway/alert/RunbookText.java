@@ -22,7 +22,8 @@ public final class RunbookText {
     }
 
     /**
-     * The kind's section or table row, then the page's general advice; empty for an unknown kind or outside a distribution.
+     * The kind's section or table row, then the page's general advice; empty for an unknown kind or outside a
+     * distribution.
      *
      * @param link a path relative to the runbooks folder; without an anchor, the whole page is meant
      */

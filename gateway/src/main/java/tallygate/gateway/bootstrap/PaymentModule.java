@@ -51,7 +51,10 @@ final class PaymentModule {
                 .toList();
     }
 
-    /** A missing amount is booked even if the route declines the payment, but a declined task must not forward its batch. */
+    /**
+     * A missing amount is booked even if the route declines the payment, but a declined task must not forward its
+     * batch.
+     */
     private static Handler wrap(
             Handler handler, RouteConfig route, DeliveryPreparer preparer, PaymentSelection selection) {
         if (route.select().isEmpty()) {

@@ -110,7 +110,10 @@ public final class Main {
         System.exit(commandLine(args).execute(args));
     }
 
-    /** Registers only the named command, if any, because reading the annotations of all takes a fifth of the startup time. */
+    /**
+     * Registers only the named command, if any, because reading the annotations of all takes a fifth of the startup
+     * time.
+     */
     public static CommandLine commandLine(String... args) {
         List<String> words = new ArrayList<>(List.of(args));
         rename(words);
@@ -163,7 +166,9 @@ public final class Main {
         return text.toString();
     }
 
-    /** {@code TALLYGATE_CONFIG} stands in for {@code --config}, except for bench, which would put load on that database. */
+    /**
+     * {@code TALLYGATE_CONFIG} stands in for {@code --config}, except for bench, which would put load on that database.
+     */
     private static @Nullable String defaultValue(CommandLine.Model.ArgSpec argument) {
         boolean applies = argument instanceof CommandLine.Model.OptionSpec option
                 && option.longestName().equals("--config")

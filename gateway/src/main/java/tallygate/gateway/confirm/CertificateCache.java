@@ -10,7 +10,10 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 
-/** Caches downloaded public certificates on disk, one file per endpoint, so that startup does not depend on the provider. */
+/**
+ * Caches downloaded public certificates on disk, one file per endpoint, so that startup does not depend on the
+ * provider.
+ */
 final class CertificateCache {
     private static final String SEPARATOR = "\n# next\n";
 

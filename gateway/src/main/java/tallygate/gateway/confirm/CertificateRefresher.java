@@ -91,7 +91,9 @@ public final class CertificateRefresher implements CertificateRequests {
         }
     }
 
-    /** Fetches one certificate that a request named, and whatever else is due. A node's start alone calls no provider. */
+    /**
+     * Fetches one certificate that a request named, and whatever else is due. A node's start alone calls no provider.
+     */
     public NextRun run() throws InterruptedException {
         if (hasRun || !requests.isEmpty()) {
             fetchDue(Optional.ofNullable(requests.poll()));

@@ -12,7 +12,9 @@ import tallygate.callback.Announcement;
 import tallygate.callback.PaymentEvent;
 import tallygate.gateway.task.EffectKeys;
 
-/** Tells which of the events that a query returned the notification was sent for. The others are the object's history. */
+/**
+ * Tells which of the events that a query returned the notification was sent for. The others are the object's history.
+ */
 final class NotifiedEvents {
     /** Between a movement and the time in its notification. */
     private static final Duration SENDING_DELAY = Duration.ofHours(1);
@@ -23,8 +25,8 @@ final class NotifiedEvents {
     private NotifiedEvents() {}
 
     /**
-     * The notification's own events, the payment that it announces, whatever its date, and the latest of the others if it is recent enough
-     * to have caused it.
+     * The notification's own events, the payment that it announces, whatever its date, and the latest of the others if
+     * it is recent enough to have caused it.
      */
     static Predicate<PaymentEvent> of(List<PaymentEvent> claimed, Instant receivedAt, List<PaymentEvent> fetched) {
         Set<String> own = fetched.stream()

@@ -17,8 +17,8 @@ import tallygate.gateway.ledger.Money;
 import tallygate.gateway.task.OpeningFacts;
 
 /**
- * A query dates every state of a refund by its creation, so one that began before the opening looks old even if it has just completed
- * or failed. It is reported if nothing else explains the notification.
+ * A query dates every state of a refund by its creation, so one that began before the opening looks old even if it has
+ * just completed or failed. It is reported if nothing else explains the notification.
  */
 public final class OlderRefunds {
     private final BiFunction<String, Collection<String>, Set<String>> stored;

@@ -7,7 +7,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** What a discrepancy is about. A finding keeps the code as text, because a later version may have stored one that is not here. */
+/**
+ * What a discrepancy is about. A finding keeps the code as text, because a later version may have stored one that is
+ * not here.
+ */
 public enum DiscrepancyKind {
     CALLBACK_MISSING("callback-missing", Group.PROVIDER_ONLY),
     REFUND_UNKNOWN("refund-unknown", Group.PROVIDER_ONLY),
@@ -136,7 +139,9 @@ public enum DiscrepancyKind {
         return this != PAID_BUT_UNDONE && this != OUT_OF_ORDER;
     }
 
-    /** How long it may be open before it alerts. A compensation may have asked for a refund that is still to be booked. */
+    /**
+     * How long it may be open before it alerts. A compensation may have asked for a refund that is still to be booked.
+     */
     public Duration alertDelay() {
         return this == PAID_BUT_UNDONE ? Duration.ofMinutes(10) : Duration.ZERO;
     }

@@ -31,7 +31,9 @@ public sealed interface DiscrepancyMove {
             this(note, note.strip().equalsIgnoreCase(HARMLESS));
         }
 
-        /** The mark is stored as the resolution's first word, as in 0.4.0. A note that merely begins with it is escaped. */
+        /**
+         * The mark is stored as the resolution's first word, as in 0.4.0. A note that merely begins with it is escaped.
+         */
         public String stored() {
             if (isHarmless == marksHarmless(note)) {
                 return note;

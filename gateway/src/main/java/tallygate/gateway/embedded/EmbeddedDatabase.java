@@ -15,8 +15,8 @@ import org.slf4j.LoggerFactory;
 import tallygate.callback.guard.EffectGuard;
 
 /**
- * A private MariaDB server as this process's child: unpacked, installed, started, restarted when it dies, and stopped with
- * this process. Its data stays in the data directory, wherever that lies.
+ * A private MariaDB server as this process's child: unpacked, installed, started, restarted when it dies, and stopped
+ * with this process. Its data stays in the data directory, wherever that lies.
  */
 public final class EmbeddedDatabase implements AutoCloseable {
     /** For the tables of local handlers, apart from the gateway's own. */

@@ -10,7 +10,10 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** The server executable that runs the embedded database: the bundled one if it is there and fits, otherwise one installed on this machine. */
+/**
+ * The server executable that runs the embedded database: the bundled one if it is there and fits, otherwise one
+ * installed on this machine.
+ */
 record ServerProgram(Kind kind, Path executable) {
     private static final String NOT_IN_IMAGE = "This image has no database. Set database.url to a server, or build the"
             + " image that has one: docker build --target demo -t tallygate-demo .";

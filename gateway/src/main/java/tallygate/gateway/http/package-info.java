@@ -1,4 +1,6 @@
-/** The Netty-based callback listener: parses requests into {@code RawRequest}s, enforces limits and writes responses. */
+/**
+ * The Netty-based callback listener: parses requests into {@code RawRequest}s, enforces limits and writes responses.
+ */
 @NullMarked
 package tallygate.gateway.http;
 

@@ -64,7 +64,9 @@ final class BatchBuilder {
         return batchRows;
     }
 
-    /** @param conflicting receives deliveries with different content, which are inserted after the first has committed */
+    /**
+     * @param conflicting receives deliveries with different content, which are inserted after the first has committed
+     */
     private BatchRow mergeDuplicates(
             NodeIdentity identity, List<PendingEvent> sameKey, List<PendingEvent> conflicting) {
         PendingEvent first = sameKey.getFirst();

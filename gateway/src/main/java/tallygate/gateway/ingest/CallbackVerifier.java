@@ -11,7 +11,9 @@ import tallygate.gateway.ingest.endpoint.EndpointMeters.ResponseKind;
 import tallygate.gateway.task.Rejection;
 import tallygate.signature.Reason;
 
-/** Has the provider verify a callback, then submits its events or records the rejection. Every path leads to a response. */
+/**
+ * Has the provider verify a callback, then submits its events or records the rejection. Every path leads to a response.
+ */
 final class CallbackVerifier {
     private static final Logger log = LoggerFactory.getLogger(CallbackVerifier.class);
 

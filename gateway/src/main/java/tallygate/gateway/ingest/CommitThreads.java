@@ -6,8 +6,9 @@ import java.util.Optional;
 import tallygate.gateway.runtime.TimeLeft;
 
 /**
- * The commit threads of a node, sharded by event id so that duplicates usually meet in one queue. On a distant database a small commit
- * mostly waits, so spare threads then share the load. Large commits mostly work, and splitting them would only cost CPU time.
+ * The commit threads of a node, sharded by event id so that duplicates usually meet in one queue. On a distant database
+ * a small commit mostly waits, so spare threads then share the load. Large commits mostly work, and splitting them
+ * would only cost CPU time.
  */
 final class CommitThreads {
     /** With the spare ones. */

@@ -98,7 +98,9 @@ final class GroupCommitter {
         return queue.offer(pending) ? Optional.empty() : Optional.of(ShedReason.QUEUE_FULL);
     }
 
-    /** @return nanoseconds until the next step has something to do, 0 for at once, {@link #IDLE} for when a row arrives */
+    /**
+     * @return nanoseconds until the next step has something to do, 0 for at once, {@link #IDLE} for when a row arrives
+     */
     long step() {
         long now = nanos.getAsLong();
         if (batches.isEmpty()) {

@@ -21,8 +21,8 @@ abstract class Submission {
     }
 
     /**
-     * Also waits for the rows of additional routes, which are numbered after the events. Called once, before the first row is
-     * submitted.
+     * Also waits for the rows of additional routes, which are numbered after the events. Called once, before the first
+     * row is submitted.
      */
     final void expectRows(int rows) {
         open.set(rows);

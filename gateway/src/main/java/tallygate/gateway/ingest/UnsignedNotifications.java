@@ -23,8 +23,9 @@ import tallygate.signature.RawRequest;
  * id, {@code hint:<id>:<number>}; under the claimed id, a forgery would make the real event a duplicate. It has no
  * effect key or amount and never reaches a merchant's handler.
  *
- * <p>Notifications for one id share an inquiry if they arrive concurrently or within {@link InquiryTasks#WINDOW} of its insert. No
- * update is missed, provided the inquiry runs at least {@link InquiryTasks#WINDOW} after the row's {@code created_at}.
+ * <p>Notifications for one id share an inquiry if they arrive concurrently or within {@link InquiryTasks#WINDOW} of its
+ * insert. No update is missed, provided the inquiry runs at least {@link InquiryTasks#WINDOW} after the row's
+ * {@code created_at}.
  */
 public final class UnsignedNotifications {
     public static final String PREFIX = InquiryTasks.ID_PREFIX;

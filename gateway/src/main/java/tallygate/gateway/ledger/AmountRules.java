@@ -153,7 +153,10 @@ final class AmountRules {
                                 && other.report().minor() == item.report().minor());
     }
 
-    /** Where the provider reports the released rest of an authorisation as a refund, one refund of that amount moves nothing. */
+    /**
+     * Where the provider reports the released rest of an authorisation as a refund, one refund of that amount moves
+     * nothing.
+     */
     private void release(List<Item> own, long uncaptured, Instant capturedAt) {
         List<Item> refunds = matching(own, item -> item.effect().is(EffectKind.REFUNDED));
         if (refunds.stream().anyMatch(item -> item.has(Basis.RUNNING_TOTAL))) {
@@ -171,7 +174,9 @@ final class AmountRules {
         }
     }
 
-    /** A payment that was assumed to be captured automatically counts only what its captures add up to, if it has any. */
+    /**
+     * A payment that was assumed to be captured automatically counts only what its captures add up to, if it has any.
+     */
     private void correctedPayment(List<Item> own) {
         List<Item> captures = matching(
                 own, item -> item.has(Basis.CORRECTS_PAYMENT) && item.effect().collects());
@@ -210,7 +215,10 @@ final class AmountRules {
         }
     }
 
-    /** A direct debit can alternate between collected and failed. Each event moves the difference to the state before it. */
+    /**
+     * A direct debit can alternate between collected and failed. Each event moves the difference to the state before
+     * it.
+     */
     private void latestState(List<Item> own) {
         List<Item> states =
                 matching(own, item -> item.effect().collects() || item.effect().is(EffectKind.PAYMENT_REVERSED));
@@ -239,7 +247,9 @@ final class AmountRules {
         }
     }
 
-    /** A reversal gives back at most what is left of its targets. A target can be a reversal itself, so those come last. */
+    /**
+     * A reversal gives back at most what is left of its targets. A target can be a reversal itself, so those come last.
+     */
     private void reversals() {
         Map<EffectKey, Long> reversed = new HashMap<>();
         List<Item> waiting = new ArrayList<>(items.stream()

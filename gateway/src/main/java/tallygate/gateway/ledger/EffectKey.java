@@ -39,12 +39,17 @@ public record EffectKey(String kindCode, String reference) {
         return collects() ? other.collects() : kindCode.equals(other.kindCode);
     }
 
-    /** The reference without the payment's id, which precedes a number that is unique only within its payment, as at Alipay. */
+    /**
+     * The reference without the payment's id, which precedes a number that is unique only within its payment, as at
+     * Alipay.
+     */
     public String localReference() {
         return reference.substring(reference.indexOf(':') + 1);
     }
 
-    /** The key under which the payment of this effect is found. A payment's or capture's reference is one of its ids. */
+    /**
+     * The key under which the payment of this effect is found. A payment's or capture's reference is one of its ids.
+     */
     public String lookupKey() {
         return collects() || is(EffectKind.AUTHORISED) || kindCode.equals(Report.COLLECTED) ? reference : "#" + this;
     }

@@ -11,8 +11,8 @@ import java.util.regex.Pattern;
 import tallygate.callback.EffectKind;
 
 /**
- * Enters a payment's balance less what is already entered. Each effect has at most one standing entry; to change it, that
- * entry is reversed in full and the effect is entered again.
+ * Enters a payment's balance less what is already entered. Each effect has at most one standing entry; to change it,
+ * that entry is reversed in full and the effect is entered again.
  */
 public final class EntryRules {
     private static final Pattern CORRECTION = Pattern.compile("(.*):([^:]+)-correction-(\\d{1,9})", Pattern.DOTALL);

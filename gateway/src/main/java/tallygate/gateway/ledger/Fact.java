@@ -55,8 +55,10 @@ public record Fact(
     /**
      * Whether the fact counts.
      *
-     * @param carrierEvent for an undelivered repetition of another event, that event: the two are held and voided together
-     * @param coversMovement an operator has voided the movement itself, so every other event that reports it is voided too
+     * @param carrierEvent for an undelivered repetition of another event, that event: the two are held and voided
+     *     together
+     * @param coversMovement an operator has voided the movement itself, so every other event that reports it is voided
+     *     too
      */
     public record Admission(State state, String carrierEvent, boolean coversMovement) {
         public static final Admission ADMITTED = new Admission(State.ADMITTED, "");
@@ -119,7 +121,10 @@ public record Fact(
         return eventId.startsWith(ADJUSTMENT_PREFIX);
     }
 
-    /** Whether it is an adjustment that counts in full. Up to version 0.5.0, adjustments were part of the provider's running totals. */
+    /**
+     * Whether it is an adjustment that counts in full. Up to version 0.5.0, adjustments were part of the provider's
+     * running totals.
+     */
     public boolean isSeparate() {
         return isAdjustment() && report.map(Report::basis).equals(Optional.of(Report.Basis.CAPTURED_FUNDS));
     }
@@ -177,7 +182,10 @@ public record Fact(
         return new Fact(eventId, account, keys(), Optional.empty(), none, time, mode, source, admission, announcement);
     }
 
-    /** The adjustment as if neither a reference nor a payment had been typed. It stays in the record that has its entries. */
+    /**
+     * The adjustment as if neither a reference nor a payment had been typed. It stays in the record that has its
+     * entries.
+     */
     public Fact detached() {
         Report typed = report.orElseThrow();
         List<String> own =

@@ -77,7 +77,10 @@ public final class GapRules {
                 .toList();
     }
 
-    /** The event books one movement and states the sum of all. That of an older payment includes what the shop has booked itself. */
+    /**
+     * The event books one movement and states the sum of all. That of an older payment includes what the shop has
+     * booked itself.
+     */
     private boolean isShortOfTotal(Fact fact) {
         Map<EffectKey, Long> amounts = new HashMap<>();
         reports(fact.report().orElseThrow().effect().sign())
@@ -87,7 +90,10 @@ public final class GapRules {
                         < fact.announcement().totalMinor();
     }
 
-    /** A running total is counted from zero, which is known to be right only for a payment that was followed from its start. */
+    /**
+     * A running total is counted from zero, which is known to be right only for a payment that was followed from its
+     * start.
+     */
     private Optional<Fact> firstTotal() {
         return balance.positions().stream()
                 .map(Position::source)
@@ -131,8 +137,8 @@ public final class GapRules {
     }
 
     /**
-     * An event with an effect announces money only if the movement that it depends on may be missing. Of a payment that was
-     * followed from its start, nothing is missing: its refund failed before it succeeded, for example.
+     * An event with an effect announces money only if the movement that it depends on may be missing. Of a payment that
+     * was followed from its start, nothing is missing: its refund failed before it succeeded, for example.
      */
     private boolean isExplained(Fact fact) {
         Report report = fact.report().orElseThrow();
@@ -164,7 +170,9 @@ public final class GapRules {
         return effect.is(EffectKind.CHARGED_BACK) || effect.is(EffectKind.CHARGEBACK_REVERSED);
     }
 
-    /** The latest refund, if more was refunded in a currency than collected. A chargeback may come on top of a refund. */
+    /**
+     * The latest refund, if more was refunded in a currency than collected. A chargeback may come on top of a refund.
+     */
     private Optional<Fact> excessRefund() {
         Map<String, Long> collected = new HashMap<>();
         Map<String, Long> refunded = new HashMap<>();

@@ -4,8 +4,8 @@ import java.time.Instant;
 import tallygate.gateway.task.ErrorCause;
 
 /**
- * A movement that a person has booked: an adjustment, or a missing webhook that was accepted. The provider may still report it,
- * and under another key.
+ * A movement that a person has booked: an adjustment, or a missing webhook that was accepted. The provider may still
+ * report it, and under another key.
  *
  * @param task of the adjustment; 0 for an acceptance
  * @param amount without sign

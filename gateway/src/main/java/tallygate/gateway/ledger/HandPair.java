@@ -8,7 +8,9 @@ import tallygate.callback.EffectKind;
 
 /** A movement and a hand booking that may be the same money. Nothing else in the gateway compares the two. */
 public record HandPair(Movement movement, HandBooking booking) {
-    /** A refund can complete days after it was booked. A later movement on the order, such as a renewal, is another one. */
+    /**
+     * A refund can complete days after it was booked. A later movement on the order, such as a renewal, is another one.
+     */
     public static final Duration ORDER_WINDOW = Duration.ofDays(14);
 
     /** An equal amount alone is evidence only for a movement that had happened when it was booked, by either clock. */
@@ -39,7 +41,10 @@ public record HandPair(Movement movement, HandBooking booking) {
                 .toList();
     }
 
-    /** Reference, amount and order are all equal. An acceptance never is certain: it does not say that the shop has booked it. */
+    /**
+     * Reference, amount and order are all equal. An acceptance never is certain: it does not say that the shop has
+     * booked it.
+     */
     public boolean isCertain() {
         return sharesKey() && hasEqualAmount() && hasEqualOrder();
     }
@@ -70,7 +75,10 @@ public record HandPair(Movement movement, HandBooking booking) {
         return booking.isAdjustment() && movement.order().isEmpty() && hasEqualAmount() && isWithin(AMOUNT_WINDOW);
     }
 
-    /** More than the order is alike. An adjustment is how a person supplies a missing amount, so that is no reason to ask. */
+    /**
+     * More than the order is alike. An adjustment is how a person supplies a missing amount, so that is no reason to
+     * ask.
+     */
     public boolean isLikely() {
         return movement.amount().isPresent()
                 && (hasEqualReference()
@@ -88,7 +96,10 @@ public record HandPair(Movement movement, HandBooking booking) {
                 .isPresent();
     }
 
-    /** The reversal names the adjustment and agrees with it, so it is booked like any other. Only a dispute is undone in part. */
+    /**
+     * The reversal names the adjustment and agrees with it, so it is booked like any other. Only a dispute is undone in
+     * part.
+     */
     private boolean isUndoneByLedger() {
         if (!isUndoing() || !isOnPayment()) {
             return false;

@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Tells apart the payments among connected facts. There is usually one, but two payments can share an id, such as that of
- * a PayPal order with two purchase units.
+ * Tells apart the payments among connected facts. There is usually one, but two payments can share an id, such as that
+ * of a PayPal order with two purchase units.
  */
 final class Payments {
     private static final String SHARED = "";
@@ -24,7 +24,9 @@ final class Payments {
         collecting.forEach(fact -> byKey.put(fact.paymentKey(), fact.paymentKey()));
     }
 
-    /** The payment that the fact belongs to. A dispute that names only the charge gets the id of the charge's payment. */
+    /**
+     * The payment that the fact belongs to. A dispute that names only the charge gets the id of the charge's payment.
+     */
     String of(Fact fact) {
         return isCollected(fact) ? byKey.getOrDefault(fact.paymentKey(), SHARED) : fact.paymentKey();
     }

@@ -6,8 +6,8 @@ import java.util.Optional;
  * What one event says about a movement of money.
  *
  * @param amount never negative; empty if the event names none
- * @param reverses the effect that this one undoes. The reference {@code *} matches any of the same payment, and the kind
- *     {@link #COLLECTED} both payments and captures
+ * @param reverses the effect that this one undoes. The reference {@code *} matches any of the same payment, and the
+ *     kind {@link #COLLECTED} both payments and captures
  * @param uncapturedMinor the released part of an authorisation, which the provider also reports as a refund, or {@link
  *     #RELEASE_ALREADY_OFFSET}
  * @param isFinal an earlier version has already delivered this amount, so only a later partial capture changes it
@@ -36,7 +36,10 @@ public record Report(
         LATEST_STATE,
         /** The whole payment, which may be reported both as captured and as paid. */
         WHOLE_PAYMENT,
-        /** An increment that is known to have moved: a refund that is not the release of an authorisation, or an adjustment. */
+        /**
+         * An increment that is known to have moved: a refund that is not the release of an authorisation, or an
+         * adjustment.
+         */
         CAPTURED_FUNDS,
         /** A capture or cancellation of a payment that was booked as paid when it was authorised. */
         CORRECTS_PAYMENT,

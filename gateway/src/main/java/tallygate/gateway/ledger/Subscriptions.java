@@ -12,7 +12,10 @@ import java.util.stream.Collectors;
 import tallygate.callback.Announcement;
 import tallygate.callback.PaymentFacts;
 
-/** The periods of a subscription share a record, so that they can take the order it began with. Otherwise each is a payment of its own. */
+/**
+ * The periods of a subscription share a record, so that they can take the order it began with. Otherwise each is a
+ * payment of its own.
+ */
 public final class Subscriptions {
     /** The rank of a subscription's order in one of its periods. */
     public static final int INHERITED_RANK = PaymentFacts.PROVISIONAL_RANK - 1;

@@ -23,7 +23,10 @@ import tallygate.config.value.Secret;
 import tallygate.gateway.task.OrderQuery;
 import tallygate.signature.HashAlgorithm;
 
-/** Runs a route's query on the shop's database, read-only and for one order at a time. It connects when it is first asked. */
+/**
+ * Runs a route's query on the shop's database, read-only and for one order at a time. It connects when it is first
+ * asked.
+ */
 public final class DatabaseProbe implements OrderQuery {
     /** No order has this number. It fits an integer column too. */
     public static final String NO_SUCH_ORDER = "2147483647";

@@ -10,8 +10,8 @@ import tallygate.gateway.alert.Alerts;
 import tallygate.gateway.task.StoreException;
 
 /**
- * Tracks whether the database accepts writes, judging by startup attempts and node heartbeats. It never calls the database itself, so
- * {@code /readyz} and the {@code database-down} alert also work while connections hang.
+ * Tracks whether the database accepts writes, judging by startup attempts and node heartbeats. It never calls the
+ * database itself, so {@code /readyz} and the {@code database-down} alert also work while connections hang.
  */
 public final class DatabaseHealth {
     /** Three missed heartbeats. A quicker failover pages nobody. */

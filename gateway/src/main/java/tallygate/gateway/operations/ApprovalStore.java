@@ -12,7 +12,9 @@ public interface ApprovalStore {
     /** A request expires after a day. */
     int HOURS = 24;
 
-    /** False if approvals are switched off: each request is then executed and audited in the transaction that stores it. */
+    /**
+     * False if approvals are switched off: each request is then executed and audited in the transaction that stores it.
+     */
     boolean isRequired();
 
     enum Outcome {
@@ -32,7 +34,8 @@ public interface ApprovalStore {
      *
      * @return the approval's id
      * @throws InvalidArgumentException if the reason or an argument is empty or too long
-     * @throws tallygate.gateway.task.StoreException REFUSED, with the reason, if the action does not apply to its object
+     * @throws tallygate.gateway.task.StoreException REFUSED, with the reason, if the action does not apply to its
+     *     object
      */
     long request(OperatorAction action, Actor actor, String reason);
 

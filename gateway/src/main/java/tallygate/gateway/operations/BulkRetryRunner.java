@@ -5,7 +5,10 @@ import java.util.ArrayList;
 import java.util.List;
 import tallygate.gateway.audit.Actor;
 
-/** Advances bulk retries: records the results of retried tasks, then retries as many more as each job's stage and rate allow. */
+/**
+ * Advances bulk retries: records the results of retried tasks, then retries as many more as each job's stage and rate
+ * allow.
+ */
 public final class BulkRetryRunner {
     /** A job's rate is per second, and each run uses one second's allowance. */
     public static final Duration INTERVAL = Duration.ofSeconds(1);

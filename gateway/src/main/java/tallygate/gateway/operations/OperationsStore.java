@@ -46,7 +46,10 @@ public interface OperationsStore {
         }
     }
 
-    /** Those of the latest failed tasks that match. Routes share the limit, so that a flooded one cannot hide the others. */
+    /**
+     * Those of the latest failed tasks that match. Routes share the limit, so that a flooded one cannot hide the
+     * others.
+     */
     Failures failures(TaskSearch.Filter filter, TaskSearch.Span span, int limit);
 
     /** All tasks of an order, oldest first, at most 200. */

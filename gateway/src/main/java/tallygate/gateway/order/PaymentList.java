@@ -30,7 +30,10 @@ public interface PaymentList {
                     && timeOf(line).isPresent();
         }
 
-        /** When the payment counts for the period: at its first entry, or in a search for returned money, when some last went back. */
+        /**
+         * When the payment counts for the period: at its first entry, or in a search for returned money, when some last
+         * went back.
+         */
         public Optional<Instant> timeOf(PaymentLine line) {
             boolean seeksReturns = (from.isPresent() || until.isPresent())
                     && state.filter(Set.of("refunded", "charged-back", "reversed")::contains)
@@ -49,8 +52,8 @@ public interface PaymentList {
     /**
      * Each call reads a bounded number of entries. A payment id or a whole order number is found on the first page.
      *
-     * @param text empty for all payments; otherwise part of an order number in any case, an amount in major units, a payment's id,
-     *     or its customer's id or e-mail address
+     * @param text empty for all payments; otherwise part of an order number in any case, an amount in major units, a
+     *     payment's id, or its customer's id or e-mail address
      */
     Found search(String text, boolean isTest, Optional<Cursor> after, int limit);
 
@@ -61,7 +64,10 @@ public interface PaymentList {
      */
     Found list(Filter filter, boolean isTest, Optional<Cursor> after, int limit);
 
-    /** Summarises some past hours of the ledger, so that searches and totals need not read their entries. Returns whether more may remain. */
+    /**
+     * Summarises some past hours of the ledger, so that searches and totals need not read their entries. Returns
+     * whether more may remain.
+     */
     boolean summarise();
 
     /** The payments that these entries belong to. */

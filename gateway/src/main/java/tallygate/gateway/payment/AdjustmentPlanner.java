@@ -81,7 +81,9 @@ public final class AdjustmentPlanner {
                 .anyMatch(payment -> Balance.of(payment.facts()).isTest());
     }
 
-    /** The provider's voided movement that counts again if it is entered as booked in the shop. The approval names it. */
+    /**
+     * The provider's voided movement that counts again if it is entered as booked in the shop. The approval names it.
+     */
     public Optional<EffectKey> restored(HandBooking typed) {
         return near.stream()
                 .filter(payment -> named.contains(payment)
@@ -127,7 +129,8 @@ public final class AdjustmentPlanner {
     }
 
     /**
-     * Holds the adjustment and asks if the ledger may have its money already. Otherwise it resolves the tasks that are not to be delivered.
+     * Holds the adjustment and asks if the ledger may have its money already. Otherwise it resolves the tasks that are
+     * not to be delivered.
      *
      * @param tasks its own, that of the main route first
      */

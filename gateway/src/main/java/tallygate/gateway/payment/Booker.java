@@ -55,7 +55,9 @@ public final class Booker {
     private int capacityPauses;
     private volatile @Nullable String lastError;
 
-    /** In the last batch. Several events often report one movement, and only its delivery needs the worker's capacity. */
+    /**
+     * In the last batch. Several events often report one movement, and only its delivery needs the worker's capacity.
+     */
     private double eventsPerDelivery = 1;
 
     /** @param dedicated has a connection of its own, for {@link #bookNew} */

@@ -48,8 +48,8 @@ public interface BookingContext {
     }
 
     /**
-     * What has become of a route that had a task of a payment: itself while the account still feeds it, or else, for a main
-     * route, the endpoint's present one. Empty if it was removed.
+     * What has become of a route that had a task of a payment: itself while the account still feeds it, or else, for a
+     * main route, the endpoint's present one. Empty if it was removed.
      *
      * @param event any event of the payment
      */

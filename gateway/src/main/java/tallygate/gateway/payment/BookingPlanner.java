@@ -33,7 +33,9 @@ import tallygate.gateway.task.EffectKeys;
 import tallygate.gateway.task.PaymentInfo;
 import tallygate.gateway.task.TaskId;
 
-/** Books tasks into one payment, without I/O: updates its facts, enters the balance and plans each route's deliveries. */
+/**
+ * Books tasks into one payment, without I/O: updates its facts, enters the balance and plans each route's deliveries.
+ */
 public final class BookingPlanner {
     /** Bounds the size of a stored payment and the time that it takes to book. */
     public static final int TASKS_MAX = 5_000;
@@ -155,8 +157,8 @@ public final class BookingPlanner {
     }
 
     /**
-     * During a rollback, an earlier version replaced a running total with its increase over what the ledger had delivered by
-     * then. Those deliveries become as final as that increase.
+     * During a rollback, an earlier version replaced a running total with its increase over what the ledger had
+     * delivered by then. Those deliveries become as final as that increase.
      */
     private void keepAmountsBefore(PaymentTask task) {
         Optional<Report> total =
@@ -185,7 +187,9 @@ public final class BookingPlanner {
                 facts.all().stream().filter(fact -> !fact.isCorrectingCapture()).toList());
     }
 
-    /** False if the tasks only add to the payment, which is the usual case, so that its stored tasks need not be read. */
+    /**
+     * False if the tasks only add to the payment, which is the usual case, so that its stored tasks need not be read.
+     */
     public boolean needsAllTasks() {
         if (members.size() == tasks.size()) {
             return false;
@@ -359,7 +363,10 @@ public final class BookingPlanner {
         }
     }
 
-    /** A rejected event takes its suppressed siblings with it, and a voided adjustment what has confirmed it. Those may be genuine. */
+    /**
+     * A rejected event takes its suppressed siblings with it, and a voided adjustment what has confirmed it. Those may
+     * be genuine.
+     */
     private void reportWithdrawnSiblings(TaskDraft draft) {
         String event = draft.fact.eventId();
         if (!draft.fact.isVoided()
@@ -387,7 +394,9 @@ public final class BookingPlanner {
         }
     }
 
-    /** The operator who voided the movement did not know of this event, which may show that the money moved after all. */
+    /**
+     * The operator who voided the movement did not know of this event, which may show that the money moved after all.
+     */
     private void reportIfLateForVoid(TaskDraft draft) {
         String event = draft.fact.eventId();
         String voided = draft.fact.admission().carrierEvent();
@@ -469,7 +478,10 @@ public final class BookingPlanner {
         return balance.admits(draft.fact.eventId());
     }
 
-    /** Whether the route has a task for an admitted event that reports the effect, other than one finished before the upgrade. */
+    /**
+     * Whether the route has a task for an admitted event that reports the effect, other than one finished before the
+     * upgrade.
+     */
     boolean isReportedTo(String scope, EffectKey effect) {
         return members.values().stream()
                 .filter(member -> member.scope().equals(scope) && balance.admits(member.eventId()))
@@ -484,7 +496,10 @@ public final class BookingPlanner {
                 || facts.all().stream().anyMatch(fact -> !fact.source().isHistory());
     }
 
-    /** An operator may have booked a payment of version 0.1.0 by hand. Only a new report of it, or an assignment, reopens it. */
+    /**
+     * An operator may have booked a payment of version 0.1.0 by hand. Only a new report of it, or an assignment,
+     * reopens it.
+     */
     boolean mayReopen(TaskDraft draft) {
         if (draft.info().isTracked()) {
             return hasNews();

@@ -15,8 +15,9 @@ import tallygate.gateway.task.EffectKeys;
 import tallygate.gateway.task.NewTask;
 
 /**
- * The committed events that this node is about to book. A payment event without an order stays a moment for the sibling that
- * names it, so that the payment is written once. The queue is only a shortcut: what it drops is booked from the database.
+ * The committed events that this node is about to book. A payment event without an order stays a moment for the sibling
+ * that names it, so that the payment is written once. The queue is only a shortcut: what it drops is booked from the
+ * database.
  */
 final class BookingQueue {
     static final Duration GATHER_TIME = Duration.ofMillis(100);

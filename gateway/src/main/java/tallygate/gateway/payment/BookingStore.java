@@ -6,9 +6,9 @@ import java.util.stream.Stream;
 import tallygate.gateway.task.TaskId;
 
 /**
- * Books tasks into the ledger. Booking a task again changes nothing, so any call may be repeated on any node. Nothing is
- * booked while a node of a version without the ledger runs. Every method may throw {@link
- * tallygate.gateway.task.StoreException}.
+ * Books tasks into the ledger. Booking a task again changes nothing, so any call may be repeated on any node. Nothing
+ * is booked while a node of a version without the ledger runs. Every method may throw
+ * {@link tallygate.gateway.task.StoreException}.
  */
 public interface BookingStore {
     /** What a booking has committed. */
@@ -39,6 +39,8 @@ public interface BookingStore {
     /** Books stored tasks. One that cannot be booked is reported and deferred, and the others are booked without it. */
     Booked book(List<TaskId> tasks);
 
-    /** A batch of the tasks that wait to be booked, of those in the booking lane only the ones that became due lately. */
+    /**
+     * A batch of the tasks that wait to be booked, of those in the booking lane only the ones that became due lately.
+     */
     List<TaskId> due(Duration lookBack);
 }

@@ -5,7 +5,9 @@ import tallygate.gateway.ledger.Entry;
 import tallygate.gateway.task.PaymentInfo;
 import tallygate.gateway.task.PaymentInfo.Flag;
 
-/** An operator's change to the payment of a task. It is recorded on the task, and the next booking enters what follows. */
+/**
+ * An operator's change to the payment of a task. It is recorded on the task, and the next booking enters what follows.
+ */
 public sealed interface Correction {
     /** Moves the whole payment to an order. */
     record Assign(String order) implements Correction {}

@@ -17,7 +17,10 @@ public final class DailyTotals {
 
     private DailyTotals() {}
 
-    /** Days without entries have no line. One query per day, which is right in every time zone and keeps each query short. */
+    /**
+     * Days without entries have no line. One query per day, which is right in every time zone and keeps each query
+     * short.
+     */
     public static List<Line> of(LedgerStore ledger, LedgerStore.Filter filter, ZoneId zone) {
         List<Line> lines = new ArrayList<>();
         for (LocalDate day = LocalDate.ofInstant(filter.from(), zone);

@@ -21,7 +21,10 @@ import tallygate.gateway.task.TaskId;
 import tallygate.gateway.task.TaskIds;
 import tallygate.gateway.task.TaskStatus;
 
-/** Chooses a damaged payment's entries. Its record and its rows each offer a version of an entry, and its tasks decide between them. */
+/**
+ * Chooses a damaged payment's entries. Its record and its rows each offer a version of an entry, and its tasks decide
+ * between them.
+ */
 final class EntryEvidence {
     /** An event that names no time is dated by its node's clock in memory, and by the database's in its row. */
     private static final Duration CLOCK_TOLERANCE = Duration.ofMinutes(1);

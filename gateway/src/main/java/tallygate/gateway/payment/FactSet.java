@@ -25,7 +25,9 @@ import tallygate.gateway.ledger.Subscriptions;
 import tallygate.gateway.task.PaymentInfo;
 import tallygate.gateway.task.TaskStatus;
 
-/** A payment's facts, brought up to date with its tasks. An event counts once, however many routes have a task for it. */
+/**
+ * A payment's facts, brought up to date with its tasks. An event counts once, however many routes have a task for it.
+ */
 final class FactSet {
     /** With a task's id, the event id of the assignment that is recorded on it. */
     static final String ASSIGNMENT = "#assignment:";
@@ -233,7 +235,9 @@ final class FactSet {
                 Announcement.NOTHING));
     }
 
-    /** Gives an event the order that it was booked on by hand. The provider's reference for the payment outranks that. */
+    /**
+     * Gives an event the order that it was booked on by hand. The provider's reference for the payment outranks that.
+     */
     private static Optional<Fact> handOrder(PaymentTask task) {
         boolean isModification = task.fact().reference().tier() == OrderReference.Tier.MODIFICATION;
         OrderReference.Tier tier = isModification ? OrderReference.Tier.MODIFICATION : OrderReference.Tier.CAPTURE;
@@ -252,7 +256,10 @@ final class FactSet {
                         Announcement.NOTHING));
     }
 
-    /** A direct debit can be collected again under the same id after it failed, so each later event is an effect of its own. */
+    /**
+     * A direct debit can be collected again under the same id after it failed, so each later event is an effect of its
+     * own.
+     */
     private Fact withOwnKey(Fact fact) {
         return fact.report()
                 .filter(report -> report.basis() == Report.Basis.LATEST_STATE
@@ -266,7 +273,10 @@ final class FactSet {
                 .orElse(fact);
     }
 
-    /** Takes what the provider's API has supplied: an order that the event lacked, and the amount and ids if it had no amount. */
+    /**
+     * Takes what the provider's API has supplied: an order that the event lacked, and the amount and ids if it had no
+     * amount.
+     */
     private static Fact completed(Fact known, PaymentTask task) {
         if (task.progress().trigger() != PaymentTask.Trigger.OWN_ATTEMPT
                 || known.report().isEmpty()) {

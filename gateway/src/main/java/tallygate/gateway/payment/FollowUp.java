@@ -33,7 +33,10 @@ public record FollowUp(
 
     public enum Purpose {
         DELIVER,
-        /** The receiver may have applied a cancelled task. It gets the task again, under the same key, and then the reversal. */
+        /**
+         * The receiver may have applied a cancelled task. It gets the task again, under the same key, and then the
+         * reversal.
+         */
         REPEAT,
         /** Records that the entry ended undelivered, and keeps its effect key taken in case of a rollback. */
         UNDELIVERED

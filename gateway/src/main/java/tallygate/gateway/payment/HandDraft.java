@@ -62,7 +62,10 @@ final class HandDraft {
         }
     }
 
-    /** An adjustment of an earlier version keeps its entry. If the provider's events already share that, they have confirmed it. */
+    /**
+     * An adjustment of an earlier version keeps its entry. If the provider's events already share that, they have
+     * confirmed it.
+     */
     private void separate(Fact fact) {
         Payment before = payment.orElseThrow().before();
         Fact separate = fact.with(fact.report().orElseThrow().with(Report.Basis.CAPTURED_FUNDS));
@@ -78,7 +81,10 @@ final class HandDraft {
         }
     }
 
-    /** Takes the order that the ledger has it on. An event that is new or waits may be its money, and must not move it unasked. */
+    /**
+     * Takes the order that the ledger has it on. An event that is new or waits may be its money, and must not move it
+     * unasked.
+     */
     void followOrder() {
         if (payment.isEmpty() || !booking.isOpen()) {
             return;
@@ -171,7 +177,10 @@ final class HandDraft {
         save(booking.with(State.WITHDRAWN));
     }
 
-    /** The provider's entry replaces an adjustment's, because statements, running totals and reversals refer to the provider's key. */
+    /**
+     * The provider's entry replaces an adjustment's, because statements, running totals and reversals refer to the
+     * provider's key.
+     */
     void replace() {
         if (booking.isAdjustment()) {
             amend(fact().withoutReport());
@@ -182,7 +191,9 @@ final class HandDraft {
         save(booking.with(State.WITHDRAWN));
     }
 
-    /** The typed reference or payment is another movement's, so the adjustment is entered again under a key of its own. */
+    /**
+     * The typed reference or payment is another movement's, so the adjustment is entered again under a key of its own.
+     */
     void detach() {
         Fact detached = fact().detached();
         HandBooking renamed = booking.with(detached.report().orElseThrow().effect(), booking.order());

@@ -52,8 +52,9 @@ final class HandSettlement {
     }
 
     /**
-     * A movement is one hand booking, but a running total can include several. An adjustment with its reference is always asked about.
-     * So is a likely one beside acceptances, because an adjustment is how an accepted movement gets its entry.
+     * A movement is one hand booking, but a running total can include several. An adjustment with its reference is
+     * always asked about. So is a likely one beside acceptances, because an adjustment is how an accepted movement gets
+     * its entry.
      */
     private boolean isExplained(HandPair pair) {
         List<HandPair> others = sameAs(pair.movement());
@@ -84,7 +85,10 @@ final class HandSettlement {
                 .toList());
     }
 
-    /** The gateway corrects what it has delivered itself. What a person has put into the receivers, only a person can check. */
+    /**
+     * The gateway corrects what it has delivered itself. What a person has put into the receivers, only a person can
+     * check.
+     */
     private Outcome outcome(List<HandPair> pairs) {
         Movement movement = pairs.getFirst().movement();
         boolean canVoid = pairs.stream()
@@ -121,7 +125,10 @@ final class HandSettlement {
                         || pair.booking().order().isEmpty());
     }
 
-    /** A movement without an order is entered on the hand booking's, unless another hand booking gives its payment a different one. */
+    /**
+     * A movement without an order is entered on the hand booking's, unless another hand booking gives its payment a
+     * different one.
+     */
     private boolean takesOrder(HandPair pair) {
         return pair.movement().order().isEmpty()
                 && Stream.concat(pair.movement().links().orders().stream(), answers.confirmedOrders())

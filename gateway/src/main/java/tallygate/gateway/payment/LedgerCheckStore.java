@@ -5,7 +5,9 @@ import java.util.List;
 import java.util.Optional;
 import tallygate.gateway.discrepancy.Sentence;
 
-/** Runs {@link PaymentCheck} over stored payments. Every method may throw {@link tallygate.gateway.task.StoreException}. */
+/**
+ * Runs {@link PaymentCheck} over stored payments. Every method may throw {@link tallygate.gateway.task.StoreException}.
+ */
 public interface LedgerCheckStore {
     /** The ways to come upon payments. The names are stored. */
     enum Scan {
@@ -50,7 +52,9 @@ public interface LedgerCheckStore {
     /** Checks one payment again; empty if it adds up. */
     Optional<Difference> check(String payment, String order);
 
-    /** The cursor of a background scan whose next page is due. Other nodes get none until {@link #advance} or a timeout. */
+    /**
+     * The cursor of a background scan whose next page is due. Other nodes get none until {@link #advance} or a timeout.
+     */
     Optional<String> claim(Scan scan);
 
     void advance(Scan scan, String cursor, Duration pause);

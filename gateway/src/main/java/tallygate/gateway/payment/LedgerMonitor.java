@@ -17,13 +17,18 @@ import tallygate.gateway.payment.LedgerCheckStore.Scan;
 import tallygate.gateway.runtime.NextRun;
 import tallygate.gateway.runtime.RuntimeContext;
 
-/** Watches the ledger in the background: checks changed payments promptly and all others in turn, and notices a stalled booking. */
+/**
+ * Watches the ledger in the background: checks changed payments promptly and all others in turn, and notices a stalled
+ * booking.
+ */
 public final class LedgerMonitor {
     public static final Duration INTERVAL = Duration.ofSeconds(5);
 
     private static final String SUBJECT = "ledger";
     private static final Duration DELAY_MAX = Duration.ofSeconds(30);
-    /** The check rests this many times as long as it has worked. Under full load it falls behind, and catches up later. */
+    /**
+     * The check rests this many times as long as it has worked. Under full load it falls behind, and catches up later.
+     */
     private static final int REST_FACTOR = 30;
 
     private static final Duration REST_MAX = Duration.ofMinutes(1);

@@ -96,7 +96,10 @@ public record Payment(List<Fact> facts, List<Entry> entries, List<Member> member
                 concat(carriers, other.carriers));
     }
 
-    /** Takes the changed facts of its own adjustments. One that reports nothing any more was replaced by the provider's movement. */
+    /**
+     * Takes the changed facts of its own adjustments. One that reports nothing any more was replaced by the provider's
+     * movement.
+     */
     public Payment withAdjustments(List<Fact> changed) {
         Payment payment = this;
         for (Fact fact : changed) {
@@ -145,7 +148,10 @@ public record Payment(List<Fact> facts, List<Entry> entries, List<Member> member
         return all;
     }
 
-    /** Whether the task's event already had an earlier task on the main route. Members are in the order of their booking. */
+    /**
+     * Whether the task's event already had an earlier task on the main route. Members are in the order of their
+     * booking.
+     */
     static boolean isRepetition(Collection<Member> members, PaymentTask task) {
         for (Member member : members) {
             boolean isMain = member.scope().equals(MAIN) || member.scope().equals(IGNORED);

@@ -36,7 +36,8 @@ public final class PaymentCheck {
     /**
      * What is stored of the tasks that one or more payments list.
      *
-     * @param doneWithoutSuccess those whose status is success although their last attempt did not succeed, or they had none
+     * @param doneWithoutSuccess those whose status is success although their last attempt did not succeed, or they had
+     *     none
      * @param expiredThrough retention has deleted no task with a higher id
      */
     public record Tasks(Map<TaskId, PaymentTask> found, Set<TaskId> doneWithoutSuccess, long expiredThrough) {}
@@ -75,7 +76,10 @@ public final class PaymentCheck {
         return check.differences;
     }
 
-    /** The rows that {@code hand_booking} lacks for the payment's adjustments. Without one, the provider's webhook would count again. */
+    /**
+     * The rows that {@code hand_booking} lacks for the payment's adjustments. Without one, the provider's webhook would
+     * count again.
+     */
     public static List<HandBooking> lostHandBookings(
             Payment payment, Collection<HandBooking> stored, Map<TaskId, PaymentTask> tasks) {
         if (payment.facts().stream().noneMatch(Fact::isAdjustment)) {

@@ -7,7 +7,10 @@ import tallygate.gateway.task.TaskContent;
 import tallygate.gateway.task.TaskId;
 import tallygate.gateway.task.TaskStatus;
 
-/** Adds what deliveries and upgrades need from the ledger. Every method may throw {@link tallygate.gateway.task.StoreException}. */
+/**
+ * Adds what deliveries and upgrades need from the ledger. Every method may throw
+ * {@link tallygate.gateway.task.StoreException}.
+ */
 public interface PaymentStore extends BookingStore {
     /** The task that forwards a batch request on a route. */
     record BatchSender(TaskId task, TaskStatus status) {}

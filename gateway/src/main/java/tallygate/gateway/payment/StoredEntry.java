@@ -55,7 +55,9 @@ public record StoredEntry(
         return EffectKey.parse(EffectKeys.effect(effectKey));
     }
 
-    /** The effect that the row books or corrects. A correction's key names it, even where {@code corrects} is a digest. */
+    /**
+     * The effect that the row books or corrects. A correction's key names it, even where {@code corrects} is a digest.
+     */
     public EffectKey effect() {
         return corrects.isEmpty() ? key() : EntryRules.correctedEffect(key());
     }

@@ -124,7 +124,9 @@ final class TaskDraft {
         info = info.without(Flag.SIBLING);
     }
 
-    /** A task that went out without its effect stays under its event's key, or a retry would use up that of the entry. */
+    /**
+     * A task that went out without its effect stays under its event's key, or a retry would use up that of the entry.
+     */
     void releaseKey() {
         effectKey = "";
         info = info.with(Flag.WITHHELD, wasSentWithoutEffect())
@@ -152,7 +154,10 @@ final class TaskDraft {
         }
     }
 
-    /** Makes the task's amount that of the entry. Once booked, it is the evidence of what the receiver was told, and stays. */
+    /**
+     * Makes the task's amount that of the entry. Once booked, it is the evidence of what the receiver was told, and
+     * stays.
+     */
     void book(Entry entry) {
         if (!info.hasFinalAmount()) {
             boolean isKeyedByEffect = entry.isCorrection() || wasSentWithoutEffect();

@@ -6,9 +6,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * How far a check of the whole ledger has come. Checking the payments adds the hashes of their rows and tasks to two checksums,
- * and a plain read of each table subtracts its own. If nothing remains, the table holds nothing else, and only what is newer than
- * the cutoff must be traced to its payment. Otherwise everything is, so a checksum never decides that a payment differs.
+ * How far a check of the whole ledger has come. Checking the payments adds the hashes of their rows and tasks to two
+ * checksums, and a plain read of each table subtracts its own. If nothing remains, the table holds nothing else, and
+ * only what is newer than the cutoff must be traced to its payment. Otherwise everything is, so a checksum never
+ * decides that a payment differs.
  *
  * @param cutoff the checksums cover what is older, so that traffic rarely disturbs them
  * @param position within the step; empty at its start

@@ -16,7 +16,9 @@ public final class Masking {
     private static final Pattern AUTHORIZATION =
             Pattern.compile("\\b(Bearer|Basic) (?=[\\w.~+/-]{0,200}[0-9=_])[\\w.~+/=-]{8,}");
 
-    /** A JSON or XML document in base64, as Braintree, PhonePe and Redsys send it. The content view shows it decoded. */
+    /**
+     * A JSON or XML document in base64, as Braintree, PhonePe and Redsys send it. The content view shows it decoded.
+     */
     private static final Pattern ENCODED_DOCUMENT =
             Pattern.compile("(?<![\\w+/])(eyJ|ewo|PD94|PG5v)[\\w+/%=\\\\-]{100,}(?<!\\\\)");
 

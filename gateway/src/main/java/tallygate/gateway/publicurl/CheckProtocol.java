@@ -45,7 +45,9 @@ public final class CheckProtocol {
         this.key = Hmac.Hash.SHA256.keyed(clusterKey);
     }
 
-    /** The token that a request presents, valid or not. The body has a copy, since some proxies drop unknown headers. */
+    /**
+     * The token that a request presents, valid or not. The body has a copy, since some proxies drop unknown headers.
+     */
     public static Optional<String> tokenOf(RawRequest request) {
         if (request.body().length > BODY_BYTES_MAX) {
             return Optional.empty();

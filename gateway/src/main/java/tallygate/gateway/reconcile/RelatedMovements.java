@@ -9,7 +9,8 @@ import java.util.function.Predicate;
  * What the account's other statement rows say about a row. Amounts are minor units.
  *
  * @param otherAmount the amount of another row for the same movement
- * @param firstPayment the order's first payment that was not reversed, of the same billing period for a subscription; may be empty
+ * @param firstPayment the order's first payment that was not reversed, of the same billing period for a subscription;
+ *     may be empty
  * @param paidMinor the amount of a refund's payment
  * @param refundedMinor all refunds of the row's payment, including this row
  */

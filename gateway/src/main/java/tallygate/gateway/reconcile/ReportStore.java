@@ -92,7 +92,10 @@ public interface ReportStore {
     /** Whether the ledger has booked or corrected a movement of the day since this time. */
     boolean isBookedSince(String source, StatementFormat.Day day, Instant since);
 
-    /** Gives the open discrepancies that other components found the statement day of their task, or else of their opening. */
+    /**
+     * Gives the open discrepancies that other components found the statement day of their task, or else of their
+     * opening.
+     */
     void dateDiscrepancies(String source, Function<Instant, LocalDate> dayOf);
 
     /** Counts by statement day. */

@@ -9,7 +9,8 @@ import tallygate.config.text.Messages;
  * Where the rows of one imported file went. The other counts sum to {@code rows}.
  *
  * @param pending not reconciled yet, or waiting for a task
- * @param nonPayment fees, payouts, test rows, other systems' orders, and payments that were undone or are older than the account
+ * @param nonPayment fees, payouts, test rows, other systems' orders, and payments that were undone or are older than
+ *     the account
  * @param duplicates counted in another row or file, or removed by retention
  */
 public record RowAccounting(

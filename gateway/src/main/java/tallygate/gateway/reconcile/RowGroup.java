@@ -43,7 +43,9 @@ public record RowGroup(
         return new DayTotals.RowTotal(kind, currency, result, count, grossMinor);
     }
 
-    /** The figure that it counts for. Payments of other systems, and those undone before delivery, are not the ledger's. */
+    /**
+     * The figure that it counts for. Payments of other systems, and those undone before delivery, are not the ledger's.
+     */
     public Category category() {
         return kind.sign() != 0 && (result.equals("foreign") || result.equals("reversed"))
                 ? Category.OTHER
@@ -55,7 +57,10 @@ public record RowGroup(
         return settlement.net().isPresent() ? settlement.currency() : currency;
     }
 
-    /** What the payer paid or got back, signed and in {@link #currency}. For other rows, their effect on the balance before fees. */
+    /**
+     * What the payer paid or got back, signed and in {@link #currency}. For other rows, their effect on the balance
+     * before fees.
+     */
     public BigDecimal amount() {
         if (kind.sign() != 0) {
             return Amounts.major(kind.sign() * grossMinor, currency);

@@ -14,7 +14,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import tallygate.gateway.task.StoreException;
 
-/** One job of a {@link JobScheduler}. Only stopping it ends its thread: exceptions, errors and stray interrupts do not. */
+/**
+ * One job of a {@link JobScheduler}. Only stopping it ends its thread: exceptions, errors and stray interrupts do not.
+ */
 public final class BackgroundJob {
     private static final Logger log = LoggerFactory.getLogger(BackgroundJob.class);
     private static final Duration STALE_AFTER_FAILING = Duration.ofMinutes(1);

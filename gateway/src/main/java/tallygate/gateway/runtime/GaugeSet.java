@@ -6,8 +6,9 @@ import java.util.Map;
 import java.util.function.ToDoubleFunction;
 
 /**
- * Gauges of one name whose set of labels changes. A series stays registered while it has a value. Overwriting the rows of a
- * {@link MultiGauge} would remove and add each, and a scrape at that moment misses the series or fails on a duplicate.
+ * Gauges of one name whose set of labels changes. A series stays registered while it has a value. Overwriting the rows
+ * of a {@link MultiGauge} would remove and add each, and a scrape at that moment misses the series or fails on a
+ * duplicate.
  */
 public final class GaugeSet<T> {
     private final MultiGauge gauge;

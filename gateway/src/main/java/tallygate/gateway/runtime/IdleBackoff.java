@@ -8,8 +8,8 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
 
 /**
- * Lets polling jobs rest while the node is idle. It stops being idle when any job is woken or {@link #keepAwake} is called, and all
- * pollers then run at once.
+ * Lets polling jobs rest while the node is idle. It stops being idle when any job is woken or {@link #keepAwake} is
+ * called, and all pollers then run at once.
  */
 public final class IdleBackoff implements JobRunner {
     private static final Duration AFTER_WAKE_UP = Duration.ofSeconds(3);

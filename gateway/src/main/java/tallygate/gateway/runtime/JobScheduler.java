@@ -9,8 +9,9 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.LongSupplier;
 
 /**
- * Runs named background jobs. Each has its own thread, so one that fails or hangs delays no other. Each exports its failures, the
- * age of its last success and whether it is stale; the {@code job-stale} alert is raised from those metrics.
+ * Runs named background jobs. Each has its own thread, so one that fails or hangs delays no other. Each exports its
+ * failures, the age of its last success and whether it is stale; the {@code job-stale} alert is raised from those
+ * metrics.
  *
  * <p>An instance groups the jobs that stop together. Names are unique within a process.
  */

@@ -6,7 +6,9 @@ import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.function.LongSupplier;
 
-/** Adapts a monotonic time source for libraries that need a Clock. Only differences between its instants are meaningful. */
+/**
+ * Adapts a monotonic time source for libraries that need a Clock. Only differences between its instants are meaningful.
+ */
 public final class MonotonicClock extends Clock {
     private final LongSupplier nanos;
 

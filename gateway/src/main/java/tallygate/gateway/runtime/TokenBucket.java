@@ -4,8 +4,8 @@ import java.time.Duration;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * A lock-free token bucket that starts full. Its only state is the time at which it is full again. Times are nanoseconds on the
- * caller's clock.
+ * A lock-free token bucket that starts full. Its only state is the time at which it is full again. Times are
+ * nanoseconds on the caller's clock.
  */
 public final class TokenBucket {
     private final long refillNanos;

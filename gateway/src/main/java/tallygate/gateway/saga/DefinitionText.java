@@ -35,8 +35,8 @@ public final class DefinitionText {
     }
 
     /**
-     * What an older node reads instead. It fails to start on a definition that it cannot read, but it never starts one of
-     * another name, and never claims one whose participant it lacks.
+     * What an older node reads instead. It fails to start on a definition that it cannot read, but it never starts one
+     * of another name, and never claims one whose participant it lacks.
      */
     private static SagaDefinition placeholder(SagaDefinition definition) {
         var operations = new Step.Operations("(needs 0.7.0)", "none", Optional.empty(), Optional.empty());

@@ -9,7 +9,8 @@ import java.util.List;
  * @param routes the saga routes through which a payment for it may come
  * @param confirmationRoutes the internal routes that confirm their endpoints' unsigned notifications
  * @param hasLiveEndpoint one of their endpoints has {@code environment: live}
- * @param undeclaredAccounts those of their endpoints without an {@code environment}, which are live from their first live event
+ * @param undeclaredAccounts those of their endpoints without an {@code environment}, which are live from their first
+ *     live event
  */
 public record PaymentFeed(
         List<String> routes,

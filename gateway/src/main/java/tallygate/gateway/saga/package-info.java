@@ -1,4 +1,7 @@
-/** Saga orchestration: runs all steps or compensates them. Every call is recorded by a guarded transition before it is sent. */
+/**
+ * Saga orchestration: runs all steps or compensates them. Every call is recorded by a guarded transition before it is
+ * sent.
+ */
 @NullMarked
 package tallygate.gateway.saga;
 

@@ -27,8 +27,8 @@ import tallygate.gateway.task.TaskId;
 import tallygate.gateway.task.TaskRow;
 
 /**
- * Applies {@code select} just before a task is delivered, so that intake and booking do not depend on it. It decides for all
- * routes of the endpoint at once, and reports money that none of them gets.
+ * Applies {@code select} just before a task is delivered, so that intake and booking do not depend on it. It decides
+ * for all routes of the endpoint at once, and reports money that none of them gets.
  */
 public final class PaymentSelection {
     private static final Duration PAUSE_MIN = Duration.ofSeconds(1);

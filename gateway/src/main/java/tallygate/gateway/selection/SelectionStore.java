@@ -15,7 +15,8 @@ public interface SelectionStore {
     Map<String, Decision> decisions(List<TaskId> payment);
 
     /**
-     * Replaces the decisions under the payment's lock. A route that becomes selected gets the tasks that it had ignored.
+     * Replaces the decisions under the payment's lock. A route that becomes selected gets the tasks that it had
+     * ignored.
      *
      * @return the decisions from before the change
      */

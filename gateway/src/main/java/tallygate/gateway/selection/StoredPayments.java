@@ -58,7 +58,9 @@ public final class StoredPayments {
         return tasks.content(id);
     }
 
-    /** Leaves out held and voided events and those whose payload has expired. Without a payment, the task's own event. */
+    /**
+     * Leaves out held and voided events and those whose payload has expired. Without a payment, the task's own event.
+     */
     List<Evidence.Event> events(Payment payment, TaskId task, UnaryOperator<TaskContent> filter) {
         if (payment.members().isEmpty()) {
             return event(task, false, filter).stream().toList();

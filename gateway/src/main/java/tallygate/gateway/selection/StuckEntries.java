@@ -66,7 +66,8 @@ public final class StuckEntries {
          * Whether an operator who accepted this report of the same cause has accepted the entry too.
          *
          * <ul>
-         *   <li>{@code copy-held} and {@code webhook-missing}: only if the report had it, because each lost webhook is a fault of its own.
+         *   <li>{@code copy-held} and {@code webhook-missing}: only if the report had it, because each lost webhook is
+         *       a fault of its own.
          *   <li>The others accept a setting, also for later entries. But accepting refunds that have no order, as
          *       those of older payments do, says nothing about a payment that has none.
          * </ul>
@@ -212,7 +213,10 @@ public final class StuckEntries {
                 .about(task.id().value(), "");
     }
 
-    /** Books a copy that an earlier version held, although it is a refund or its webhook need not come. Returns whether it did. */
+    /**
+     * Books a copy that an earlier version held, although it is a refund or its webhook need not come. Returns whether
+     * it did.
+     */
     boolean endNeedlessHold(Stuck stuck) {
         TaskRow task = stuck.task();
         return holdingRoute(stuck)

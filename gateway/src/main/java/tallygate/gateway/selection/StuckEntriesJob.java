@@ -27,8 +27,9 @@ import tallygate.gateway.task.TaskStatus;
 
 /**
  * Reports the entries that cannot reach a receiver, with one discrepancy per cause, and delivers what an open one
- * covers once the configuration allows it. Deliveries with a stale signature are reported in the same way. Resolving the discrepancy accepts its entries, which stay where they are.
- * {@link StuckEntries.Stuck#isAcceptedWith} says which later ones it accepts too.
+ * covers once the configuration allows it. Deliveries with a stale signature are reported in the same way. Resolving
+ * the discrepancy accepts its entries, which stay where they are. {@link StuckEntries.Stuck#isAcceptedWith} says which
+ * later ones it accepts too.
  */
 public final class StuckEntriesJob {
     public static final Duration INTERVAL = Duration.ofSeconds(5);

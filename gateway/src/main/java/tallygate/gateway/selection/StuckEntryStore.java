@@ -35,8 +35,8 @@ public interface StuckEntryStore extends StaleSignatures {
     record Total(long entries, Money amount) {}
 
     /**
-     * Hands over the next tasks that are ignored, recovered or have no order although they carry an entry, or that wait to be
-     * booked. The first call on a database starts at its own time, so that the tasks of earlier versions are left
+     * Hands over the next tasks that are ignored, recovered or have no order although they carry an entry, or that wait
+     * to be booked. The first call on a database starts at its own time, so that the tasks of earlier versions are left
      * alone.
      *
      * @return whether there may be more

@@ -6,8 +6,8 @@ import java.util.Optional;
 import tallygate.gateway.audit.Actor;
 
 /**
- * The tasks of a route that wait for a retry. A retry that is made early does not count against the schedule, so sending
- * tasks to a receiver that is still down cannot exhaust them.
+ * The tasks of a route that wait for a retry. A retry that is made early does not count against the schedule, so
+ * sending tasks to a receiver that is still down cannot exhaust them.
  */
 public interface BackoffStore {
     /**
@@ -38,7 +38,8 @@ public interface BackoffStore {
     }
 
     /**
-     * Makes the tasks that wait for a retry or for the circuit breaker due now, and has open breakers probe at once. Audited.
+     * Makes the tasks that wait for a retry or for the circuit breaker due now, and has open breakers probe at once.
+     * Audited.
      *
      * @return how many
      */

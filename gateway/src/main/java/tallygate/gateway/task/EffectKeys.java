@@ -5,9 +5,10 @@ import java.util.Optional;
 import tallygate.callback.EffectKind;
 
 /**
- * The format of stored effect keys, {@code scope:kind:reference}. An effect counts once per scope. The scope is the account
- * for an endpoint's main route, {@code account@route} for an additional route, and {@code account@} for ignored events, which
- * must not take an effect away from any route. Account and route names contain neither {@code @} nor {@code :}.
+ * The format of stored effect keys, {@code scope:kind:reference}. An effect counts once per scope. The scope is the
+ * account for an endpoint's main route, {@code account@route} for an additional route, and {@code account@} for ignored
+ * events, which must not take an effect away from any route. Account and route names contain neither {@code @} nor
+ * {@code :}.
  */
 public final class EffectKeys {
     private static final List<EffectKind> KINDS = List.of(EffectKind.values());

@@ -4,8 +4,8 @@ import java.util.List;
 import tallygate.callback.Outcome;
 
 /**
- * The causes of a failed attempt or a hold on which decisions depend. Errors are stored as English text, also by earlier
- * versions, and this is their one reader: a cause is known by how the text begins. So these texts never change.
+ * The causes of a failed attempt or a hold on which decisions depend. Errors are stored as English text, also by
+ * earlier versions, and this is their one reader: a cause is known by how the text begins. So these texts never change.
  */
 public enum ErrorCause {
     RATE_LIMITED("HTTP 429"),

@@ -7,7 +7,10 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import tallygate.callback.PaymentEvent;
 
-/** A route's {@code events} setting: event type patterns, where {@code *} matches any text, {@code effect:KIND} entries, and {@code !TYPE} exclusions. */
+/**
+ * A route's {@code events} setting: event type patterns, where {@code *} matches any text, {@code effect:KIND} entries,
+ * and {@code !TYPE} exclusions.
+ */
 public final class EventSelector {
     public static final String EFFECT_PREFIX = "effect:";
     public static final String EXCEPT_PREFIX = "!";

@@ -8,7 +8,10 @@ public interface HandOver {
     /** Reserves capacity for one task. If false (full, unknown or ordered route, or draining), insert it as pending. */
     boolean reserve(String route);
 
-    /** The same for a task that no other has to precede. A route with the order of {@code format: original} takes it too. */
+    /**
+     * The same for a task that no other has to precede. A route with the order of {@code format: original} takes it
+     * too.
+     */
     default boolean reserveInOrder(String route) {
         return reserve(route);
     }

@@ -38,7 +38,10 @@ public interface LaneStore {
     /** @param by the user, or {@code tallygate} when the gateway did it itself */
     record Pause(Instant since, String by, String why) {}
 
-    /** Gives each route its lane now, so that operators can pause it before its first task. A store may do that lazily instead. */
+    /**
+     * Gives each route its lane now, so that operators can pause it before its first task. A store may do that lazily
+     * instead.
+     */
     default void register(Collection<String> routes) {}
 
     /** All lanes, ordered by id. */

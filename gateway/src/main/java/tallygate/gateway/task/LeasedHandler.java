@@ -5,7 +5,10 @@ import tallygate.callback.handler.Handler;
 
 /** A handler that needs the lease, for example to complete the task in its own transaction. */
 public interface LeasedHandler extends Handler {
-    /** The handler has committed the task as ignored. Nothing is left to write, and the receiver's health is not affected. */
+    /**
+     * The handler has committed the task as ignored. Nothing is left to write, and the receiver's health is not
+     * affected.
+     */
     Outcome ENDED_WITHOUT_CALL = new Outcome.Done("the route does not select its payment");
 
     /**

@@ -56,7 +56,9 @@ public record LeasedTask(
                 task.event().content());
     }
 
-    /** The effect key that the receiver may book under; empty for a delivered sibling and while the effect is withheld. */
+    /**
+     * The effect key that the receiver may book under; empty for a delivered sibling and while the effect is withheld.
+     */
     public String carriedEffectKey() {
         return payment().withholdsEffect() || payment().isDeliveredSibling() ? "" : effectKey();
     }

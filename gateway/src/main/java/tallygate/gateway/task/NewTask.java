@@ -32,7 +32,9 @@ public record NewTask(
 
     /** The initial state of a task. */
     public sealed interface Start {
-        /** Inserted already leased by this node (status 1, epoch 1, attempts 1): handed over in memory after the commit. */
+        /**
+         * Inserted already leased by this node (status 1, epoch 1, attempts 1): handed over in memory after the commit.
+         */
         record Leased() implements Start {}
 
         /** Inserted due at once: any node claims it. */

@@ -6,11 +6,14 @@ import java.util.function.Predicate;
 import tallygate.callback.PaymentEvent;
 
 /**
- * A query returns an object's whole history. What is older than the account's opening, and was not asked for, is an opening
- * fact: it supplies the order and the target of reversals, but is neither delivered nor entered into the ledger.
+ * A query returns an object's whole history. What is older than the account's opening, and was not asked for, is an
+ * opening fact: it supplies the order and the target of reversals, but is neither delivered nor entered into the
+ * ledger.
  */
 public final class OpeningFacts {
-    /** An id of its own, so that the same event can still be stored as news if a notification or a backfill brings it. */
+    /**
+     * An id of its own, so that the same event can still be stored as news if a notification or a backfill brings it.
+     */
     private static final String ID_PREFIX = "tallygate-opening:";
 
     private OpeningFacts() {}

@@ -7,7 +7,9 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 
-/** Stores the probes that ask a shop's database about a payment's order. Every method may throw {@link StoreException}. */
+/**
+ * Stores the probes that ask a shop's database about a payment's order. Every method may throw {@link StoreException}.
+ */
 public interface OrderProbeStore {
     /**
      * @param isDelivered false if it is asked about only because another discrepancy says that the shop may lack it

@@ -19,7 +19,10 @@ public record Ordering(Duration settle, boolean isFailureBlocking, boolean isByP
         }
     }
 
-    /** The order that {@code format: original} implies gives way to {@link RefusalOrder}. One that the user wrote does not. */
+    /**
+     * The order that {@code format: original} implies gives way to {@link RefusalOrder}. One that the user wrote does
+     * not.
+     */
     public boolean passesRefused() {
         return isByPayment && !bindsOtherNodes;
     }

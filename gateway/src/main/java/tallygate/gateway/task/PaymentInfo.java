@@ -11,8 +11,8 @@ import tallygate.callback.PaymentFacts;
  *
  * @param flags bits of {@link Flag}
  * @param ids all known ids of the payment, the provider's payment id first
- * @param reverses for a reversal, the effect it undoes, as {@code kind:reference}, or {@code kind:*} for any of its payment;
- *     the kind {@code collected} matches both {@code paid} and {@code captured}
+ * @param reverses for a reversal, the effect it undoes, as {@code kind:reference}, or {@code kind:*} for any of its
+ *     payment; the kind {@code collected} matches both {@code paid} and {@code captured}
  * @param uncapturedMinor the released part of an authorisation that the provider also reports as a refund
  * @param batchId identifies the request if it held several events
  * @param formerAccounts earlier names of the account, whose events and effects count as its own
@@ -139,7 +139,10 @@ public record PaymentInfo(
         }
     }
 
-    /** The bits are stored in {@code async_task.payment_flags} and never change. Other classes read them through named methods. */
+    /**
+     * The bits are stored in {@code async_task.payment_flags} and never change. Other classes read them through named
+     * methods.
+     */
     public enum Flag {
         /** Absent on a shop's own tasks and on events that were stored before payments were tracked. */
         TRACKED(1),
@@ -162,7 +165,8 @@ public record PaymentInfo(
         TEST(1 << 11),
         /**
          * The account's history decides. With {@link #TEST}, a test event on an endpoint that does not state its
-         * environment. Without it, an event under the rule of {@link Sandboxes}, which sets that flag or clears this one.
+         * environment. Without it, an event under the rule of {@link Sandboxes}, which sets that flag or clears this
+         * one.
          */
         HOLD_IF_LIVE(1 << 12),
         /** The request is stored once for the batch instead of in the task's row. */
@@ -191,7 +195,10 @@ public record PaymentInfo(
         CAPTURED_FUNDS(1 << 25),
         CORRECTS_PAYMENT(1 << 26),
         AFTER_TARGET(1 << 27),
-        /** With {@link #IGNORED}: the route's {@code select} does not match the payment. The task keeps its route's scope. */
+        /**
+         * With {@link #IGNORED}: the route's {@code select} does not match the payment. The task keeps its route's
+         * scope.
+         */
         NOT_SELECTED(1 << 28),
         /** An operator has undone the void of the event, and the ledger has yet to book that. */
         RESTORED(1 << 29),
@@ -438,8 +445,8 @@ public record PaymentInfo(
     }
 
     /**
-     * Whether the idempotency key is the effect key rather than the event's. An effect that follows its event in a second
-     * delivery always uses the effect key, because the receiver has seen the event's key.
+     * Whether the idempotency key is the effect key rather than the event's. An effect that follows its event in a
+     * second delivery always uses the effect key, because the receiver has seen the event's key.
      */
     public boolean isKeyedByEffect() {
         return has(Flag.WITHHELD) ? has(Flag.BOOKED) : !has(Flag.EVERY_EVENT) && !isDeliveredSibling();

@@ -76,8 +76,8 @@ public interface ProbeStore {
     void postpone(TaskId task, Duration delay);
 
     /**
-     * Records the result. The probe of a confirmed success is deleted. If the task has ended again since the claim, its new
-     * probe stays open.
+     * Records the result. The probe of a confirmed success is deleted. If the task has ended again since the claim, its
+     * new probe stays open.
      *
      * @param isReopened the task was opened again because of it
      */

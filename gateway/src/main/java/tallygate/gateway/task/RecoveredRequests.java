@@ -8,7 +8,10 @@ public final class RecoveredRequests {
     /** The request's body is an event from the provider's event list, as its webhook would have carried it. */
     public static final String FROM_EVENT_LIST = MARK + "event-list";
 
-    /** Follows {@link #MARK} if a query has found the end of a pending refund, for which the provider may send no webhook. */
+    /**
+     * Follows {@link #MARK} if a query has found the end of a pending refund, for which the provider may send no
+     * webhook.
+     */
     public static final String PENDING_REFUND = "pending-refund";
 
     /** Ends the stored id of a webhook whose own id is taken by a recovered copy. */

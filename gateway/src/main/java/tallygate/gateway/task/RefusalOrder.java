@@ -6,9 +6,10 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Decides whether an event may pass older ones of its payment that the shop has refused. A broken shop sends the same responses as one
- * that does not want an event, and after an outage the order must hold. So unless the shop is known to work, an event goes only right
- * after the older ones were refused once more. If the shop has recovered, it takes those first.
+ * Decides whether an event may pass older ones of its payment that the shop has refused. A broken shop sends the same
+ * responses as one that does not want an event, and after an outage the order must hold. So unless the shop is known to
+ * work, an event goes only right after the older ones were refused once more. If the shop has recovered, it takes those
+ * first.
  */
 public final class RefusalOrder {
     /** From the commit of an attempt until it has woken the tasks behind it. */

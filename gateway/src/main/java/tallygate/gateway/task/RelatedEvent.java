@@ -7,7 +7,8 @@ import tallygate.callback.EffectKind;
 import tallygate.callback.PaymentEvent;
 
 /**
- * An event that a route gets, as far as it tells which of two events about one object, payment or order is the later state.
+ * An event that a route gets, as far as it tells which of two events about one object, payment or order is the later
+ * state.
  *
  * @param object the provider's id of what the event is about
  * @param time by the provider's clock, often in whole seconds
@@ -30,9 +31,9 @@ public record RelatedEvent(
     }
 
     /**
-     * Whether a shop that has this event would move backwards if it got the other one now. A state is replaced by any later one of its
-     * object, and by money that has moved since. Money is replaced only by other money: a later movement of its object, or one that takes
-     * the payment back.
+     * Whether a shop that has this event would move backwards if it got the other one now. A state is replaced by any
+     * later one of its object, and by money that has moved since. Money is replaced only by other money: a later
+     * movement of its object, or one that takes the payment back.
      */
     public boolean replaces(RelatedEvent other) {
         int age = time.compareTo(other.time);

@@ -2,7 +2,10 @@ package tallygate.gateway.task;
 
 import java.time.Duration;
 
-/** Removes the payloads, and later the rows, of finished tasks in small steps shared among nodes. Uses the database's clock. */
+/**
+ * Removes the payloads, and later the rows, of finished tasks in small steps shared among nodes. Uses the database's
+ * clock.
+ */
 public interface RetentionStore {
     /** What a pass removes. */
     enum Pass {

@@ -4,8 +4,8 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Some providers' sandboxes send events that look live. On an endpoint with {@code environment: test} they are booked as
- * tests, unless the account has live entries: then the setting is likely a leftover, and its money is real.
+ * Some providers' sandboxes send events that look live. On an endpoint with {@code environment: test} they are booked
+ * as tests, unless the account has live entries: then the setting is likely a leftover, and its money is real.
  */
 public interface Sandboxes {
     Set<String> PROVIDERS = Set.of("alipay", "unionpay");

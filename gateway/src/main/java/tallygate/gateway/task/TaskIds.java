@@ -21,7 +21,9 @@ public final class TaskIds {
 
     private final long node;
     private final InstantSource clock;
-    /** Milliseconds since 2020 and sequence, side by side: a sequence that overflows borrows from the next millisecond. */
+    /**
+     * Milliseconds since 2020 and sequence, side by side: a sequence that overflows borrows from the next millisecond.
+     */
     private final AtomicLong last;
 
     /**

@@ -33,7 +33,9 @@ public record TaskRow(
         Optional<TaskStatus> carrierStatus)
         implements StoredTask {
 
-    /** The status for operators: {@code ignored}, the carrier's for a sibling that is not delivered, or the task's own. */
+    /**
+     * The status for operators: {@code ignored}, the carrier's for a sibling that is not delivered, or the task's own.
+     */
     public String displayStatus() {
         return payment().isIgnored()
                 ? "ignored"

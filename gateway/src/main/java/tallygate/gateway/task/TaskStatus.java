@@ -37,8 +37,8 @@ public enum TaskStatus {
     }
 
     /**
-     * The transitions of workers and operators. PROCESSING to itself is the takeover of an expired lease, with the next epoch.
-     * Booking also completes a pending task whose effect another one carries.
+     * The transitions of workers and operators. PROCESSING to itself is the takeover of an expired lease, with the next
+     * epoch. Booking also completes a pending task whose effect another one carries.
      */
     public Set<TaskStatus> next() {
         return switch (this) {

@@ -4,7 +4,9 @@ import java.time.Duration;
 import java.util.Optional;
 import tallygate.callback.FailedCall;
 
-/** The update that ends an attempt. It is guarded by id, PROCESSING status and epoch, so a lost lease changes nothing. */
+/**
+ * The update that ends an attempt. It is guarded by id, PROCESSING status and epoch, so a lost lease changes nothing.
+ */
 public sealed interface TaskTransition {
     Lease lease();
 

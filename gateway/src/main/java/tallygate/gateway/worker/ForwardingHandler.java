@@ -35,8 +35,8 @@ public final class ForwardingHandler extends HandlerDecorator {
     private static final Duration FRESH = Duration.ofMinutes(2);
 
     /**
-     * The part of the provider's window that is left for the transfer and the receiver's clock. With a shorter window, such as the
-     * 5 s of Paddle's SDKs, every attempt is signed.
+     * The part of the provider's window that is left for the transfer and the receiver's clock. With a shorter window,
+     * such as the 5 s of Paddle's SDKs, every attempt is signed.
      */
     private static final Duration MARGIN = Duration.ofMinutes(3);
 
@@ -145,7 +145,9 @@ public final class ForwardingHandler extends HandlerDecorator {
                 .collect(Collectors.toSet());
     }
 
-    /** The handler forwards what follows {@code /callbacks/NAME}, so the endpoint's other paths are rewritten to that. */
+    /**
+     * The handler forwards what follows {@code /callbacks/NAME}, so the endpoint's other paths are rewritten to that.
+     */
     private static String canonicalTarget(String endpoint, List<String> paths, RawRequest request) {
         return paths.stream()
                 .map(path -> path.endsWith("/") ? path : path + "/")

@@ -6,7 +6,10 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.LongSupplier;
 
-/** Decides when a scan ignores the store's low-water mark: at startup, after a failure and periodically. Not thread-safe. */
+/**
+ * Decides when a scan ignores the store's low-water mark: at startup, after a failure and periodically. Not
+ * thread-safe.
+ */
 final class FullScanSchedule {
     private final LongSupplier nanos;
     private final long everyNanos;

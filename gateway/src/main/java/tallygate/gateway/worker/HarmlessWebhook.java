@@ -14,8 +14,8 @@ import tallygate.gateway.task.EventRouting;
 import tallygate.signature.RawRequest;
 
 /**
- * A webhook that changes nothing in a shop: of a type that nobody handles where the provider's format has one, otherwise the
- * smallest payment for an order that does not exist.
+ * A webhook that changes nothing in a shop: of a type that nobody handles where the provider's format has one,
+ * otherwise the smallest payment for an order that does not exist.
  */
 public final class HarmlessWebhook {
     private final String endpoint;

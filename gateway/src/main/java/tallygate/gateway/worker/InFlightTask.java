@@ -9,7 +9,10 @@ import tallygate.gateway.worker.limit.ReceiverSignal;
 import tallygate.gateway.worker.limit.RouteLimiter;
 import tallygate.gateway.worker.policy.WorkRoute;
 
-/** One leased task on this node, from its claim until its outcome is committed. Changed by {@link InFlightTasks} only, under its lock. */
+/**
+ * One leased task on this node, from its claim until its outcome is committed. Changed by {@link InFlightTasks} only,
+ * under its lock.
+ */
 final class InFlightTask {
     enum Phase {
         WAITING,

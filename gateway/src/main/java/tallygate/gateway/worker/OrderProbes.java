@@ -29,8 +29,8 @@ import tallygate.gateway.task.TaskId;
 import tallygate.gateway.task.TaskRow;
 
 /**
- * The part of {@link OutcomeProbeJob} for routes that ask a shop's database. A no is reported and asked again, and never sends
- * anything. A yes ends the reports that the shop may lack the payment.
+ * The part of {@link OutcomeProbeJob} for routes that ask a shop's database. A no is reported and asked again, and
+ * never sends anything. A yes ends the reports that the shop may lack the payment.
  */
 public final class OrderProbes {
     private static final Duration REVIEW_INTERVAL = Duration.ofSeconds(15);

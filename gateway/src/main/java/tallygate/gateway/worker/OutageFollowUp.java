@@ -12,8 +12,8 @@ import org.slf4j.LoggerFactory;
 import tallygate.gateway.task.BackoffStore;
 
 /**
- * Sends the tasks that an outage left in backoff once their route succeeds again. Each batch is twice the last and waits
- * for a further success, so a receiver that fails again gets no more.
+ * Sends the tasks that an outage left in backoff once their route succeeds again. Each batch is twice the last and
+ * waits for a further success, so a receiver that fails again gets no more.
  */
 public final class OutageFollowUp {
     public static final Duration INTERVAL = Duration.ofSeconds(2);

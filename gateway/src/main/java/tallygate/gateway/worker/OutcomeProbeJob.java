@@ -35,7 +35,8 @@ import tallygate.gateway.worker.policy.WorkRoute;
 /**
  * Asks receivers in batches whether successful tasks really took effect. A negative reply reopens the task once, with
  * an audit entry, or opens a discrepancy. A missing reply is never treated as negative. Failed tasks with an unknown
- * outcome are checked too, so that an operator knows before compensating. {@link OrderProbes} has the rules for a shop's database.
+ * outcome are checked too, so that an operator knows before compensating. {@link OrderProbes} has the rules for a
+ * shop's database.
  */
 public final class OutcomeProbeJob implements ProbeJob {
     static final String KIND = DiscrepancyKind.EFFECT_MISSING.code();

@@ -14,9 +14,9 @@ import tallygate.callback.handler.Handler;
 import tallygate.callback.provider.BoundProvider;
 
 /**
- * Notices that a shop has begun to refuse signatures with a status that counts as success. When the status for an event type
- * changes, the shop is sent a harmless webhook with a wrong signature: if that gets the new status too, the new status is its
- * refusal. Each node learns the usual statuses anew after a start or reload.
+ * Notices that a shop has begun to refuse signatures with a status that counts as success. When the status for an event
+ * type changes, the shop is sent a harmless webhook with a wrong signature: if that gets the new status too, the new
+ * status is its refusal. Each node learns the usual statuses anew after a start or reload.
  */
 public final class RefusalWatch extends HandlerDecorator {
     /** Event types come from verified webhooks, but a provider may put ids into them. */

@@ -52,7 +52,10 @@ final class RouteQueue {
         return isPaused || limiter.isBlocked();
     }
 
-    /** How long the breaker keeps the task waiting. Probes that the receiver would refuse anyway could keep it open for good. */
+    /**
+     * How long the breaker keeps the task waiting. Probes that the receiver would refuse anyway could keep it open for
+     * good.
+     */
     Duration breakerWait(LeasedTask task) {
         return limiter.choosesProbes() ? types.probeDelay(task) : limiter.openFor();
     }

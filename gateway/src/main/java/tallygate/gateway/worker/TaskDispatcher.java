@@ -156,7 +156,10 @@ final class TaskDispatcher {
         dispatch();
     }
 
-    /** A receiver that rejects a type without money, which it never took, is no bad release. Pausing it would stop the payments. */
+    /**
+     * A receiver that rejects a type without money, which it never took, is no bad release. Pausing it would stop the
+     * payments.
+     */
     private boolean isUnwanted(InFlightTask inFlight, Outcome outcome) {
         LeasedTask task = inFlight.task();
         return outcome instanceof Outcome.Permanent

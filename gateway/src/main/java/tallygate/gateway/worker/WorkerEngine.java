@@ -32,7 +32,9 @@ record WorkerEngine(
         WorkerMetrics metrics) {
     private static final Duration SUSPENDED_INTERVAL = Duration.ofSeconds(1);
 
-    /** What a node of a cluster needs besides its {@link WorkStore}: lane pauses, backlog metrics and outcome probes. */
+    /**
+     * What a node of a cluster needs besides its {@link WorkStore}: lane pauses, backlog metrics and outcome probes.
+     */
     record Cluster(LaneStore lanes, AdminStore tasks, ProbeJob probe) {}
 
     static WorkerEngine of(

@@ -13,7 +13,9 @@ import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.stereotype.Component;
 import org.springframework.web.client.RestClient;
 
-/** Sends a stored event to the receiver. db-scheduler deletes the task after a success and retries after an exception. */
+/**
+ * Sends a stored event to the receiver. db-scheduler deletes the task after a success and retries after an exception.
+ */
 @Component
 class EventDelivery {
     private final Signatures signatures;

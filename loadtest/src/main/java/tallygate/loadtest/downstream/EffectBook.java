@@ -5,7 +5,10 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;
 
-/** Counts deliveries per idempotency key, and records each event's key to detect one that changes between attempts. Thread-safe. */
+/**
+ * Counts deliveries per idempotency key, and records each event's key to detect one that changes between attempts.
+ * Thread-safe.
+ */
 public final class EffectBook {
     /**
      * Delivery counts.

@@ -6,7 +6,10 @@ import java.util.TreeMap;
 import java.util.stream.IntStream;
 import org.HdrHistogram.Histogram;
 
-/** One loop's response counts, with throughput and latencies for the measured window. Not thread-safe; merged after the run. */
+/**
+ * One loop's response counts, with throughput and latencies for the measured window. Not thread-safe; merged after the
+ * run.
+ */
 final class ResponseRecorder {
     private static final int STATUS_MAX = 599;
     private static final long LATENCY_MICROS_MAX = 600_000_000;

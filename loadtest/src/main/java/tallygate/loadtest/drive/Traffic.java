@@ -1,6 +1,8 @@
 package tallygate.loadtest.drive;
 
-/** Decides what to send and when, and receives the results. Called by one loop thread. Times are monotonic nanoseconds. */
+/**
+ * Decides what to send and when, and receives the results. Called by one loop thread. Times are monotonic nanoseconds.
+ */
 public interface Traffic {
     /** Returned by {@link #nextDue} if nothing is scheduled. */
     long NOTHING = Long.MAX_VALUE;

@@ -17,9 +17,9 @@ public record ResendPlan(List<Duration> delays) {
     /**
      * A provider's plan by name, or delays of one's own as {@code 1s,4s,16s}.
      *
-     * <p>{@code wechatpay} and {@code alipay} are the delays of the providers' notification documents (15 attempts within a
-     * day; 8 within 25 hours). Stripe documents only "up to three days with exponential back-off": {@code stripe} is a plan
-     * of that length with doubling delays.
+     * <p>{@code wechatpay} and {@code alipay} are the delays of the providers' notification documents (15 attempts
+     * within a day; 8 within 25 hours). Stripe documents only "up to three days with exponential back-off":
+     * {@code stripe} is a plan of that length with doubling delays.
      */
     public static ResendPlan of(String text) {
         String delays = switch (text) {

@@ -7,7 +7,8 @@ import java.sql.SQLException;
 
 /**
  * Makes saga steps idempotent through one table, keyed by the forward request's id and written in the participant's own
- * transaction. A rollback removes the marker along with the work. Requires InnoDB or PostgreSQL, and at least READ COMMITTED.
+ * transaction. A rollback removes the marker along with the work. Requires InnoDB or PostgreSQL, and at least READ
+ * COMMITTED.
  *
  * <p>The first statement is an upsert and always takes an exclusive lock, so concurrent requests for a step queue
  * instead of deadlocking on a shared one.
@@ -150,8 +151,8 @@ public final class Guard {
     }
 
     /**
-     * What is known of a request, for the status URL: {@code done}, {@code running}, {@code refused}, {@code compensated} or
-     * {@code unknown}.
+     * What is known of a request, for the status URL: {@code done}, {@code running}, {@code refused},
+     * {@code compensated} or {@code unknown}.
      */
     public String state(Connection connection, String requestId) throws SQLException {
         try (PreparedStatement statement = connection.prepareStatement(READ)) {

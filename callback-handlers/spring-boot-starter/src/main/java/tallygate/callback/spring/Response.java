@@ -14,7 +14,10 @@ record Response(int status, byte[] json) {
         this(status, new byte[0]);
     }
 
-    /** Commits the container's own response, which no converter, interceptor or filter of the application can change afterwards. */
+    /**
+     * Commits the container's own response, which no converter, interceptor or filter of the application can change
+     * afterwards.
+     */
     ServerResponse send() throws IOException {
         var attributes = (ServletRequestAttributes) RequestContextHolder.currentRequestAttributes();
         HttpServletResponse response = Objects.requireNonNull(attributes.getResponse());

@@ -3,8 +3,8 @@ package tallygate.callback.spring;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A bean of this type serves one saga step. Each method runs at most once per step, in the transaction that writes the guard table.
- * A compensation is called only if its action took effect, and an action never after its compensation.
+ * A bean of this type serves one saga step. Each method runs at most once per step, in the transaction that writes the
+ * guard table. A compensation is called only if its action took effect, and an action never after its compensation.
  */
 public interface SagaParticipant {
     /** The path of the step's {@code action}. Its {@code compensation} is this path followed by {@code /undo}. */
@@ -12,7 +12,8 @@ public interface SagaParticipant {
 
     /**
      * @return the step's result, which is sent as JSON; null for none
-     * @throws StepRefusedException to refuse the step for good, which rolls the saga back; any other exception is retried
+     * @throws StepRefusedException to refuse the step for good, which rolls the saga back; any other exception is
+     *     retried
      */
     @Nullable
     Object perform(SagaRequest request);

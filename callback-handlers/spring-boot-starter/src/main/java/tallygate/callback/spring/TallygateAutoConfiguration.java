@@ -25,7 +25,10 @@ import org.springframework.web.servlet.function.ServerResponse;
 import tallygate.callback.receiver.Receiver;
 import tallygate.callback.receiver.WebhookSecret;
 
-/** Serves every {@link PaymentReceiver} and {@link SagaParticipant} to requests that {@code tallygate.secret} has signed. */
+/**
+ * Serves every {@link PaymentReceiver} and {@link SagaParticipant} to requests that {@code tallygate.secret} has
+ * signed.
+ */
 @AutoConfiguration
 @ConditionalOnWebApplication(type = ConditionalOnWebApplication.Type.SERVLET)
 public class TallygateAutoConfiguration {

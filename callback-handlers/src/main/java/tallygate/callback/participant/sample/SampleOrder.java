@@ -71,7 +71,9 @@ public final class SampleOrder implements AutoCloseable {
         }
     }
 
-    /** The configuration of the participants and the {@code order-create} saga, whose calls are signed with the secret. */
+    /**
+     * The configuration of the participants and the {@code order-create} saga, whose calls are signed with the secret.
+     */
     public String yaml(String secret) {
         StringBuilder yaml = new StringBuilder("sagas:\n  participants:\n");
         for (OrderFlow flow : OrderFlow.values()) {

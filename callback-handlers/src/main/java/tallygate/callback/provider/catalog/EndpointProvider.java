@@ -30,8 +30,8 @@ import tallygate.signature.RawRequest;
 import tallygate.signature.Reason;
 
 /**
- * Wraps a bound provider with the endpoint's API clients, event settings and key validity periods. A signature by a key outside its period is rejected unless another
- * valid key matches.
+ * Wraps a bound provider with the endpoint's API clients, event settings and key validity periods. A signature by a key
+ * outside its period is rejected unless another valid key matches.
  */
 final class EndpointProvider implements BoundProvider {
     private static final int ACCEPTED = 200;

@@ -43,7 +43,10 @@ public final class Providers {
             CredentialKey.Kind.SECRETS_MAYBE_EMPTY,
             CredentialKey.Kind.SECRETS_BY_ID);
 
-    /** Built in since 0.4.0. An operator's earlier definition of the same name takes precedence, since its event ids are stored. */
+    /**
+     * Built in since 0.4.0. An operator's earlier definition of the same name takes precedence, since its event ids are
+     * stored.
+     */
     private static final Set<String> REPLACEABLE = Set.of("allinpay", "epay", "huifu", "lakala");
 
     private final SequencedSet<String> names = new LinkedHashSet<>(BuiltInRecipes.NAMES);
@@ -136,7 +139,10 @@ public final class Providers {
         return named(provider).map(Providers::notes);
     }
 
-    /** The event types that a built-in definition books or knows, some as patterns with {@code *}. Empty for any other definition. */
+    /**
+     * The event types that a built-in definition books or knows, some as patterns with {@code *}. Empty for any other
+     * definition.
+     */
     public List<String> eventTypes(String provider) {
         return named(provider)
                 .filter(definition -> !custom.contains(definition)

@@ -87,8 +87,8 @@ final class AlipayEvents {
     }
 
     /**
-     * A trade finishes when it can no longer be refunded, and that notice repeats its payment or its last refund. A trade that
-     * allows no refunds finishes at once, so that the notice is news.
+     * A trade finishes when it can no longer be refunded, and that notice repeats its payment or its last refund. A
+     * trade that allows no refunds finishes at once, so that the notice is news.
      */
     private static Optional<Instant> restatedAt(FormFields fields) {
         Optional<Instant> finished = time(fields, "gmt_close").or(() -> time(fields, "notify_time"));

@@ -45,8 +45,8 @@ import tallygate.signature.VerificationKey;
 import tallygate.signature.WireText;
 
 /**
- * App Store Server Notifications V2: a JWS that carries its certificate chain, with the transaction as another JWS inside.
- * The checks are those of Apple's library in its offline mode.
+ * App Store Server Notifications V2: a JWS that carries its certificate chain, with the transaction as another JWS
+ * inside. The checks are those of Apple's library in its offline mode.
  *
  * @param roots by serial number
  */

@@ -29,7 +29,9 @@ import tallygate.signature.HashAlgorithm;
 import tallygate.signature.RawRequest;
 import tallygate.signature.WireText;
 
-/** Douyin mini-program guarantee payments: SHA-1 over the sorted values and a token; the content is JSON inside JSON. */
+/**
+ * Douyin mini-program guarantee payments: SHA-1 over the sorted values and a token; the content is JSON inside JSON.
+ */
 record DouyinMini(List<Secret> tokens, EndpointOptions options) implements Scheme {
     private static final Responses RESPONSES = Responses.of(
                     "application/json",

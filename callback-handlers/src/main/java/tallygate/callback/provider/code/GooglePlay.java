@@ -31,8 +31,8 @@ import tallygate.signature.SignatureMaker;
 import tallygate.signature.WireText;
 
 /**
- * Google Play's real-time developer notifications, pushed by Pub/Sub with an OpenID Connect token. The token authenticates
- * the sender but does not cover the body, so money is booked only from the Play Developer API.
+ * Google Play's real-time developer notifications, pushed by Pub/Sub with an OpenID Connect token. The token
+ * authenticates the sender but does not cover the body, so money is booked only from the Play Developer API.
  *
  * @param pushAccount the email address of the service account that the push subscription authenticates as
  * @param audience empty for the endpoint's URL, which is Pub/Sub's default
@@ -130,7 +130,9 @@ record GooglePlay(
         return audience.isEmpty() ? options.publicUrl().orElse(url) : audience;
     }
 
-    /** Google signs a token for any of its customers and any audience, so the service account is what identifies ours. */
+    /**
+     * Google signs a token for any of its customers and any audience, so the service account is what identifies ours.
+     */
     private void checkSender(JsonValue claims, String expectedAudience) throws VerificationException {
         if (!ISSUERS.contains(claims.scalarAt("/iss"))
                 || !claims.scalarAt("/email_verified").equals("true")

@@ -54,7 +54,9 @@ record Redsys(List<Key> keys, EndpointOptions options) implements Scheme {
     /** The transaction types of a payment, and of one made through a PayGold link. */
     private static final Set<String> PAYMENTS = Set.of("0", "38");
 
-    /** Authorisations, authentications, their cancellations, payment links and stored cards. Any other type is reported. */
+    /**
+     * Authorisations, authentications, their cancellations, payment links and stored cards. Any other type is reported.
+     */
     private static final Set<String> HARMLESS = Set.of("1", "7", "9", "15", "17", "44", "F", "O", "Q");
 
     private static final String CAPTURE = "2";

@@ -39,7 +39,9 @@ import tallygate.signature.Reason;
 import tallygate.signature.SignatureMaker;
 import tallygate.signature.WireText;
 
-/** Tpay (Poland): a detached JWS over the body, and an MD5 sum with the merchant's security code (docs-api.tpay.com). */
+/**
+ * Tpay (Poland): a detached JWS over the body, and an MD5 sum with the merchant's security code (docs-api.tpay.com).
+ */
 record Tpay(List<KnownKey> keys, List<Secret> securityCodes, String certificateUrlPrefix, EndpointOptions options)
         implements Scheme {
     private static final PublicKeyAlgorithm ALGORITHM = PublicKeyAlgorithm.RSA_SHA256;

@@ -40,8 +40,8 @@ import tallygate.signature.UnusableKeyException;
 import tallygate.signature.WireText;
 
 /**
- * WeChat mini-program virtual payment, which uses the mini-program's message push. Only encrypted messages are accepted,
- * because the signature of a plain one does not cover its body.
+ * WeChat mini-program virtual payment, which uses the mini-program's message push. Only encrypted messages are
+ * accepted, because the signature of a plain one does not cover its body.
  */
 record WechatVirtual(List<Secret> tokens, BlockCipher cipher, EndpointOptions options) implements Scheme {
     private static final Responses RESPONSES =

@@ -61,7 +61,10 @@ public final class ApiQueries {
         return provider.equals(StripeQuery.DEFINITION.provider()) && hasSetting.test("api-key");
     }
 
-    /** Whether some notifications of this signing provider are completed or confirmed by a query before they are delivered. */
+    /**
+     * Whether some notifications of this signing provider are completed or confirmed by a query before they are
+     * delivered.
+     */
     public static boolean completesSignedEvents(String provider) {
         return Stream.of(
                         RevolutQuery.DEFINITION,

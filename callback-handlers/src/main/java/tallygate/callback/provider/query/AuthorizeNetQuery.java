@@ -17,8 +17,8 @@ import tallygate.callback.provider.read.JsonWriter;
 import tallygate.callback.provider.read.UnreadableException;
 
 /**
- * Completes Authorize.Net's webhooks. A refund's does not name its payment, a void's does not say whether a payment or a
- * refund was voided, and an approval after a fraud review does not say whether it is a sale.
+ * Completes Authorize.Net's webhooks. A refund's does not name its payment, a void's does not say whether a payment or
+ * a refund was voided, and an approval after a fraud review does not say whether it is a sale.
  */
 final class AuthorizeNetQuery implements StateQuery {
     private static final String REFUND = "net.authorize.payment.refund.created";

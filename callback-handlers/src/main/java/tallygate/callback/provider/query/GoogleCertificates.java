@@ -12,7 +12,10 @@ import tallygate.signature.ProviderCertificate;
 import tallygate.signature.RawRequest;
 import tallygate.signature.UnusableKeyException;
 
-/** Downloads the certificates with which Google signs OpenID Connect tokens. They are self-signed and trusted through TLS. */
+/**
+ * Downloads the certificates with which Google signs OpenID Connect tokens. They are self-signed and trusted through
+ * TLS.
+ */
 final class GoogleCertificates implements CertificateSource {
     private final Api api;
 

@@ -65,7 +65,10 @@ final class GooglePlayApi {
         };
     }
 
-    /** Only a not-found response with Google's own reason proves that the object is unknown; any other error fails the query. */
+    /**
+     * Only a not-found response with Google's own reason proves that the object is unknown; any other error fails the
+     * query.
+     */
     private static JsonValue requireUnknownObject(ApiResult.Response response) throws QueryFailure {
         String reason;
         try {

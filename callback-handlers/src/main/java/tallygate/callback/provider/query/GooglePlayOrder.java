@@ -24,14 +24,18 @@ import tallygate.callback.provider.read.Moments;
 /**
  * An order of the Play Developer API. Each renewal of a subscription is an order of its own.
  *
- * @param purchase the product or subscription purchase, which has the app's references; empty if Google no longer has it
+ * @param purchase the product or subscription purchase, which has the app's references; empty if Google no longer has
+ *     it
  */
 record GooglePlayOrder(JsonValue order, JsonValue purchase) {
     private static final Amounts AMOUNTS = Amounts.in(AmountUnit.MAJOR);
     private static final String FULL_REFUND = "/orderHistory/refundEvent";
     private static final int NANO_DIGITS = 9;
 
-    /** The first order of a subscription is {@code GPA.1}, and its renewals are {@code GPA.1..0}, {@code GPA.1..1} and so on. */
+    /**
+     * The first order of a subscription is {@code GPA.1}, and its renewals are {@code GPA.1..0}, {@code GPA.1..1} and
+     * so on.
+     */
     private static final Pattern RENEWAL = Pattern.compile("(.+)\\.\\.([0-9]{1,6})");
 
     /** Google notifies well within this time of a charge. */

@@ -77,8 +77,8 @@ final class GooglePlayQuery implements StateQuery {
     }
 
     /**
-     * Returns the events of the purchase's orders, followed by the notification itself. If the notification says that money
-     * moved and Google does not know its order, its announcement stays, which opens a discrepancy.
+     * Returns the events of the purchase's orders, followed by the notification itself. If the notification says that
+     * money moved and Google does not know its order, its announcement stays, which opens a discrepancy.
      */
     private Found complete(PaymentEvent event, QueryTools tools)
             throws InterruptedException, QueryFailure, UnreadableException {
@@ -128,8 +128,8 @@ final class GooglePlayQuery implements StateQuery {
     }
 
     /**
-     * A purchase names only its latest order, but renewals are numbered. The notification may be about an earlier one if it
-     * has waited, or about the next one if the purchase lags behind.
+     * A purchase names only its latest order, but renewals are numbered. The notification may be about an earlier one
+     * if it has waited, or about the next one if the purchase lags behind.
      */
     private List<PaymentEvent> otherRenewals(String app, GooglePlayOrder latest, Instant notifiedAt, QueryTools tools)
             throws InterruptedException, QueryFailure, UnreadableException {

@@ -174,7 +174,10 @@ final class MercadoPagoQuery implements StateQuery {
         return drafts;
     }
 
-    /** Checkout Pro charges shipping beside the items. {@code total_paid_amount} would add the buyer's instalment interest. */
+    /**
+     * Checkout Pro charges shipping beside the items. {@code total_paid_amount} would add the buyer's instalment
+     * interest.
+     */
     private static String total(JsonValue payment) {
         String items = payment.scalarAt("/transaction_amount");
         long shipping = minor(payment, payment.scalarAt("/shipping_amount"));

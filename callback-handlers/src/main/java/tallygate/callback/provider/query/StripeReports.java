@@ -17,8 +17,8 @@ import tallygate.callback.provider.read.JsonValue;
 import tallygate.callback.provider.read.UnreadableException;
 
 /**
- * Downloads a day's activity, payouts and balances from Stripe (docs.stripe.com/reports/api). Report runs are asynchronous, so a
- * retry polls the existing run. Needs a live key that may write reports.
+ * Downloads a day's activity, payouts and balances from Stripe (docs.stripe.com/reports/api). Report runs are
+ * asynchronous, so a retry polls the existing run. Needs a live key that may write reports.
  */
 final class StripeReports implements StatementSource {
     private static final Set<String> FILE_HOSTS = Set.of("files.stripe.com");

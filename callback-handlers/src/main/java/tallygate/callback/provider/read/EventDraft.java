@@ -176,7 +176,8 @@ public final class EventDraft {
     /**
      * Declares money that the event does not book itself. This takes precedence over {@link #movesNoMoneyIf}.
      *
-     * @param reference that of the effect which would book it, or {@link Announcement#ANY}; empty for the event's transaction
+     * @param reference that of the effect which would book it, or {@link Announcement#ANY}; empty for the event's
+     *     transaction
      */
     public EventDraft announces(Direction direction, String reference) {
         announced = Optional.of(direction);
@@ -236,7 +237,10 @@ public final class EventDraft {
         return this;
     }
 
-    /** Adds the provider's customer ids and the customer's e-mail addresses, by which the payment can be found. Empty ones are left out. */
+    /**
+     * Adds the provider's customer ids and the customer's e-mail addresses, by which the payment can be found. Empty
+     * ones are left out.
+     */
     public EventDraft customer(String... terms) {
         customer = customer.plus(List.of(terms));
         return this;
@@ -375,7 +379,10 @@ public final class EventDraft {
                 facts(kind, announcement));
     }
 
-    /** Money that comes back has moved even if the gateway never saw it leave. A cancelled payment may never have been paid. */
+    /**
+     * Money that comes back has moved even if the gateway never saw it leave. A cancelled payment may never have been
+     * paid.
+     */
     private Direction bookedDirection(Optional<EffectKind> kind) {
         boolean comesBack = !reverses.isEmpty()
                 && kind.filter(known -> known.isReversal() && known.sign() > 0).isPresent();
@@ -384,7 +391,10 @@ public final class EventDraft {
                 .orElse(comesBack ? Direction.IN : Direction.NOTHING);
     }
 
-    /** The event says that the effect with this reference has failed. The ledger reports it if another event has booked that. */
+    /**
+     * The event says that the effect with this reference has failed. The ledger reports it if another event has booked
+     * that.
+     */
     public EventDraft denies(String reference) {
         denied = reference;
         return announces(Direction.NOTHING, reference);

@@ -15,8 +15,8 @@ import java.util.List;
 import java.util.SequencedMap;
 
 /**
- * A strict JSON parser for untrusted input: UTF-8 only, depth and lengths bounded, a repeated key is rejected, numbers keep their text.
- * Nothing may follow the value.
+ * A strict JSON parser for untrusted input: UTF-8 only, depth and lengths bounded, a repeated key is rejected, numbers
+ * keep their text. Nothing may follow the value.
  */
 public final class JsonReader {
     static final int DEPTH_MAX = 64;

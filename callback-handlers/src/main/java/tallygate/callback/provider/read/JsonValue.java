@@ -60,7 +60,9 @@ public sealed interface JsonValue {
         };
     }
 
-    /** The scalar at a path written as in RFC 6901, empty when there is none. For places that are not on the hot path. */
+    /**
+     * The scalar at a path written as in RFC 6901, empty when there is none. For places that are not on the hot path.
+     */
     default String scalarAt(String pointer) {
         return JsonPath.of(pointer).in(this).map(JsonValue::scalar).orElse("");
     }

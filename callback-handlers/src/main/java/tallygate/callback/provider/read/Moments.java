@@ -50,7 +50,10 @@ public final class Moments {
         return epochNumber(text).map(n -> n >= MILLIS_FROM ? Instant.ofEpochMilli(n) : Instant.ofEpochSecond(n));
     }
 
-    /** RFC 3339 and its relatives: either case, offsets with or without colon, a leap second counts as the one before it. */
+    /**
+     * RFC 3339 and its relatives: either case, offsets with or without colon, a leap second counts as the one before
+     * it.
+     */
     public static Optional<Instant> iso(String text) {
         try {
             var parsed = ISO.parse(text.replace(":60", ":59").replace(' ', 'T'));

@@ -17,8 +17,8 @@ import org.xml.sax.SAXParseException;
 import org.xml.sax.helpers.DefaultHandler;
 
 /**
- * A strict XML parser for untrusted input: a DOCTYPE is rejected outright, so nothing is expanded and nothing is fetched; depth and size
- * bounded.
+ * A strict XML parser for untrusted input: a DOCTYPE is rejected outright, so nothing is expanded and nothing is
+ * fetched; depth and size bounded.
  */
 public final class XmlReader {
     private static final int DEPTH_MAX = 32;

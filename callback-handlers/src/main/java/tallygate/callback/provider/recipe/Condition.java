@@ -23,8 +23,9 @@ record Condition(List<Test> tests) {
 
     /**
      * A compiled pattern with {@code *} wildcards. {@code ""} matches only an empty value, a lone {@code *} any
-     * non-empty value, and a leading {@code !} negates. <code>{key:NAME}</code> and <code>{json:/pointer}</code> match that
-     * value, ignoring case, and nothing if it is empty. <code>&gt;{json:/pointer}</code> matches a number above that one.
+     * non-empty value, and a leading {@code !} negates. <code>{key:NAME}</code> and <code>{json:/pointer}</code> match
+     * that value, ignoring case, and nothing if it is empty. <code>&gt;{json:/pointer}</code> matches a number above
+     * that one.
      *
      * @param pattern as written, without the negation
      */

@@ -108,7 +108,10 @@ record EventRule(
     /** How an event is tied to its payment; see {@link PaymentFacts}. */
     record Links(Choice payment, Choice references, List<Condition> inheritsOrder, List<Condition> provisionalOrder) {}
 
-    /** Values that take precedence where present. They stay out of the digest, so adding one keeps redeliveries duplicates. */
+    /**
+     * Values that take precedence where present. They stay out of the digest, so adding one keeps redeliveries
+     * duplicates.
+     */
     record Overrides(Choice id, Choice order, Choice transaction, Choice status, List<AmountChoice> amounts) {
         static final Overrides NONE = new Overrides(Choice.NONE, Choice.NONE, Choice.NONE, Choice.NONE, List.of());
     }

@@ -106,7 +106,10 @@ public record ProviderNotes(Map<String, String> page, List<String> sources) {
         return kinds;
     }
 
-    /** Whether refunds are notified only if the merchant asks for it, which the page says with {@code refund-notice: on-request}. */
+    /**
+     * Whether refunds are notified only if the merchant asks for it, which the page says with
+     * {@code refund-notice: on-request}.
+     */
     public boolean notifiesRefundsOnRequest() {
         return "on-request".equals(page.get("refund-notice"));
     }

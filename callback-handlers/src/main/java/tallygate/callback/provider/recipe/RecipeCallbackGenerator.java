@@ -27,7 +27,10 @@ import tallygate.signature.HashAlgorithm;
 import tallygate.signature.Header;
 import tallygate.signature.RawRequest;
 
-/** Generates test callbacks from a recipe's sample: renders it with a dummy signature, signs that, then renders it again. */
+/**
+ * Generates test callbacks from a recipe's sample: renders it with a dummy signature, signs that, then renders it
+ * again.
+ */
 final class RecipeCallbackGenerator implements CallbackMaker {
     private static final Pattern PLACEHOLDER_PATTERN = Pattern.compile("\\$\\{([^}]+)}");
     private static final int PLACEHOLDER_DIGITS = 64;

@@ -46,7 +46,8 @@ record ResponseRule(Condition when, int status, String contentType, Template bod
     }
 
     /**
-     * Without {@code accepts}, a plain text must be repeated. Of JSON or XML it is unknown which part counts, so the status decides.
+     * Without {@code accepts}, a plain text must be repeated. Of JSON or XML it is unknown which part counts, so the
+     * status decides.
      *
      * @param answer what this rule responds to the webhook
      */

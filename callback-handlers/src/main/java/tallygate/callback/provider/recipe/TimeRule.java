@@ -9,8 +9,8 @@ import tallygate.signature.Reason;
 /**
  * The signed timestamp of a request and its replay window. Both limits are inclusive.
  *
- * @param isAlwaysChecked false if the provider documents no window and may resend old timestamps; then only a configured
- *     tolerance applies
+ * @param isAlwaysChecked false if the provider documents no window and may resend old timestamps; then only a
+ *     configured tolerance applies
  */
 record TimeRule(Source source, boolean isInSignature, TimeUnit unit, Window window, boolean isAlwaysChecked) {
     /** The allowed skew into the past and the future. */

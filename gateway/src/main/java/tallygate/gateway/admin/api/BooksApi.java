@@ -51,7 +51,8 @@ import tallygate.gateway.task.AdminStore;
 public final class BooksApi {
     /**
      * @param ledgerComplete false while the history of an earlier version is being entered
-     * @param inTransit the first 1,000 items that explain the differences between statement and ledger, and the rest as sums
+     * @param inTransit the first 1,000 items that explain the differences between statement and ledger, and the rest as
+     *     sums
      */
     public record PeriodView(
             String account,
@@ -147,7 +148,10 @@ public final class BooksApi {
     /** @param status complete, incomplete or no-statement */
     public record DayView(String day, String status, long openDiscrepancies, List<String> reasons) {}
 
-    /** Signed decimals in major units, by figure: collected, refunded and disputed; for the statement also fees, other, adjustments, net and payouts. An unknown figure is left out. */
+    /**
+     * Signed decimals in major units, by figure: collected, refunded and disputed; for the statement also fees, other,
+     * adjustments, net and payouts. An unknown figure is left out.
+     */
     public record CurrencyView(String currency, Map<String, String> ledger, Map<String, String> statement) {
         static CurrencyView of(PeriodReport report, PeriodReport.Figures figures) {
             Map<String, String> ledger = new LinkedHashMap<>();
@@ -371,7 +375,10 @@ public final class BooksApi {
         reports.store().close(report.account().source(), report.period(), report.totals(), call.actor());
     }
 
-    /** Changes with the period's totals and with each closing, so that nobody closes figures that their page did not show. */
+    /**
+     * Changes with the period's totals and with each closing, so that nobody closes figures that their page did not
+     * show.
+     */
     public static String version(PeriodReport report) {
         return Secrets.digest(
                 new TreeMap<>(report.totals()) + " " + report.closing().map(ReportStore.Closing::closedAt));

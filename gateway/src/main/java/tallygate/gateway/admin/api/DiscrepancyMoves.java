@@ -11,7 +11,10 @@ import tallygate.gateway.reconcile.StatementStore;
 import tallygate.gateway.reconcile.imports.StatementService;
 import tallygate.gateway.reconcile.statement.Period;
 
-/** Changes discrepancies for console and API. Resolving one accepts it, so the last one of a day has that day reconciled again. */
+/**
+ * Changes discrepancies for console and API. Resolving one accepts it, so the last one of a day has that day reconciled
+ * again.
+ */
 public final class DiscrepancyMoves {
     private final DiscrepancyStore store;
     private final StatementStore statements;

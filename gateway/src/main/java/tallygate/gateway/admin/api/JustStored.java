@@ -13,7 +13,9 @@ import tallygate.gateway.task.TaskRow;
 import tallygate.gateway.task.TaskStatus;
 import tallygate.gateway.task.WaitReason;
 
-/** A client that reads a task right after its ACK expects its effect key and carrier, which booking sets moments later. */
+/**
+ * A client that reads a task right after its ACK expects its effect key and carrier, which booking sets moments later.
+ */
 final class JustStored {
     private static final Duration PAUSE = Duration.ofMillis(100);
     private static final int READS_MAX = 8;

@@ -66,7 +66,8 @@ public final class LedgerCheckApi {
     public record PaymentRebuild(String payment, Optional<String> orderId, Optional<Boolean> dryRun, String reason) {}
 
     /**
-     * @param differences what differs after this call; empty if the payment adds up, or will once the entries are booked
+     * @param differences what differs after this call; empty if the payment adds up, or will once the entries are
+     *     booked
      * @param netBefore the sum of its rows, as text
      * @param entries new ones that its events call for; they are booked and delivered after the rebuild
      * @param refusal why nothing was requested

@@ -28,12 +28,17 @@ import org.dhatim.fastexcel.Workbook;
 import org.dhatim.fastexcel.Worksheet;
 import tallygate.gateway.admin.web.AdminResponse;
 
-/** Streams tables as an xlsx workbook or as CSV. Numbers stay numbers, and text is never read as a number or formula. */
+/**
+ * Streams tables as an xlsx workbook or as CSV. Numbers stay numbers, and text is never read as a number or formula.
+ */
 public final class Spreadsheets {
     private static final int ROWS_PER_CHUNK = 1000;
     private static final int ROWS_PER_SHEET = 1_000_000;
 
-    /** @param rows of {@link BigDecimal}, {@link Long}, {@link LocalDate}, {@link LocalDateTime} or text; opened when the sheet is reached */
+    /**
+     * @param rows of {@link BigDecimal}, {@link Long}, {@link LocalDate}, {@link LocalDateTime} or text; opened when
+     *     the sheet is reached
+     */
     public record Sheet(
             String code,
             String title,

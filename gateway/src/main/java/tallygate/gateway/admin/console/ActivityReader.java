@@ -14,9 +14,9 @@ import tallygate.gateway.payment.LedgerState;
 import tallygate.gateway.payment.LedgerStore;
 
 /**
- * Reads the last two weeks for the overview, newest day first. Today and yesterday are always read. Earlier days are read until
- * the request has used up its budget of rows, and large ones are cached, so a busy installation's charts grow with each visit.
- * Thread-safe.
+ * Reads the last two weeks for the overview, newest day first. Today and yesterday are always read. Earlier days are
+ * read until the request has used up its budget of rows, and large ones are cached, so a busy installation's charts
+ * grow with each visit. Thread-safe.
  */
 public final class ActivityReader {
     private static final int DAYS = 14;

@@ -85,7 +85,10 @@ public final class OverviewReader {
         return new Attention(context, view).items().size();
     }
 
-    /** Rejections on this node by reason, without the providers' deliberate self-tests and the endpoints that work again. */
+    /**
+     * Rejections on this node by reason, without the providers' deliberate self-tests and the endpoints that work
+     * again.
+     */
     private Map<String, Long> rejections() {
         Map<String, Long> byReason = new TreeMap<>();
         for (Counter counter :

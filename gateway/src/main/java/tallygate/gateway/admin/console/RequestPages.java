@@ -34,7 +34,10 @@ import tallygate.gateway.task.TaskContent;
 import tallygate.gateway.task.TaskId;
 import tallygate.gateway.task.TaskRow;
 
-/** Shows whether and what a task sends, rebuilt from the stored event and the route's current settings. Each view is audited. */
+/**
+ * Shows whether and what a task sends, rebuilt from the stored event and the route's current settings. Each view is
+ * audited.
+ */
 public final class RequestPages {
     private static final int EXPRESSION_MAX = 4_000;
 
@@ -122,7 +125,10 @@ public final class RequestPages {
         return trial;
     }
 
-    /** Masked before an expression sees it, which could otherwise move a personal detail into a harmless field or test for it. */
+    /**
+     * Masked before an expression sees it, which could otherwise move a personal detail into a harmless field or test
+     * for it.
+     */
     private static TaskContent masked(TaskContent content) {
         return new TaskContent(content.request(), masked(content.content()).getBytes(StandardCharsets.UTF_8));
     }

@@ -117,8 +117,8 @@ public record AdminRoute(String method, String pattern, Access access, Doc doc, 
     }
 
     /**
-     * One of the shop's own calls: it admits {@link Permission#SHOP}, and has no fixed rate for a valid token. Its action
-     * must be safe to repeat, even while it is running.
+     * One of the shop's own calls: it admits {@link Permission#SHOP}, and has no fixed rate for a valid token. Its
+     * action must be safe to repeat, even while it is running.
      */
     public AdminRoute forShop() {
         return alsoFor(List.of(Permission.SHOP));

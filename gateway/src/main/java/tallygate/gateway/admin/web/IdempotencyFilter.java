@@ -13,8 +13,8 @@ import tallygate.signature.RawRequest;
 /**
  * Runs a write once per {@code Idempotency-Key} and replays its response. Responses that hold a secret are not stored.
  *
- * <p>A key without a response belongs to a call that is running or was interrupted. The shop's calls are safe to repeat,
- * so they run again. That needs no cleaning up after a failure, for which the database or the node may be gone.
+ * <p>A key without a response belongs to a call that is running or was interrupted. The shop's calls are safe to
+ * repeat, so they run again. That needs no cleaning up after a failure, for which the database or the node may be gone.
  */
 final class IdempotencyFilter {
     private static final int KEY_MAX = 128;

@@ -133,8 +133,8 @@ final class MultipartForm {
     }
 
     /**
-     * Armeria's parser can miss a boundary whose line is split between two chunks. So a chunk ends with a line if one ends
-     * nearby, and the end of the body is appended to the chunk before it.
+     * Armeria's parser can miss a boundary whose line is split between two chunks. So a chunk ends with a line if one
+     * ends nearby, and the end of the body is appended to the chunk before it.
      */
     private final class Chunks extends BufferedInputStream {
         private int reads;

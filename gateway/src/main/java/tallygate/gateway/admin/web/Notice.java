@@ -9,8 +9,8 @@ import tallygate.gateway.discrepancy.Sentence;
 import tallygate.gateway.identity.Secrets;
 
 /**
- * What a form has done, for the page that follows it. It travels in that page's URL, so any node can show it. It is signed with the
- * session, so a link from someone else shows nothing.
+ * What a form has done, for the page that follows it. It travels in that page's URL, so any node can show it. It is
+ * signed with the session, so a link from someone else shows nothing.
  */
 public record Notice(boolean isDone, Sentence text) {
     private static final Pattern PARAMETER = Pattern.compile("[?&]notice=(([01])([\\w-]+))\\.([\\w-]+)$");

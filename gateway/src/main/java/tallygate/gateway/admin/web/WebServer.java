@@ -163,7 +163,9 @@ public final class WebServer implements AutoCloseable {
         return CompletableFuture.supplyAsync(() -> readAndHandle(context, request, (int) length, share), threads);
     }
 
-    /** @param length -1 for a chunked body, which counts as small until it proves to be larger, and then as the largest */
+    /**
+     * @param length -1 for a chunked body, which counts as small until it proves to be larger, and then as the largest
+     */
     private AdminResponse readAndHandle(
             ServiceRequestContext context, HttpRequest request, int length, BodyBudget.Share share) {
         RawRequest head = request(context, request.headers(), new byte[0]);

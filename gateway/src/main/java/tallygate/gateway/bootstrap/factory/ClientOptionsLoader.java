@@ -32,7 +32,9 @@ import tallygate.gateway.http.tls.TlsFilesException;
 import tallygate.gateway.local.DatabaseProbe;
 import tallygate.signature.Header;
 
-/** Reads the files that outbound settings refer to. Unusable files cause an IllegalArgumentException that names them. */
+/**
+ * Reads the files that outbound settings refer to. Unusable files cause an IllegalArgumentException that names them.
+ */
 public final class ClientOptionsLoader {
     private ClientOptionsLoader() {}
 

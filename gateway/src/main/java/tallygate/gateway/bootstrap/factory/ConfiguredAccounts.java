@@ -36,7 +36,9 @@ import tallygate.gateway.reconcile.statement.RowKind;
 import tallygate.gateway.reconcile.statement.StatementFormat;
 import tallygate.gateway.selection.StuckEntries;
 
-/** The provider accounts of the current configuration, as reconciliation sees them. A reload applies from the next call. */
+/**
+ * The provider accounts of the current configuration, as reconciliation sees them. A reload applies from the next call.
+ */
 public final class ConfiguredAccounts {
     private final Supplier<GatewayConfig> config;
     private final Supplier<EndpointBindings> bindings;

@@ -68,8 +68,8 @@ public final class ForwardingFactory {
     }
 
     /**
-     * Whether the route retries a 204 to a Stripe event if a wrong signature gets it too. A route that accepts even error
-     * pages accepts any 204.
+     * Whether the route retries a 204 to a Stripe event if a wrong signature gets it too. A route that accepts even
+     * error pages accepts any 204.
      */
     public static boolean doubts204(HttpHandlerConfig http) {
         return acceptsAny2xx(http) && http.success().htmlPage() == SuccessConfig.HtmlPage.RETRY;

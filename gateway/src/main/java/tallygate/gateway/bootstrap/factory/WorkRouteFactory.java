@@ -84,7 +84,9 @@ public final class WorkRouteFactory {
                 rules(route.name(), route.care(), tools).scannedEvery(scan));
     }
 
-    /** The configured version, or else a digest of the handler's settings without its credentials, and of local code. */
+    /**
+     * The configured version, or else a digest of the handler's settings without its credentials, and of local code.
+     */
     private static String version(RouteConfig route) {
         String code = route.handler() instanceof LocalHandlerConfig local ? LocalHandlers.codeVersion(local) : "";
         return route.care().version().orElseGet(() -> digest(route.handler() + code));

@@ -12,7 +12,10 @@ import tallygate.gateway.reconcile.ReportStore;
 import tallygate.gateway.reconcile.run.Reconciliation;
 import tallygate.gateway.runtime.NextRun;
 
-/** Reconciles the days of discrepancies whose delivery is approved. The run delivers the rows that still have no webhook. */
+/**
+ * Reconciles the days of discrepancies whose delivery is approved. The run delivers the rows that still have no
+ * webhook.
+ */
 final class ApprovedDeliveriesJob {
     static final Duration INTERVAL = Duration.ofSeconds(5);
 

@@ -14,7 +14,9 @@ import tallygate.gateway.alert.AlertManager;
 import tallygate.gateway.bootstrap.factory.EndpointFactory;
 import tallygate.gateway.task.Sandboxes;
 
-/** Warns where {@code environment: test} decides whether money counts. Without such an endpoint, it runs no statement. */
+/**
+ * Warns where {@code environment: test} decides whether money counts. Without such an endpoint, it runs no statement.
+ */
 public final class SandboxAlertsJob {
     public static final Duration INTERVAL = Duration.ofSeconds(5);
 

@@ -29,7 +29,10 @@ import tallygate.gateway.privacy.DisplayText;
 @Command(name = "deliveries", mixinStandardHelpOptions = true)
 public final class DeliveriesCommand {
 
-    /** Scripts may read the output of {@code tasks}, so under that name it has the API's siblings, statuses and unsigned amounts. */
+    /**
+     * Scripts may read the output of {@code tasks}, so under that name it has the API's siblings, statuses and unsigned
+     * amounts.
+     */
     static String rows(AdminApiMixin gateway, Stream<JsonNode> tasks) {
         return gateway.isCalledAs("tasks")
                 ? table(Money::plain).rows(tasks.toList())

@@ -3,8 +3,8 @@ package tallygate.gateway.cli.bench;
 import java.util.List;
 
 /**
- * The results of a run. Component names are the fields of the command's JSON, so they cannot change. Fields ending in {@code Micros} are
- * CPU time per callback, row or task, except for percentiles and commit times, which are latencies.
+ * The results of a run. Component names are the fields of the command's JSON, so they cannot change. Fields ending in
+ * {@code Micros} are CPU time per callback, row or task, except for percentiles and commit times, which are latencies.
  *
  * @param valid false if a measurement went wrong; {@code reasons} says how
  * @param caveats why the figures may be lower than on a quiet machine
@@ -78,7 +78,8 @@ record BenchResult(
     /**
      * Receiving and delivering at the same time. CPU times are per acknowledged callback and cover both.
      *
-     * @param donePerSecond events that were booked and, unless another event carries their effect, delivered and marked done
+     * @param donePerSecond events that were booked and, unless another event carries their effect, delivered and marked
+     *     done
      * @param sentMinor the net amount acknowledged since the start
      * @param receivedMinor the receiver's sum; the run fails unless it reaches that amount
      */

@@ -13,7 +13,10 @@ import tallygate.gateway.task.TaskId;
 import tallygate.gateway.worker.policy.WorkConfig;
 import tallygate.gateway.worker.policy.WorkRoute;
 
-/** Measures payments from storage through the ledger to completion on one node with a no-op handler, both handed over directly and claimed by polling. */
+/**
+ * Measures payments from storage through the ledger to completion on one node with a no-op handler, both handed over
+ * directly and claimed by polling.
+ */
 final class LifecycleBenchmark {
     private static final String ROUTE = "bench-life";
     /** Low enough that the worker has capacity for every hand-over. */

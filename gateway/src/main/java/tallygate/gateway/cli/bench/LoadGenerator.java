@@ -15,7 +15,9 @@ import java.util.function.Consumer;
 final class LoadGenerator {
     private static final String SECRET = "SECRET";
     private static final int FEED_PER_SECOND_FIRST = 4_000;
-    /** The feed's size against the best rate so far. It also covers the step from whole jobs to acknowledgements only. */
+    /**
+     * The feed's size against the best rate so far. It also covers the step from whole jobs to acknowledgements only.
+     */
     private static final int FEED_HEADROOM = 3;
     /** As many as fit the direct memory that the load tools get. */
     private static final int FEED_MAX = 600_000;

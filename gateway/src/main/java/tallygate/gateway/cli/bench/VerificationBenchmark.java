@@ -32,7 +32,10 @@ final class VerificationBenchmark {
         };
     }
 
-    /** Returns the fastest of several windows, because code that the JIT has not compiled yet would inflate the baseline cost. */
+    /**
+     * Returns the fastest of several windows, because code that the JIT has not compiled yet would inflate the baseline
+     * cost.
+     */
     Result measure(Instant now, Duration time) {
         BoundProvider provider = provider();
         var feed = new SignedRequests("verify", now.getEpochSecond());

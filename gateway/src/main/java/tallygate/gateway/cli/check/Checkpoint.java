@@ -35,7 +35,10 @@ record Checkpoint(String key, BilingualText point, Verdict verdict, BilingualTex
     record BilingualText(String english, String chinese) {
         static final BilingualText NONE = new BilingualText("", "");
 
-        /** A message in both languages, because the JSON output carries both. Arguments may be {@code BilingualText} themselves. */
+        /**
+         * A message in both languages, because the JSON output carries both. Arguments may be {@code BilingualText}
+         * themselves.
+         */
         static BilingualText of(String key, Object... arguments) {
             return new BilingualText(
                     render(Language.ENGLISH, key, arguments), render(Language.CHINESE, key, arguments));

@@ -7,7 +7,10 @@ import tallygate.config.GatewayConfig;
 import tallygate.config.text.Language;
 import tallygate.gateway.cli.support.Terminal;
 
-/** The language of a report: {@code --lang}, then {@code TALLYGATE_LANG}, then Chinese if the locale or the alerts use it. */
+/**
+ * The language of a report: {@code --lang}, then {@code TALLYGATE_LANG}, then Chinese if the locale or the alerts use
+ * it.
+ */
 final class LanguageOption {
     @Option(names = "--lang", paramLabel = "LANG")
     private Optional<AlertsConfig.Language> chosen = Optional.empty();

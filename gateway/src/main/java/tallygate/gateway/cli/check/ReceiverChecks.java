@@ -26,7 +26,10 @@ import tallygate.gateway.bootstrap.factory.HandlerFactory;
 import tallygate.gateway.cli.check.Checkpoint.BilingualText;
 import tallygate.gateway.worker.HarmlessWebhook;
 
-/** Checks the receivers of a configuration's HTTP routes, with each route's own URL, credentials and reading of responses. */
+/**
+ * Checks the receivers of a configuration's HTTP routes, with each route's own URL, credentials and reading of
+ * responses.
+ */
 final class ReceiverChecks {
     static final String POINT = "receiver-path";
 

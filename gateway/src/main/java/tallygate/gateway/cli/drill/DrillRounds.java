@@ -5,7 +5,9 @@ import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Runs exercises in sequence. One that cannot finish is reported as failed, and the system is restored for the next. */
+/**
+ * Runs exercises in sequence. One that cannot finish is reported as failed, and the system is restored for the next.
+ */
 final class DrillRounds {
     private static final Logger log = LoggerFactory.getLogger(DrillRounds.class);
     /**

@@ -24,8 +24,8 @@ import tallygate.gateway.saga.SagaStatus;
 import tallygate.gateway.saga.StartResult;
 
 /**
- * Saga exercises: each action and compensation meets service, database, network and orchestrator faults, then the ledgers are
- * checked.
+ * Saga exercises: each action and compensation meets service, database, network and orchestrator faults, then the
+ * ledgers are checked.
  */
 final class DrillSagas implements DrillExercise.Restorable {
     /** The standard order saga, and one in which payment comes first so that it can be compensated. */

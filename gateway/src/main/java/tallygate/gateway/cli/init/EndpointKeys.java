@@ -21,7 +21,9 @@ import tallygate.callback.provider.query.ApiQueries;
 import tallygate.callback.provider.recipe.ProviderNotes;
 import tallygate.gateway.cli.support.Terminal;
 
-/** The keys of a new endpoint: those that the user has supplied, and stand-ins for the required ones that are missing. */
+/**
+ * The keys of a new endpoint: those that the user has supplied, and stand-ins for the required ones that are missing.
+ */
 final class EndpointKeys {
     private final Providers providers;
     private final ProviderDefinition definition;
@@ -84,7 +86,9 @@ final class EndpointKeys {
         return key.kind() == Kind.CERTIFICATE && CertificateDownload.isOn(TrialCredentials.credentials(supplied, ids));
     }
 
-    /** The generated values that the user has to replace. A generated private key is useless beside a real public key. */
+    /**
+     * The generated values that the user has to replace. A generated private key is useless beside a real public key.
+     */
     Map<CredentialKey, String> standIns() {
         if (isLive && bind(supplied) instanceof Binding.Bound) {
             return Map.of(); // a certificate, say, takes the place of the public key

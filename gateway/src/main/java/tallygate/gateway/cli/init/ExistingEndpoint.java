@@ -75,7 +75,10 @@ record ExistingEndpoint(List<String> report, List<String> addedTypes) {
         return new ExistingEndpoint(report, List.of());
     }
 
-    /** The shop is often reached under a local address, so an endpoint with its path and query will do if there is only one. */
+    /**
+     * The shop is often reached under a local address, so an endpoint with its path and query will do if there is only
+     * one.
+     */
     private static Optional<Webhooks.Webhook> find(List<Webhooks.Webhook> all, URI shop, String gatewayUrl) {
         List<Predicate<Webhooks.Webhook>> rules = List.of(
                 one -> one.url().equals(shop.toString()),

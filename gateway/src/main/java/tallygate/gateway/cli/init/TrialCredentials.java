@@ -19,8 +19,8 @@ import tallygate.gateway.cli.support.KeyPairs;
 import tallygate.gateway.cli.support.Secrets;
 
 /**
- * Generated stand-ins for the credentials that a provider issues, so that an endpoint can be tried with {@code sign} first.
- * Providers do not declare their key formats, so the common ones are tried until the provider accepts one.
+ * Generated stand-ins for the credentials that a provider issues, so that an endpoint can be tried with {@code sign}
+ * first. Providers do not declare their key formats, so the common ones are tried until the provider accepts one.
  *
  * @param values blank if none was accepted, for the user to fill in
  */
@@ -83,7 +83,10 @@ record TrialCredentials(Map<CredentialKey, String> values) {
                 KeyPairs.sm2KeyPair(RANDOM));
     }
 
-    /** The required keys alone, then with each optional credential in turn. A public key comes with its test private key. */
+    /**
+     * The required keys alone, then with each optional credential in turn. A public key comes with its test private
+     * key.
+     */
     private static List<List<CredentialKey>> keySets(List<CredentialKey> keys) {
         List<List<CredentialKey>> sets = new ArrayList<>();
         sets.add(new ArrayList<>(keys.stream().filter(CredentialKey::isRequired).toList()));

@@ -5,7 +5,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/** Adds entries to a top-level section of a YAML text. It works on lines, so that comments and layout stay as they are. */
+/**
+ * Adds entries to a top-level section of a YAML text. It works on lines, so that comments and layout stay as they are.
+ */
 final class YamlSections {
     private YamlSections() {}
 

@@ -9,8 +9,8 @@ import java.util.Set;
 import java.util.zip.CRC32;
 
 /**
- * One event of a version 4 binary log, which MySQL and MariaDB share. Only headers are read; the server decodes the rows. The
- * servers' own tools cannot select a set of tables, which is why this exists.
+ * One event of a version 4 binary log, which MySQL and MariaDB share. Only headers are read; the server decodes the
+ * rows. The servers' own tools cannot select a set of tables, which is why this exists.
  */
 final class BinlogEvent {
     static final int HEADER_BYTES = 19;
@@ -27,7 +27,10 @@ final class BinlogEvent {
     /** Writes, updates and deletes in both row formats, and MySQL's partial update. */
     private static final Set<Integer> ROWS = Set.of(23, 24, 25, 30, 31, 32, 39);
 
-    /** An incident (the server could not log a change), MySQL's compression, and MariaDB's encryption, compression and fragments. */
+    /**
+     * An incident (the server could not log a change), MySQL's compression, and MariaDB's encryption, compression and
+     * fragments.
+     */
     private static final Set<Integer> OPAQUE = Set.of(26, 40, 164, 165, 166, 167, 168, 169, 170, 171, 172);
 
     private static final int START_ENCRYPTION = 164;

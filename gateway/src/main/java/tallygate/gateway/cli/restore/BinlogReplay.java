@@ -77,7 +77,10 @@ final class BinlogReplay {
         return result();
     }
 
-    /** Changes no data, but needs the privileges of a replay. On MySQL it leaves the session waiting for a transaction id. */
+    /**
+     * Changes no data, but needs the privileges of a replay. On MySQL it leaves the session waiting for a transaction
+     * id.
+     */
     static String formatStatement(BinlogEvent format) {
         return "BINLOG '" + format.base64() + "';\n/*!80000 SET gtid_next = 'AUTOMATIC' */;\n";
     }

@@ -19,8 +19,8 @@ import java.util.zip.ZipException;
 import tallygate.gateway.mysql.schema.OwnTables;
 
 /**
- * Copies the sections of some tables from the output of {@code mariadb-dump} or {@code mysqldump}. Both escape line breaks in
- * values, so a line that looks like a section's heading is one. Bytes pass through unchanged, as ISO 8859-1.
+ * Copies the sections of some tables from the output of {@code mariadb-dump} or {@code mysqldump}. Both escape line
+ * breaks in values, so a line that looks like a section's heading is one. Bytes pass through unchanged, as ISO 8859-1.
  */
 final class DumpFilter {
     private static final Pattern HOST = Pattern.compile("-- Host: .*? +Database: (.*)");
@@ -88,7 +88,10 @@ final class DumpFilter {
         return new Snapshot(dumpedDatabase, position, hasTriggers);
     }
 
-    /** Naming another user as the owner of a view or trigger needs SUPER. Without the clause, the user who restores owns it. */
+    /**
+     * Naming another user as the owner of a view or trigger needs SUPER. Without the clause, the user who restores owns
+     * it.
+     */
     static String withoutDefiner(String statement) {
         return DEFINER.matcher(statement).replaceFirst("");
     }

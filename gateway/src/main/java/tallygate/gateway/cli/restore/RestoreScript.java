@@ -15,13 +15,16 @@ import tallygate.gateway.mysql.schema.OwnTables;
 import tallygate.gateway.mysql.schema.RestoredQueries;
 
 /**
- * The SQL that replaces Tallygate's tables in a database. It is written in full before any of it runs, so that bad input is found
- * while the old tables still exist, and so that a server's own log does not yet contain the restore.
+ * The SQL that replaces Tallygate's tables in a database. It is written in full before any of it runs, so that bad
+ * input is found while the old tables still exist, and so that a server's own log does not yet contain the restore.
  *
  * @param countsCheckouts ends with a query, whose result the client prints. Only the server can apply the logs.
  */
 record RestoreScript(String database, Path dump, List<Path> logs, BinlogReplay.Limits limits, boolean countsCheckouts) {
-    /** The script may be run on another server than the configured one. MySQL has no SIGNAL here, so a column's name is the message. */
+    /**
+     * The script may be run on another server than the configured one. MySQL has no SIGNAL here, so a column's name is
+     * the message.
+     */
     private static final String STOP_IF_IN_USE = """
         SET @check = IF(EXISTS (SELECT 1 FROM information_schema.columns
                                  WHERE table_schema = DATABASE() AND table_name = 'node' AND column_name = 'lease_until'),
@@ -80,7 +83,10 @@ record RestoreScript(String database, Path dump, List<Path> logs, BinlogReplay.L
         return new BinlogReplay(database, tables, limits, out).replay(logs, start);
     }
 
-    /** Runs each kind of statement on a scratch table. The client stops at the first error, and so before anything is dropped. */
+    /**
+     * Runs each kind of statement on a scratch table. The client stops at the first error, and so before anything is
+     * dropped.
+     */
     private void writeRehearsal(Writer out, DumpFilter.Snapshot snapshot) throws IOException {
         out.write("-- An error before the first DROP of a real table means a missing privilege. Nothing has changed"
                 + " then.\n");

@@ -37,8 +37,8 @@ import tallygate.gateway.embedded.Trees;
 import tallygate.gateway.runtime.RuntimeContext;
 
 /**
- * The training run for the JVM's AOT cache, which the launcher writes to {@code lib/tallygate.aot} and uses for later starts.
- * It needs no database: a gateway starts as during an outage, and {@link WarmUp} supplies the method profiles.
+ * The training run for the JVM's AOT cache, which the launcher writes to {@code lib/tallygate.aot} and uses for later
+ * starts. It needs no database: a gateway starts as during an outage, and {@link WarmUp} supplies the method profiles.
  */
 @Command(name = "record-start", mixinStandardHelpOptions = true)
 public final class RecordStartCommand extends BaseCommand implements Callable<Integer> {
@@ -48,7 +48,10 @@ public final class RecordStartCommand extends BaseCommand implements Callable<In
     private static final Clock CLOCK = Clock.systemUTC();
     private static final List<String> PAGES = List.of("/readyz", "/metrics", "/", "/login", "/api/v1/openapi.json");
 
-    /** What a start loads once the database responds. None of it names Bouncy Castle, whose signed jars are slow to open. */
+    /**
+     * What a start loads once the database responds. None of it names Bouncy Castle, whose signed jars are slow to
+     * open.
+     */
     private static final Pattern DATABASE_CLASSES =
             Pattern.compile("(tallygate/gateway/(bootstrap/jobs|ingest|node|mysql/(ingest|jdbc|node|schema|task))/"
                     + "|com/mysql/cj/(?!x|.*/(x|ha)/)).*[.]class");

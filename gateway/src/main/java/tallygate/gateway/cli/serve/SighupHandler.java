@@ -5,7 +5,10 @@ import java.lang.reflect.Proxy;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Runs a callback on SIGHUP. The unsupported {@code sun.misc.Signal} is loaded reflectively, so a JVM without it still starts. */
+/**
+ * Runs a callback on SIGHUP. The unsupported {@code sun.misc.Signal} is loaded reflectively, so a JVM without it still
+ * starts.
+ */
 final class SighupHandler {
     private static final Logger log = LoggerFactory.getLogger(SighupHandler.class);
 

@@ -14,8 +14,8 @@ import java.util.concurrent.TimeUnit;
 import tallygate.config.source.EnvironmentOverrides;
 
 /**
- * A private server in a child process, which can be paused, killed and started again. It inherits no configuration overrides,
- * because they may name the real database or receiver.
+ * A private server in a child process, which can be paused, killed and started again. It inherits no configuration
+ * overrides, because they may name the real database or receiver.
  */
 public final class ChildProcess implements AutoCloseable {
 

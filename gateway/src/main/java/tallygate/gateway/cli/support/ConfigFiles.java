@@ -61,7 +61,10 @@ public final class ConfigFiles {
         return GatewayConfig.loadWithoutSecrets(file, withDataDir(file), unavailable);
     }
 
-    /** The variables that apply to a file. Overrides are meant for the real installation, so the demo takes only its addresses. */
+    /**
+     * The variables that apply to a file. Overrides are meant for the real installation, so the demo takes only its
+     * addresses.
+     */
     public static Map<String, String> environment(Path file) {
         Map<String, String> environment = new HashMap<>(System.getenv());
         if (isDemo(file)) {
@@ -72,7 +75,10 @@ public final class ConfigFiles {
         return environment;
     }
 
-    /** Whether the demo generated this file. A user's copy elsewhere is not the demo's, nor a user's own file under that name. */
+    /**
+     * Whether the demo generated this file. A user's copy elsewhere is not the demo's, nor a user's own file under that
+     * name.
+     */
     public static boolean isDemo(Path file) {
         try {
             return Stream.of(file.toAbsolutePath().normalize(), file.toRealPath())

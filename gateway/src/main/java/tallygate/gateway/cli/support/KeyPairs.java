@@ -22,7 +22,9 @@ import org.bouncycastle.jce.provider.BouncyCastleProvider;
 import org.bouncycastle.operator.OperatorCreationException;
 import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
 
-/** Generates key pairs. Apart from {@link Secrets}, so that a start need not verify the signed jars of Bouncy Castle. */
+/**
+ * Generates key pairs. Apart from {@link Secrets}, so that a start need not verify the signed jars of Bouncy Castle.
+ */
 public final class KeyPairs {
     private KeyPairs() {}
 

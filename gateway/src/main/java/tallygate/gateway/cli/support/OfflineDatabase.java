@@ -34,8 +34,8 @@ import tallygate.gateway.runtime.RuntimeContext;
 import tallygate.gateway.task.TaskIds;
 
 /**
- * Direct database access for commands. An external database is shared with running gateways; an embedded one is started here
- * and must not be running.
+ * Direct database access for commands. An external database is shared with running gateways; an embedded one is started
+ * here and must not be running.
  */
 public final class OfflineDatabase implements AutoCloseable {
     private static final Duration LEASE_DURATION = Duration.ofHours(1);

@@ -13,7 +13,8 @@ import tallygate.gateway.mysql.ingest.MySqlAccounts;
 /**
  * Accounts with unfinished or recent tasks that no endpoint names.
  *
- * @param renamed an endpoint of the same provider has no tasks yet, and would take this account's late duplicates for new payments
+ * @param renamed an endpoint of the same provider has no tasks yet, and would take this account's late duplicates for
+ *     new payments
  * @param removed nothing suggests a successor: the endpoint is gone, or only another node has it
  */
 public record OrphanedAccounts(List<String> renamed, List<String> removed) {

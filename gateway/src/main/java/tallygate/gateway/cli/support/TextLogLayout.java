@@ -8,7 +8,10 @@ import java.time.format.DateTimeFormatter;
 import java.util.Locale;
 import tallygate.gateway.privacy.DisplayText;
 
-/** Log lines for a terminal. Control characters are escaped and continuation lines indented, so input cannot forge an entry. */
+/**
+ * Log lines for a terminal. Control characters are escaped and continuation lines indented, so input cannot forge an
+ * entry.
+ */
 public final class TextLogLayout extends LayoutBase<ILoggingEvent> {
     private static final DateTimeFormatter TIME =
             DateTimeFormatter.ofPattern("HH:mm:ss'Z'", Locale.ROOT).withZone(ZoneOffset.UTC);

@@ -136,7 +136,9 @@ public final class SignCommand extends BaseCommand implements Callable<Integer> 
         return send.isPresent() ? send(request, "") : print(request);
     }
 
-    /** Payfast without a passphrase can sign but has no secret for a mark, so it gets the ids of the console's tests. */
+    /**
+     * Payfast without a passphrase can sign but has no secret for a mark, so it gets the ids of the console's tests.
+     */
     private static SampleEvent asTrial(SampleEvent event) {
         return new SampleEvent(
                 event.type(),

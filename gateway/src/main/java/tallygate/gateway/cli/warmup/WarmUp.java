@@ -36,9 +36,9 @@ import tallygate.gateway.worker.Worker;
 import tallygate.gateway.worker.policy.WorkConfig;
 
 /**
- * Runs generated webhooks through a private listener, intake, ledger and worker, so that the JVM loads and compiles that code
- * before the providers' retries arrive. It has its own secret, metrics and loopback receiver, and is given neither the
- * database nor the operator's configuration, so it cannot store or deliver anything.
+ * Runs generated webhooks through a private listener, intake, ledger and worker, so that the JVM loads and compiles
+ * that code before the providers' retries arrive. It has its own secret, metrics and loopback receiver, and is given
+ * neither the database nor the operator's configuration, so it cannot store or deliver anything.
  */
 public final class WarmUp {
     private static final Logger log = LoggerFactory.getLogger(WarmUp.class);
@@ -60,8 +60,8 @@ public final class WarmUp {
     }
 
     /**
-     * Returns once {@code shouldStop} is true, or after about {@code limit} and at least one delivery: loading the classes takes the
-     * first webhook most of its deadline on a busy machine. A failure is only logged.
+     * Returns once {@code shouldStop} is true, or after about {@code limit} and at least one delivery: loading the
+     * classes takes the first webhook most of its deadline on a busy machine. A failure is only logged.
      */
     public void run(Duration limit, BooleanSupplier shouldStop) throws InterruptedException {
         if (shouldStop.getAsBoolean()) {

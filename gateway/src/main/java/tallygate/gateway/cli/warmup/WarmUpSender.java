@@ -18,7 +18,10 @@ import tallygate.gateway.cli.support.StripeSigner;
 import tallygate.gateway.runtime.RuntimeContext;
 import tallygate.signature.Header;
 
-/** Sends the events of generated Stripe payments to a loopback port. It uses the delivery client, so sending warms that up too. */
+/**
+ * Sends the events of generated Stripe payments to a loopback port. It uses the delivery client, so sending warms that
+ * up too.
+ */
 final class WarmUpSender {
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
     private static final int REFUND_EVERY = 8;

@@ -67,7 +67,9 @@ public final class ChunkedBody implements Body {
         return inTrailers ? countTrailer(length) : checkSize(bytes, start, length);
     }
 
-    /** Refuses a chunk that is too large before its data arrives. Netty has accepted the line, so the size fits an int. */
+    /**
+     * Refuses a chunk that is too large before its data arrives. Netty has accepted the line, so the size fits an int.
+     */
     private Progress checkSize(ByteBuf bytes, int start, int length) {
         long size = 0;
         int digits = 0;

@@ -65,8 +65,8 @@ final class HeadFields {
     }
 
     /**
-     * Underscores are legal (RFC 9110 5.6.2), and PayPal sends {@code cal_poolstack}. But some servers treat them as hyphens, so a
-     * name that would then frame the request or name its client is refused.
+     * Underscores are legal (RFC 9110 5.6.2), and PayPal sends {@code cal_poolstack}. But some servers treat them as
+     * hyphens, so a name that would then frame the request or name its client is refused.
      */
     private static boolean imitatesControlHeader(String name) {
         if (name.indexOf('_') < 0) {

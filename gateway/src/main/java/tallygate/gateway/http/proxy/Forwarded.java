@@ -39,7 +39,10 @@ record Forwarded(String address, String scheme, String host) {
         return elements;
     }
 
-    /** An address with or without port: {@code 192.0.2.1}, {@code 192.0.2.1:80}, {@code 2001:db8::1}, {@code [2001:db8::1]:80}. */
+    /**
+     * An address with or without port: {@code 192.0.2.1}, {@code 192.0.2.1:80}, {@code 2001:db8::1},
+     * {@code [2001:db8::1]:80}.
+     */
     static Optional<InetAddress> address(String text) {
         if (text.startsWith("[")) {
             int close = text.indexOf(']');

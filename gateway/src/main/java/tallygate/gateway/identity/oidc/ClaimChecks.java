@@ -112,7 +112,10 @@ final class ClaimChecks {
         return String.valueOf(claims.getClaim("email_verified")).equals("true");
     }
 
-    /** OpenID Connect allows any characters in a name. One that is not valid here keeps its valid part and gets a unique suffix. */
+    /**
+     * OpenID Connect allows any characters in a name. One that is not valid here keeps its valid part and gets a unique
+     * suffix.
+     */
     private String userName(OidcConfig settings, String subject) {
         String claimed = text(settings.nameClaim());
         String name = (claimed.isEmpty() && hasVerifiedEmail() ? text("email") : claimed).toLowerCase(Locale.ROOT);

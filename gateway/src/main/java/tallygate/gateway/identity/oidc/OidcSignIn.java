@@ -11,7 +11,10 @@ import tallygate.callback.outbound.Outbound;
 import tallygate.config.OidcConfig;
 import tallygate.gateway.identity.Secrets;
 
-/** The authorization code flow with PKCE. A login can be completed once, within ten minutes, in the browser that started it. */
+/**
+ * The authorization code flow with PKCE. A login can be completed once, within ten minutes, in the browser that started
+ * it.
+ */
 public final class OidcSignIn {
     private static final Duration ATTEMPT = Duration.ofMinutes(10);
     private static final int PARAMETER_MAX = 4_096;

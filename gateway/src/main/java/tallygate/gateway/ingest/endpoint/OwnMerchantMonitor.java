@@ -15,8 +15,8 @@ import tallygate.gateway.task.WebhookHistory;
 import tallygate.signature.Reason;
 
 /**
- * Alerts at once if a rejected request names the endpoint's merchant, since other callbacks may keep arriving. The alert
- * ends with new keys, when such a request is verified again and accepted, or after a week without one.
+ * Alerts at once if a rejected request names the endpoint's merchant, since other callbacks may keep arriving. The
+ * alert ends with new keys, when such a request is verified again and accepted, or after a week without one.
  */
 final class OwnMerchantMonitor {
     /** A forgery fails on its signature. These suggest a format or key that the endpoint is not set up for. */

@@ -75,8 +75,8 @@ abstract class ActionHandler<A extends OperatorAction> {
     abstract Proposal propose(JdbcSession session, A action) throws SQLException;
 
     /**
-     * Locks the object and describes its state. A request is outdated once this differs from its value at the time of the
-     * request. Empty for an action whose {@link #execute} checks the state that its detail names.
+     * Locks the object and describes its state. A request is outdated once this differs from its value at the time of
+     * the request. Empty for an action whose {@link #execute} checks the state that its detail names.
      */
     String fingerprint(JdbcSession session, Approval.Action target) throws SQLException {
         return "";

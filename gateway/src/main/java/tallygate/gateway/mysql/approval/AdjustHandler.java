@@ -98,7 +98,10 @@ final class AdjustHandler extends ActionHandler<Adjust> {
         return new Proposal(new Approval.Action(NAME, "endpoint", action.endpoint()), encode(action), summary);
     }
 
-    /** Supplies the references that the ledger knows and the operator has left out. Empty if the endpoint does not exist. */
+    /**
+     * Supplies the references that the ledger knows and the operator has left out. Empty if the endpoint does not
+     * exist.
+     */
     private Optional<Plan> plan(JdbcSession session, Adjust typed) throws SQLException {
         LedgerHistory.requireNoOlderNode(session);
         AdjustmentTasks.Target endpoint =

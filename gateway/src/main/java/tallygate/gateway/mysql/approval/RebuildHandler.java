@@ -18,7 +18,10 @@ import tallygate.gateway.payment.RebuildPreview;
 import tallygate.gateway.text.AmountText;
 import tallygate.signature.HashAlgorithm;
 
-/** Rebuilds a damaged payment. The detail is a digest of the preview and then the order, so any other result outdates the request. */
+/**
+ * Rebuilds a damaged payment. The detail is a digest of the preview and then the order, so any other result outdates
+ * the request.
+ */
 final class RebuildHandler extends ActionHandler<RebuildPayment> {
     private static final String NAME = "ledger-rebuild";
 

@@ -46,7 +46,10 @@ public final class BatchRequests {
             "SELECT batch_id FROM batch_request WHERE last_task_id > ? AND last_task_id <= ? AND payload_key <> ?";
     private static final String REPLACE = "UPDATE batch_request SET request = ?, payload_key = ? WHERE batch_id = ?";
 
-    /** A copied request has no recorded id range, but the tasks of one delivery are created within its response deadline. */
+    /**
+     * A copied request has no recorded id range, but the tasks of one delivery are created within its response
+     * deadline.
+     */
     private static final Duration SEARCH_WINDOW = Duration.ofMinutes(1);
 
     private static final Logger log = LoggerFactory.getLogger(BatchRequests.class);
@@ -107,7 +110,10 @@ public final class BatchRequests {
                 .orElse(own);
     }
 
-    /** The other tasks that came in this task's request and still have a payload, whether they share or copy the request. */
+    /**
+     * The other tasks that came in this task's request and still have a payload, whether they share or copy the
+     * request.
+     */
     public List<TaskId> otherTasks(TaskId task) throws SQLException {
         String batchId = batchId(task);
         if (batchId.isEmpty()) {

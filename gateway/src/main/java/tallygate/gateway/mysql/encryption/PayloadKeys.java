@@ -77,7 +77,9 @@ public final class PayloadKeys {
         return now;
     }
 
-    /** The oldest key that the newest configured key unwraps. It stays the same from day to day and from node to node. */
+    /**
+     * The oldest key that the newest configured key unwraps. It stays the same from day to day and from node to node.
+     */
     DataKey oldest() {
         DataKey known = oldest;
         return known == null ? current() : known;

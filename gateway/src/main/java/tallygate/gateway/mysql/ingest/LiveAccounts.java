@@ -12,7 +12,10 @@ import tallygate.gateway.mysql.jdbc.IdColumns;
 import tallygate.gateway.mysql.jdbc.Transactor;
 import tallygate.gateway.task.Sandboxes;
 
-/** Which accounts have received live events. Cached: a live account costs one statement per process, a test account one a second. */
+/**
+ * Which accounts have received live events. Cached: a live account costs one statement per process, a test account one
+ * a second.
+ */
 public final class LiveAccounts {
     private static final String MARK =
             "INSERT INTO live_account (source) VALUES (?) ON DUPLICATE KEY UPDATE source = source";

@@ -70,7 +70,10 @@ record StoredRow(
                 row.getBoolean("is_copy"));
     }
 
-    /** Whether this copy does not bring the route what the webhook would. One that an operator has resolved was booked by hand. */
+    /**
+     * Whether this copy does not bring the route what the webhook would. One that an operator has resolved was booked
+     * by hand.
+     */
     boolean fallsShortOf(NewTask webhook) {
         if (payment.isIgnored()) {
             return !payment.isDeclinedBySelect();

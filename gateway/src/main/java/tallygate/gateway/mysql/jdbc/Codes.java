@@ -12,9 +12,9 @@ import tallygate.gateway.task.TaskStatus;
 import tallygate.gateway.task.WaitReason;
 
 /**
- * Names the numbers that columns hold. SQL writes {@code status = {task.failed}}, and the database gets {@code status = 3}: a
- * literal, unlike a parameter, lets it plan the statement once. The enums here are for columns without a type elsewhere; their
- * ordinals are stored.
+ * Names the numbers that columns hold. SQL writes {@code status = {task.failed}}, and the database gets
+ * {@code status = 3}: a literal, unlike a parameter, lets it plan the statement once. The enums here are for columns
+ * without a type elsewhere; their ordinals are stored.
  */
 public final class Codes {
     /** {@code bulk_item.state}. */

@@ -19,8 +19,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Opens every connection of the gateway: pooled, dedicated and for migrations. Given a list of hosts it follows the writable one,
- * because the driver's own failover reacts to connection errors only and would stay on a demoted primary.
+ * Opens every connection of the gateway: pooled, dedicated and for migrations. Given a list of hosts it follows the
+ * writable one, because the driver's own failover reacts to connection errors only and would stay on a demoted primary.
  */
 public final class ConnectionFactory {
     private static final Logger log = LoggerFactory.getLogger(ConnectionFactory.class);
@@ -64,7 +64,10 @@ public final class ConnectionFactory {
         return connection;
     }
 
-    /** Tries the last writable host first, so that a former primary that restarts writable does not win the traffic back. */
+    /**
+     * Tries the last writable host first, so that a former primary that restarts writable does not win the traffic
+     * back.
+     */
     private Connection connectToWritableHost(Duration socketTimeout) throws SQLException {
         int first = currentHost;
         List<SQLException> failures = new ArrayList<>();
@@ -108,7 +111,9 @@ public final class ConnectionFactory {
         }
     }
 
-    /** Aurora marks its replicas with innodb_read_only. A Galera node outside the primary component is not wsrep_ready. */
+    /**
+     * Aurora marks its replicas with innodb_read_only. A Galera node outside the primary component is not wsrep_ready.
+     */
     private static void requireWritable(Connection connection) throws SQLException {
         if (hasRow(
                         connection,

@@ -51,7 +51,10 @@ public final class ConnectionPool implements Transactor, AutoCloseable {
         return figures == null ? 0 : figures.getThreadsAwaitingConnection();
     }
 
-    /** Call when another connection was lost. HikariCP would lend one that was used in the last half second without validating it. */
+    /**
+     * Call when another connection was lost. HikariCP would lend one that was used in the last half second without
+     * validating it.
+     */
     public void validateNextConnections() {
         toValidate.set(source.getMaximumPoolSize());
     }

@@ -50,7 +50,10 @@ public record DatabaseSettings(String url, String username, String password, Tim
         return timeouts.ackDeadline().multipliedBy(2).dividedBy(3);
     }
 
-    /** For a command that connects once: a cold JVM's first TLS handshake can outlast a timeout that is meant for webhooks. */
+    /**
+     * For a command that connects once: a cold JVM's first TLS handshake can outlast a timeout that is meant for
+     * webhooks.
+     */
     public DatabaseSettings forCommand() {
         Duration connect = Collections.max(List.of(timeouts.connect(), Duration.ofSeconds(10)));
         return new DatabaseSettings(

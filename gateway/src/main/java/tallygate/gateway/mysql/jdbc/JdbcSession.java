@@ -12,8 +12,8 @@ import org.slf4j.LoggerFactory;
 /** One connection with its prepared statements, each prepared once. For one thread at a time. */
 public final class JdbcSession implements AutoCloseable {
     /**
-     * Sets {@code updated_at} to now, or a millisecond later if it holds now already. The row therefore always changes, and a row
-     * count of 0 means that the guard failed. For an update whose other values may stay the same.
+     * Sets {@code updated_at} to now, or a millisecond later if it holds now already. The row therefore always changes,
+     * and a row count of 0 means that the guard failed. For an update whose other values may stay the same.
      */
     public static final String TOUCH =
             "updated_at = UTC_TIMESTAMP(3) + INTERVAL IF(updated_at = UTC_TIMESTAMP(3), 1000, 0) MICROSECOND";

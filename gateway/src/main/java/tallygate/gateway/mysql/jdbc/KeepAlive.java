@@ -13,17 +13,20 @@ import java.util.concurrent.locks.Lock;
 import java.util.function.BooleanSupplier;
 
 /**
- * Pings a connection until it is closed, so that {@link SessionSettings#SILENCE_LIMIT} ends only the sessions of a process that is gone
- * or cut off. That includes a connection whose owner is slow in the middle of a transaction: the driver runs one command at a time, and
- * no result is streamed. The ping is a statement, because proxies such as ProxySQL answer the protocol's own ping
- * themselves.
+ * Pings a connection until it is closed, so that {@link SessionSettings#SILENCE_LIMIT} ends only the sessions of a
+ * process that is gone or cut off. That includes a connection whose owner is slow in the middle of a transaction: the
+ * driver runs one command at a time, and no result is streamed. The ping is a statement, because proxies such as
+ * ProxySQL answer the protocol's own ping themselves.
  *
  * <p>This is not a scheduled job, because commands need it too and the server measures silence in real time.
  */
 final class KeepAlive {
     static final Duration INTERVAL = SessionSettings.SILENCE_LIMIT.dividedBy(4);
 
-    /** A ping waits for its connection's running statement, and must not delay the others. Busy virtual threads could starve it. */
+    /**
+     * A ping waits for its connection's running statement, and must not delay the others. Busy virtual threads could
+     * starve it.
+     */
     private static final Executor THREADS = Executors.newCachedThreadPool(
             Thread.ofPlatform().daemon().name("database-keepalive-", 1).factory());
 

@@ -97,7 +97,10 @@ public final class Params {
         return add(value, Types.VARBINARY);
     }
 
-    /** Binds opaque bytes as a blob. Otherwise they are sent as text, whose decoding is a twelfth of MariaDB's cost per row. */
+    /**
+     * Binds opaque bytes as a blob. Otherwise they are sent as text, whose decoding is a twelfth of MariaDB's cost per
+     * row.
+     */
     public Params addBlob(byte @Nullable [] value) throws SQLException {
         if (value == null) {
             return addNull(NULL_BYTES, Types.VARBINARY);
@@ -131,8 +134,9 @@ public final class Params {
     }
 
     /**
-     * Binds each value by its type: numbers, booleans, text, bytes, {@link Instant}, {@link LocalDate} and {@link TaskId}. A
-     * {@link Duration} is bound for {@code INTERVAL ? MICROSECOND}, cut to milliseconds. Null and empty optionals are NULL.
+     * Binds each value by its type: numbers, booleans, text, bytes, {@link Instant}, {@link LocalDate} and
+     * {@link TaskId}. A {@link Duration} is bound for {@code INTERVAL ? MICROSECOND}, cut to milliseconds. Null and
+     * empty optionals are NULL.
      */
     public Params addAll(@Nullable Object... values) throws SQLException {
         for (Object value : values) {

@@ -10,7 +10,10 @@ import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The database password. A rotation may reach the server or this process first, so a refused login tries the newer and the older one. */
+/**
+ * The database password. A rotation may reach the server or this process first, so a refused login tries the newer and
+ * the older one.
+ */
 final class RotatingPassword {
     private static final Logger log = LoggerFactory.getLogger(RotatingPassword.class);
     private static final int ACCESS_DENIED = 1045;

@@ -14,17 +14,22 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The session state that the stores rely on. It is set and read back on every new connection, because server defaults,
- * {@code init_connect} and proxies can all change it. Under {@code autocommit=0}, for example, an insert succeeds and is never committed.
+ * {@code init_connect} and proxies can all change it. Under {@code autocommit=0}, for example, an insert succeeds and
+ * is never committed.
  */
 public final class SessionSettings {
     public static final String SQL_MODE = "STRICT_TRANS_TABLES,ERROR_FOR_DIVISION_BY_ZERO,NO_ENGINE_SUBSTITUTION";
 
-    /** The server ends a session that is silent for this long, which frees the locks of a vanished node. See {@link KeepAlive}. */
+    /**
+     * The server ends a session that is silent for this long, which frees the locks of a vanished node. See
+     * {@link KeepAlive}.
+     */
     static final Duration SILENCE_LIMIT = Duration.ofSeconds(20);
 
     /**
-     * Covers silence between statements, within a request and within a result. MariaDB's own limits would replace {@code wait_timeout}
-     * in a transaction. These are not read back, because a proxy that pools sessions may keep them to itself.
+     * Covers silence between statements, within a request and within a result. MariaDB's own limits would replace
+     * {@code wait_timeout} in a transaction. These are not read back, because a proxy that pools sessions may keep them
+     * to itself.
      */
     private static final String TIMEOUTS = """
         wait_timeout = %1$s, net_read_timeout = %1$s, net_write_timeout = %1$s \
@@ -80,8 +85,8 @@ public final class SessionSettings {
     }
 
     /**
-     * Has the server end a statement whose client has given up, which it would otherwise run to its end. MySQL does so for queries only.
-     * Each server skips the other's comment.
+     * Has the server end a statement whose client has given up, which it would otherwise run to its end. MySQL does so
+     * for queries only. Each server skips the other's comment.
      */
     static void limitStatements(Connection connection, Duration socketTimeout) throws SQLException {
         // Later than the client, so that a timeout is always classified as a lost connection.

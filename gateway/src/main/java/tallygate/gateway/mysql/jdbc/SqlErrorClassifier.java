@@ -13,7 +13,10 @@ import tallygate.gateway.task.StoreException.Kind;
 public final class SqlErrorClassifier {
     private static final Logger log = LoggerFactory.getLogger(SqlErrorClassifier.class);
 
-    /** Deadlock or certification conflict, lock wait, record changed since the snapshot: all rolled back (the second by us). */
+    /**
+     * Deadlock or certification conflict, lock wait, record changed since the snapshot: all rolled back (the second by
+     * us).
+     */
     private static final Set<Integer> TRANSIENT = Set.of(1213, 1205, 1020);
 
     /** Invalid data: too long, bad encoding, out of range, missing value, check constraint, bad date or null. */

@@ -14,7 +14,9 @@ import tallygate.gateway.mysql.task.WorkSql;
 import tallygate.gateway.operations.RevocationStore;
 import tallygate.gateway.task.NewTask;
 
-/** Holds the tasks that arrived since a key leaked. It scans them by id, which grows with time, in audited transactions. */
+/**
+ * Holds the tasks that arrived since a key leaked. It scans them by id, which grows with time, in audited transactions.
+ */
 public final class MySqlRevocationStore implements RevocationStore {
     private static final String LIST = """
         SELECT id, endpoint, key_id, from_at, seen, held, status, asked_by, created_at

@@ -14,7 +14,9 @@ import tallygate.gateway.mysql.payment.LedgerHours;
 import tallygate.gateway.mysql.task.LongIds;
 import tallygate.gateway.payment.LedgerStore.Cursor;
 
-/** Walks the entries backwards in time until it has enough matches or has read its budget. Skips hours without a match. */
+/**
+ * Walks the entries backwards in time until it has enough matches or has read its budget. Skips hours without a match.
+ */
 final class EntryScan {
     private static final int ENTRIES_MAX = 10_000;
     private static final int FIRST_CHUNK = 128;

@@ -18,9 +18,9 @@ import tallygate.gateway.mysql.task.LaneIds;
 import tallygate.gateway.mysql.task.LongIds;
 
 /**
- * Table {@code ledger_hour}. No index serves a part of an order number, and one on amounts would cost every booking a write. So
- * the orders and amounts of each past hour are copied into one row, which a search reads many times faster than the entries.
- * Only version 0.4.0 uses column {@code sums}, and reads the entries where it is NULL.
+ * Table {@code ledger_hour}. No index serves a part of an order number, and one on amounts would cost every booking a
+ * write. So the orders and amounts of each past hour are copied into one row, which a search reads many times faster
+ * than the entries. Only version 0.4.0 uses column {@code sums}, and reads the entries where it is NULL.
  */
 final class HourSummaries {
     private static final int HOURS_PER_STEP = 24;

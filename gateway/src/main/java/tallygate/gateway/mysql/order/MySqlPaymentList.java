@@ -162,7 +162,10 @@ public final class MySqlPaymentList implements PaymentList {
                         .toList();
     }
 
-    /** The payment with this id and the order with this number, which no number of newer matches may push off the first page. */
+    /**
+     * The payment with this id and the order with this number, which no number of newer matches may push off the first
+     * page.
+     */
     private static List<Hit> withId(JdbcSession session, String text, boolean isTest) throws SQLException {
         List<Hit> hits = firstEntries(
                 session,

@@ -32,7 +32,10 @@ final class HandQuestions {
     private static final String IS_RESOLVED =
             "d.status = {discrepancy.resolved} AND d.resolved_by <> '" + DiscrepancyStore.RECONCILE.name() + "'";
 
-    /** The held tasks whose question is resolved. A node of version 0.5.0 takes away their trigger without applying the answer. */
+    /**
+     * The held tasks whose question is resolved. A node of version 0.5.0 takes away their trigger without applying the
+     * answer.
+     */
     static final String ANSWERED =
             "SELECT q.task_id FROM hand_question q FORCE INDEX (k_answer) STRAIGHT_JOIN" + DISCREPANCY
                     + " STRAIGHT_JOIN async_task t FORCE INDEX (PRIMARY) ON t.id = q.task_id WHERE q.answer = 'NONE'"

@@ -29,7 +29,10 @@ import tallygate.gateway.task.EffectKeys;
 import tallygate.gateway.task.StoreException;
 import tallygate.gateway.task.TaskId;
 
-/** Collects all that is stored of one payment under its lock, has {@link PaymentRebuilder} judge it, and writes the result. */
+/**
+ * Collects all that is stored of one payment under its lock, has {@link PaymentRebuilder} judge it, and writes the
+ * result.
+ */
 public final class LedgerRebuild {
     private static final String PROVIDER =
             "SELECT provider FROM ledger_entry WHERE account = ? ORDER BY occurred_at DESC LIMIT 1";
@@ -78,7 +81,10 @@ public final class LedgerRebuild {
         this.preview = plan(record, rows);
     }
 
-    /** Follows shared ids from task to task and to their records, as booking has done. Returns what is readable of those records. */
+    /**
+     * Follows shared ids from task to task and to their records, as booking has done. Returns what is readable of those
+     * records.
+     */
     private Payment findTasks() throws SQLException {
         PaymentTaskRows taskRows = PaymentTaskRows.withoutPayloads(session);
         keys.add(ledger.key());
@@ -176,7 +182,10 @@ public final class LedgerRebuild {
         return preview;
     }
 
-    /** Applies a preview that has no refusal, and returns whether the payment adds up now. It changes no task's delivery. */
+    /**
+     * Applies a preview that has no refusal, and returns whether the payment adds up now. It changes no task's
+     * delivery.
+     */
     public boolean write() throws SQLException {
         String provider = tasks.isEmpty()
                 ? session.prepare(PROVIDER, IdColumns.column(EffectKeys.scope(ledger.key())))

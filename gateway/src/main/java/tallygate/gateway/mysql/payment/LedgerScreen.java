@@ -32,7 +32,10 @@ import tallygate.gateway.task.TaskId;
 import tallygate.gateway.task.TaskIds;
 import tallygate.gateway.task.TaskStatus;
 
-/** Screens one page of payments, rows or tasks with a few plain reads. It takes no lock, so a suspect may add up after all. */
+/**
+ * Screens one page of payments, rows or tasks with a few plain reads. It takes no lock, so a suspect may add up after
+ * all.
+ */
 final class LedgerScreen {
     private static final String TASKS = """
         SELECT id, (payment_flags & {flag.ledger} <> 0 AND (payment_flags & {flag.awaits_booking} = 0 OR status <> {task.compensated})
@@ -133,7 +136,10 @@ final class LedgerScreen {
                 stored.root(key), root -> StoredEntry.of(stored.intact(root).orElse(Payment.EMPTY)));
     }
 
-    /** Adds what {@link #subtractRows} and {@link #subtractTasks} will come upon, if its own key leads back to its payment. */
+    /**
+     * Adds what {@link #subtractRows} and {@link #subtractTasks} will come upon, if its own key leads back to its
+     * payment.
+     */
     private void addToChecksums(List<StoredEntry> rows, Collection<PaymentTask> tasks) throws SQLException {
         List<StoredEntry> covered = rows.stream()
                 .filter(row -> row.time().isBefore(cutoff) && period.contains(row.time()))

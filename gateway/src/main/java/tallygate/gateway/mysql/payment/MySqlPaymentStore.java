@@ -31,7 +31,9 @@ import tallygate.gateway.task.TaskContent;
 import tallygate.gateway.task.TaskId;
 import tallygate.gateway.task.TaskStatus;
 
-/** Runs {@link BookingTransaction}s: finds the tasks that wait for one, retries races and isolates what keeps failing. */
+/**
+ * Runs {@link BookingTransaction}s: finds the tasks that wait for one, retries races and isolates what keeps failing.
+ */
 public final class MySqlPaymentStore implements PaymentStore {
     private static final int BATCH_SIZE = 256;
     private static final int HISTORY_ROWS = 1_000;

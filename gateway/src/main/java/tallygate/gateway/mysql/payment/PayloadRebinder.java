@@ -20,7 +20,9 @@ import tallygate.gateway.payment.PaymentTask;
 import tallygate.gateway.payment.TaskChange;
 import tallygate.gateway.task.StoreException;
 
-/** An encrypted payload authenticates its row's order and amount, so it is encrypted again when booking changes them. */
+/**
+ * An encrypted payload authenticates its row's order and amount, so it is encrypted again when booking changes them.
+ */
 final class PayloadRebinder {
     private static final MultiRowSql ENCRYPTED = MultiRowSql.of("""
         SELECT id, source, event_id, biz_id, amount_minor, currency, payload_key, payload

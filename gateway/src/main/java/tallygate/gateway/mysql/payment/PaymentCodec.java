@@ -21,7 +21,9 @@ import tallygate.gateway.ledger.Report;
 import tallygate.gateway.payment.Payment;
 import tallygate.gateway.task.TaskId;
 
-/** The stored form of {@code payment.state}. Field names never change, and a field with its default value is left out. */
+/**
+ * The stored form of {@code payment.state}. Field names never change, and a field with its default value is left out.
+ */
 final class PaymentCodec {
 
     private final JsonGenerator out;

@@ -25,8 +25,8 @@ import tallygate.gateway.task.StoreException;
 import tallygate.gateway.task.TaskId;
 
 /**
- * The rows of table {@code payment} that one transaction reads and writes. Their locks serialise the bookings of a payment
- * across nodes. A new payment has no row to lock, so its insert fails if another node was first.
+ * The rows of table {@code payment} that one transaction reads and writes. Their locks serialise the bookings of a
+ * payment across nodes. A new payment has no row to lock, so its insert fails if another node was first.
  */
 final class PaymentRows {
     private static final String SELECT =

@@ -30,7 +30,10 @@ import tallygate.gateway.task.TaskId;
 import tallygate.gateway.task.TaskStatus;
 import tallygate.gateway.task.WaitReason;
 
-/** Writes what booking decided to {@code async_task}. Each update is guarded by the state that the decision was based on. */
+/**
+ * Writes what booking decided to {@code async_task}. Each update is guarded by the state that the decision was based
+ * on.
+ */
 final class TaskUpdates {
     static final Actor LEDGER = new Actor("ledger", "gateway");
 

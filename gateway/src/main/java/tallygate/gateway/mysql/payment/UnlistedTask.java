@@ -18,7 +18,9 @@ import tallygate.gateway.task.TaskId;
 record UnlistedTask(PaymentTask task, List<String> payments) {
     private static final String HISTORY_END = "SELECT last_task_id FROM ledger_history";
 
-    /** Needs no lock: a task and its record are written together, the record is read last, and it never drops a task. */
+    /**
+     * Needs no lock: a task and its record are written together, the record is read last, and it never drops a task.
+     */
     static List<UnlistedTask> among(JdbcSession session, Collection<TaskId> ids) throws SQLException {
         if (ids.isEmpty()) {
             return List.of();

@@ -13,9 +13,14 @@ import tallygate.gateway.task.StoreException;
 import tallygate.gateway.task.TaskId;
 import tallygate.gateway.task.TaskStatus;
 
-/** Holds tasks until an operator says whether their movement is booked already, and ends that wait. The caller has locked them. */
+/**
+ * Holds tasks until an operator says whether their movement is booked already, and ends that wait. The caller has
+ * locked them.
+ */
 final class WaitingTasks {
-    /** For readers only. It differs from that of version 0.5.0, whose nodes would apply their own rules to the answer. */
+    /**
+     * For readers only. It differs from that of version 0.5.0, whose nodes would apply their own rules to the answer.
+     */
     private static final String ASKED = "held because it may have been booked by hand";
 
     private static final String FLAGS =

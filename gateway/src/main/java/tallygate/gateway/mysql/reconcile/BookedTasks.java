@@ -18,7 +18,9 @@ import tallygate.gateway.reconcile.LocalPayment;
 import tallygate.gateway.task.TaskId;
 import tallygate.gateway.task.TaskStatus;
 
-/** Reads tasks for {@link Bookings}: the state of an entry's delivery, and the events of providers that book nothing. */
+/**
+ * Reads tasks for {@link Bookings}: the state of an entry's delivery, and the events of providers that book nothing.
+ */
 final class BookedTasks {
     static final Comparator<LocalPayment> OLDEST_FIRST =
             Comparator.comparingLong(task -> task.id().value());

@@ -12,7 +12,9 @@ import tallygate.gateway.reconcile.StatementStore;
 import tallygate.gateway.reconcile.statement.RowKind;
 import tallygate.gateway.reconcile.statement.StatementFormat;
 
-/** Sums one day of an account. It works in ranges of the primary key, so that no query outgrows the statement timeout. */
+/**
+ * Sums one day of an account. It works in ranges of the primary key, so that no query outgrows the statement timeout.
+ */
 final class DayCounts {
 
     private static final int RANGE_ROWS = 5_000;

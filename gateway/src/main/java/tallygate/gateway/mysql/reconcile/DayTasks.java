@@ -20,8 +20,8 @@ import tallygate.gateway.task.TaskIds;
 import tallygate.gateway.task.TaskStatus;
 
 /**
- * Counts the tasks that can belong to a day, in slices that stay within the statement timeout: those stored during it, and of
- * the later ones only those that the ledger or their unfinished state point to.
+ * Counts the tasks that can belong to a day, in slices that stay within the statement timeout: those stored during it,
+ * and of the later ones only those that the ledger or their unfinished state point to.
  */
 final class DayTasks {
     /** Allows for clock skew between provider and gateway. */
@@ -45,7 +45,9 @@ final class DayTasks {
 
     private record Scanned(Instant time, byte[] key, long task) {}
 
-    /** @param triedOriginal an unfinished delivery to a plugin is counted alone, since the shop may have no use for it */
+    /**
+     * @param triedOriginal an unfinished delivery to a plugin is counted alone, since the shop may have no use for it
+     */
     private record Counted(TaskTotal total, Optional<TaskId> triedOriginal) {}
 
     private DayTasks() {}

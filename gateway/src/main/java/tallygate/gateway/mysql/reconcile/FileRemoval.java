@@ -14,7 +14,9 @@ import tallygate.gateway.reconcile.statement.Contents;
 import tallygate.gateway.reconcile.statement.Period;
 import tallygate.gateway.reconcile.statement.StatedBalance;
 
-/** Takes back what statement files brought. A removal that is cut off leaves an unfinished import, and can be repeated. */
+/**
+ * Takes back what statement files brought. A removal that is cut off leaves an unfinished import, and can be repeated.
+ */
 final class FileRemoval {
     /** While its rows are being removed, a file counts as an unfinished import. */
     private static final String RESET_FILE =
@@ -144,7 +146,10 @@ final class FileRemoval {
         });
     }
 
-    /** In ranges, because a DELETE from the file's start would pass again over all the rows that purge has not removed yet. */
+    /**
+     * In ranges, because a DELETE from the file's start would pass again over all the rows that purge has not removed
+     * yet.
+     */
     private static void deleteRows(JdbcSession session, StoredFile file) throws SQLException {
         String rest = " FROM " + (file.isFund() ? "fund_row" : "statement_row") + " WHERE file_id = ? AND line > ?";
         for (long after = -1; after < Long.MAX_VALUE; ) {

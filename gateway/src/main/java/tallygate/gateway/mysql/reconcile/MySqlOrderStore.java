@@ -44,8 +44,8 @@ public final class MySqlOrderStore implements OrderStore {
         """, "?");
 
     /**
-     * The delivered payments that stand on an order. A reversal is on the same order as what it reverses. The index has the effect
-     * key, whose prefix rules out the account's own entries without reading them.
+     * The delivered payments that stand on an order. A reversal is on the same order as what it reverses. The index has
+     * the effect key, whose prefix rules out the account's own entries without reading them.
      */
     private static final MultiRowSql ELSEWHERE = MultiRowSql.of("""
         SELECT e.order_id, e.account, SUBSTRING(COALESCE(e.corrects, e.effect_key), LENGTH(e.account) + 2) AS effect,

@@ -129,7 +129,10 @@ public final class MySqlReportStore implements ReportStore {
 
     private static final String APPROVED = DiscrepancySql.COLUMNS
             + " d FORCE INDEX (k_delivery) WHERE d.delivery = {delivery.approved} AND " + IS_OPEN + " LIMIT 1000";
-    /** Entering the history of an earlier version changes nothing that a run has seen, and its tasks are older than the run. */
+    /**
+     * Entering the history of an earlier version changes nothing that a run has seen, and its tasks are older than the
+     * run.
+     */
     private static final String BOOKED_SINCE = """
         SELECT 1 FROM ledger_entry FORCE INDEX (PRIMARY)
          WHERE occurred_at >= ? AND occurred_at < ? AND account = ? AND delta_minor <> 0 AND entered_at > ?

@@ -26,7 +26,9 @@ final class MySqlSkippedStore implements SkippedStore {
     /** How long after a movement a statement may list it. */
     private static final int DAYS_LATE = 35;
 
-    /** Version 0.5.0, which began with migration 41, overwrote the start of the accounts whose event list it checked. */
+    /**
+     * Version 0.5.0, which began with migration 41, overwrote the start of the accounts whose event list it checked.
+     */
     private static final String START = """
         LEAST(configured_at, COALESCE(started_at,
             IF(confirmed_until > '1971-01-01' OR lease_until <> checked_at,

@@ -28,7 +28,10 @@ import tallygate.gateway.reconcile.statement.SameMovement;
 import tallygate.gateway.reconcile.statement.Settlement;
 import tallygate.gateway.reconcile.statement.StatementRow;
 
-/** Stores a batch of one file's rows in the caller's transaction. A movement that the account has already is only completed. */
+/**
+ * Stores a batch of one file's rows in the caller's transaction. A movement that the account has already is only
+ * completed.
+ */
 final class StatementRowWriter {
     private static final int SAME_ID_MAX = 1000;
 

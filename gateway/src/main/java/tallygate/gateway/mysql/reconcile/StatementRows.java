@@ -28,7 +28,9 @@ import tallygate.signature.HashAlgorithm;
 
 /** Binds and maps statement rows. */
 final class StatementRows {
-    /** The size of the usual result with its task id. Rows that grew when they are matched would split every full page. */
+    /**
+     * The size of the usual result with its task id. Rows that grew when they are matched would split every full page.
+     */
     private static final int RESULT_BYTES = "matched".length() + Long.BYTES;
 
     private StatementRows() {}

@@ -105,7 +105,10 @@ public final class StatementSql {
          WHERE source = ? AND kind = {row.pay} AND order_no IN ((…))
         """, "?");
 
-    /** Most rows have no original, so with fresh statistics the optimizer takes this index for useless and scans the account. */
+    /**
+     * Most rows have no original, so with fresh statistics the optimizer takes this index for useless and scans the
+     * account.
+     */
     public static final MultiRowSql BY_ORIGINAL = MultiRowSql.of("""
         SELECT original, kind, gross_minor, txn, word
           FROM statement_row FORCE INDEX (k_original)
@@ -117,7 +120,10 @@ public final class StatementSql {
     static final MultiRowSql MATCHES_OF =
             MultiRowSql.of(ROW_COLUMNS + " FORCE INDEX (k_task) WHERE r.kind = ? AND r.task_id IN ((…))", "?");
 
-    /** For rows whose results differ only in their tasks. The three lists are their lines, their tasks and their lines again. */
+    /**
+     * For rows whose results differ only in their tasks. The three lists are their lines, their tasks and their lines
+     * again.
+     */
     static final MultiRowSql SAVE_RESULTS = MultiRowSql.of("""
         UPDATE statement_row FORCE INDEX (PRIMARY)
            SET padding = '', verdict = ?, booked_minor = ?, booked_currency = ?, booked_day = ?, task_id = ELT(FIELD(line, (…)), (…))

@@ -24,7 +24,10 @@ import tallygate.gateway.task.TaskId;
 final class UnlistedBookings {
     private static final int PAGE = 5_000;
 
-    /** Covers all accounts, so that a page is bounded. A reversal's row names the task of its payment without listing that payment. */
+    /**
+     * Covers all accounts, so that a page is bounded. A reversal's row names the task of its payment without listing
+     * that payment.
+     */
     private static final String ENTRIES = """
         SELECT e.occurred_at, e.effect_key, e.corrects, e.overlong,
                e.account = ? AND e.delta_minor <> 0

@@ -10,7 +10,9 @@ import tallygate.gateway.mysql.task.LaneIds;
 import tallygate.gateway.saga.PaymentFeed;
 import tallygate.gateway.task.TaskIds;
 
-/** Tells whether the gateway has acknowledged a webhook that may pay an order, and has not delivered it to its saga yet. */
+/**
+ * Tells whether the gateway has acknowledged a webhook that may pay an order, and has not delivered it to its saga yet.
+ */
 final class PaymentsUnderWay {
     /** Anyone can send an unsigned notification, so one that cannot be confirmed must not hold all carts for good. */
     private static final Duration CONFIRMATION_WAIT = Duration.ofHours(6);
@@ -43,8 +45,8 @@ final class PaymentsUnderWay {
     }
 
     /**
-     * Looks at the stages in the order in which a webhook passes them, so that it cannot slip between two queries. Before
-     * it is booked its order is not certain, so any order's webhook counts.
+     * Looks at the stages in the order in which a webhook passes them, so that it cannot slip between two queries.
+     * Before it is booked its order is not certain, so any order's webhook counts.
      */
     static boolean exist(OrderSagas order, PaymentFeed feed, Instant started, Instant deadline, Instant now)
             throws SQLException {

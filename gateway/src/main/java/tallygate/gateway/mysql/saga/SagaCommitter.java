@@ -27,8 +27,8 @@ import tallygate.gateway.task.StoreException;
  * <ul>
  *   <li>After a failed guard or a refused row, the batch is halved until the write at fault is alone.
  *   <li>After a lock wait, each write gets a transaction of its own, so that only one keeps waiting.
- *   <li>After an outage or an unknown commit, every caller gets that error, and resolves it for its own saga. Their next
- *       writes go alone, since the server keeps the locks of a silent connection for a while.
+ *   <li>After an outage or an unknown commit, every caller gets that error, and resolves it for its own saga. Their
+ *       next writes go alone, since the server keeps the locks of a silent connection for a while.
  * </ul>
  */
 final class SagaCommitter {

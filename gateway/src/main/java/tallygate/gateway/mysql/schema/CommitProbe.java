@@ -6,7 +6,10 @@ import java.util.List;
 import java.util.concurrent.locks.LockSupport;
 import tallygate.gateway.mysql.jdbc.Transactor;
 
-/** Proves that a write on a writer's connection is committed when the call returns, by reading it from another connection. */
+/**
+ * Proves that a write on a writer's connection is committed when the call returns, by reading it from another
+ * connection.
+ */
 public final class CommitProbe {
     /** A balancer may send the reader to a cluster node that applies the write slightly later. */
     private static final int READ_ATTEMPTS = 10;

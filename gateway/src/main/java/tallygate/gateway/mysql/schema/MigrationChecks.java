@@ -9,7 +9,10 @@ import java.util.Set;
 import java.util.TreeSet;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
 
-/** Finds what would stop a migration halfway, without changing anything: missing privileges, name clashes and edited scripts. */
+/**
+ * Finds what would stop a migration halfway, without changing anything: missing privileges, name clashes and edited
+ * scripts.
+ */
 final class MigrationChecks {
     static final String TABLE_NAMES = "table names";
 
@@ -21,8 +24,8 @@ final class MigrationChecks {
     private static final String ABSENT_TABLE = "tallygate_privilege_check";
 
     /**
-     * The server checks privileges before it looks for the table, so a statement on an absent table reveals them. Unlike parsing
-     * SHOW GRANTS, that also covers roles and wildcards.
+     * The server checks privileges before it looks for the table, so a statement on an absent table reveals them.
+     * Unlike parsing SHOW GRANTS, that also covers roles and wildcards.
      */
     private enum Privilege {
         SELECT("SELECT id FROM %s WHERE FALSE"),

@@ -4,7 +4,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/** One statement of a migration, with what is needed to check it beforehand and to recognize that it has already run. */
+/**
+ * One statement of a migration, with what is needed to check it beforehand and to recognize that it has already run.
+ */
 record MigrationStatement(String sql) {
     static final String STRING_LITERAL = "'(?:[^'\\\\]++|\\\\.)*+'";
 

@@ -16,10 +16,10 @@ import tallygate.gateway.task.StoreException;
 /**
  * Brings the schema to this version, resuming wherever an earlier run stopped. Any number of nodes may do so at once.
  *
- * <p>MySQL commits each schema change by itself, so progress is recorded per statement in {@code tallygate_migration}. A data change
- * commits together with its progress and runs exactly once. A schema change runs under a lease; if the node dies before recording
- * it, the next one repeats it and recognizes from the error that it has been applied. Guarded updates do all the coordination,
- * because named locks and row locks do not span a Galera cluster.
+ * <p>MySQL commits each schema change by itself, so progress is recorded per statement in {@code tallygate_migration}.
+ * A data change commits together with its progress and runs exactly once. A schema change runs under a lease; if the
+ * node dies before recording it, the next one repeats it and recognizes from the error that it has been applied.
+ * Guarded updates do all the coordination, because named locks and row locks do not span a Galera cluster.
  */
 public final class Migrations {
     private static final Logger log = LoggerFactory.getLogger(Migrations.class);
@@ -44,7 +44,9 @@ public final class Migrations {
          LIMIT 1
         """;
 
-    /** Version 0.1.0 ran the scripts up to this one without recording progress, so their seed rows may already exist. */
+    /**
+     * Version 0.1.0 ran the scripts up to this one without recording progress, so their seed rows may already exist.
+     */
     private static final int LAST_UNTRACKED_VERSION = 19;
 
     /** Flyway's layout, so that version 0.1.0 still starts on this database. */

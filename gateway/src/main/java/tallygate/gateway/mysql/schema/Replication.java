@@ -7,7 +7,9 @@ import tallygate.config.text.Language;
 import tallygate.config.text.Messages;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
 
-/** Derives from the replication status which acknowledged callbacks a failover could lose. Needs no special privileges. */
+/**
+ * Derives from the replication status which acknowledged callbacks a failover could lose. Needs no special privileges.
+ */
 final class Replication {
     /** Both kinds of servers; MySQL 8.0.26 renamed master to source. */
     private static final String STATUS = """

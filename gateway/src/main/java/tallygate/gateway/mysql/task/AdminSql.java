@@ -31,8 +31,8 @@ public final class AdminSql {
             + ", payment_flags, payment_facts FROM async_task WHERE id = ? AND payload IS NOT NULL";
 
     /**
-     * Only a task that ends while it is held keeps {@code AWAITS_BOOKING}, by which the ledger tells a rejection from "booked by
-     * hand". Assignments take effect from left to right.
+     * Only a task that ends while it is held keeps {@code AWAITS_BOOKING}, by which the ledger tells a rejection from
+     * "booked by hand". Assignments take effect from left to right.
      */
     public static final String CHANGE = """
         UPDATE async_task
@@ -45,8 +45,8 @@ public final class AdminSql {
         """.formatted(WorkSql.RECHECK);
 
     /**
-     * For a row of {@code retention_mark}: the highest task id that its passes may have reached. Versions before 0.5.0 do not
-     * record it, but none deletes a task within two days.
+     * For a row of {@code retention_mark}: the highest task id that its passes may have reached. Versions before 0.5.0
+     * do not record it, but none deletes a task within two days.
      */
     public static final String RETENTION_REACHED = """
         GREATEST(reached_id, IF(reached_step_time <=> next_step_time, 0,

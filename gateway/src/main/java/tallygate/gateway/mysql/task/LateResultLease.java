@@ -66,7 +66,10 @@ public final class LateResultLease {
                 task, session.prepare(WorkSql.IS_ANSWERED, id.value()).exists());
     }
 
-    /** The latest attempt's result always applies. An earlier one's applies if it is a success and no operator has acted. */
+    /**
+     * The latest attempt's result always applies. An earlier one's applies if it is a success and no operator has
+     * acted.
+     */
     private static boolean isApplicable(JdbcSession session, TaskId id, DeliveryRef delivery, int epoch)
             throws SQLException {
         if (delivery.epoch() >= epoch) {

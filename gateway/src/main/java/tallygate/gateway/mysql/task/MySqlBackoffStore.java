@@ -78,8 +78,8 @@ public final class MySqlBackoffStore implements BackoffStore {
         """.formatted(LANE, NOT_DUE, MAY_FOLLOW);
 
     /**
-     * A task whose early retry failed has one attempt since the last success, and keeps to its schedule. Otherwise a task
-     * that always fails would never run out of retries.
+     * A task whose early retry failed has one attempt since the last success, and keeps to its schedule. Otherwise a
+     * task that always fails would never run out of retries.
      */
     private static final String FOLLOWERS = """
         SELECT id

@@ -24,7 +24,10 @@ import tallygate.gateway.task.ProbeStore;
 import tallygate.gateway.task.TaskId;
 import tallygate.gateway.task.TaskRow;
 
-/** Keeps the probes in {@code task_probe}, where {@code asked} counts the noes and {@code answered_at} is the latest one. */
+/**
+ * Keeps the probes in {@code task_probe}, where {@code asked} counts the noes and {@code answered_at} is the latest
+ * one.
+ */
 public final class MySqlOrderProbeStore implements OrderProbeStore {
     private static final String DUE = """
         SELECT task_id, cause, asked, detail FROM task_probe
@@ -88,7 +91,10 @@ public final class MySqlOrderProbeStore implements OrderProbeStore {
           JOIN async_task t ON t.id = p.task_id
         """;
 
-    /** A discrepancy that an operator has taken on is left to them. The last part finds the reports of versions before 0.9.0. */
+    /**
+     * A discrepancy that an operator has taken on is left to them. The last part finds the reports of versions before
+     * 0.9.0.
+     */
     private static final String REPORTED = """
         SELECT r.id, p.task_id IS NULL AS is_new
           FROM (SELECT s.task_id AS id FROM discrepancy d JOIN stuck_entry s ON s.discrepancy_id = d.id

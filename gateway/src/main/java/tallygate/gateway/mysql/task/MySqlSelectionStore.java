@@ -22,7 +22,9 @@ import tallygate.gateway.task.PaymentInfo.Flag;
 import tallygate.gateway.task.TaskId;
 import tallygate.gateway.task.TaskStatus;
 
-/** Stores which routes have selected a payment. The row of its first task holds the decisions and serves as their lock. */
+/**
+ * Stores which routes have selected a payment. The row of its first task holds the decisions and serves as their lock.
+ */
 public final class MySqlSelectionStore implements SelectionStore {
     private static final Actor GATEWAY = new Actor("select", "gateway");
     private static final Pattern DECISION = Pattern.compile("([^,=]+)=([A-Z_]+)");

@@ -266,8 +266,8 @@ final class RouteRefusals {
     }
 
     /**
-     * Those of the tasks that say nothing about the route's health, because their type is refused or they only end an order. Empty while any
-     * delivery is blocked, since a refusal may be what blocks it.
+     * Those of the tasks that say nothing about the route's health, because their type is refused or they only end an
+     * order. Empty while any delivery is blocked, since a refusal may be what blocks it.
      */
     synchronized Set<Long> harmless(JdbcSession session, List<Long> ids) throws SQLException {
         if (hasBlocked) {

@@ -8,7 +8,10 @@ import tallygate.gateway.mysql.jdbc.Row;
 import tallygate.gateway.task.EffectKeys;
 import tallygate.gateway.task.PaymentInfo;
 
-/** Reads what a task delivers of the ledger. Booking has copied the entry to its carrier, and the ledger check compares the two. */
+/**
+ * Reads what a task delivers of the ledger. Booking has copied the entry to its carrier, and the ledger check compares
+ * the two.
+ */
 public final class TaskEffects {
     public static final String COLUMNS = "effect_key, amount_minor, currency, payment_flags, payment_facts";
 

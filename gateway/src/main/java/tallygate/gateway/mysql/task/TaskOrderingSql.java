@@ -5,8 +5,9 @@ import tallygate.gateway.mysql.jdbc.MultiRowSql;
 /** SQL for ordered lanes. It finds a key's tasks through k_biz, and updates locked rows by primary key. */
 public final class TaskOrderingSql {
     /**
-     * Age in microseconds, and whether an older task of the key is unfinished: pending, processing, or the given status. A held
-     * test event blocks nothing, and a refund that the receiver finds too early does not block the payment that it waits for.
+     * Age in microseconds, and whether an older task of the key is unfinished: pending, processing, or the given
+     * status. A held test event blocks nothing, and a refund that the receiver finds too early does not block the
+     * payment that it waits for.
      */
     public static final MultiRowSql POSITION = MultiRowSql.of("""
         SELECT c.id,
@@ -57,7 +58,9 @@ public final class TaskOrderingSql {
         SELECT DISTINCT biz_id FROM async_task FORCE INDEX (k_biz) WHERE route = ? AND status = {task.pending} AND biz_id IN ((…))
         """, "?");
 
-    /** The condition also matches a row that a claim is just parking, so the update waits for it and no wake-up is lost. */
+    /**
+     * The condition also matches a row that a claim is just parking, so the update waits for it and no wake-up is lost.
+     */
     static final MultiRowSql WAKE = MultiRowSql.of("""
         UPDATE async_task FORCE INDEX (PRIMARY)
            SET next_retry_time = IF(wait_reason = {wait.order}, UTC_TIMESTAMP(3), next_retry_time), wait_reason = {wait.none}

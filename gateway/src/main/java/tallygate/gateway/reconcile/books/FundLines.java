@@ -31,8 +31,9 @@ import tallygate.gateway.reconcile.statement.RowKind;
 import tallygate.gateway.reconcile.statement.StatementRow;
 
 /**
- * The lines that lead from the net of a period's trade bills to that of its fund bills. Rows of both are paired by transaction, and
- * each line sums those that one reason keeps apart. A pair is kept in memory only while it does not add up.
+ * The lines that lead from the net of a period's trade bills to that of its fund bills. Rows of both are paired by
+ * transaction, and each line sums those that one reason keeps apart. A pair is kept in memory only while it does not
+ * add up.
  */
 final class FundLines {
 

@@ -56,7 +56,8 @@ public record PeriodReport(
     }
 
     /**
-     * One currency's signed sums in major units. The statement's figures except payouts, plus the adjustments, add up to the net.
+     * One currency's signed sums in major units. The statement's figures except payouts, plus the adjustments, add up
+     * to the net.
      *
      * @param adjustments what currency conversion, coupons and other tenders changed between the payer and the balance
      */

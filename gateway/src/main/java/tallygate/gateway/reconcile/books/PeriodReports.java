@@ -208,7 +208,10 @@ public final class PeriodReports {
             String currency,
             Sentence reason) {}
 
-    /** Explains the differences between ledger and statements, then between trade and fund bills, each by at most so many single items. */
+    /**
+     * Explains the differences between ledger and statements, then between trade and fund bills, each by at most so
+     * many single items.
+     */
     public List<InTransit> inTransit(PeriodReport report, int limit) {
         return Stream.concat(
                         new LedgerDifferences(this, stores.statements(), report).list(limit).stream(),
@@ -366,7 +369,9 @@ public final class PeriodReports {
                 Spliterators.spliteratorUnknownSize(rows(account, period, selection, Optional.empty()), 0), false);
     }
 
-    /** The period's statement rows that the selection accepts, read page by page. Days without such rows are not read. */
+    /**
+     * The period's statement rows that the selection accepts, read page by page. Days without such rows are not read.
+     */
     public Iterator<StoredStatementRow> rows(
             Account account, Period period, Predicate<RowGroup> selection, Optional<Position> after) {
         NavigableSet<LocalDate> days = stores.reports().groups(account.source(), period).stream()
@@ -406,7 +411,10 @@ public final class PeriodReports {
                 .list(query.page(last.map(DiscrepancyRow::id).orElse(query.before()), PAGE)));
     }
 
-    /** Reads a page only when it is needed, by asking for what follows the last item. The empty seed stands for the start. */
+    /**
+     * Reads a page only when it is needed, by asking for what follows the last item. The empty seed stands for the
+     * start.
+     */
     private static <T> Iterator<T> pages(Function<Optional<T>, List<T>> next) {
         return Stream.iterate(
                         List.<T>of(),

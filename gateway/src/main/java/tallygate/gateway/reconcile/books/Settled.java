@@ -88,7 +88,8 @@ public record Settled(
     }
 
     /**
-     * Earlier versions closed with one line for all fund lines, and with none beside an unchecked balance. Such a period keeps that form while its sum holds, because its journal has been posted.
+     * Earlier versions closed with one line for all fund lines, and with none beside an unchecked balance. Such a
+     * period keeps that form while its sum holds, because its journal has been posted.
      */
     Settled asClosed(ReportStore.Closing closing) {
         Map<FundLine, BigDecimal> closed = new EnumMap<>(FundLine.class);

@@ -20,8 +20,8 @@ record FileName(String name) {
     private static final Pattern ZONE = Pattern.compile(PERIOD + "_([A-Za-z][A-Za-z_-]*)");
 
     /**
-     * Stripe and WeChat Pay state the period. If all rows are of one day, two dates count as a period only with "to" between
-     * them, because the second may be the date of the download.
+     * Stripe and WeChat Pay state the period. If all rows are of one day, two dates count as a period only with "to"
+     * between them, because the second may be the date of the download.
      */
     Optional<Period> period(SortedSet<LocalDate> rowDays) {
         Matcher dates = PERIOD.matcher(name);

@@ -128,8 +128,8 @@ record StatementCoverage(
     }
 
     /**
-     * Whether a row that was already imported for another day moves to this one. It does if it occurred on this day. The rows
-     * of a payout batch move together, if the batch's dates include the day.
+     * Whether a row that was already imported for another day moves to this one. It does if it occurred on this day.
+     * The rows of a payout batch move together, if the batch's dates include the day.
      */
     boolean belongsTo(LocalDate day, StatementRow row) {
         return isPayoutOfDay()

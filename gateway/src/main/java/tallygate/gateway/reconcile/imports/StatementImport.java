@@ -44,8 +44,8 @@ import tallygate.gateway.reconcile.statement.reader.StatementReader;
 import tallygate.signature.HashAlgorithm;
 
 /**
- * Imports a statement file in two passes: the first validates it and the second stores its rows. A refused file leaves nothing
- * behind, a repeated import changes nothing, and an interrupted one resumes after its last committed line.
+ * Imports a statement file in two passes: the first validates it and the second stores its rows. A refused file leaves
+ * nothing behind, a repeated import changes nothing, and an interrupted one resumes after its last committed line.
  */
 public final class StatementImport {
     private static final int BATCH_ROWS = 1024;
@@ -59,7 +59,8 @@ public final class StatementImport {
     /**
      * A file to import.
      *
-     * @param period with one day, all rows count for that day; otherwise each counts for its own. Empty takes the period from the file.
+     * @param period with one day, all rows count for that day; otherwise each counts for its own. Empty takes the
+     *     period from the file.
      * @param sha1 hex digest of the uncompressed text from the provider's API; may be empty
      * @param replace whether to discard the period's earlier imports of the same kind once this file is validated
      */

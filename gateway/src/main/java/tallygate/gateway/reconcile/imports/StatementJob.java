@@ -87,7 +87,10 @@ public final class StatementJob implements Progress {
         status = new Status(phase, rows, totalRows);
     }
 
-    /** @throws BadStatementException if a dry run's previews grow too large; an upload of several files always starts with one */
+    /**
+     * @throws BadStatementException if a dry run's previews grow too large; an upload of several files always starts
+     *     with one
+     */
     public void addImported(StatementImport.Imported result) throws BadStatementException {
         long bytes = result.preview().estimatedBytes();
         if (result.dryRun() && previewBytes() + bytes > PREVIEW_BYTES_MAX) {

@@ -31,7 +31,8 @@ import tallygate.gateway.reconcile.statement.StatementRow;
  * @param firstDay of its rows, in the account's zone; empty if it has none
  * @param notUnderstood the first rows of unknown type and unread files
  * @param periodFrom the first day that the file is imported for
- * @param periodStated the file names its period; otherwise days without sales before the first or after the last row are unknown
+ * @param periodStated the file names its period; otherwise days without sales before the first or after the last row
+ *     are unknown
  * @param coversDays false for the rows of payouts, lists of payouts or orders, and balances, which show no day in full
  * @param skippedOrders those with an unknown status
  */
@@ -56,7 +57,9 @@ public record StatementPreview(
     /** @param report empty if the file was not recognised */
     public record Member(String name, String report, long rows) {}
 
-    /** @param sumMinor returned payouts and fees are deducted; other rows that are not payments are negative if debited */
+    /**
+     * @param sumMinor returned payouts and fees are deducted; other rows that are not payments are negative if debited
+     */
     public record KindTotal(String kind, String currency, long rows, long sumMinor) {}
 
     public record SampleRow(

@@ -3,7 +3,10 @@ package tallygate.gateway.reconcile.recovery;
 import java.time.Instant;
 import tallygate.callback.PaymentEvent;
 
-/** The tasks that were imported from an earlier system. They have no effect keys, so only their order shows what they booked. */
+/**
+ * The tasks that were imported from an earlier system. They have no effect keys, so only their order shows what they
+ * booked.
+ */
 @FunctionalInterface
 public interface ImportedTasks {
 

@@ -48,8 +48,8 @@ public interface InquiryStore {
             boolean isHeld) {}
 
     /**
-     * Opens an inquiry unless it exists, or reopens an abandoned one. A later pending event renews the inquiry of a failed
-     * payment. Returns whether this call opened it.
+     * Opens an inquiry unless it exists, or reopens an abandoned one. A later pending event renews the inquiry of a
+     * failed payment. Returns whether this call opened it.
      *
      * @param first the delay until the first attempt
      * @param until the time until the last attempt

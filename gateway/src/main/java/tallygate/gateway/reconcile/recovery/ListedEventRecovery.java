@@ -21,8 +21,9 @@ import tallygate.gateway.task.RelatedEvent;
 import tallygate.gateway.task.RelatedTask;
 
 /**
- * Decides which routes get an event from the provider's list. None gets a state that a later event has replaced, and a plugin gets only
- * what its webhook would have been. The ledger books the event either way, and a shop that is left without it is reported.
+ * Decides which routes get an event from the provider's list. None gets a state that a later event has replaced, and a
+ * plugin gets only what its webhook would have been. The ledger books the event either way, and a shop that is left
+ * without it is reported.
  */
 final class ListedEventRecovery {
     private static final Logger log = LoggerFactory.getLogger(ListedEventRecovery.class);
@@ -95,7 +96,9 @@ final class ListedEventRecovery {
                 || (event.effect().isPresent() && !target.routing().forwardsOriginals());
     }
 
-    /** A plugin needs each event of money, and may have ignored the later states of an object that it never saw created. */
+    /**
+     * A plugin needs each event of money, and may have ignored the later states of an object that it never saw created.
+     */
     private static boolean isNeededDespite(List<RelatedEvent> later, RelatedEvent copy) {
         return copy.isOfMoney() || (copy.isCreation() && later.stream().noneMatch(RelatedEvent::isOfMoney));
     }

@@ -33,8 +33,8 @@ final class PaymentHistory {
     }
 
     /**
-     * A queried direct debit has the time of its creation, so the ledger would let the failure of an earlier attempt reverse it. This
-     * dates it just after that failure.
+     * A queried direct debit has the time of its creation, so the ledger would let the failure of an earlier attempt
+     * reverse it. This dates it just after that failure.
      */
     PaymentEvent afterFailures(PaymentEvent event) {
         Optional<Instant> time = stored.stream()

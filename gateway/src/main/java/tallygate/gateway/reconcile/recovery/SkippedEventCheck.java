@@ -19,7 +19,10 @@ import tallygate.gateway.reconcile.recovery.SkippedStore.Interval;
 import tallygate.gateway.reconcile.recovery.SkippedStore.Movement;
 import tallygate.gateway.task.OpeningFacts;
 
-/** Compares the event list for the time that an account's opening has passed. It recovers only what a stated opening asks for. */
+/**
+ * Compares the event list for the time that an account's opening has passed. It recovers only what a stated opening
+ * asks for.
+ */
 final class SkippedEventCheck {
     private final GapCheck gaps;
     private final String source;
@@ -53,7 +56,9 @@ final class SkippedEventCheck {
         return failure;
     }
 
-    /** Version 0.5.0 moved stated openings too. An upgrade must not deliver what it passed, so that is only reported. */
+    /**
+     * Version 0.5.0 moved stated openings too. An upgrade must not deliver what it passed, so that is only reported.
+     */
     private boolean isRecoveryDue(Interval interval) {
         return target.routing().opened().isPresent()
                 && interval.isStartKept()

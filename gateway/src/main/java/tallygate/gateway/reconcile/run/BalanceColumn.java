@@ -22,8 +22,8 @@ final class BalanceColumn {
     private static final int EDGE = 64;
 
     /**
-     * By currency and instant: -1 for each balance that a row starts from, and 1 for each that a row leaves. Those between two
-     * rows of one instant cancel out, and all do if the rows lead back to where they started.
+     * By currency and instant: -1 for each balance that a row starts from, and 1 for each that a row leaves. Those
+     * between two rows of one instant cancel out, and all do if the rows lead back to where they started.
      */
     private final Map<String, NavigableMap<Instant, Map<Long, Integer>>> first = new HashMap<>();
 

@@ -253,7 +253,10 @@ public final class Balances {
                 .containsAll(days.days());
     }
 
-    /** Opens a discrepancy for each step that differs, on the day of its later balance, and resolves those that agree now. */
+    /**
+     * Opens a discrepancy for each step that differs, on the day of its later balance, and resolves those that agree
+     * now.
+     */
     void check(String source, DiscrepancyTracker tracker) {
         Set<String> checked = new HashSet<>();
         Set<String> found = new HashSet<>();

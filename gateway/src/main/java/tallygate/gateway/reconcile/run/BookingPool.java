@@ -25,8 +25,8 @@ import tallygate.gateway.reconcile.statement.Period;
 import tallygate.gateway.reconcile.statement.RowKind;
 
 /**
- * The bookings that no statement lists, as one run sees them. Each waits for later statements, and is reported as missing once the
- * account's {@code pool-bills} statements have passed without it.
+ * The bookings that no statement lists, as one run sees them. Each waits for later statements, and is reported as
+ * missing once the account's {@code pool-bills} statements have passed without it.
  */
 final class BookingPool {
     private static final int POOL_MAX = 10_000;

@@ -44,7 +44,10 @@ final class DiscrepancyTracker {
     /** What users have accepted, by kind and reference. */
     private final Map<String, DiscrepancyRow> accepted = new HashMap<>();
 
-    /** For each accepted difference that this run has met: empty if its amounts are the accepted ones, otherwise the new finding. */
+    /**
+     * For each accepted difference that this run has met: empty if its amounts are the accepted ones, otherwise the new
+     * finding.
+     */
     private final Map<String, Optional<DiscrepancyFinding>> changes = new HashMap<>();
 
     private long openedTotal;
@@ -88,7 +91,10 @@ final class DiscrepancyTracker {
         return of(Findings.reference(row)).values().stream().anyMatch(Unsettled::isApproved);
     }
 
-    /** Resolves the row's discrepancies of other kinds than its current result. Kinds that other components open are left alone. */
+    /**
+     * Resolves the row's discrepancies of other kinds than its current result. Kinds that other components open are
+     * left alone.
+     */
     void settle(StatementRow row, MatchResult now, LocalDate day) {
         Stream.concat(
                         Stream.of(Findings.reference(row)),

@@ -19,8 +19,8 @@ import tallygate.gateway.reconcile.statement.StatementRow;
 import tallygate.gateway.task.TaskId;
 
 /**
- * Finds the tasks of rows that do not carry their callback's id: Stripe exports that name only the charge, and disputes and
- * reversals. It goes through the payment's other events and gives each task to one row only.
+ * Finds the tasks of rows that do not carry their callback's id: Stripe exports that name only the charge, and disputes
+ * and reversals. It goes through the payment's other events and gives each task to one row only.
  */
 final class PaymentLinks {
     /** @param paymentTasks all tasks with an effect on the row's payment */

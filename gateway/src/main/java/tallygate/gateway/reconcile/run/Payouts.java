@@ -119,7 +119,10 @@ public final class Payouts {
                 == 0;
     }
 
-    /** The rows of the bank transfer itself. A credit is an earlier payout that came back, unless it settles a negative total. */
+    /**
+     * The rows of the bank transfer itself. A credit is an earlier payout that came back, unless it settles a negative
+     * total.
+     */
     private static List<RowGroup> transferRows(List<RowGroup> groups) {
         List<RowGroup> own =
                 groups.stream().filter(group -> group.kind() == RowKind.PAYOUT).toList();

@@ -17,8 +17,9 @@ import tallygate.gateway.reconcile.statement.StatementFormat;
 import tallygate.gateway.reconcile.statement.StatementRow;
 
 /**
- * Decides whether a statement row may be delivered in place of its missing callback. That is safe only if the row yields the same
- * effect key as the callback would, and nothing suggests that its money is already booked. Otherwise it would be booked twice.
+ * Decides whether a statement row may be delivered in place of its missing callback. That is safe only if the row
+ * yields the same effect key as the callback would, and nothing suggests that its money is already booked. Otherwise it
+ * would be booked twice.
  */
 final class RecoveryPolicy {
     /** The statuses, an empty one included, that count as success in a custom table. */
@@ -59,7 +60,10 @@ final class RecoveryPolicy {
                 : Optional.empty();
     }
 
-    /** Refuses a row from which the effect key of its callback cannot be derived. Not even an operator can override this. */
+    /**
+     * Refuses a row from which the effect key of its callback cannot be derived. Not even an operator can override
+     * this.
+     */
     static Optional<Sentence> checkEffectKey(
             Account account, StatementRow row, MatchResult result, RowMatcher.Context known) {
         boolean isRefundUnderPaymentId = row.kind() == RowKind.REFUND

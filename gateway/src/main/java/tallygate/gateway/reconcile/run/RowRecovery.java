@@ -68,7 +68,10 @@ final class RowRecovery {
         }
     }
 
-    /** @param isApproved an operator has asked for the delivery, which overrides the policy's other checks and the account's mode */
+    /**
+     * @param isApproved an operator has asked for the delivery, which overrides the policy's other checks and the
+     *     account's mode
+     */
     Outcome tryRecover(
             StatementRow listed,
             MatchResult result,
@@ -101,7 +104,9 @@ final class RowRecovery {
                 : recover(row, result, List.of(event(row, "")), "statement", refunded);
     }
 
-    /** Whether an operator can have the row delivered. Its callback must find the same effect key if it comes after all. */
+    /**
+     * Whether an operator can have the row delivered. Its callback must find the same effect key if it comes after all.
+     */
     boolean isDeliverable(StatementRow row, MatchResult result, RowMatcher.Context known) {
         return (result instanceof MatchResult.CallbackMissing
                         || result instanceof MatchResult.RefundUnknown

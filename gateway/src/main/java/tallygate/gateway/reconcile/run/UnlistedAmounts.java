@@ -6,7 +6,10 @@ import tallygate.gateway.reconcile.LocalPayment;
 import tallygate.gateway.reconcile.statement.RowKind;
 import tallygate.gateway.reconcile.statement.StatementRow;
 
-/** The amounts that were booked around a period and that no statement row lists. A row under another id may be one of them. */
+/**
+ * The amounts that were booked around a period and that no statement row lists. A row under another id may be one of
+ * them.
+ */
 final class UnlistedAmounts {
     private record Amount(boolean collects, long minor, String currency) {}
 

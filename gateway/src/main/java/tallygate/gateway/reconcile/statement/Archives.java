@@ -74,8 +74,8 @@ public final class Archives {
     }
 
     /**
-     * Applies the limits to several files as a whole, without parsing them. It stops at a file that cannot be unpacked, because the
-     * import stops there too, and says why.
+     * Applies the limits to several files as a whole, without parsing them. It stops at a file that cannot be unpacked,
+     * because the import stops there too, and says why.
      */
     public static void checkTogether(Collection<Path> files, StatementLimits limits, Path scratch)
             throws BadStatementException {

@@ -14,8 +14,8 @@ import org.jspecify.annotations.Nullable;
 import tallygate.gateway.discrepancy.Sentence;
 
 /**
- * Reads delimited text. Jackson parses one record at a time, because the separator is unknown until the header is found and
- * because WeChat Pay and Alipay do not follow RFC 4180 unless a spreadsheet has saved their files.
+ * Reads delimited text. Jackson parses one record at a time, because the separator is unknown until the header is found
+ * and because WeChat Pay and Alipay do not follow RFC 4180 unless a spreadsheet has saved their files.
  */
 public final class DelimitedTableReader implements TableReader {
     private static final CsvFactory CSV =

@@ -43,7 +43,10 @@ public abstract class FlatReportParser implements ReportParser {
         cells.context().emit(row);
     }
 
-    /** An id for a row that has none of its own. Equal rows are numbered, so each counts and another export gives the same ids. */
+    /**
+     * An id for a row that has none of its own. Equal rows are numbered, so each counts and another export gives the
+     * same ids.
+     */
     protected final String derivedId(Cells cells, String description) {
         String text = description.length() > 150 ? description.substring(0, 150) : description;
         return text + ":"

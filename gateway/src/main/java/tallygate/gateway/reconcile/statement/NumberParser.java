@@ -9,7 +9,9 @@ import tallygate.callback.provider.read.Amounts;
 import tallygate.gateway.discrepancy.Sentence;
 import tallygate.gateway.reconcile.statement.Notation.Decimal;
 
-/** Reads amounts with either decimal separator, and learns the file's separator from values that have only one reading. */
+/**
+ * Reads amounts with either decimal separator, and learns the file's separator from values that have only one reading.
+ */
 public final class NumberParser {
     private static final Pattern POINT = Pattern.compile("(\\d{1,15}|[1-9]\\d{0,2}([,"
             + " '’]\\d{3}){1,4}|[1-9]\\d?(,\\d\\d){1,5},\\d{3}|(?=\\.))(\\.\\d{1,20})?([eE][+-]?\\d\\d?)?");

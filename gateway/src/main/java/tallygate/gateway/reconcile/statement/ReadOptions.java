@@ -11,7 +11,8 @@ import java.util.regex.Pattern;
  * @param zone of times that name none; empty for the format's default
  * @param orderFields the endpoints' {@code order-field}; empty for the provider's default
  * @param capture the Adyen endpoint's {@code capture}; empty if it is not set
- * @param nonPaymentKinds row types and archive members that the operator declares irrelevant; {@code *} matches any text
+ * @param nonPaymentKinds row types and archive members that the operator declares irrelevant; {@code *} matches any
+ *     text
  * @param currency of reports that show only a symbol; may be empty
  */
 public record ReadOptions(

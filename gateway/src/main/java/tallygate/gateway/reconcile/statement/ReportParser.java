@@ -3,7 +3,10 @@ package tallygate.gateway.reconcile.statement;
 import java.io.IOException;
 import tallygate.gateway.discrepancy.Sentence;
 
-/** Turns the rows of one table into statement rows and checks its control totals. It declares its {@link Contents} to the context. */
+/**
+ * Turns the rows of one table into statement rows and checks its control totals. It declares its {@link Contents} to
+ * the context.
+ */
 public interface ReportParser {
     /** A row above the header. */
     default void preamble(Cells cells) throws BadRowException, IOException {

@@ -42,7 +42,9 @@ public enum RowKind {
         return values()[code];
     }
 
-    /** The effect key that a callback usually gives a movement of this kind; none if callbacks do not name it by an id. */
+    /**
+     * The effect key that a callback usually gives a movement of this kind; none if callbacks do not name it by an id.
+     */
     public List<String> effects(String id) {
         return switch (this) {
             case PAY -> List.of("paid:" + id);

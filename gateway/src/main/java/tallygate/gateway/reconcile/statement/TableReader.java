@@ -48,7 +48,9 @@ public interface TableReader {
      */
     void markHeader(boolean unquoted);
 
-    /** Whether 1.200 can be assumed to have a decimal point. Locales with a decimal comma use other field separators. */
+    /**
+     * Whether 1.200 can be assumed to have a decimal point. Locales with a decimal comma use other field separators.
+     */
     boolean impliesDecimalPoint();
 
     /** Whether serial dates count from 1904, as in workbooks from older Macs. */

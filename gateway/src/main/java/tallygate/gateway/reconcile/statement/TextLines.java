@@ -14,8 +14,8 @@ import org.jspecify.annotations.Nullable;
 import tallygate.gateway.discrepancy.Sentence;
 
 /**
- * Reads lines of bounded length. A byte order mark or a configured charset decides the encoding. Otherwise it is detected at
- * the first line that is not ASCII, which may be far down the file.
+ * Reads lines of bounded length. A byte order mark or a configured charset decides the encoding. Otherwise it is
+ * detected at the first line that is not ASCII, which may be far down the file.
  */
 public final class TextLines {
     /** A superset of GBK. */

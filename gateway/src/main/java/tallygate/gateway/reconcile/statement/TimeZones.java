@@ -24,7 +24,10 @@ public final class TimeZones {
 
     private TimeZones() {}
 
-    /** @param accountZone the result for an empty text; it also decides abbreviations with several meanings, such as CST and IST */
+    /**
+     * @param accountZone the result for an empty text; it also decides abbreviations with several meanings, such as CST
+     *     and IST
+     */
     static ZoneId parse(String text, ZoneId accountZone) throws BadRowException {
         if (text.isEmpty()) {
             return accountZone;

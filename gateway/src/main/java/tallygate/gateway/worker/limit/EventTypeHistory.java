@@ -8,8 +8,8 @@ import tallygate.callback.FailedCall;
 import tallygate.gateway.task.LeasedTask;
 
 /**
- * Which event types a route's receiver has accepted and refused on this node, so that events it does not want cannot shut out the others.
- * Guarded by the lock of {@code InFlightTasks}.
+ * Which event types a route's receiver has accepted and refused on this node, so that events it does not want cannot
+ * shut out the others. Guarded by the lock of {@code InFlightTasks}.
  */
 public final class EventTypeHistory {
     /** Event types come from verified webhooks, but a provider may put ids into them. */
@@ -19,8 +19,8 @@ public final class EventTypeHistory {
     private final Set<String> lastRefused = new HashSet<>();
 
     /**
-     * Records a call's result. A plugin's refusal counts against its health only if it used to accept the type, and the status is that of
-     * a broken or misplaced shop. While the breaker is closed, each such event counts once.
+     * Records a call's result. A plugin's refusal counts against its health only if it used to accept the type, and the
+     * status is that of a broken or misplaced shop. While the breaker is closed, each such event counts once.
      *
      * @return what the result says about the receiver's health
      */

@@ -3,8 +3,8 @@ package tallygate.gateway.worker.limit;
 import java.util.Arrays;
 
 /**
- * Admits at most a given number of calls in any one second. A token bucket would admit its burst on top of the rate, which a
- * receiver that counts requests refuses. Guarded by the lock of {@code InFlightTasks}.
+ * Admits at most a given number of calls in any one second. A token bucket would admit its burst on top of the rate,
+ * which a receiver that counts requests refuses. Guarded by the lock of {@code InFlightTasks}.
  */
 final class RateWindow {
     private static final long WINDOW_NANOS = 1_000_000_000L;

@@ -14,8 +14,8 @@ import tallygate.gateway.worker.policy.RouteRules;
 import tallygate.gateway.worker.policy.WorkRoute;
 
 /**
- * Adapts a route's load to its receiver with a concurrency limit, a rate limit, a circuit breaker and a recovery ramp. Guarded by the
- * lock of {@code InFlightTasks}.
+ * Adapts a route's load to its receiver with a concurrency limit, a rate limit, a circuit breaker and a recovery ramp.
+ * Guarded by the lock of {@code InFlightTasks}.
  */
 public final class RouteLimiter {
     /** How long each round of probes looks for promising tasks. */

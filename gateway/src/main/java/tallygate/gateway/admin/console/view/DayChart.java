@@ -8,7 +8,9 @@ import java.util.function.LongFunction;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 
-/** A bar chart with one column per day. Coordinates are percentages, so that the chart stretches and its labels do not. */
+/**
+ * A bar chart with one column per day. Coordinates are percentages, so that the chart stretches and its labels do not.
+ */
 public final class DayChart {
     private static final int STEPS_MAX = 4;
     private static final int DATES_MAX = 4;

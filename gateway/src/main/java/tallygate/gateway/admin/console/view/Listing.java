@@ -5,7 +5,10 @@ import java.util.List;
 import java.util.stream.Stream;
 import tallygate.gateway.admin.web.AdminRequest;
 
-/** The model of a table page, which most console pages are. A page builds one per request, and the template reads its fields. */
+/**
+ * The model of a table page, which most console pages are. A page builds one per request, and the template reads its
+ * fields.
+ */
 public final class Listing {
     public record Link(String text, String href) {
         static final Link NONE = new Link("", "");

@@ -29,7 +29,9 @@ public record SentRequest(String task, String method, String url, List<String> h
         return new SentRequest(task, method, url, headers, body, curl.toString());
     }
 
-    /** The caller supplies the secret. A signature made here would let anyone who may read a payload deliver it again. */
+    /**
+     * The caller supplies the secret. A signature made here would let anyone who may read a payload deliver it again.
+     */
     private static String signing(String task) {
         return """
             id=msg_%s time=$(date +%%s)

@@ -36,7 +36,10 @@ public record TaskList(String headline, Filters filters, ConfigSummary config, F
 
     /** The filters that are set, by parameter name. */
     public record Filters(Map<String, String> named) {
-        /** Reads query parameters or form fields. Times become instants, so that a shared URL means the same in every zone. */
+        /**
+         * Reads query parameters or form fields. Times become instants, so that a shared URL means the same in every
+         * zone.
+         */
         public static Filters of(Function<String, Optional<String>> fields, PageContext context) {
             Map<String, String> named = new LinkedHashMap<>();
             Stream.concat(Stream.of("q", "status", "route", "range"), ADVANCED.stream())

@@ -21,7 +21,9 @@ import tallygate.gateway.reconcile.statement.ReportParser;
 import tallygate.gateway.reconcile.statement.StatementRow;
 import tallygate.gateway.reconcile.statement.TimeZones;
 
-/** The layout of Alipay's bills. Lines that start with {@code #} state the account, the period, the end and the totals. */
+/**
+ * The layout of Alipay's bills. Lines that start with {@code #} state the account, the period, the end and the totals.
+ */
 abstract class AlipayParser implements ReportParser {
     static final String CNY = "CNY";
     private static final Pattern ACCOUNT = Pattern.compile("#账号[：:]\\[(\\d+)]");

@@ -28,7 +28,10 @@ import tallygate.gateway.reconcile.statement.StatementRow;
 import tallygate.gateway.reconcile.statement.TextLines;
 import tallygate.gateway.reconcile.statement.TimeZones;
 
-/** UnionPay's ZM file: fixed-width records of 607 GBK bytes without header or totals. Amounts are fen, and times have no year. */
+/**
+ * UnionPay's ZM file: fixed-width records of 607 GBK bytes without header or totals. Amounts are fen, and times have no
+ * year.
+ */
 public final class UnionPayParser {
     private static final int RECORD_BYTES = 607;
     private static final Pattern RECORD_START = Pattern.compile("(?m)^.{34} \\d{10} .{19} \\d{12} ");

@@ -14,7 +14,9 @@ import tallygate.gateway.reconcile.statement.Columns;
 import tallygate.gateway.reconcile.statement.ReportParser;
 import tallygate.gateway.reconcile.statement.StatementRow;
 
-/** The layout of WeChat Pay's bills: details, a summary header and one summary row. Several bills may follow each other. */
+/**
+ * The layout of WeChat Pay's bills: details, a summary header and one summary row. Several bills may follow each other.
+ */
 abstract class WechatParser implements ReportParser {
     static final String CNY = "CNY";
 

@@ -17,7 +17,9 @@ import tallygate.gateway.reconcile.statement.RowKind;
 import tallygate.gateway.reconcile.statement.Settlement;
 import tallygate.gateway.reconcile.statement.StatementRow;
 
-/** WeChat Pay's trade bill. Amounts are yuan, and refunds are positive in their own columns. Old bills use other names. */
+/**
+ * WeChat Pay's trade bill. Amounts are yuan, and refunds are positive in their own columns. Old bills use other names.
+ */
 public final class WechatTradeParser extends WechatParser {
     private final String settledColumn;
     private final String paidColumn;

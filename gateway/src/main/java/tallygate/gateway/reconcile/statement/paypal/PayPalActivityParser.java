@@ -25,7 +25,10 @@ import tallygate.gateway.reconcile.statement.Settlement;
 import tallygate.gateway.reconcile.statement.StatementRow;
 import tallygate.gateway.reconcile.statement.paypal.PayPalVocabulary.Column;
 
-/** PayPal's activity download and monthly statement. Amounts are signed major units, and dates follow the account's locale. */
+/**
+ * PayPal's activity download and monthly statement. Amounts are signed major units, and dates follow the account's
+ * locale.
+ */
 public final class PayPalActivityParser extends FlatReportParser {
     private static final Set<String> MEMO = Set.of("memo", "mémo", "promemoria", "nota");
 

@@ -28,8 +28,8 @@ import tallygate.gateway.reconcile.statement.StatementRow;
 import tallygate.gateway.reconcile.statement.TableReader;
 
 /**
- * PayPal's settlement (STL) and transaction detail (TRR) reports. The first field is the record type. Amounts are unsigned
- * hundredths in every currency, including yen.
+ * PayPal's settlement (STL) and transaction detail (TRR) reports. The first field is the record type. Amounts are
+ * unsigned hundredths in every currency, including yen.
  */
 public final class PayPalSettlementParser implements ReportParser {
     private static final String DIRECTION = "Transaction Debit or Credit";

@@ -44,7 +44,10 @@ final class PayPalVocabulary {
         }
     }
 
-    /** The default columns of the activity download and the monthly statement, whose order is the same in every language. */
+    /**
+     * The default columns of the activity download and the monthly statement, whose order is the same in every
+     * language.
+     */
     static final List<List<String>> LAYOUTS = Stream.of(
                     "Date,Time,TimeZone,,Type,Status,Currency,Gross,Fee,Net,,,Transaction ID,,,,,,,,,,,,"
                             + "Reference Txn ID,Invoice Number,Custom Number,,,Balance,,,,,,,,,,,Balance Impact",

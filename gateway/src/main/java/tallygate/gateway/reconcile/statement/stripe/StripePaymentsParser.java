@@ -14,7 +14,9 @@ import tallygate.gateway.reconcile.statement.RowKind;
 import tallygate.gateway.reconcile.statement.Settlement;
 import tallygate.gateway.reconcile.statement.StatementRow;
 
-/** The dashboard's payments export. It lists attempts too, and shows refunds and disputes only as totals per payment. */
+/**
+ * The dashboard's payments export. It lists attempts too, and shows refunds and disputes only as totals per payment.
+ */
 public final class StripePaymentsParser extends StripeParser {
     public StripePaymentsParser(Columns header, ReadContext context) throws BadStatementException {
         super(header, context);

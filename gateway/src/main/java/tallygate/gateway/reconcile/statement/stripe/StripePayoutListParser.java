@@ -16,7 +16,10 @@ import tallygate.gateway.reconcile.statement.RowKind;
 import tallygate.gateway.reconcile.statement.Settlement;
 import tallygate.gateway.reconcile.statement.StatementRow;
 
-/** Stripe's list of payouts, as an itemized report or the dashboard's export. Amounts are positive if they go to the bank. */
+/**
+ * Stripe's list of payouts, as an itemized report or the dashboard's export. Amounts are positive if they go to the
+ * bank.
+ */
 public final class StripePayoutListParser extends FlatReportParser {
     private final String idColumn;
     private final String movementColumn;
