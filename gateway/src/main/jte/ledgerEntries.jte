@@ -1,7 +1,7 @@
 @import java.util.List
 @import tallygate.gateway.admin.console.view.PageContext
 @import tallygate.gateway.admin.console.view.PaymentWording
-@import tallygate.gateway.payment.LedgerRow
+@import tallygate.gateway.payment.query.LedgerRow
 @param PageContext context
 @param List<LedgerRow> entries
 @param boolean isAcrossOrders

@@ -3,7 +3,7 @@
 @import tallygate.gateway.admin.console.view.Listing
 @import tallygate.gateway.admin.console.view.PageContext
 @import tallygate.gateway.admin.console.view.SagaSteps
-@import tallygate.gateway.saga.SagaAdminStore
+@import tallygate.gateway.saga.store.SagaAdminStore
 @param PageContext context
 @param Listing list
 @param List<SagaSteps.Step> steps

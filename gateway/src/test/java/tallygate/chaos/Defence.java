@@ -8,7 +8,7 @@ import tallygate.defences.SourcePatch;
 public enum Defence {
     ACKNOWLEDGE_ONLY_AFTER_COMMIT(
             "I1",
-            "gateway:gateway/ingest/GroupCommitter",
+            "gateway:gateway/ingest/commit/GroupCommitter",
             "            handleStoreFailure(batch, e);\n            return;",
             "            committed = batch.tasks().stream()"
                     + ".<Insertion>map(task -> new Insertion.Fresh(task.id())).toList();"),
@@ -24,7 +24,7 @@ public enum Defence {
     UNIQUE_KEY("I1", "", "", ""),
     STABLE_IDEMPOTENCY_KEY(
             "I3",
-            "gateway:gateway/worker/IdempotencyKey",
+            "gateway:gateway/worker/dispatch/IdempotencyKey",
             "return of(task.source(), task.effectKey(), task.eventId());",
             "return of(task.source(), task.effectKey(), task.eventId()) + \"-\" + System.nanoTime();"),
     AUDIT_IN_THE_SAME_TRANSACTION(

@@ -220,10 +220,10 @@ public enum Safeguard {
             "return true;",
             "signature.HmacTest#aSignatureOfAnyLengthIsComparedWithoutAnError"),
     REJECTION_RATE_LIMIT(
-            "gateway:gateway/ingest/RejectionRateLimiter",
+            "gateway:gateway/ingest/rejection/RejectionRateLimiter",
             "return allFullAt.get() - now <= 0\n",
             "return now != Long.MIN_VALUE\n",
-            "gateway.ingest.RejectionRateLimiterTest#rateLimitsOnlyTheSourceOfInvalidSignatures"),
+            "gateway.ingest.rejection.RejectionRateLimiterTest#rateLimitsOnlyTheSourceOfInvalidSignatures"),
     LOGIN_RATE_LIMIT(
             "gateway:gateway/admin/account/LoginRateLimiter",
             "return wait > 0 ? Optional.of(now.plusNanos(wait)) : Optional.empty();",
@@ -238,30 +238,30 @@ public enum Safeguard {
                     + "        }\n",
             "gateway.worker.limit.RouteLimiterTest#opensAtFailureThresholdAndBlocksCalls"),
     LEASE_DEADLINE(
-            "gateway:gateway/worker/InFlightTasks",
+            "gateway:gateway/worker/queue/InFlightTasks",
             "|| nanos.getAsLong() - inFlight.deadlineNanos >= 0;",
             ";",
-            "gateway.worker.InFlightTasksTest#startsNoCallAfterLeaseDeadline"),
+            "gateway.worker.queue.InFlightTasksTest#startsNoCallAfterLeaseDeadline"),
     CRASH_LIMIT(
-            "gateway:gateway/worker/InFlightTask",
+            "gateway:gateway/worker/queue/InFlightTask",
             "return task.crashes() >= CrashSuspectQueue.CRASHES_BEFORE + crashesMax;",
             "return crashesMax < 0;",
-            "gateway.worker.InFlightTasksTest#stopsIsolatedTaskAfterThreeCrashes"),
+            "gateway.worker.queue.InFlightTasksTest#stopsIsolatedTaskAfterThreeCrashes"),
     CRASH_ISOLATION(
-            "gateway:gateway/worker/InFlightTask",
+            "gateway:gateway/worker/queue/InFlightTask",
             "return task.crashes() >= CrashSuspectQueue.CRASHES_BEFORE;",
             "return false;",
-            "gateway.worker.InFlightTasksTest#isolatesTaskAfterTwoCrashes"),
+            "gateway.worker.queue.InFlightTasksTest#isolatesTaskAfterTwoCrashes"),
     RECEIPT_PER_EVENT(
             "gateway:gateway/ingest/Acknowledgement",
             "if (receipts.isEmpty() || receipts.size() != genuine.events().size())",
             "if (receipts.size() > 1_000)",
             "gateway.ingest.AcknowledgementTest#requiresAReceiptForEveryEvent"),
     CACHE_RESET_ON_FAILOVER(
-            "gateway:gateway/ingest/DedupCache",
+            "gateway:gateway/ingest/commit/DedupCache",
             "        generation.incrementAndGet();\n        entries.invalidateAll();\n",
             "",
-            "gateway.ingest.DedupCacheTest#ignoresCommitsFromBeforeFailover"),
+            "gateway.ingest.commit.DedupCacheTest#ignoresCommitsFromBeforeFailover"),
     TRUSTED_PROXY_CHECK(
             "gateway:gateway/http/proxy/Origin",
             "        if (!peer.isTrusted()) {\n            return direct;\n        }\n",
@@ -273,10 +273,10 @@ public enum Safeguard {
             "before + amount <= max + Integer.MAX_VALUE;",
             "gateway.http.LimitsTest#enforcesAndReleasesBodyBudget"),
     INGEST_QUEUE_LIMIT(
-            "gateway:gateway/ingest/IntakeQueue",
+            "gateway:gateway/ingest/commit/IntakeQueue",
             "if (rowsNow > rowsMax || bytesNow > bytesMax)",
             "if (rowsNow > 1_000_000)",
-            "gateway.ingest.BoundsTest#fullQueueShedsNewRequestsAndKeepsQueuedOnes"),
+            "gateway.ingest.commit.BoundsTest#fullQueueShedsNewRequestsAndKeepsQueuedOnes"),
     CVV_REDACTION(
             "gateway:gateway/ingest/EventSubmitter",
             "RawRequest kept = CvvRedactor.redacted(request);",

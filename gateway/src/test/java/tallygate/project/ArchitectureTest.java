@@ -23,8 +23,8 @@ import java.util.Set;
 import java.util.TreeSet;
 import tallygate.callback.provider.Judgement;
 import tallygate.gateway.alert.Alert;
-import tallygate.gateway.task.Insertion;
 import tallygate.gateway.task.TaskId;
+import tallygate.gateway.task.intake.Insertion;
 
 /** Dependency and security rules. They share one class because importing the bytecode is slow. */
 @AnalyzeClasses(packages = "tallygate", importOptions = ImportOption.DoNotIncludeTests.class)
@@ -204,7 +204,7 @@ class ArchitectureTest {
     /** Only a commit produces a receipt, and only a receipt a success response. */
     @ArchTest
     static void onlyAcknowledgementBuildsSuccessResponses(JavaClasses classes) {
-        String receipt = classes.get("tallygate.gateway.ingest.Receipt").getName();
+        String receipt = classes.get("tallygate.gateway.ingest.commit.Receipt").getName();
         noClasses()
                 .that()
                 .doNotHaveFullyQualifiedName("tallygate.gateway.ingest.Acknowledgement")

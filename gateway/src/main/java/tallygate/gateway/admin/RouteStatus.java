@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import tallygate.gateway.node.LaneReading;
-import tallygate.gateway.task.LaneStore;
-import tallygate.gateway.task.TaskCounts;
+import tallygate.gateway.task.admin.TaskCounts;
+import tallygate.gateway.task.work.LaneStore;
 
 /** A route's status across all nodes, for the console, the API and the commands. The first that applies is shown. */
 public enum RouteStatus {

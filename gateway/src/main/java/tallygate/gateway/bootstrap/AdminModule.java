@@ -118,16 +118,16 @@ import tallygate.gateway.operations.ApprovalStore;
 import tallygate.gateway.operations.BulkPlans;
 import tallygate.gateway.operations.OperationsStore;
 import tallygate.gateway.operations.ReplayPlanner;
-import tallygate.gateway.payment.OrderLedger;
+import tallygate.gateway.payment.query.OrderLedger;
 import tallygate.gateway.reconcile.books.Coverage;
 import tallygate.gateway.reconcile.books.PeriodReports;
 import tallygate.gateway.reconcile.imports.StatementService;
 import tallygate.gateway.runtime.RuntimeContext;
-import tallygate.gateway.saga.SagaAdminStore;
+import tallygate.gateway.saga.store.SagaAdminStore;
 import tallygate.gateway.task.InquiryTasks;
 import tallygate.gateway.task.TaskId;
-import tallygate.gateway.task.TaskSubmissionService;
-import tallygate.gateway.worker.DeliveryFactory;
+import tallygate.gateway.task.intake.TaskSubmissionService;
+import tallygate.gateway.worker.dispatch.DeliveryFactory;
 
 /** Builds the admin API and the console. {@link #routes} lists every route of the management listener. */
 public final class AdminModule {

@@ -34,9 +34,9 @@ import tallygate.gateway.node.ProcessInfo;
 import tallygate.gateway.runtime.JobScheduler;
 import tallygate.gateway.runtime.NextRun;
 import tallygate.gateway.runtime.RuntimeContext;
-import tallygate.gateway.task.TaskHealthStore;
-import tallygate.gateway.worker.RefusedTypeAlerts;
-import tallygate.gateway.worker.TaskAlerts;
+import tallygate.gateway.task.admin.TaskHealthStore;
+import tallygate.gateway.worker.monitor.RefusedTypeAlerts;
+import tallygate.gateway.worker.monitor.TaskAlerts;
 
 /** Builds the alert manager, the metric rules and the notification channels. */
 final class AlertModule implements AutoCloseable {

@@ -9,7 +9,7 @@ import tallygate.callback.provider.CertificateSource;
 import tallygate.config.EndpointConfig;
 import tallygate.gateway.bootstrap.factory.EndpointBindings;
 import tallygate.gateway.confirm.CertificateRefresher;
-import tallygate.gateway.ingest.CertificateRequests;
+import tallygate.gateway.ingest.rejection.CertificateRequests;
 import tallygate.gateway.runtime.BackgroundJob;
 import tallygate.gateway.runtime.RuntimeContext;
 

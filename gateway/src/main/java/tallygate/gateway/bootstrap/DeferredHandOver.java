@@ -3,9 +3,9 @@ package tallygate.gateway.bootstrap;
 import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
-import tallygate.gateway.task.HandOver;
 import tallygate.gateway.task.LeasedTask;
 import tallygate.gateway.task.NewTask;
+import tallygate.gateway.task.intake.HandOver;
 
 /** Reports no capacity until the worker has started, because the listener opens before the database is available. */
 final class DeferredHandOver implements HandOver {

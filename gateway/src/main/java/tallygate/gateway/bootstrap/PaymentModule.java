@@ -12,14 +12,14 @@ import tallygate.config.RouteConfig;
 import tallygate.gateway.bootstrap.factory.ConfiguredBookingContext;
 import tallygate.gateway.bootstrap.factory.SelectionFactory;
 import tallygate.gateway.mysql.MySqlStores;
-import tallygate.gateway.payment.DeliveryPreparer;
-import tallygate.gateway.payment.ProviderAmounts;
+import tallygate.gateway.payment.delivery.DeliveryPreparer;
+import tallygate.gateway.payment.delivery.PreparingHandler;
+import tallygate.gateway.payment.delivery.ProviderAmounts;
 import tallygate.gateway.provider.ProviderClient;
 import tallygate.gateway.runtime.RuntimeContext;
 import tallygate.gateway.selection.PaymentSelection;
+import tallygate.gateway.selection.SelectingHandler;
 import tallygate.gateway.task.TaskId;
-import tallygate.gateway.worker.PreparingHandler;
-import tallygate.gateway.worker.SelectingHandler;
 import tallygate.gateway.worker.policy.WorkRoute;
 
 /** Builds the parts of the payment model from the configuration. */

@@ -21,7 +21,7 @@ import tallygate.callback.provider.QueryTools;
 import tallygate.gateway.alert.Alert;
 import tallygate.gateway.alert.AlertKind;
 import tallygate.gateway.alert.Alerts;
-import tallygate.gateway.ingest.CertificateRequests;
+import tallygate.gateway.ingest.rejection.CertificateRequests;
 import tallygate.gateway.runtime.NextRun;
 import tallygate.signature.ProviderCertificate;
 import tallygate.signature.UnusableKeyException;

@@ -23,10 +23,10 @@ import tallygate.gateway.ingest.ConfirmedEventWriter.WriteResult;
 import tallygate.gateway.ingest.endpoint.Endpoint;
 import tallygate.gateway.provider.ProviderClient;
 import tallygate.gateway.provider.ProviderClient.Reply;
-import tallygate.gateway.task.AccountOpenings;
 import tallygate.gateway.task.InquiryTasks;
-import tallygate.gateway.task.OpeningFacts;
 import tallygate.gateway.task.ThinEvents;
+import tallygate.gateway.task.routing.AccountOpenings;
+import tallygate.gateway.task.routing.OpeningFacts;
 import tallygate.signature.RawRequest;
 
 /**

@@ -14,7 +14,7 @@ import tallygate.gateway.discrepancy.DiscrepancyKind;
 import tallygate.gateway.discrepancy.Sentence;
 import tallygate.gateway.ingest.endpoint.Endpoint;
 import tallygate.gateway.ledger.Money;
-import tallygate.gateway.task.OpeningFacts;
+import tallygate.gateway.task.routing.OpeningFacts;
 
 /**
  * A query dates every state of a refund by its creation, so one that began before the opening looks old even if it has

@@ -5,6 +5,7 @@ import tallygate.callback.Answer;
 import tallygate.callback.provider.Judgement.Genuine;
 import tallygate.callback.provider.Judgement.NeedsConfirmation;
 import tallygate.gateway.http.codec.HttpReply;
+import tallygate.gateway.ingest.commit.Receipt;
 
 /** The success response for a provider. It cannot be built without a commit receipt for every event. */
 final class Acknowledgement {

@@ -7,6 +7,9 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import tallygate.gateway.ingest.ConfirmedEventWriter.WriteResult;
+import tallygate.gateway.ingest.commit.Receipt;
+import tallygate.gateway.ingest.commit.ShedReason;
+import tallygate.gateway.ingest.commit.Submission;
 
 /** A submission whose sender waits for the commit. Not for an event loop. */
 final class BlockingSubmission extends Submission {
@@ -17,12 +20,12 @@ final class BlockingSubmission extends Submission {
     }
 
     @Override
-    void stored(List<Receipt> all) {
+    protected void stored(List<Receipt> all) {
         end.complete(new WriteResult.Stored(all.stream().map(Receipt::task).toList()));
     }
 
     @Override
-    void unavailable(ShedReason why) {
+    protected void unavailable(ShedReason why) {
         end.complete(new WriteResult.RetryLater(why.code()));
     }
 

@@ -6,6 +6,11 @@ import java.util.function.LongSupplier;
 import tallygate.callback.provider.Judgement;
 import tallygate.gateway.http.RequestHandler.Reply;
 import tallygate.gateway.http.codec.HttpReply;
+import tallygate.gateway.ingest.commit.ActiveEndpoint;
+import tallygate.gateway.ingest.commit.IngestMetrics;
+import tallygate.gateway.ingest.commit.Receipt;
+import tallygate.gateway.ingest.commit.ShedReason;
+import tallygate.gateway.ingest.commit.Submission;
 import tallygate.gateway.ingest.endpoint.Endpoint;
 import tallygate.gateway.ingest.endpoint.EndpointMeters.ResponseKind;
 import tallygate.signature.RawRequest;
@@ -113,7 +118,7 @@ final class CallbackExchange {
         }
 
         @Override
-        void stored(List<Receipt> all) {
+        protected void stored(List<Receipt> all) {
             acknowledge(Acknowledgement.stored(genuine, all), ResponseKind.ACKNOWLEDGED, all);
             if (metrics.spans().isOn()) {
                 CallbackSpans.record(
@@ -126,7 +131,7 @@ final class CallbackExchange {
         }
 
         @Override
-        void unavailable(ShedReason why) {
+        protected void unavailable(ShedReason why) {
             retryLater(why);
         }
     }

@@ -12,20 +12,34 @@ import org.slf4j.LoggerFactory;
 import tallygate.gateway.http.LogThrottle;
 import tallygate.gateway.http.RequestHandler;
 import tallygate.gateway.http.codec.HttpReply;
+import tallygate.gateway.ingest.commit.ActiveEndpoint;
+import tallygate.gateway.ingest.commit.CommitThread;
+import tallygate.gateway.ingest.commit.CommitThreads;
+import tallygate.gateway.ingest.commit.DedupCache;
+import tallygate.gateway.ingest.commit.DuplicateCounter;
+import tallygate.gateway.ingest.commit.GroupCommitter;
+import tallygate.gateway.ingest.commit.IngestLimits;
+import tallygate.gateway.ingest.commit.IngestMetrics;
+import tallygate.gateway.ingest.commit.NodeIdentity;
+import tallygate.gateway.ingest.commit.ShedReason;
+import tallygate.gateway.ingest.commit.StoreBreaker;
 import tallygate.gateway.ingest.endpoint.Endpoint;
 import tallygate.gateway.ingest.endpoint.EndpointMeters;
 import tallygate.gateway.ingest.endpoint.EndpointTable;
 import tallygate.gateway.ingest.endpoint.RejectionLimits;
 import tallygate.gateway.ingest.endpoint.RejectionMonitors;
+import tallygate.gateway.ingest.rejection.CertificateRequests;
+import tallygate.gateway.ingest.rejection.RejectionRateLimiter;
+import tallygate.gateway.ingest.rejection.RejectionRecorder;
 import tallygate.gateway.publicurl.CheckProtocol;
 import tallygate.gateway.runtime.Meters;
 import tallygate.gateway.runtime.RuntimeContext;
 import tallygate.gateway.runtime.TimeLeft;
-import tallygate.gateway.task.AdminStore;
-import tallygate.gateway.task.DuplicateStore;
-import tallygate.gateway.task.HandOver;
-import tallygate.gateway.task.IntakeStore;
-import tallygate.gateway.task.RejectedStore;
+import tallygate.gateway.task.admin.AdminStore;
+import tallygate.gateway.task.intake.DuplicateStore;
+import tallygate.gateway.task.intake.HandOver;
+import tallygate.gateway.task.intake.IntakeStore;
+import tallygate.gateway.task.intake.RejectedStore;
 import tallygate.signature.RawRequest;
 
 /**
@@ -277,7 +291,7 @@ public final class CallbackIntake implements RequestHandler {
     }
 
     /** For tests that step the committers instead of starting their threads. */
-    List<GroupCommitter> committers() {
+    public List<GroupCommitter> committers() {
         return writers.committers();
     }
 

@@ -4,6 +4,8 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import tallygate.callback.TraceContext;
+import tallygate.gateway.ingest.commit.ActiveEndpoint;
+import tallygate.gateway.ingest.commit.Receipt;
 import tallygate.gateway.trace.Attribute;
 import tallygate.gateway.trace.Span;
 import tallygate.gateway.trace.Spans;

@@ -7,8 +7,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import tallygate.callback.Answer;
 import tallygate.callback.provider.Judgement;
+import tallygate.gateway.ingest.commit.ShedReason;
 import tallygate.gateway.ingest.endpoint.EndpointMeters.ResponseKind;
-import tallygate.gateway.task.Rejection;
+import tallygate.gateway.ingest.rejection.CertificateRequests;
+import tallygate.gateway.ingest.rejection.RejectionRateLimiter;
+import tallygate.gateway.ingest.rejection.RejectionRecorder;
+import tallygate.gateway.task.intake.Rejection;
 import tallygate.signature.Reason;
 
 /**

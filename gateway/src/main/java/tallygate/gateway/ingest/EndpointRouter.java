@@ -5,6 +5,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import tallygate.gateway.ingest.commit.ActiveEndpoint;
 import tallygate.gateway.ingest.endpoint.CanonicalPath;
 import tallygate.gateway.ingest.endpoint.EndpointTable;
 

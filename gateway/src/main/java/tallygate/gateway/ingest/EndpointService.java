@@ -17,17 +17,18 @@ import tallygate.callback.provider.Judgement;
 import tallygate.callback.provider.SampleEvent;
 import tallygate.gateway.audit.Actor;
 import tallygate.gateway.http.codec.HttpReply;
+import tallygate.gateway.ingest.commit.ActiveEndpoint;
 import tallygate.gateway.ingest.endpoint.Endpoint;
 import tallygate.gateway.ingest.endpoint.EndpointTable;
 import tallygate.gateway.ingest.endpoint.KeyUse;
 import tallygate.gateway.runtime.RuntimeContext;
-import tallygate.gateway.task.AdminStore;
-import tallygate.gateway.task.EventRouting;
-import tallygate.gateway.task.StateChange;
 import tallygate.gateway.task.TaskId;
-import tallygate.gateway.task.TaskQuery;
 import tallygate.gateway.task.TaskRow;
 import tallygate.gateway.task.TaskStatus;
+import tallygate.gateway.task.admin.AdminStore;
+import tallygate.gateway.task.admin.StateChange;
+import tallygate.gateway.task.admin.TaskQuery;
+import tallygate.gateway.task.routing.EventRouting;
 import tallygate.signature.RawRequest;
 
 /** Reports endpoint usage and sends test callbacks through the full ingest path. May block. */

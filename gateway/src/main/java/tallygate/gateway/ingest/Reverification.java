@@ -11,11 +11,13 @@ import java.util.function.Function;
 import java.util.function.LongSupplier;
 import tallygate.callback.provider.Judgement;
 import tallygate.gateway.audit.Actor;
+import tallygate.gateway.ingest.commit.ActiveEndpoint;
+import tallygate.gateway.ingest.commit.IngestMetrics;
 import tallygate.gateway.privacy.CvvRedactor;
-import tallygate.gateway.task.RejectedRequest;
-import tallygate.gateway.task.RejectedStore;
-import tallygate.gateway.task.Rejection;
 import tallygate.gateway.task.TaskId;
+import tallygate.gateway.task.intake.RejectedRequest;
+import tallygate.gateway.task.intake.RejectedStore;
+import tallygate.gateway.task.intake.Rejection;
 import tallygate.signature.Reason;
 
 /**

@@ -9,12 +9,13 @@ import java.util.List;
 import tallygate.callback.PaymentEvent;
 import tallygate.callback.provider.read.BusinessDigest;
 import tallygate.callback.provider.read.EventDraft;
+import tallygate.gateway.ingest.commit.PendingEvent;
 import tallygate.gateway.ingest.endpoint.Endpoint;
 import tallygate.gateway.privacy.CvvRedactor;
-import tallygate.gateway.task.EventRouting;
-import tallygate.gateway.task.HoldRules;
 import tallygate.gateway.task.PaymentInfo.Flag;
 import tallygate.gateway.task.ThinEvents;
+import tallygate.gateway.task.routing.EventRouting;
+import tallygate.gateway.task.routing.HoldRules;
 import tallygate.signature.RawRequest;
 
 /**

@@ -11,6 +11,11 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import tallygate.callback.PaymentEvent;
 import tallygate.callback.provider.Judgement.NeedsConfirmation;
+import tallygate.gateway.ingest.commit.NodeIdentity;
+import tallygate.gateway.ingest.commit.PendingEvent;
+import tallygate.gateway.ingest.commit.Receipt;
+import tallygate.gateway.ingest.commit.ShedReason;
+import tallygate.gateway.ingest.commit.Submission;
 import tallygate.gateway.ingest.endpoint.EndpointMeters.ResponseKind;
 import tallygate.gateway.privacy.CvvRedactor;
 import tallygate.gateway.task.DedupKey;
@@ -136,7 +141,7 @@ public final class UnsignedNotifications {
         }
 
         @Override
-        void stored(List<Receipt> all) {
+        protected void stored(List<Receipt> all) {
             Receipt receipt = all.getFirst();
             recent.put(key, new StoredInquiry(sentAt, receipt));
             open.remove(key, this);
@@ -146,7 +151,7 @@ public final class UnsignedNotifications {
         }
 
         @Override
-        void unavailable(ShedReason why) {
+        protected void unavailable(ShedReason why) {
             open.remove(key, this);
             complete().forEach(a -> a.exchange.retryLater(why));
         }

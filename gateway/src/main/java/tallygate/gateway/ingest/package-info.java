@@ -1,4 +1,7 @@
-/** Verifies, deduplicates and commits callbacks, and only then acknowledges them. */
+/**
+ * Verifies and deduplicates callbacks, has {@code commit} store them, and only then acknowledges them. Start with
+ * {@link CallbackIntake}.
+ */
 @NullMarked
 package tallygate.gateway.ingest;
 

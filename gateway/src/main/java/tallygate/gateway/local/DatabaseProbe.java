@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 import tallygate.config.DatabaseProbeConfig;
 import tallygate.config.HandlerDatabaseConfig;
 import tallygate.config.value.Secret;
-import tallygate.gateway.task.OrderQuery;
+import tallygate.gateway.task.work.OrderQuery;
 import tallygate.signature.HashAlgorithm;
 
 /**

@@ -1,4 +1,7 @@
-/** MySQL and MariaDB implementations of the store interfaces. The gateway uses JDBC only here. */
+/**
+ * Creates the stores of all modules. The subpackages, each in the module of its feature, implement them on MySQL and
+ * MariaDB.
+ */
 @NullMarked
 package tallygate.gateway.mysql;
 

@@ -7,7 +7,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import tallygate.gateway.ingest.NodeIdentity;
+import tallygate.gateway.ingest.commit.NodeIdentity;
 import tallygate.gateway.runtime.BackgroundJob;
 import tallygate.gateway.runtime.RuntimeContext;
 import tallygate.gateway.task.StoreException;

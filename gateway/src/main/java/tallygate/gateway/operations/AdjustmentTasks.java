@@ -12,10 +12,10 @@ import tallygate.callback.PaymentEvent;
 import tallygate.callback.PaymentFacts;
 import tallygate.callback.provider.read.BusinessDigest;
 import tallygate.gateway.ledger.Fact;
-import tallygate.gateway.task.EventRouting;
 import tallygate.gateway.task.NewTask;
 import tallygate.gateway.task.PaymentInfo;
 import tallygate.gateway.task.TaskId;
+import tallygate.gateway.task.routing.EventRouting;
 import tallygate.signature.RawRequest;
 
 /** Turns an adjustment into an event, with a task for each route that an event of its endpoint would have now. */

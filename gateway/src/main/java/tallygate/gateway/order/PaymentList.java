@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
-import tallygate.gateway.payment.LedgerRow;
-import tallygate.gateway.payment.LedgerStore.Cursor;
+import tallygate.gateway.payment.query.LedgerRow;
+import tallygate.gateway.payment.query.LedgerStore.Cursor;
 
 /** Reads payments, newest first. Every method may throw {@link tallygate.gateway.task.StoreException}. */
 public interface PaymentList {

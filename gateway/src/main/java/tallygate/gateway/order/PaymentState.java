@@ -1,7 +1,7 @@
 package tallygate.gateway.order;
 
 import java.util.Locale;
-import tallygate.gateway.payment.Sums;
+import tallygate.gateway.payment.query.Sums;
 
 /** What became of the money. It says nothing of whether that covers the order's total, which only the shop knows. */
 public enum PaymentState {

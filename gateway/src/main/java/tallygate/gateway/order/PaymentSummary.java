@@ -11,8 +11,8 @@ import java.util.function.BinaryOperator;
 import java.util.function.ToLongFunction;
 import tallygate.callback.EffectKind;
 import tallygate.gateway.ledger.Money;
-import tallygate.gateway.payment.LedgerRow.Delivery;
-import tallygate.gateway.payment.Sums;
+import tallygate.gateway.payment.query.LedgerRow.Delivery;
+import tallygate.gateway.payment.query.Sums;
 
 /**
  * The result of some entries, those of a payment or of an order.

@@ -14,11 +14,11 @@ import tallygate.gateway.payment.BookingStore.Booked;
 import tallygate.gateway.payment.TaskChange.Action;
 import tallygate.gateway.runtime.NextRun;
 import tallygate.gateway.runtime.RuntimeContext;
-import tallygate.gateway.task.HandOver;
 import tallygate.gateway.task.LeasedTask;
 import tallygate.gateway.task.NewTask;
 import tallygate.gateway.task.StoreException;
 import tallygate.gateway.task.TaskId;
+import tallygate.gateway.task.intake.HandOver;
 
 /**
  * Books events after their ACK, a batch per transaction, and hands their deliveries to this node's worker. It owns no

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import tallygate.callback.PaymentEvent;
 import tallygate.gateway.ledger.Entry;
-import tallygate.gateway.task.EventSelector;
+import tallygate.gateway.task.routing.EventSelector;
 import tallygate.signature.RawRequest;
 
 /** What booking needs from the running configuration. */
@@ -40,7 +40,7 @@ public interface BookingContext {
         }
 
         /** Whether {@code events} selects the entry as an event of the ledger's own. */
-        boolean selectsCorrection(Entry entry) {
+        public boolean selectsCorrection(Entry entry) {
             var selector = new EventSelector(events);
             return selector.selectsType(FollowUp.CORRECTION_TYPE)
                     || selector.selectsKind(entry.key().kindCode());

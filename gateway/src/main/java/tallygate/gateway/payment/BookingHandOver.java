@@ -3,9 +3,9 @@ package tallygate.gateway.payment;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Consumer;
-import tallygate.gateway.task.HandOver;
 import tallygate.gateway.task.LeasedTask;
 import tallygate.gateway.task.NewTask;
+import tallygate.gateway.task.intake.HandOver;
 
 /** Passes the events of payments from intake to the ledger, and all other tasks to the worker. */
 public final class BookingHandOver implements HandOver {

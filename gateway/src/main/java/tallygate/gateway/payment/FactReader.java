@@ -16,10 +16,10 @@ import tallygate.gateway.ledger.Report;
 import tallygate.gateway.ledger.Report.Basis;
 import tallygate.gateway.ledger.Subscriptions;
 import tallygate.gateway.task.EffectKeys;
-import tallygate.gateway.task.EventRouting;
-import tallygate.gateway.task.OpeningFacts;
 import tallygate.gateway.task.PaymentInfo;
 import tallygate.gateway.task.TaskStatus;
+import tallygate.gateway.task.routing.EventRouting;
+import tallygate.gateway.task.routing.OpeningFacts;
 
 /** Converts a task's stored columns into a typed fact, whichever version stored them. */
 final class FactReader {

@@ -1,6 +1,7 @@
 package tallygate.gateway.payment;
 
 import java.time.Duration;
+import tallygate.gateway.payment.plan.LedgerFindings;
 
 /** Keeps the {@link LedgerFindings#UNBOOKED} discrepancies in step with the gaps that booking has stored. */
 public interface GapReports {

@@ -33,7 +33,7 @@ public record HandQuestion(
 
     /** @param amount signed; empty if the provider has named none */
     public record Side(EffectKey effect, String order, Optional<Money> amount, Instant time) {
-        static Side of(Movement movement) {
+        public static Side of(Movement movement) {
             return new Side(
                     movement.effect(),
                     movement.order(),
@@ -42,7 +42,7 @@ public record HandQuestion(
                     movement.time());
         }
 
-        static Side of(HandBooking booking) {
+        public static Side of(HandBooking booking) {
             return of(Movement.of(booking));
         }
 
@@ -78,12 +78,12 @@ public record HandQuestion(
         ANOTHER,
         NOT_NEEDED;
 
-        boolean isSame() {
+        public boolean isSame() {
             return this == SAME || this == SAME_UNDELIVERED;
         }
     }
 
-    static HandQuestion of(HandPair pair, long task, Outcome outcome) {
+    public static HandQuestion of(HandPair pair, long task, Outcome outcome) {
         Side movement = Side.of(pair.movement());
         Side booking = Side.of(pair.booking());
         return new HandQuestion(
@@ -104,24 +104,24 @@ public record HandQuestion(
     }
 
     /** Makes a discrepancy's reference depend on what it shows, so that no earlier answer settles it. */
-    static String suffix(String... shown) {
+    public static String suffix(String... shown) {
         return " #"
                 + HashAlgorithm.SHA256
                         .hex(String.join("\n", shown).getBytes(StandardCharsets.UTF_8))
                         .substring(0, 12);
     }
 
-    boolean isAbout(HandBooking other) {
+    public boolean isAbout(HandBooking other) {
         return account.equals(other.account()) && bookingId.equals(other.id());
     }
 
-    boolean isAbout(HandPair pair) {
+    public boolean isAbout(HandPair pair) {
         return isAbout(pair.booking())
                 && movement.effect().equals(pair.movement().effect());
     }
 
     /** Whether the pair still has the orders and amounts that the operator was shown. */
-    boolean shows(HandPair pair) {
+    public boolean shows(HandPair pair) {
         return isAbout(pair)
                 && movement.text().equals(Side.of(pair.movement()).text())
                 && booking.text().equals(Side.of(pair.booking()).text());
@@ -137,15 +137,15 @@ public record HandQuestion(
     }
 
     /** Whether version 0.5.0 has asked it. It promised that "same money" delivers nothing. */
-    boolean isInherited() {
+    public boolean isInherited() {
         return List.of(movement.effect(), booking.effect()).contains(EffectKey.parse(reference));
     }
 
-    HandQuestion under(String other) {
+    public HandQuestion under(String other) {
         return new HandQuestion(account, other, task, bookingId, movement, booking, isPart, outcome, answer);
     }
 
-    HandQuestion with(Answer other) {
+    public HandQuestion with(Answer other) {
         return new HandQuestion(account, reference, task, bookingId, movement, booking, isPart, outcome, other);
     }
 }

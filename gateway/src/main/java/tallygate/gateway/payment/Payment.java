@@ -40,7 +40,7 @@ public record Payment(List<Fact> facts, List<Entry> entries, List<Member> member
      */
     public record Carrier(String scope, EffectKey key, Optional<TaskId> task, boolean isLeftToOperator) {
         /** Whether the receiver has the entry or is going to, from a task or from an operator. */
-        boolean reachesReceiver() {
+        public boolean reachesReceiver() {
             return task.isPresent() || isLeftToOperator;
         }
     }
@@ -130,12 +130,12 @@ public record Payment(List<Fact> facts, List<Entry> entries, List<Member> member
     }
 
     /** What the provider has reported of it. */
-    List<Movement> movements() {
+    public List<Movement> movements() {
         return Movement.of(facts, entries, _ -> false);
     }
 
     /** The fact of a task's event; empty if the task is not one of the payment's. */
-    Optional<Fact> factOf(long task) {
+    public Optional<Fact> factOf(long task) {
         return members.stream()
                 .filter(member -> member.task().value() == task)
                 .flatMap(member -> facts.stream().filter(fact -> fact.eventId().equals(member.eventId())))
@@ -152,7 +152,7 @@ public record Payment(List<Fact> facts, List<Entry> entries, List<Member> member
      * Whether the task's event already had an earlier task on the main route. Members are in the order of their
      * booking.
      */
-    static boolean isRepetition(Collection<Member> members, PaymentTask task) {
+    public static boolean isRepetition(Collection<Member> members, PaymentTask task) {
         for (Member member : members) {
             boolean isMain = member.scope().equals(MAIN) || member.scope().equals(IGNORED);
             if (isMain && member.eventId().equals(task.event().id())) {
@@ -206,7 +206,7 @@ public record Payment(List<Fact> facts, List<Entry> entries, List<Member> member
                 .toList();
     }
 
-    Optional<Carrier> carrier(String scope, EffectKey key) {
+    public Optional<Carrier> carrier(String scope, EffectKey key) {
         return carriers.stream()
                 .filter(carrier ->
                         carrier.scope().equals(scope) && carrier.key().equals(key))

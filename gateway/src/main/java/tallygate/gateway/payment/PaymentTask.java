@@ -155,19 +155,19 @@ public record PaymentTask(TaskId id, Event event, Booking booking, Progress prog
     }
 
     /** Whether an operator has ended the task while it was held, which says that the event is not genuine. */
-    boolean isRejected() {
+    public boolean isRejected() {
         return progress.status() == TaskStatus.COMPENSATED && info().awaitsBooking();
     }
 
     /** Whether it is due for booking, and shows no sign of an earlier one. */
-    boolean mayBeUnbooked() {
+    public boolean mayBeUnbooked() {
         return progress.trigger() != Trigger.NONE
                 && booking.effectKey().isEmpty()
                 && (info().awaitsBooking() || progress.status() == TaskStatus.COMPENSATED);
     }
 
     /** Whether an operator has voided, restored or assigned it. */
-    boolean hasCorrection() {
+    public boolean hasCorrection() {
         return info().isVoided()
                 || info().isRestored()
                 || !info().ledger().assignedOrder().isEmpty();

@@ -1,4 +1,7 @@
-/** Books stored events into the ledger after the ACK, and decides which task delivers each entry to each route. */
+/**
+ * Books stored events into the ledger after the ACK. {@link Booker} takes them in batches, and {@code plan} decides
+ * what each adds to its {@link Payment}.
+ */
 @NullMarked
 package tallygate.gateway.payment;
 

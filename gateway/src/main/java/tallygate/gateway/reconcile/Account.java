@@ -12,7 +12,7 @@ import tallygate.gateway.reconcile.statement.Period;
 import tallygate.gateway.reconcile.statement.ProviderFormat;
 import tallygate.gateway.reconcile.statement.ReadOptions;
 import tallygate.gateway.reconcile.statement.StatementFormat;
-import tallygate.gateway.task.EventRouting;
+import tallygate.gateway.task.routing.EventRouting;
 
 /**
  * A provider account whose statements are reconciled.

@@ -19,7 +19,7 @@ public enum RestoreDoubt {
         this.error = error;
     }
 
-    Reply reply() {
+    public Reply reply() {
         return new Reply.Failed(error, "");
     }
 

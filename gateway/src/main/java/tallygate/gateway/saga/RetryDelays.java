@@ -28,7 +28,7 @@ public record RetryDelays(List<Duration> schedule) {
     }
 
     /** Whether another attempt is allowed. */
-    boolean allows(int attempts) {
+    public boolean allows(int attempts) {
         return attempts <= schedule.size();
     }
 
@@ -37,12 +37,12 @@ public record RetryDelays(List<Duration> schedule) {
      *
      * @param retryAfter the participant's Retry-After, capped at one hour
      */
-    Duration beforeRetry(int attempts, Duration retryAfter) {
+    public Duration beforeRetry(int attempts, Duration retryAfter) {
         return allows(attempts) ? delay(attempts, retryAfter) : Duration.ZERO;
     }
 
     /** The nth delay, from 1. Beyond the schedule, the last delay repeats. */
-    Duration delay(int number, Duration retryAfter) {
+    public Duration delay(int number, Duration retryAfter) {
         Duration planned = schedule.isEmpty()
                 ? Duration.ofSeconds(1)
                 : schedule.get(Math.clamp(number - 1L, 0, schedule.size() - 1));

@@ -82,12 +82,12 @@ public record SagaDefinition(String name, int version, Duration timeLimit, Lock 
                 .toList();
     }
 
-    Optional<Step> paymentStep() {
+    public Optional<Step> paymentStep() {
         return steps.stream().filter(Step::awaitsPayment).findFirst();
     }
 
     /** The part of a saga's age that counts towards the time limit; zero while it waits for its payment. */
-    Duration workingTime(SagaSnapshot saga) {
+    public Duration workingTime(SagaSnapshot saga) {
         Optional<SagaLogEntry> wait = paymentStep().flatMap(step -> saga.entry(Direction.FORWARD, step.seq()));
         if (wait.isEmpty()) {
             return saga.age();
@@ -103,16 +103,16 @@ public record SagaDefinition(String name, int version, Duration timeLimit, Lock 
         };
     }
 
-    boolean isLate(SagaSnapshot saga) {
+    public boolean isLate(SagaSnapshot saga) {
         return workingTime(saga).compareTo(timeLimit) > 0;
     }
 
-    Optional<Step> pivot() {
+    public Optional<Step> pivot() {
         return steps.stream().filter(Step::isPivot).findFirst();
     }
 
     /** The pivot's request, once its send is recorded. */
-    Optional<SagaLogEntry> pivotEntry(SagaSnapshot saga) {
+    public Optional<SagaLogEntry> pivotEntry(SagaSnapshot saga) {
         return pivot().flatMap(pivot -> saga.entry(Direction.FORWARD, pivot.seq()));
     }
 

@@ -33,41 +33,41 @@ public record SagaLogEntry(
      * used an attempt: about five minutes on the default schedule. Money may be in limbo, so these do not wait for the
      * saga's whole time limit.
      */
-    static final int FREE_MISSES = 20;
+    public static final int FREE_MISSES = 20;
 
-    static SagaLogEntry sent(SagaId saga, Direction direction, int seq, int sequence, Duration due) {
+    public static SagaLogEntry sent(SagaId saga, Direction direction, int seq, int sequence, Duration due) {
         return new SagaLogEntry(
                 saga.request(direction, seq), seq, direction, StepStatus.SENT, 1, 0, 0, sequence, due, "", "", "");
     }
 
     /** The sends that count against the retry schedule. */
-    int spentAttempts() {
+    public int spentAttempts() {
         return attempts - Math.clamp(misses, 0, FREE_MISSES);
     }
 
     /** True if no send before the last one has used an attempt, or none can have taken effect. */
-    boolean isFirstAttempt() {
+    public boolean isFirstAttempt() {
         return attempts == 1 || attempts - misses == 1;
     }
 
     /** Takes back the last send, which had no effect. It counts as queried, since there is no outcome to ask for. */
-    SagaLogEntry parked(Duration nextDue, String why) {
+    public SagaLogEntry parked(Duration nextDue, String why) {
         return withCounts(attempts - 1, misses, 1, sequence).unknown(nextDue, why);
     }
 
     /**
      * Takes the last send out of the count. Misses stay below attempts, which records that the request may have run.
      */
-    SagaLogEntry uncounted() {
+    public SagaLogEntry uncounted() {
         return withCounts(attempts - 1, Math.min(misses, attempts - 2), queries, sequence);
     }
 
-    boolean isDue() {
+    public boolean isDue() {
         return !due.isPositive();
     }
 
     /** True if any send may have taken effect or may still do so. */
-    boolean mayHaveRun() {
+    public boolean mayHaveRun() {
         return switch (status) {
             case DONE -> true;
             case SENT, UNKNOWN -> attempts > misses;
@@ -77,33 +77,33 @@ public record SagaLogEntry(
         };
     }
 
-    SagaLogEntry sentAgain(int nextSequence, Duration nextDue) {
+    public SagaLogEntry sentAgain(int nextSequence, Duration nextDue) {
         return withCounts(attempts + 1, misses, 0, nextSequence)
                 .withState(StepStatus.SENT, nextDue, statusUrl, response, error);
     }
 
-    SagaLogEntry queried(Duration nextDue) {
+    public SagaLogEntry queried(Duration nextDue) {
         return withCounts(attempts, misses, queries + 1, sequence)
                 .withState(status, nextDue, statusUrl, response, error);
     }
 
-    SagaLogEntry settled(StepStatus to, String answer, String why) {
+    public SagaLogEntry settled(StepStatus to, String answer, String why) {
         return withState(to, Duration.ZERO, statusUrl, answer, why);
     }
 
-    SagaLogEntry unknown(Duration nextDue, String why) {
+    public SagaLogEntry unknown(Duration nextDue, String why) {
         return withState(StepStatus.UNKNOWN, nextDue, statusUrl, response, why);
     }
 
-    SagaLogEntry missed(Duration nextDue, String why) {
+    public SagaLogEntry missed(Duration nextDue, String why) {
         return withCounts(attempts, misses + 1, queries, sequence).unknown(nextDue, why);
     }
 
-    SagaLogEntry queryAgain(Duration nextDue, String why) {
+    public SagaLogEntry queryAgain(Duration nextDue, String why) {
         return withState(StepStatus.SENT, nextDue, statusUrl, response, why);
     }
 
-    SagaLogEntry accepted(Duration nextDue, String url) {
+    public SagaLogEntry accepted(Duration nextDue, String url) {
         return withState(StepStatus.SENT, nextDue, url.isEmpty() ? statusUrl : url, response, error);
     }
 
@@ -129,7 +129,7 @@ public record SagaLogEntry(
     }
 
     /** How long a payment step has waited; empty unless it ended with its payment. */
-    Optional<Duration> waited() {
+    public Optional<Duration> waited() {
         String millis = StepInput.read(response).scalarAt("/waitedMillis");
         return millis.isEmpty() ? Optional.empty() : Optional.of(Duration.ofMillis(Long.parseLong(millis)));
     }

@@ -32,18 +32,18 @@ public record SagaSnapshot(
         entries = Collections.unmodifiableMap(new LinkedHashMap<>(entries));
     }
 
-    Optional<SagaLogEntry> entry(Direction direction, int seq) {
+    public Optional<SagaLogEntry> entry(Direction direction, int seq) {
         return Optional.ofNullable(entries.get(id.request(direction, seq)));
     }
 
     /** False also if the request has not been sent. */
-    boolean hasStatus(Direction direction, Step step, StepStatus wanted) {
+    public boolean hasStatus(Direction direction, Step step, StepStatus wanted) {
         return entry(direction, step.seq())
                 .filter(entry -> entry.status() == wanted)
                 .isPresent();
     }
 
-    SagaSnapshot with(SagaLogEntry entry) {
+    public SagaSnapshot with(SagaLogEntry entry) {
         Map<String, SagaLogEntry> all = new LinkedHashMap<>(entries);
         all.put(entry.requestId(), entry);
         return new SagaSnapshot(
@@ -69,17 +69,17 @@ public record SagaSnapshot(
         return new SagaSnapshot(lease, id, type, version, bizId, status, payload, age, crashes, sequence, all);
     }
 
-    SagaSnapshot withStatus(SagaStatus next) {
+    public SagaSnapshot withStatus(SagaStatus next) {
         return new SagaSnapshot(
                 lease, id, type, version, bizId, status.to(next), payload, age, crashes, sequence, entries);
     }
 
-    SagaSnapshot withAge(Duration other) {
+    public SagaSnapshot withAge(Duration other) {
         return new SagaSnapshot(lease, id, type, version, bizId, status, payload, other, crashes, sequence, entries);
     }
 
     /** Advances the age and due times. */
-    SagaSnapshot advancedBy(Duration elapsed) {
+    public SagaSnapshot advancedBy(Duration elapsed) {
         Map<String, SagaLogEntry> all = new LinkedHashMap<>();
         entries.forEach((request, entry) -> all.put(request, entry.advancedBy(elapsed)));
         return new SagaSnapshot(

@@ -2,6 +2,7 @@ package tallygate.gateway.saga;
 
 import java.util.EnumSet;
 import java.util.Set;
+import tallygate.gateway.saga.store.SagaAdminStore;
 
 /** The saga lifecycle and its legal transitions. The codes are stored in the database. */
 public enum SagaStatus {

@@ -47,7 +47,7 @@ public record Step(
         public static final Rules STANDARD =
                 new Rules(RetryDelays.STANDARD, RetryDelays.STANDARD, TimeoutRule.STANDARD);
 
-        RetryDelays delays(Direction direction) {
+        public RetryDelays delays(Direction direction) {
             return switch (direction) {
                 case FORWARD -> forward;
                 case COMPENSATION -> backward;

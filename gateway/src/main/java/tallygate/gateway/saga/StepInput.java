@@ -12,13 +12,13 @@ import tallygate.callback.provider.read.JsonWriter;
 import tallygate.callback.provider.read.UnreadableException;
 
 /** Builds a step's input from the event, the payload and earlier step results. */
-final class StepInput {
+public final class StepInput {
     private StepInput() {}
 
     /**
      * Returns JSON, with null for unresolved pointers. A compensation gets the step's input plus its {@code result}.
      */
-    static String of(SagaDefinition definition, SagaSnapshot saga, Step step, Direction direction) {
+    public static String of(SagaDefinition definition, SagaSnapshot saga, Step step, Direction direction) {
         if (step.mapping().input().isEmpty() && direction == Direction.FORWARD && saga.payload().length > 0) {
             return new String(saga.payload(), StandardCharsets.UTF_8);
         }
@@ -35,13 +35,13 @@ final class StepInput {
         return JsonWriter.write(new JsonValue.Fields(input));
     }
 
-    static JsonValue value(JsonValue context, String from) {
+    public static JsonValue value(JsonValue context, String from) {
         return from.startsWith("/")
                 ? context.at(JsonPath.of(from)).orElse(new JsonValue.Nothing())
                 : new JsonValue.Text(from);
     }
 
-    static JsonValue context(SagaDefinition definition, SagaSnapshot saga) {
+    public static JsonValue context(SagaDefinition definition, SagaSnapshot saga) {
         SequencedMap<String, JsonValue> context = new LinkedHashMap<>();
         read(new String(saga.payload(), StandardCharsets.UTF_8)).members().forEach(context::put);
         SequencedMap<String, JsonValue> steps = new LinkedHashMap<>();
@@ -70,7 +70,7 @@ final class StepInput {
                 .orElse(new JsonValue.Nothing());
     }
 
-    static JsonValue read(String json) {
+    public static JsonValue read(String json) {
         if (json.isEmpty()) {
             return new JsonValue.Nothing();
         }

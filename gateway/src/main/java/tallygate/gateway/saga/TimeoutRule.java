@@ -28,11 +28,11 @@ public record TimeoutRule(Duration initial, Duration floor, Duration ceiling, do
     }
 
     /** The timeout for a measured 99th percentile. */
-    Duration of(Duration p99) {
+    public Duration of(Duration p99) {
         return clamp(Duration.ofNanos((long) (p99.toNanos() * factor)));
     }
 
-    Duration clamp(Duration wanted) {
+    public Duration clamp(Duration wanted) {
         return wanted.compareTo(floor) < 0 ? floor : wanted.compareTo(ceiling) > 0 ? ceiling : wanted;
     }
 
@@ -42,7 +42,7 @@ public record TimeoutRule(Duration initial, Duration floor, Duration ceiling, do
      *
      * @param attempt from 1
      */
-    Duration forAttempt(Duration learned, int attempt) {
+    public Duration forAttempt(Duration learned, int attempt) {
         long millis = learned.toMillis();
         for (int i = 1; i < attempt; i++) {
             millis = Math.clamp(millis * 2, initial.toMillis(), ceiling.toMillis());

@@ -1,6 +1,7 @@
 /**
  * Saga orchestration: runs all steps or compensates them. Every call is recorded by a guarded transition before it is
- * sent.
+ * sent. This package has the model: a {@link SagaDefinition} of {@link Step}s, and the {@link SagaSnapshot} of a
+ * running saga.
  */
 @NullMarked
 package tallygate.gateway.saga;

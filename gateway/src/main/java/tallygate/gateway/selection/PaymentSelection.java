@@ -20,11 +20,11 @@ import tallygate.gateway.ledger.Entry;
 import tallygate.gateway.ledger.Fact;
 import tallygate.gateway.payment.Payment;
 import tallygate.gateway.selection.SelectionRules.Verdict;
-import tallygate.gateway.task.LeasedHandler;
 import tallygate.gateway.task.LeasedTask;
 import tallygate.gateway.task.StoreException;
 import tallygate.gateway.task.TaskId;
 import tallygate.gateway.task.TaskRow;
+import tallygate.gateway.task.work.LeasedHandler;
 
 /**
  * Applies {@code select} just before a task is delivered, so that intake and booking do not depend on it. It decides

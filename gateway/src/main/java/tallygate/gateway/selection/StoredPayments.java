@@ -10,13 +10,13 @@ import java.util.function.UnaryOperator;
 import tallygate.callback.Delivery;
 import tallygate.gateway.ledger.EffectKey;
 import tallygate.gateway.ledger.Fact;
-import tallygate.gateway.payment.LedgerStore;
 import tallygate.gateway.payment.Payment;
-import tallygate.gateway.task.AdminStore;
+import tallygate.gateway.payment.query.LedgerStore;
 import tallygate.gateway.task.PaymentInfo;
 import tallygate.gateway.task.TaskContent;
 import tallygate.gateway.task.TaskId;
 import tallygate.gateway.task.TaskRow;
+import tallygate.gateway.task.admin.AdminStore;
 
 /** Finds a task's payment and reads its events. */
 public final class StoredPayments {

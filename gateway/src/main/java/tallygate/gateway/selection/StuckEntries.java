@@ -16,6 +16,7 @@ import tallygate.callback.provider.BoundProvider;
 import tallygate.gateway.discrepancy.DiscrepancyFinding;
 import tallygate.gateway.discrepancy.DiscrepancyKind;
 import tallygate.gateway.discrepancy.Sentence;
+import tallygate.gateway.forwarding.OptionalNotices;
 import tallygate.gateway.ledger.EffectKey;
 import tallygate.gateway.ledger.Entry;
 import tallygate.gateway.ledger.EntryRules;
@@ -24,10 +25,7 @@ import tallygate.gateway.ledger.Money;
 import tallygate.gateway.payment.Payment;
 import tallygate.gateway.task.DedupKey;
 import tallygate.gateway.task.ErrorCause;
-import tallygate.gateway.task.EventRouting;
-import tallygate.gateway.task.IntakeStore;
 import tallygate.gateway.task.NewTask;
-import tallygate.gateway.task.OptionalNotices;
 import tallygate.gateway.task.PaymentInfo;
 import tallygate.gateway.task.RecoveredRequests;
 import tallygate.gateway.task.TaskContent;
@@ -35,6 +33,8 @@ import tallygate.gateway.task.TaskId;
 import tallygate.gateway.task.TaskRow;
 import tallygate.gateway.task.TaskStatus;
 import tallygate.gateway.task.WaitReason;
+import tallygate.gateway.task.intake.IntakeStore;
+import tallygate.gateway.task.routing.EventRouting;
 
 /** Tells whether a task's entry cannot reach a receiver, and lets it go if the present configuration allows that. */
 public final class StuckEntries {

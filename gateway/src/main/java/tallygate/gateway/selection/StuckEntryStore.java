@@ -3,8 +3,8 @@ package tallygate.gateway.selection;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import tallygate.gateway.forwarding.StaleSignatures;
 import tallygate.gateway.ledger.Money;
-import tallygate.gateway.task.StaleSignatures;
 import tallygate.gateway.task.TaskId;
 
 /**

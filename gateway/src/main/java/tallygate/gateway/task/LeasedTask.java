@@ -5,6 +5,7 @@ import java.time.Instant;
 import java.util.Optional;
 import java.util.OptionalLong;
 import tallygate.callback.LedgerEffect;
+import tallygate.gateway.task.intake.Insertion;
 import tallygate.signature.RawRequest;
 
 /**
@@ -12,7 +13,7 @@ import tallygate.signature.RawRequest;
  *
  * @param statusUrl where to poll for the result of an accepted attempt; empty for none
  * @param age time since the row was created, by the database's clock
- * @param isInOrder it was found to be no {@link LateState} when it was leased; false if that is not known
+ * @param isInOrder it was found to be no {@code LateState} when it was leased; false if that is not known
  */
 public record LeasedTask(
         Lease lease,

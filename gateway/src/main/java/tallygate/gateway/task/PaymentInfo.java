@@ -5,6 +5,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import tallygate.callback.Announcement;
 import tallygate.callback.PaymentFacts;
+import tallygate.gateway.task.routing.Sandboxes;
 
 /**
  * What is stored with a task so that it can be linked to its payment and booked. Absent texts are empty.
@@ -85,7 +86,7 @@ public record PaymentInfo(
             return copy(other, assignedOrder, assignedAtMillis, reportedMinor, isOpeningFact);
         }
 
-        Ledger asOpeningFact(boolean isOne) {
+        public Ledger asOpeningFact(boolean isOne) {
             return copy(effect, assignedOrder, assignedAtMillis, reportedMinor, isOne);
         }
 
@@ -342,7 +343,7 @@ public record PaymentInfo(
         return PaymentFacts.Basis.INCREMENT;
     }
 
-    static int bitOf(PaymentFacts.Basis basis) {
+    public static int bitOf(PaymentFacts.Basis basis) {
         return switch (basis) {
             case INCREMENT -> 0;
             case RUNNING_TOTAL -> Flag.RUNNING_TOTAL.bit;

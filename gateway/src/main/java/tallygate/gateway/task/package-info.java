@@ -1,4 +1,7 @@
-/** The task model: rows, states, transitions and store interfaces. No I/O. */
+/**
+ * The task model, without I/O: a {@link NewTask} is stored, runs as a {@link LeasedTask}, and is shown as a
+ * {@link TaskRow}. The store interfaces are in the subpackages.
+ */
 @NullMarked
 package tallygate.gateway.task;
 

@@ -9,13 +9,18 @@ import tallygate.gateway.runtime.BackgroundJob;
 import tallygate.gateway.runtime.JobScheduler;
 import tallygate.gateway.runtime.RuntimeContext;
 import tallygate.gateway.runtime.TimeLeft;
-import tallygate.gateway.task.AdminStore;
-import tallygate.gateway.task.HandOver;
-import tallygate.gateway.task.LaneStore;
 import tallygate.gateway.task.LeasedTask;
-import tallygate.gateway.task.WorkStore;
+import tallygate.gateway.task.admin.AdminStore;
+import tallygate.gateway.task.intake.HandOver;
+import tallygate.gateway.task.work.LaneStore;
+import tallygate.gateway.task.work.WorkStore;
+import tallygate.gateway.worker.dispatch.HandlerLauncher;
+import tallygate.gateway.worker.monitor.BacklogMonitor;
+import tallygate.gateway.worker.outcome.LateResultHandler;
+import tallygate.gateway.worker.outcome.WakeUps;
 import tallygate.gateway.worker.policy.WorkConfig;
 import tallygate.gateway.worker.policy.WorkRoute;
+import tallygate.gateway.worker.queue.WorkerMetrics;
 
 /** Leases tasks, runs their handlers and commits the outcomes. */
 public final class Worker {

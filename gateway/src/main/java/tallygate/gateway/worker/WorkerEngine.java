@@ -8,12 +8,28 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import tallygate.gateway.runtime.NextRun;
 import tallygate.gateway.runtime.RuntimeContext;
-import tallygate.gateway.task.AdminStore;
-import tallygate.gateway.task.LaneStore;
-import tallygate.gateway.task.TaskTransition;
-import tallygate.gateway.task.WorkStore;
+import tallygate.gateway.task.admin.AdminStore;
+import tallygate.gateway.task.work.LaneStore;
+import tallygate.gateway.task.work.TaskTransition;
+import tallygate.gateway.task.work.WorkStore;
+import tallygate.gateway.worker.dispatch.RetiredHandlers;
+import tallygate.gateway.worker.dispatch.TaskDispatcher;
+import tallygate.gateway.worker.lease.DueTaskPoller;
+import tallygate.gateway.worker.lease.ExpiredLeasePoller;
+import tallygate.gateway.worker.lease.LeaseAcquirer;
+import tallygate.gateway.worker.lease.LeaseRenewer;
+import tallygate.gateway.worker.monitor.HandlerMonitor;
+import tallygate.gateway.worker.monitor.PausedLaneMonitor;
+import tallygate.gateway.worker.outcome.LateResultHandler;
+import tallygate.gateway.worker.outcome.OutcomeWriter;
+import tallygate.gateway.worker.outcome.WakeUps;
 import tallygate.gateway.worker.policy.WorkConfig;
 import tallygate.gateway.worker.policy.WorkRoute;
+import tallygate.gateway.worker.queue.BadHandlerDetector;
+import tallygate.gateway.worker.queue.InFlightTask;
+import tallygate.gateway.worker.queue.InFlightTasks;
+import tallygate.gateway.worker.queue.WorkerMetrics;
+import tallygate.gateway.worker.queue.WorkerState;
 
 /** The worker without its threads. Each loop iteration is a plain method call, so that a simulation can drive it. */
 record WorkerEngine(

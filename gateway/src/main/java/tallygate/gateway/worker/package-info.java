@@ -1,4 +1,7 @@
-/** Leases tasks, runs their handlers and records the outcomes. */
+/**
+ * Leases tasks, runs their handlers and records the outcomes. {@link Worker} gives {@link WorkerEngine} its threads. A
+ * task passes the subpackages {@code lease}, {@code queue}, {@code dispatch} and {@code outcome}.
+ */
 @NullMarked
 package tallygate.gateway.worker;
 

@@ -30,9 +30,9 @@ import tallygate.gateway.operations.OperatorAction.ErasePayload;
 import tallygate.gateway.operations.OperatorAction.ReencryptPayloads;
 import tallygate.gateway.task.LastOutcome;
 import tallygate.gateway.task.Lease;
-import tallygate.gateway.task.RetentionStore;
 import tallygate.gateway.task.TaskId;
-import tallygate.gateway.task.TaskTransition;
+import tallygate.gateway.task.admin.RetentionStore;
+import tallygate.gateway.task.work.TaskTransition;
 
 /** Replay, search, stored responses and the overview's diagnosis. */
 @Tag("mysql")

@@ -18,8 +18,8 @@ import tallygate.gateway.identity.Role;
 import tallygate.gateway.task.LastOutcome;
 import tallygate.gateway.task.LeasedTask;
 import tallygate.gateway.task.TaskId;
-import tallygate.gateway.task.TaskTransition;
-import tallygate.gateway.task.WorkStore;
+import tallygate.gateway.task.work.TaskTransition;
+import tallygate.gateway.task.work.WorkStore;
 
 /** Card numbers, CVVs and email addresses never appear in any output. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)

@@ -18,12 +18,12 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import tallygate.gateway.http.codec.HttpReply;
-import tallygate.gateway.task.Insertion;
 import tallygate.gateway.task.LeasedTask;
 import tallygate.gateway.task.Samples;
 import tallygate.gateway.task.TaskId;
 import tallygate.gateway.task.TaskIds;
-import tallygate.gateway.task.WorkStore;
+import tallygate.gateway.task.intake.Insertion;
+import tallygate.gateway.task.work.WorkStore;
 
 /** Manual retries of old events, and races between operators and workers. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)

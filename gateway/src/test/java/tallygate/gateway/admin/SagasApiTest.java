@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import tallygate.gateway.http.codec.HttpReply;
 import tallygate.gateway.identity.Role;
-import tallygate.gateway.saga.DefinitionText;
+import tallygate.gateway.saga.store.DefinitionText;
 
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Tag("slow")

@@ -13,7 +13,7 @@ import tallygate.config.text.Language;
 import tallygate.gateway.admin.AdminRig;
 import tallygate.gateway.admin.Browser;
 import tallygate.gateway.identity.Role;
-import tallygate.gateway.task.TaskCounts;
+import tallygate.gateway.task.admin.TaskCounts;
 
 /** An alert's links, in the console and in a channel's message, lead to a page. IncidentsTest has the runbooks. */
 @Tag("slow")

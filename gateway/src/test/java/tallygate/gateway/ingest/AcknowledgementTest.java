@@ -8,9 +8,10 @@ import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import tallygate.callback.provider.Judgement;
-import tallygate.gateway.task.Insertion;
+import tallygate.gateway.ingest.commit.IntakeRig;
+import tallygate.gateway.ingest.commit.Receipt;
+import tallygate.gateway.ingest.commit.Receipts;
 import tallygate.gateway.task.StoreException.Kind;
-import tallygate.gateway.task.TaskId;
 
 class AcknowledgementTest {
     private final IntakeRig rig = new IntakeRig();
@@ -92,7 +93,7 @@ class AcknowledgementTest {
     @Test
     void requiresAReceiptForEveryEvent() {
         Judgement.Genuine two = genuine("A 1\nB 2");
-        Receipt receipt = Receipt.of(new Insertion.Fresh(new TaskId(1)));
+        Receipt receipt = Receipts.fresh(1);
         assertThatThrownBy(() -> Acknowledgement.stored(two, List.of(receipt)))
                 .isInstanceOf(IllegalStateException.class);
         assertThatThrownBy(() -> Acknowledgement.stored(two, List.of())).isInstanceOf(IllegalStateException.class);

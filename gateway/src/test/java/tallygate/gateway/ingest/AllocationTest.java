@@ -14,11 +14,15 @@ import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 import tallygate.callback.provider.BoundProvider;
 import tallygate.callback.provider.Judgement;
+import tallygate.gateway.ingest.commit.GroupCommitter;
+import tallygate.gateway.ingest.commit.IngestLimits;
+import tallygate.gateway.ingest.commit.NodeIdentity;
 import tallygate.gateway.ingest.endpoint.RejectionLimits;
+import tallygate.gateway.ingest.rejection.CertificateRequests;
 import tallygate.gateway.runtime.RuntimeContext;
-import tallygate.gateway.task.DuplicateStore;
 import tallygate.gateway.task.InMemoryStore;
 import tallygate.gateway.task.TaskIds;
+import tallygate.gateway.task.intake.DuplicateStore;
 import tallygate.signature.RawRequest;
 
 /**

@@ -7,11 +7,12 @@ import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import tallygate.callback.provider.BoundProvider;
 import tallygate.gateway.audit.Actor;
+import tallygate.gateway.ingest.commit.IntakeRig;
 import tallygate.gateway.ingest.keys.KeyTrial;
 import tallygate.gateway.ingest.keys.KeyTrialTest;
 import tallygate.gateway.privacy.CvvRedactor;
 import tallygate.gateway.task.LeasedTask;
-import tallygate.gateway.task.RejectedRequest;
+import tallygate.gateway.task.intake.RejectedRequest;
 import tallygate.signature.RawRequest;
 
 /** Card verification values reach no row, hand-over or stored rejection. */

@@ -3,13 +3,13 @@ package tallygate.gateway.ingest;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import tallygate.gateway.task.Insertion;
-import tallygate.gateway.task.IntakeStore;
 import tallygate.gateway.task.NewTask;
 import tallygate.gateway.task.TaskId;
+import tallygate.gateway.task.intake.Insertion;
+import tallygate.gateway.task.intake.IntakeStore;
 
 /** Keeps nothing: answers every row as new, at once. */
-final class DiscardingStore implements IntakeStore {
+public final class DiscardingStore implements IntakeStore {
     @Override
     public List<Insertion> insert(List<NewTask> batch, long owner, Duration lease) {
         List<Insertion> all = new ArrayList<>(batch.size());

@@ -29,7 +29,7 @@ public final class Exchange implements RequestHandler.Reply {
         answers.add(answer);
     }
 
-    synchronized boolean isAnswered() {
+    public synchronized boolean isAnswered() {
         return !answers.isEmpty();
     }
 
@@ -44,15 +44,15 @@ public final class Exchange implements RequestHandler.Reply {
         return answer().status();
     }
 
-    String body() {
+    public String body() {
         return new String(answer().body(), StandardCharsets.UTF_8);
     }
 
-    boolean isAcknowledged() {
+    public boolean isAcknowledged() {
         return isAnswered() && status() == 200 && body().equals("stored");
     }
 
-    String header(String name) {
+    public String header(String name) {
         return answer().headers().stream()
                 .filter(h -> h.isNamed(name))
                 .map(Header::value)

@@ -2,16 +2,16 @@ package tallygate.gateway.ingest;
 
 import java.time.Duration;
 import java.util.List;
-import tallygate.gateway.task.Insertion;
-import tallygate.gateway.task.IntakeStore;
 import tallygate.gateway.task.NewTask;
 import tallygate.gateway.task.TaskId;
+import tallygate.gateway.task.intake.Insertion;
+import tallygate.gateway.task.intake.IntakeStore;
 
 /** A base class for store decorators. */
-class ForwardingStore implements IntakeStore {
+public class ForwardingStore implements IntakeStore {
     private final IntakeStore delegate;
 
-    ForwardingStore(IntakeStore delegate) {
+    public ForwardingStore(IntakeStore delegate) {
         this.delegate = delegate;
     }
 

@@ -18,17 +18,21 @@ import tallygate.callback.Answer;
 import tallygate.callback.PaymentEvent;
 import tallygate.callback.provider.BoundProvider;
 import tallygate.callback.provider.Judgement;
+import tallygate.gateway.ingest.commit.GroupCommitter;
+import tallygate.gateway.ingest.commit.IngestLimits;
+import tallygate.gateway.ingest.commit.NodeIdentity;
 import tallygate.gateway.ingest.endpoint.Endpoint;
 import tallygate.gateway.ingest.endpoint.EndpointTable;
 import tallygate.gateway.ingest.endpoint.IpAllowList;
 import tallygate.gateway.ingest.endpoint.RejectionLimits;
+import tallygate.gateway.ingest.rejection.CertificateRequests;
 import tallygate.gateway.runtime.RuntimeContext;
-import tallygate.gateway.task.DuplicateStore;
-import tallygate.gateway.task.EventRouting;
-import tallygate.gateway.task.HandOver;
 import tallygate.gateway.task.InMemoryStore;
 import tallygate.gateway.task.LeasedTask;
 import tallygate.gateway.task.TaskIds;
+import tallygate.gateway.task.intake.DuplicateStore;
+import tallygate.gateway.task.intake.HandOver;
+import tallygate.gateway.task.routing.EventRouting;
 import tallygate.signature.RawRequest;
 
 /**

@@ -21,6 +21,8 @@ import tallygate.callback.provider.read.JsonReader;
 import tallygate.callback.provider.read.JsonValue;
 import tallygate.callback.provider.read.UnreadableException;
 import tallygate.gateway.alert.LoggedAlerts;
+import tallygate.gateway.ingest.commit.ActiveEndpoint;
+import tallygate.gateway.ingest.commit.IngestMetrics;
 import tallygate.gateway.ingest.endpoint.RejectionLimits;
 import tallygate.gateway.ingest.endpoint.RejectionMonitors;
 import tallygate.gateway.privacy.CvvRedactor;

@@ -7,10 +7,12 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import tallygate.gateway.ingest.commit.IngestLimits;
+import tallygate.gateway.ingest.commit.IntakeRig;
 import tallygate.gateway.task.InMemoryStore;
-import tallygate.gateway.task.Insertion;
-import tallygate.gateway.task.IntakeStore;
 import tallygate.gateway.task.NewTask;
+import tallygate.gateway.task.intake.Insertion;
+import tallygate.gateway.task.intake.IntakeStore;
 
 /** Sustained overload and short bursts, on a fake clock. */
 class OverloadTest {

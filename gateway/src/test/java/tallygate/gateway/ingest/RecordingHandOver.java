@@ -3,18 +3,18 @@ package tallygate.gateway.ingest;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import tallygate.gateway.task.HandOver;
 import tallygate.gateway.task.LeasedTask;
+import tallygate.gateway.task.intake.HandOver;
 
 /** A hand-over that records the tasks it receives. */
-final class RecordingHandOver implements HandOver {
-    int capacity;
-    int reserved;
-    boolean isBroken;
-    final List<LeasedTask> given = new ArrayList<>();
-    final List<Duration> heldFor = new ArrayList<>();
+public final class RecordingHandOver implements HandOver {
+    public int capacity;
+    public int reserved;
+    public boolean isBroken;
+    public final List<LeasedTask> given = new ArrayList<>();
+    public final List<Duration> heldFor = new ArrayList<>();
 
-    RecordingHandOver(int capacity) {
+    public RecordingHandOver(int capacity) {
         this.capacity = capacity;
     }
 

@@ -5,54 +5,54 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
-import tallygate.gateway.task.Insertion;
-import tallygate.gateway.task.IntakeStore;
 import tallygate.gateway.task.NewTask;
 import tallygate.gateway.task.StoreException;
 import tallygate.gateway.task.TaskId;
+import tallygate.gateway.task.intake.Insertion;
+import tallygate.gateway.task.intake.IntakeStore;
 
 /** A store decorator that records calls and runs scripted behaviour. */
-final class ScriptedStore implements IntakeStore {
+public final class ScriptedStore implements IntakeStore {
     /** What a call does instead of only reaching the store behind. */
-    interface Action {
+    public interface Action {
         List<Insertion> insert(IntakeStore delegate, List<NewTask> batch, long owner, Duration lease);
     }
 
-    final List<List<NewTask>> batches = new ArrayList<>();
-    final List<TaskId> released = new ArrayList<>();
+    public final List<List<NewTask>> batches = new ArrayList<>();
+    public final List<TaskId> released = new ArrayList<>();
     private final IntakeStore delegate;
     private final Deque<Action> script = new ArrayDeque<>();
     private boolean isQuarantineBroken;
 
-    ScriptedStore(IntakeStore delegate) {
+    public ScriptedStore(IntakeStore delegate) {
         this.delegate = delegate;
     }
 
-    ScriptedStore then(Action action) {
+    public ScriptedStore then(Action action) {
         script.add(action);
         return this;
     }
 
     /** Fails the next insert without executing it. */
-    ScriptedStore thenFail(StoreException.Kind kind) {
+    public ScriptedStore thenFail(StoreException.Kind kind) {
         return then((_, _, _, _) -> {
             throw new StoreException(kind, "scripted " + kind);
         });
     }
 
     /** Commits the next insert but reports an unknown outcome. */
-    ScriptedStore thenCommitSilently() {
+    public ScriptedStore thenCommitSilently() {
         return then((store, batch, owner, lease) -> {
             var _ = store.insert(batch, owner, lease);
             throw new StoreException(StoreException.Kind.UNKNOWN, "connection lost");
         });
     }
 
-    void clearScript() {
+    public void clearScript() {
         script.clear();
     }
 
-    void breakQuarantine() {
+    public void breakQuarantine() {
         isQuarantineBroken = true;
     }
 

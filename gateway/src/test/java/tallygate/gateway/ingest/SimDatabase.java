@@ -6,17 +6,17 @@ import java.util.List;
 import java.util.SplittableRandom;
 import tallygate.gateway.ingest.SimPlan.Fault;
 import tallygate.gateway.task.InMemoryStore;
-import tallygate.gateway.task.Insertion;
-import tallygate.gateway.task.IntakeStore;
 import tallygate.gateway.task.NewTask;
 import tallygate.gateway.task.StoreException;
 import tallygate.gateway.task.StoreException.Kind;
 import tallygate.gateway.task.TaskId;
+import tallygate.gateway.task.intake.Insertion;
+import tallygate.gateway.task.intake.IntakeStore;
 
 /** The simulated database: in-memory rows with injected faults. */
-final class SimDatabase implements IntakeStore {
+public final class SimDatabase implements IntakeStore {
     /** The process that made the call is gone. */
-    static final class Crash extends Error {
+    public static final class Crash extends Error {
         private static final long serialVersionUID = 1L;
 
         Crash() {
@@ -34,7 +34,7 @@ final class SimDatabase implements IntakeStore {
     private boolean isQuiet;
     private long downUntil;
 
-    SimDatabase(SimPlan plan, TestClock clock, SplittableRandom random) {
+    public SimDatabase(SimPlan plan, TestClock clock, SplittableRandom random) {
         this.plan = plan;
         this.clock = clock;
         this.random = random;
@@ -42,12 +42,12 @@ final class SimDatabase implements IntakeStore {
         downUntil = clock.getAsLong();
     }
 
-    InMemoryStore rows() {
+    public InMemoryStore rows() {
         return rows;
     }
 
     /** Applies delayed commits that are due. */
-    void turn() {
+    public void turn() {
         List<Stuck> loose =
                 stuck.stream().filter(s -> s.at - clock.getAsLong() <= 0).toList();
         stuck.removeAll(loose);
@@ -59,18 +59,18 @@ final class SimDatabase implements IntakeStore {
     }
 
     /** An empty copy takes over. */
-    void failOver() {
+    public void failOver() {
         stuck.clear();
         rows = new InMemoryStore(clock);
     }
 
     /** Stops injecting faults. Delayed commits complete within seconds. */
-    void quiet() {
+    public void quiet() {
         isQuiet = true;
         downUntil = clock.getAsLong();
     }
 
-    boolean hasStuck() {
+    public boolean hasStuck() {
         return !stuck.isEmpty();
     }
 

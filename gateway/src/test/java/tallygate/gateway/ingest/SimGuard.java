@@ -1,7 +1,7 @@
 package tallygate.gateway.ingest;
 
 /** Safeguards that mutation tests remove, to prove that the simulation detects their absence. */
-enum SimGuard {
+public enum SimGuard {
     /** A cache hit counts for equal content only. */
     DIGEST_IN_CACHE,
     /** The cache learns of a row after its COMMIT returned. */

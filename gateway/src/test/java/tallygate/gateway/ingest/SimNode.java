@@ -7,26 +7,40 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
+import tallygate.gateway.ingest.commit.ActiveEndpoint;
+import tallygate.gateway.ingest.commit.CommitThread;
+import tallygate.gateway.ingest.commit.CommitThreads;
+import tallygate.gateway.ingest.commit.DedupCache;
+import tallygate.gateway.ingest.commit.DuplicateCounter;
+import tallygate.gateway.ingest.commit.GroupCommitter;
+import tallygate.gateway.ingest.commit.IngestLimits;
+import tallygate.gateway.ingest.commit.IngestMetrics;
+import tallygate.gateway.ingest.commit.NodeIdentity;
+import tallygate.gateway.ingest.commit.SimMutants;
+import tallygate.gateway.ingest.commit.StoreBreaker;
 import tallygate.gateway.ingest.endpoint.RejectionLimits;
-import tallygate.gateway.task.DuplicateStore;
-import tallygate.gateway.task.HandOver;
+import tallygate.gateway.ingest.rejection.CertificateRequests;
+import tallygate.gateway.ingest.rejection.RejectionRateLimiter;
+import tallygate.gateway.ingest.rejection.RejectionRecorder;
 import tallygate.gateway.task.LeasedTask;
-import tallygate.gateway.task.RejectedStore;
+import tallygate.gateway.task.intake.DuplicateStore;
+import tallygate.gateway.task.intake.HandOver;
+import tallygate.gateway.task.intake.RejectedStore;
 import tallygate.signature.RawRequest;
 
 /** One node of a history: the production intake behind the socket, stepped by hand; what it had is gone when it crashes. */
-final class SimNode implements HandOver {
+public final class SimNode implements HandOver {
     /** A task in this node's hands, and until when by its own clock. */
-    record Held(LeasedTask task, long until) {}
+    public record Held(LeasedTask task, long until) {}
 
-    static final IngestLimits LIMITS = IngestLimits.standard();
+    public static final IngestLimits LIMITS = IngestLimits.standard();
 
-    final List<Held> held = new ArrayList<>();
-    final List<GroupCommitter> committers;
+    public final List<Held> held = new ArrayList<>();
+    public final List<GroupCommitter> committers;
     private final DedupCache cache;
     private final UnsignedNotifications unsignedNotifications;
     private final CallbackVerifier verifier;
-    final long owner;
+    public final long owner;
     private final SimShared shared;
     private final TestClock clock;
     private final SplittableRandom random;
@@ -36,9 +50,9 @@ final class SimNode implements HandOver {
     private int capacity;
 
     /** What is made once for all histories. */
-    record SimShared(IngestMetrics metrics, ActiveEndpoint activeEndpoint, RejectedStore rejected) {}
+    public record SimShared(IngestMetrics metrics, ActiveEndpoint activeEndpoint, RejectedStore rejected) {}
 
-    SimNode(
+    public SimNode(
             SimShared shared,
             SimDatabase database,
             SplittableRandom random,
@@ -74,7 +88,7 @@ final class SimNode implements HandOver {
     }
 
     /** Duplicate counts are flushed by a thread, which the simulation does not have. */
-    static DuplicateCounter uncounted(IngestMetrics metrics) {
+    public static DuplicateCounter uncounted(IngestMetrics metrics) {
         return new DuplicateCounter(DuplicateStore.NONE, metrics.duplicatesDropped(), () -> 0);
     }
 
@@ -102,21 +116,21 @@ final class SimNode implements HandOver {
     }
 
     /** Steps one writer once. @return how long it would wait */
-    long step() {
+    public long step() {
         return committers.get(random.nextInt(committers.size())).step();
     }
 
-    void losesNumber(boolean isLost) {
+    public void losesNumber(boolean isLost) {
         identity = isLost ? Optional.empty() : ownIdentity;
     }
 
-    void databaseChanged() {
+    public void databaseChanged() {
         cache.invalidateAll();
         unsignedNotifications.invalidateAll();
     }
 
     /** Takes out a task that may still be run. */
-    Optional<Held> next() {
+    public Optional<Held> next() {
         for (Iterator<Held> all = held.iterator(); all.hasNext(); ) {
             Held one = all.next();
             all.remove();
@@ -129,16 +143,16 @@ final class SimNode implements HandOver {
     }
 
     /** Their rows are gone. */
-    void dropTasks() {
+    public void dropTasks() {
         capacity += held.size();
         held.clear();
     }
 
-    int initialCapacity() {
+    public int initialCapacity() {
         return initialCapacity;
     }
 
-    int capacity() {
+    public int capacity() {
         return capacity;
     }
 

@@ -5,9 +5,9 @@ import java.util.Map;
 import java.util.SplittableRandom;
 
 /** The parameters of one simulation run, derived from its seed. */
-record SimPlan(long seed, int nodes, int writers, int steps, boolean areIdsShared, Map<Fault, Double> faults) {
+public record SimPlan(long seed, int nodes, int writers, int steps, boolean areIdsShared, Map<Fault, Double> faults) {
     /** Injectable faults. Each rate is a probability per opportunity. */
-    enum Fault {
+    public enum Fault {
         TRANSIENT,
         UNKNOWN_LOST,
         UNKNOWN_COMMITTED,
@@ -23,7 +23,7 @@ record SimPlan(long seed, int nodes, int writers, int steps, boolean areIdsShare
         NUMBER_LOST
     }
 
-    static SimPlan draw(long seed) {
+    public static SimPlan draw(long seed) {
         var random = new SplittableRandom(seed);
         var faults = new EnumMap<Fault, Double>(Fault.class);
         int mode = random.nextInt(8);
@@ -50,7 +50,7 @@ record SimPlan(long seed, int nodes, int writers, int steps, boolean areIdsShare
         return 0.02 * Math.pow(22, random.nextDouble());
     }
 
-    boolean strikes(Fault fault, SplittableRandom random) {
+    public boolean strikes(Fault fault, SplittableRandom random) {
         Double rate = faults.get(fault);
         return rate != null && random.nextDouble() < rate;
     }

@@ -6,18 +6,19 @@ import java.util.List;
 import java.util.SplittableRandom;
 import tallygate.gateway.http.RequestHandler;
 import tallygate.gateway.http.codec.HttpReply;
+import tallygate.gateway.ingest.commit.IntakeRig;
 import tallygate.gateway.task.InMemoryStore;
 import tallygate.gateway.task.TaskRow;
 
 /** The simulated provider. Resends until acknowledged, and checks that every acknowledged event is stored. */
-final class SimSender {
+public final class SimSender {
     private static final String[] IDS = {"evt_1", "evt_2", "evt_3", "evt_4", "evt_5", "evt_6"};
 
     /** A request that is delivered again and again. */
-    static final class Request {
-        final String text;
+    public static final class Request {
+        public final String text;
         /** Since the last failover. */
-        boolean isAcknowledged;
+        public boolean isAcknowledged;
 
         Request(String text) {
             this.text = text;
@@ -29,10 +30,10 @@ final class SimSender {
     }
 
     /** One delivery. */
-    final class Attempt implements RequestHandler.Reply {
-        final Request request;
-        final SimNode to;
-        boolean isAnswered;
+    public final class Attempt implements RequestHandler.Reply {
+        public final Request request;
+        public final SimNode to;
+        public boolean isAnswered;
         /** The database changed under it: part of it may be lost with what was acknowledged before. */
         boolean isTorn;
 
@@ -60,13 +61,13 @@ final class SimSender {
         }
     }
 
-    final List<Request> requests = new ArrayList<>();
-    final List<Attempt> attempts = new ArrayList<>();
+    public final List<Request> requests = new ArrayList<>();
+    public final List<Attempt> attempts = new ArrayList<>();
     private final SimDatabase database;
     private final boolean areIdsShared;
 
     /** @param areIdsShared a row's id then proves nothing about its content: a store may take another's row for its own */
-    SimSender(SimDatabase database, boolean areIdsShared, SplittableRandom random) {
+    public SimSender(SimDatabase database, boolean areIdsShared, SplittableRandom random) {
         this.database = database;
         this.areIdsShared = areIdsShared;
         int count = 3 + random.nextInt(8);
@@ -91,20 +92,20 @@ final class SimSender {
         return String.join("\n", lines);
     }
 
-    void deliver(Request request, SimNode node) {
+    public void deliver(Request request, SimNode node) {
         Attempt attempt = new Attempt(request, node);
         attempts.add(attempt);
         node.receive(IntakeRig.request("POST", "/callbacks/shop", request.text), attempt);
     }
 
     /** What was acknowledged before is gone with the old database; a provider would not send it again. */
-    void failedOver() {
+    public void failedOver() {
         requests.forEach(r -> r.isAcknowledged = false);
         attempts.forEach(a -> a.isTorn = true);
     }
 
     /** Each event has its row, with this content or with a conflict that holds it. */
-    void mustBeStored(Request request) {
+    public void mustBeStored(Request request) {
         InMemoryStore rows = database.rows();
         if (request.isHint()) {
             String prefix = UnsignedNotifications.PREFIX + request.text.substring("hint ".length()) + ":";

@@ -14,7 +14,7 @@ import tallygate.callback.provider.catalog.Providers;
 import tallygate.gateway.ingest.endpoint.Endpoint;
 import tallygate.gateway.ingest.endpoint.EndpointTable;
 import tallygate.gateway.ingest.endpoint.IpAllowList;
-import tallygate.gateway.task.EventRouting;
+import tallygate.gateway.task.routing.EventRouting;
 import tallygate.signature.Header;
 import tallygate.signature.Hmac;
 import tallygate.signature.RawRequest;

@@ -8,6 +8,8 @@ import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import tallygate.callback.PaymentEvent;
+import tallygate.gateway.ingest.commit.IntakeRig;
+import tallygate.gateway.ingest.commit.PendingEvent;
 import tallygate.gateway.payment.EventBuilder;
 
 class TaskFactoryTest {

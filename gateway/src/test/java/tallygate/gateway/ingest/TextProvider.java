@@ -20,14 +20,14 @@ import tallygate.signature.Reason;
  * verdict instead: {@code forged}, {@code unsigned}, {@code probe}, {@code hint ID}, {@code challenge}, {@code nothing}, {@code bug},
  * {@code overflow}.
  */
-final class TextProvider implements BoundProvider {
+public final class TextProvider implements BoundProvider {
     static final Answer SUCCESS = Answer.of(200, "text/plain", "stored");
     static final Answer FAILURE = Answer.of(401, "text/plain", "failure");
     static final Answer AGAIN = Answer.of(503, "text/plain", "again");
 
     private final boolean isSlow;
 
-    TextProvider(boolean isSlow) {
+    public TextProvider(boolean isSlow) {
         this.isSlow = isSlow;
     }
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import tallygate.gateway.ingest.commit.IntakeRig;
 import tallygate.gateway.task.InquiryTasks;
 import tallygate.gateway.task.TaskRow;
 import tallygate.gateway.task.TaskStatus;

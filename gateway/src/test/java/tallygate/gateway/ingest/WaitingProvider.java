@@ -9,11 +9,11 @@ import tallygate.callback.provider.Judgement;
 import tallygate.signature.RawRequest;
 
 /** A slow provider that blocks until released. */
-final class WaitingProvider implements BoundProvider {
+public final class WaitingProvider implements BoundProvider {
     private final TextProvider text = new TextProvider(true);
     private final CountDownLatch go;
 
-    WaitingProvider(CountDownLatch go) {
+    public WaitingProvider(CountDownLatch go) {
         this.go = go;
     }
 

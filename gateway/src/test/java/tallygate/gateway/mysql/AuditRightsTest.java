@@ -16,13 +16,13 @@ import org.junit.jupiter.api.Test;
 import tallygate.gateway.audit.Actor;
 import tallygate.gateway.mysql.jdbc.DatabaseSettings;
 import tallygate.gateway.operations.OperatorAction.ResendTask;
-import tallygate.gateway.task.ChangeResult;
 import tallygate.gateway.task.Samples;
-import tallygate.gateway.task.StateChange;
 import tallygate.gateway.task.StoreException;
 import tallygate.gateway.task.TaskId;
 import tallygate.gateway.task.TaskIds;
 import tallygate.gateway.task.TaskStatus;
+import tallygate.gateway.task.admin.ChangeResult;
+import tallygate.gateway.task.admin.StateChange;
 
 /** An action is rolled back if its audit entry cannot be written. */
 class AuditRightsTest {

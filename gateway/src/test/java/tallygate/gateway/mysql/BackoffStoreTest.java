@@ -8,8 +8,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import tallygate.gateway.audit.Actor;
-import tallygate.gateway.task.BackoffStore;
-import tallygate.gateway.worker.OutageFollowUp;
+import tallygate.gateway.task.work.BackoffStore;
+import tallygate.gateway.worker.monitor.OutageFollowUp;
 
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class BackoffStoreTest {

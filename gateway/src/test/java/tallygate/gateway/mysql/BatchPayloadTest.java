@@ -25,7 +25,6 @@ import tallygate.gateway.mysql.encryption.WrappingKeys;
 import tallygate.gateway.operations.ApprovalStore.Outcome;
 import tallygate.gateway.operations.OperatorAction.ErasePayload;
 import tallygate.gateway.operations.OperatorAction.ReencryptPayloads;
-import tallygate.gateway.task.Insertion;
 import tallygate.gateway.task.NewTask;
 import tallygate.gateway.task.PaymentInfo;
 import tallygate.gateway.task.PaymentInfo.Flag;
@@ -33,6 +32,7 @@ import tallygate.gateway.task.Samples;
 import tallygate.gateway.task.TaskContent;
 import tallygate.gateway.task.TaskId;
 import tallygate.gateway.task.TaskIds;
+import tallygate.gateway.task.intake.Insertion;
 
 /** Erasure and re-encryption of tasks that came in one request. */
 @Tag("mysql")

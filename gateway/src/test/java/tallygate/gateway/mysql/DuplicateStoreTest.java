@@ -12,9 +12,9 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
-import tallygate.gateway.task.DuplicateCount;
-import tallygate.gateway.task.DuplicateStore.Increment;
 import tallygate.gateway.task.TaskId;
+import tallygate.gateway.task.admin.DuplicateCount;
+import tallygate.gateway.task.intake.DuplicateStore.Increment;
 
 /** Deliveries of stored events on a real database. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)

@@ -29,13 +29,13 @@ import tallygate.gateway.operations.OperatorAction.ReencryptPayloads;
 import tallygate.gateway.operations.OperatorAction.RewrapKeys;
 import tallygate.gateway.privacy.PayloadVault;
 import tallygate.gateway.task.LeasedTask;
-import tallygate.gateway.task.RejectedStore;
-import tallygate.gateway.task.Rejection;
 import tallygate.gateway.task.Samples;
 import tallygate.gateway.task.StoreException;
 import tallygate.gateway.task.TaskId;
 import tallygate.gateway.task.TaskIds;
-import tallygate.gateway.task.WorkStore;
+import tallygate.gateway.task.intake.RejectedStore;
+import tallygate.gateway.task.intake.Rejection;
+import tallygate.gateway.task.work.WorkStore;
 import tallygate.signature.RawRequest;
 import tallygate.signature.Reason;
 

@@ -19,8 +19,8 @@ import org.junit.jupiter.api.Test;
 import tallygate.gateway.task.LeasedTask;
 import tallygate.gateway.task.StoreException;
 import tallygate.gateway.task.StoreRig;
-import tallygate.gateway.task.TaskTransition;
-import tallygate.gateway.task.WorkStore;
+import tallygate.gateway.task.work.TaskTransition;
+import tallygate.gateway.task.work.WorkStore;
 
 /**
  * Contention between nodes on one backlog, by the server's counters. Use {@code -Dnodes.tasks=200000} for meaningful

@@ -20,8 +20,8 @@ import tallygate.gateway.task.RowInvariants;
 import tallygate.gateway.task.Samples;
 import tallygate.gateway.task.StoreException;
 import tallygate.gateway.task.StoreRig;
-import tallygate.gateway.task.TaskTransition;
-import tallygate.gateway.task.WorkStore;
+import tallygate.gateway.task.work.TaskTransition;
+import tallygate.gateway.task.work.WorkStore;
 
 /** Eight workers concurrently claim, complete, retry and release tasks. */
 @Tag("ci")

@@ -18,17 +18,17 @@ import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import tallygate.gateway.task.IntakeStore;
 import tallygate.gateway.task.LastOutcome;
 import tallygate.gateway.task.LeasedTask;
 import tallygate.gateway.task.NewTask;
-import tallygate.gateway.task.Ordering;
 import tallygate.gateway.task.Samples;
 import tallygate.gateway.task.StoreException;
 import tallygate.gateway.task.StoreRig;
 import tallygate.gateway.task.TaskIds;
-import tallygate.gateway.task.TaskTransition;
-import tallygate.gateway.task.WorkStore;
+import tallygate.gateway.task.intake.IntakeStore;
+import tallygate.gateway.task.work.Ordering;
+import tallygate.gateway.task.work.TaskTransition;
+import tallygate.gateway.task.work.WorkStore;
 
 /** Two nodes claim from one ordered lane, with failing attempts, while a third inserts. */
 @Tag("mysql")

@@ -16,11 +16,11 @@ import org.junit.jupiter.api.TestInstance;
 import tallygate.gateway.task.LastOutcome;
 import tallygate.gateway.task.Lease;
 import tallygate.gateway.task.LeasedTask;
-import tallygate.gateway.task.Ordering;
 import tallygate.gateway.task.Samples;
 import tallygate.gateway.task.StoreRig;
 import tallygate.gateway.task.TaskId;
-import tallygate.gateway.task.TaskTransition;
+import tallygate.gateway.task.work.Ordering;
+import tallygate.gateway.task.work.TaskTransition;
 
 /** A lane that is ordered by payment, whose events name no order. */
 @Tag("mysql")

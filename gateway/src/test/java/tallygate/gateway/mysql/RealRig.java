@@ -4,15 +4,15 @@ import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
 import tallygate.gateway.node.NodeStore;
-import tallygate.gateway.task.AdminStore;
-import tallygate.gateway.task.ArrivalStore;
-import tallygate.gateway.task.IntakeStore;
-import tallygate.gateway.task.LaneStore;
-import tallygate.gateway.task.ProbeStore;
-import tallygate.gateway.task.RejectedStore;
 import tallygate.gateway.task.StoreRig;
 import tallygate.gateway.task.TaskIds;
-import tallygate.gateway.task.WorkStore;
+import tallygate.gateway.task.admin.AdminStore;
+import tallygate.gateway.task.intake.IntakeStore;
+import tallygate.gateway.task.intake.RejectedStore;
+import tallygate.gateway.task.work.ArrivalStore;
+import tallygate.gateway.task.work.LaneStore;
+import tallygate.gateway.task.work.ProbeStore;
+import tallygate.gateway.task.work.WorkStore;
 
 /** The real stores on a real database. Time advances by shifting stored timestamps into the past. */
 public final class RealRig implements StoreRig, AutoCloseable {

@@ -15,10 +15,10 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import tallygate.gateway.mysql.TestDatabases.TestDatabase;
-import tallygate.gateway.task.RejectedStore;
-import tallygate.gateway.task.Rejection;
 import tallygate.gateway.task.StoreRig;
 import tallygate.gateway.task.TaskStoreContract;
+import tallygate.gateway.task.intake.RejectedStore;
+import tallygate.gateway.task.intake.Rejection;
 import tallygate.signature.RawRequest;
 import tallygate.signature.Reason;
 

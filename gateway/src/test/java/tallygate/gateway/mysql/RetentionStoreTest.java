@@ -11,14 +11,14 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import tallygate.gateway.audit.Actor;
-import tallygate.gateway.task.ChangeResult;
-import tallygate.gateway.task.RetentionStore;
-import tallygate.gateway.task.RetentionStore.Pass;
-import tallygate.gateway.task.RetentionStore.Step;
-import tallygate.gateway.task.StateChange;
 import tallygate.gateway.task.TaskId;
 import tallygate.gateway.task.TaskIds;
 import tallygate.gateway.task.TaskStatus;
+import tallygate.gateway.task.admin.ChangeResult;
+import tallygate.gateway.task.admin.RetentionStore;
+import tallygate.gateway.task.admin.RetentionStore.Pass;
+import tallygate.gateway.task.admin.RetentionStore.Step;
+import tallygate.gateway.task.admin.StateChange;
 
 /** The clean-up on a real database. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)

@@ -12,9 +12,9 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import tallygate.gateway.task.NewTask;
-import tallygate.gateway.task.RetentionStore;
 import tallygate.gateway.task.Samples;
 import tallygate.gateway.task.StoreRig;
+import tallygate.gateway.task.admin.RetentionStore;
 
 /** Payloads are emptied in paced chunks while callbacks arrive at a steady rate; {@code -Dretention.rate} rows a second. */
 @Tag("ci")

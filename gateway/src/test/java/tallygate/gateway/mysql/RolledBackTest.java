@@ -20,7 +20,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
-import tallygate.gateway.task.Insertion;
 import tallygate.gateway.task.LastOutcome;
 import tallygate.gateway.task.Lease;
 import tallygate.gateway.task.NewTask;
@@ -29,7 +28,8 @@ import tallygate.gateway.task.Samples;
 import tallygate.gateway.task.StoreException;
 import tallygate.gateway.task.StoreException.Kind;
 import tallygate.gateway.task.StoreRig;
-import tallygate.gateway.task.TaskTransition;
+import tallygate.gateway.task.intake.Insertion;
+import tallygate.gateway.task.work.TaskTransition;
 
 /** The database rolls a transaction back: nothing of it is there, the connection is clean, and the same call again does it. */
 @Tag("mysql")

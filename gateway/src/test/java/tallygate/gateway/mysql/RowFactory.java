@@ -3,7 +3,7 @@ package tallygate.gateway.mysql;
 import java.time.Duration;
 import java.util.Set;
 import tallygate.gateway.task.StoreRig;
-import tallygate.gateway.task.WorkStore;
+import tallygate.gateway.task.work.WorkStore;
 
 /** Makes many rows in the database itself, for tests of what many rows cost. */
 public final class RowFactory {

@@ -20,14 +20,14 @@ import tallygate.gateway.mysql.TestDatabases.TestDatabase;
 import tallygate.gateway.reconcile.imports.FetchStore;
 import tallygate.gateway.reconcile.recovery.Inquiry;
 import tallygate.gateway.reconcile.recovery.InquiryStore;
-import tallygate.gateway.saga.NewSaga;
-import tallygate.gateway.saga.SagaAdminStore.ActionResult;
 import tallygate.gateway.saga.SagaLogEntry;
 import tallygate.gateway.saga.SagaSnapshot;
 import tallygate.gateway.saga.SagaStatus;
-import tallygate.gateway.saga.SagaStore;
-import tallygate.gateway.saga.Transition;
-import tallygate.gateway.saga.TransitionResult;
+import tallygate.gateway.saga.store.NewSaga;
+import tallygate.gateway.saga.store.SagaAdminStore.ActionResult;
+import tallygate.gateway.saga.store.SagaStore;
+import tallygate.gateway.saga.store.Transition;
+import tallygate.gateway.saga.store.TransitionResult;
 import tallygate.gateway.stepped.SteppedClock;
 
 /** Repeats guarded updates with the database's clock stopped. One that writes the values it finds has not lost its guard. */

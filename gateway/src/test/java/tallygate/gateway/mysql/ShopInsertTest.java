@@ -14,8 +14,8 @@ import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import tallygate.gateway.task.LeasedTask;
-import tallygate.gateway.task.Ordering;
-import tallygate.gateway.task.WorkStore;
+import tallygate.gateway.task.work.Ordering;
+import tallygate.gateway.task.work.WorkStore;
 
 /** The INSERT that docs give to shops, in the shop's own transaction on a connection that is not ours. */
 @Tag("mysql")

@@ -21,13 +21,13 @@ import tallygate.gateway.task.MemoryRig;
 import tallygate.gateway.task.NewTask;
 import tallygate.gateway.task.RowInvariants;
 import tallygate.gateway.task.Samples;
-import tallygate.gateway.task.StateChange;
 import tallygate.gateway.task.StoreRig;
 import tallygate.gateway.task.TaskRow;
 import tallygate.gateway.task.TaskStatus;
-import tallygate.gateway.task.TaskTransition;
 import tallygate.gateway.task.WaitReason;
-import tallygate.gateway.task.WorkStore;
+import tallygate.gateway.task.admin.StateChange;
+import tallygate.gateway.task.work.TaskTransition;
+import tallygate.gateway.task.work.WorkStore;
 
 /**
  * Random operations give the same results and rows in memory and on a real database, so the simulation's findings

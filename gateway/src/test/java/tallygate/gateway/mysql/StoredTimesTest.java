@@ -17,7 +17,7 @@ import tallygate.gateway.task.Lease;
 import tallygate.gateway.task.NewTask;
 import tallygate.gateway.task.Samples;
 import tallygate.gateway.task.TaskId;
-import tallygate.gateway.task.TaskTransition;
+import tallygate.gateway.task.work.TaskTransition;
 
 /** Times in the table are UTC to the millisecond, on every server and in every zone of it. */
 @Tag("ci")

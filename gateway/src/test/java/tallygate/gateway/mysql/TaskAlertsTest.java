@@ -14,7 +14,7 @@ import tallygate.gateway.alert.LoggedAlerts;
 import tallygate.gateway.discrepancy.DiscrepancyFinding;
 import tallygate.gateway.task.TaskId;
 import tallygate.gateway.task.TaskStatus;
-import tallygate.gateway.worker.TaskAlerts;
+import tallygate.gateway.worker.monitor.TaskAlerts;
 
 class TaskAlertsTest {
     private static final RealRig RIG = new RealRig(TestDatabases.embedded());

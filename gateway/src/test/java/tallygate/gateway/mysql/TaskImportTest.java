@@ -10,7 +10,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
-import tallygate.gateway.task.TaskImport;
+import tallygate.gateway.task.intake.TaskImport;
 
 /** Taking over a task table as shops have it, on a real database. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)

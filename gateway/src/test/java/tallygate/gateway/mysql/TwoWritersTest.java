@@ -16,8 +16,6 @@ import java.util.concurrent.Future;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import tallygate.gateway.task.DedupKey;
-import tallygate.gateway.task.Insertion;
-import tallygate.gateway.task.IntakeStore;
 import tallygate.gateway.task.NewTask;
 import tallygate.gateway.task.RowInvariants;
 import tallygate.gateway.task.Samples;
@@ -25,6 +23,8 @@ import tallygate.gateway.task.StoreException;
 import tallygate.gateway.task.StoreRig;
 import tallygate.gateway.task.TaskId;
 import tallygate.gateway.task.TaskIds;
+import tallygate.gateway.task.intake.Insertion;
+import tallygate.gateway.task.intake.IntakeStore;
 
 /** Four writers of two nodes insert events of which nearly a third is in flight elsewhere at the same time. */
 @Tag("mysql")

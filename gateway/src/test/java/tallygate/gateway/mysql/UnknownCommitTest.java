@@ -11,7 +11,6 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import tallygate.gateway.task.Insertion;
 import tallygate.gateway.task.Lease;
 import tallygate.gateway.task.NewTask;
 import tallygate.gateway.task.RowInvariants;
@@ -20,8 +19,9 @@ import tallygate.gateway.task.StoreException;
 import tallygate.gateway.task.StoreException.Kind;
 import tallygate.gateway.task.StoreRig;
 import tallygate.gateway.task.TaskStatus;
-import tallygate.gateway.task.TaskTransition;
-import tallygate.gateway.task.WorkStore;
+import tallygate.gateway.task.intake.Insertion;
+import tallygate.gateway.task.work.TaskTransition;
+import tallygate.gateway.task.work.WorkStore;
 
 /** The connection is lost around a commit: the outcome is reported as unknown, and a retry resolves it. */
 @Tag("mysql")

@@ -11,12 +11,12 @@ import java.util.Random;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import tallygate.gateway.runtime.RuntimeContext;
-import tallygate.gateway.task.HandOver;
 import tallygate.gateway.task.LeasedTask;
 import tallygate.gateway.task.NewTask;
 import tallygate.gateway.task.PaymentInfo;
 import tallygate.gateway.task.Samples;
 import tallygate.gateway.task.TaskId;
+import tallygate.gateway.task.intake.HandOver;
 
 /** How the size of a batch follows the worker's free capacity. */
 class BookerTest {

@@ -17,24 +17,26 @@ import tallygate.gateway.ledger.Fact;
 import tallygate.gateway.payment.PaymentTask.Booking;
 import tallygate.gateway.payment.PaymentTask.Trigger;
 import tallygate.gateway.payment.TaskChange.Action;
+import tallygate.gateway.payment.plan.BookingPlanner;
+import tallygate.gateway.payment.plan.BookingResult;
 import tallygate.gateway.task.EffectKeys;
-import tallygate.gateway.task.EventRouting;
 import tallygate.gateway.task.NewTask;
 import tallygate.gateway.task.PaymentInfo;
 import tallygate.gateway.task.TaskId;
 import tallygate.gateway.task.TaskStatus;
 import tallygate.gateway.task.WaitReason;
+import tallygate.gateway.task.routing.EventRouting;
 import tallygate.signature.RawRequest;
 
 /** One payment and its task rows in memory. Calls {@link BookingPlanner} and stores its result as the booking transaction does. */
-final class BookingFixture implements BookingContext {
+public final class BookingFixture implements BookingContext {
     private static final RawRequest REQUEST = new RawRequest("POST", "", "", "/", List.of(), new byte[0], "");
 
     /** The columns of a task that booking reads. */
-    static final class Row {
+    public static final class Row {
         final String name;
-        final PaymentTask inserted;
-        Booking booking;
+        public final PaymentTask inserted;
+        public Booking booking;
         String route;
         TaskStatus status = TaskStatus.PENDING;
         WaitReason waitReason = WaitReason.NONE;
@@ -42,7 +44,7 @@ final class BookingFixture implements BookingContext {
         int attempts;
         boolean isUncertain;
         boolean isBookedAfterAttempt;
-        Trigger trigger = Trigger.NONE;
+        public Trigger trigger = Trigger.NONE;
         Optional<PaymentEvent> queried = Optional.empty();
 
         private Row(String name, NewTask task) {
@@ -54,7 +56,7 @@ final class BookingFixture implements BookingContext {
                     own.order(), own.amountMinor(), own.currency(), task.effectKey(), own.carrier(), own.info());
         }
 
-        PaymentTask read() {
+        public PaymentTask read() {
             var progress = new PaymentTask.Progress(
                     status,
                     waitReason,
@@ -89,11 +91,11 @@ final class BookingFixture implements BookingContext {
         }
     }
 
-    final Map<TaskId, Row> rows = new LinkedHashMap<>();
+    public final Map<TaskId, Row> rows = new LinkedHashMap<>();
     final Map<String, Route> routes = new HashMap<>();
-    final HandFixture byHand = new HandFixture(this);
-    final List<DiscrepancyFinding> findings = new ArrayList<>();
-    Payment payment = Payment.EMPTY;
+    public final HandFixture byHand = new HandFixture(this);
+    public final List<DiscrepancyFinding> findings = new ArrayList<>();
+    public Payment payment = Payment.EMPTY;
 
     private final Map<TaskId, String> names = new HashMap<>();
     private long lastId;
@@ -139,7 +141,7 @@ final class BookingFixture implements BookingContext {
         return row;
     }
 
-    Row row(String name) {
+    public Row row(String name) {
         return rows.values().stream()
                 .filter(row -> row.name.equals(name))
                 .findFirst()

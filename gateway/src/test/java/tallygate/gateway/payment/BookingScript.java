@@ -16,19 +16,19 @@ import tallygate.gateway.ledger.Fact;
 import tallygate.gateway.ledger.Report;
 import tallygate.gateway.payment.BookingFixture.Row;
 import tallygate.gateway.payment.PaymentTask.Trigger;
-import tallygate.gateway.task.EventRouting;
-import tallygate.gateway.task.EventRouting.Origin;
-import tallygate.gateway.task.EventRouting.Subscription;
-import tallygate.gateway.task.EventSelector;
 import tallygate.gateway.task.NewTask;
 import tallygate.gateway.task.PaymentInfo;
 import tallygate.gateway.task.PaymentInfo.Flag;
 import tallygate.gateway.task.TaskStatus;
 import tallygate.gateway.task.WaitReason;
+import tallygate.gateway.task.routing.EventRouting;
+import tallygate.gateway.task.routing.EventRouting.Origin;
+import tallygate.gateway.task.routing.EventRouting.Subscription;
+import tallygate.gateway.task.routing.EventSelector;
 
 /** Runs the operations of a booking table. It plays the provider, the workers, the operator and the receivers. */
-final class BookingScript {
-    final BookingFixture fixture = new BookingFixture();
+public final class BookingScript {
+    public final BookingFixture fixture = new BookingFixture();
     private final Map<String, Subscription> subscriptions = new TreeMap<>();
     private final Set<String> idempotencyKeys = new HashSet<>();
     /** By route and order. */
@@ -38,13 +38,13 @@ final class BookingScript {
     private int second;
 
     /** @param appliesTimeouts whether a receiver has applied the deliveries whose outcome is unknown */
-    BookingScript(boolean appliesTimeouts) {
+    public BookingScript(boolean appliesTimeouts) {
         this.appliesTimeouts = appliesTimeouts;
         configure("main", List.of());
     }
 
     /** Runs operations that are separated by commas, and then one booking if any task is due for it. */
-    String run(String operations) {
+    public String run(String operations) {
         if (operations.equals("settle")) {
             return settle();
         }

@@ -15,9 +15,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import tallygate.gateway.mysql.payment.LedgerDifferences;
+import tallygate.gateway.payment.plan.LedgerFindings;
 import tallygate.gateway.stepped.SteppedGateway;
 import tallygate.gateway.stepped.StubReceiver.Reply;
-import tallygate.gateway.task.BackoffStore;
+import tallygate.gateway.task.work.BackoffStore;
 
 /** Operators' corrections, from the command to the receiver. */
 @Tag("mysql")

@@ -14,14 +14,20 @@ import tallygate.gateway.ledger.EffectKey;
 import tallygate.gateway.ledger.Fact;
 import tallygate.gateway.ledger.HandBooking;
 import tallygate.gateway.ledger.Money;
+import tallygate.gateway.payment.hand.AdjustmentPlanner;
+import tallygate.gateway.payment.hand.HandActions;
+import tallygate.gateway.payment.hand.HandAnswers;
+import tallygate.gateway.payment.hand.HandPlanner;
+import tallygate.gateway.payment.hand.PlannedPayment;
+import tallygate.gateway.payment.plan.BookingPlanner;
 import tallygate.gateway.task.PaymentInfo.Flag;
 import tallygate.gateway.task.TaskId;
 import tallygate.gateway.task.TaskStatus;
 import tallygate.gateway.task.WaitReason;
 
 /** The hand bookings and questions of a {@link BookingFixture}. Stores what {@link HandPlanner} decides, as the database would. */
-final class HandFixture {
-    final Map<String, HandBooking> bookings = new TreeMap<>();
+public final class HandFixture {
+    public final Map<String, HandBooking> bookings = new TreeMap<>();
     private final Map<String, HandQuestion> questions = new LinkedHashMap<>();
     private final Map<String, String> open = new LinkedHashMap<>();
     private final Set<String> resolved = new HashSet<>();
@@ -132,7 +138,7 @@ final class HandFixture {
     }
 
     /** The open discrepancies, or why the last adjustment was refused. */
-    String describe() {
+    public String describe() {
         String text = refusal.isEmpty() ? String.join("; ", open.values()) : refusal.replaceFirst(";.*", "");
         refusal = "";
         return text;

@@ -21,9 +21,11 @@ import org.junit.jupiter.params.provider.ValueSource;
 import tallygate.gateway.json.PlainJson;
 import tallygate.gateway.mysql.Numbers;
 import tallygate.gateway.mysql.payment.LedgerDifferences;
+import tallygate.gateway.payment.query.Period;
+import tallygate.gateway.payment.query.VerifyCursor;
 import tallygate.gateway.stepped.SteppedGateway;
 import tallygate.gateway.task.PaymentInfo.Flag;
-import tallygate.gateway.task.RetentionStore;
+import tallygate.gateway.task.admin.RetentionStore;
 
 /** Damage to the ledger's tables is found, named and repaired. */
 @Tag("mysql")

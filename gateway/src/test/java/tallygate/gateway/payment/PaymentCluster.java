@@ -20,6 +20,8 @@ import tallygate.gateway.ingest.ConfirmedEventWriter;
 import tallygate.gateway.ingest.endpoint.Endpoint;
 import tallygate.gateway.mysql.MySqlStores;
 import tallygate.gateway.mysql.payment.LedgerDifferences;
+import tallygate.gateway.payment.query.OrderLedger;
+import tallygate.gateway.payment.query.OrderTotals;
 import tallygate.gateway.stepped.SteppedGateway;
 import tallygate.gateway.stepped.StubReceiver.Reply;
 import tallygate.gateway.stepped.StubReceiver.Request;

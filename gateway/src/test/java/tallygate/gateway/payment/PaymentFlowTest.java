@@ -34,14 +34,15 @@ import tallygate.callback.PaymentEvent;
 import tallygate.callback.PaymentFacts;
 import tallygate.callback.provider.lifecycle.Lifecycle;
 import tallygate.gateway.payment.PaymentCluster.Received;
+import tallygate.gateway.payment.query.OrderTotals;
 import tallygate.gateway.stepped.StubReceiver;
 import tallygate.gateway.task.LastOutcome;
-import tallygate.gateway.task.RejectedStore;
-import tallygate.gateway.task.Rejection;
-import tallygate.gateway.task.RetentionStore;
 import tallygate.gateway.task.TaskId;
 import tallygate.gateway.task.TaskRow;
 import tallygate.gateway.task.WaitReason;
+import tallygate.gateway.task.admin.RetentionStore;
+import tallygate.gateway.task.intake.RejectedStore;
+import tallygate.gateway.task.intake.Rejection;
 import tallygate.signature.RawRequest;
 import tallygate.signature.Reason;
 

@@ -11,7 +11,7 @@ import tallygate.gateway.reconcile.statement.ReadOptions;
 import tallygate.gateway.reconcile.statement.StatementFormat;
 import tallygate.gateway.reconcile.statement.StatementLimits;
 import tallygate.gateway.reconcile.statement.reader.StatementReader;
-import tallygate.gateway.task.EventRouting;
+import tallygate.gateway.task.routing.EventRouting;
 
 /** Reconciled accounts and a reader of their statements, with default settings. */
 public final class SampleAccounts {

@@ -7,6 +7,7 @@ import org.junit.jupiter.api.extension.AfterTestExecutionCallback;
 import org.junit.jupiter.api.extension.BeforeEachCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import tallygate.gateway.alert.Alert;
+import tallygate.gateway.discrepancy.DiscrepancyFinding;
 import tallygate.gateway.mysql.TestDatabases;
 
 /**
@@ -36,7 +37,7 @@ public final class KindRendering implements BeforeEachCallback, AfterTestExecuti
             return;
         }
         try (var reader = new KindReader(TestDatabases.latest())) {
-            Raised.findings().forEach(reader::store);
+            Raised.findings(DiscrepancyFinding.class).forEach(reader::store);
             for (KindTable.Row row : rows) {
                 String claim =
                         "%s that the product raised, as %s says of this test".formatted(row.kind(), KindTable.FILE);

@@ -1,20 +1,19 @@
 package tallygate.gateway.rendering;
 
+import java.net.URL;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArraySet;
 import tallygate.gateway.alert.Alert;
 import tallygate.gateway.alert.Alerts;
-import tallygate.gateway.discrepancy.DiscrepancyFinding;
-import tallygate.gateway.discrepancy.DiscrepancyStore;
 
 /**
- * What the product raises during a test of {@link KindTable}. Logged alerts and stored discrepancies are found without
- * help; a test double that takes the place of {@link Alerts} or {@link DiscrepancyStore} passes on what it is given.
+ * What the product raises during a test of {@code KindTable}. Logged alerts and stored discrepancies are found without
+ * help; a test double that takes the place of {@link Alerts} or of the discrepancies' store passes on what it is given.
  */
 public final class Raised {
     private static final Set<Alert> ALERTS = new CopyOnWriteArraySet<>();
-    private static final Set<DiscrepancyFinding> FINDINGS = new CopyOnWriteArraySet<>();
+    private static final Set<Record> FINDINGS = new CopyOnWriteArraySet<>();
     private static volatile boolean isRecording;
 
     private Raised() {}
@@ -25,7 +24,8 @@ public final class Raised {
         }
     }
 
-    public static void finding(DiscrepancyFinding finding) {
+    /** Takes any record, because the core does not know the type of a finding. */
+    public static void finding(Record finding) {
         if (isRecording) {
             FINDINGS.add(finding);
         }
@@ -45,8 +45,8 @@ public final class Raised {
         return List.copyOf(ALERTS);
     }
 
-    static List<DiscrepancyFinding> findings() {
-        return List.copyOf(FINDINGS);
+    static <T> List<T> findings(Class<T> type) {
+        return FINDINGS.stream().map(type::cast).toList();
     }
 
     /** False if a test has called {@code raise} itself, with facts of its own. */
@@ -55,10 +55,12 @@ public final class Raised {
                 .walk(frames -> frames.map(StackWalker.StackFrame::getDeclaringClass)
                         .filter(type -> type.getName().startsWith("tallygate.")
                                 && type != Raised.class
-                                && type != LogListener.class
+                                && !type.getSimpleName().equals("LogListener")
                                 && !Alerts.class.isAssignableFrom(type))
                         .findFirst())
-                .filter(caller -> caller.getProtectionDomain().equals(Alert.class.getProtectionDomain()))
+                .map(caller -> caller.getProtectionDomain().getCodeSource().getLocation())
+                .map(URL::getPath)
+                .filter(source -> !source.endsWith("/test-classes/") && !source.endsWith("-tests.jar"))
                 .isPresent();
     }
 }

@@ -4,6 +4,9 @@ import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import tallygate.callback.saga.Reply;
+import tallygate.gateway.saga.store.NewSaga;
+import tallygate.gateway.saga.store.SagaStore;
+import tallygate.gateway.saga.store.Transition;
 
 /** A saga row in the in-memory store. */
 final class MemorySaga {

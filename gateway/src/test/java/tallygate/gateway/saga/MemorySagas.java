@@ -12,6 +12,11 @@ import java.util.Set;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import tallygate.callback.saga.Reply;
+import tallygate.gateway.saga.store.NewSaga;
+import tallygate.gateway.saga.store.SagaStore;
+import tallygate.gateway.saga.store.StartResult;
+import tallygate.gateway.saga.store.Transition;
+import tallygate.gateway.saga.store.TransitionResult;
 import tallygate.gateway.task.Lease;
 
 /** An in-memory saga store that passes the same contract as the real one. Guards can be removed for mutation tests. */

@@ -3,6 +3,8 @@ package tallygate.gateway.saga;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.Set;
+import tallygate.gateway.saga.run.SagaStoreContract;
+import tallygate.gateway.saga.store.SagaStore;
 import tallygate.gateway.task.Lease;
 import tallygate.gateway.task.TaskId;
 

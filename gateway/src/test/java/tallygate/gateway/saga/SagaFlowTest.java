@@ -21,6 +21,9 @@ import tallygate.gateway.mysql.MySqlStores;
 import tallygate.gateway.mysql.TestDatabases;
 import tallygate.gateway.operations.ApprovalStore;
 import tallygate.gateway.operations.OperatorAction;
+import tallygate.gateway.saga.start.SagaStarter;
+import tallygate.gateway.saga.store.SagaAdminStore;
+import tallygate.gateway.saga.store.StartResult;
 import tallygate.gateway.stepped.SteppedGateway;
 
 /** The sample order saga, with four services in separate schemas, under every kind of step failure. */

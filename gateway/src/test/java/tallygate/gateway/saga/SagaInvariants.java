@@ -1,5 +1,7 @@
 package tallygate.gateway.saga;
 
+import tallygate.gateway.saga.store.Transition;
+
 /** Checks a finished saga's invariants against its participants' ledgers. */
 final class SagaInvariants {
     private final SagaWorld world;

@@ -40,6 +40,8 @@ import tallygate.gateway.mysql.MySqlStores;
 import tallygate.gateway.mysql.TestDatabases;
 import tallygate.gateway.payment.BookingContext;
 import tallygate.gateway.runtime.RuntimeContext;
+import tallygate.gateway.saga.start.SagaStarter;
+import tallygate.gateway.saga.store.StartResult;
 
 /** A broker, a database, saga nodes, and consumers with their own schemas and guards. */
 abstract class SagaQueueRig {

@@ -1,6 +1,7 @@
 package tallygate.gateway.saga;
 
 import java.time.Duration;
+import tallygate.gateway.saga.store.SagaStore;
 import tallygate.gateway.task.Lease;
 
 /** A saga store and its fixtures for one test. */

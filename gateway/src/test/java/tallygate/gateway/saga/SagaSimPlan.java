@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.SplittableRandom;
 
 /** The parameters of one simulation run, derived from its seed. */
-record SagaSimPlan(
+public record SagaSimPlan(
         long seed,
         int nodes,
         int sagas,
@@ -21,7 +21,7 @@ record SagaSimPlan(
         double refuses,
         boolean canUndoFail) {
     /** Injectable faults. Each rate is a probability per opportunity. */
-    enum Fault {
+    public enum Fault {
         CRASH,
         PAUSE,
         /** A request, result or answer is lost. */

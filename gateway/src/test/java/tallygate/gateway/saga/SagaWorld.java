@@ -12,10 +12,13 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import org.slf4j.helpers.MessageFormatter;
+import tallygate.gateway.saga.run.SimSagaNode;
+import tallygate.gateway.saga.store.NewSaga;
+import tallygate.gateway.saga.store.StartResult;
 
 /** One simulation run of nodes, store, participants and network, first with faults and then without. */
-final class SagaWorld {
-    static final Duration LEASE = Duration.ofSeconds(2);
+public final class SagaWorld {
+    public static final Duration LEASE = Duration.ofSeconds(2);
     private static final long QUIET_MAX = Duration.ofMinutes(3).toNanos();
 
     /** An invariant does not hold. */
@@ -201,13 +204,13 @@ final class SagaWorld {
     }
 
     /** The first compensations of a saga go out from the last stage to the first. */
-    void undoes(SagaId saga, int stage) {
+    public void undoes(SagaId saga, int stage) {
         Integer last =
                 lastUndoneStage.put(saga.value(), Math.min(stage, lastUndoneStage.getOrDefault(saga.value(), stage)));
         require(last == null || stage <= last, "stage {} of {} undone after stage {}", stage, saga, last);
     }
 
-    void after(long nanos, Runnable action) {
+    public void after(long nanos, Runnable action) {
         events.add(new Event(now + Math.max(0, nanos), random.nextInt(), sequence++, action));
     }
 
@@ -217,14 +220,14 @@ final class SagaWorld {
         }
     }
 
-    void trace(String what, long a, long b) {
+    public void trace(String what, long a, long b) {
         for (long value : new long[] {what.hashCode(), now, a, b}) {
             hash = (hash ^ value) * 0x100000001b3L;
             hash ^= hash >>> 29;
         }
     }
 
-    void sometimes(String what) {
+    public void sometimes(String what) {
         coverage.merge(what, 1, Integer::sum);
     }
 
@@ -233,31 +236,31 @@ final class SagaWorld {
     }
 
     /** All sagas have ended; only in-flight messages remain. */
-    boolean isSettled() {
+    public boolean isSettled() {
         return isSettled;
     }
 
-    boolean strikes(SagaSimPlan.Fault fault) {
+    public boolean strikes(SagaSimPlan.Fault fault) {
         return isChaos() && plan.strikes(fault, random);
     }
 
-    long now() {
+    public long now() {
         return now;
     }
 
-    SagaSimPlan plan() {
+    public SagaSimPlan plan() {
         return plan;
     }
 
-    SplittableRandom random() {
+    public SplittableRandom random() {
         return random;
     }
 
-    MemorySagas store() {
+    public MemorySagas store() {
         return store;
     }
 
-    SimParticipants participants() {
+    public SimParticipants participants() {
         return participants;
     }
 }

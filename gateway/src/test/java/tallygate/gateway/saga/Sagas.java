@@ -6,11 +6,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import tallygate.gateway.saga.store.NewSaga;
 
 /** Definitions and sagas for tests. */
 public final class Sagas {
     public static final Duration LEASE = Duration.ofSeconds(30);
-    static final int CRASHES_MAX = 3;
+    public static final int CRASHES_MAX = 3;
     public static final long ME = 7_001;
     public static final long OTHER = 7_002;
 
@@ -29,7 +30,7 @@ public final class Sagas {
         return new SagaDefinition("order-create", 1, Duration.ofMinutes(10), lock, steps);
     }
 
-    static Step step(int seq, String name, int stage, boolean isPivot) {
+    public static Step step(int seq, String name, int stage, boolean isPivot) {
         return new Step(
                 seq,
                 name,
@@ -40,7 +41,7 @@ public final class Sagas {
                 Step.Mapping.WHOLE);
     }
 
-    static Step withStatusQuery(Step step) {
+    public static Step withStatusQuery(Step step) {
         Step.Operations ways = step.operations();
         return new Step(
                 step.seq(),
@@ -64,7 +65,7 @@ public final class Sagas {
     }
 
     /** A saga in memory as a node has just claimed it. */
-    static SagaSnapshot fresh(SagaDefinition definition) {
+    public static SagaSnapshot fresh(SagaDefinition definition) {
         return new SagaSnapshot(
                 new SagaLease(1, 1),
                 new SagaId("sgtest"),

@@ -8,9 +8,10 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.function.Consumer;
 import tallygate.callback.saga.Reply;
+import tallygate.gateway.saga.plan.PlannedCall;
 
 /** The simulated participants: a ledger and a guard mark per step. */
-final class SimParticipants {
+public final class SimParticipants {
     /** Safeguards that mutation tests remove, to prove that the simulation detects their absence. */
     enum Guard {
         /** A forward that was done is not done again. */
@@ -71,7 +72,7 @@ final class SimParticipants {
     }
 
     /** A request arrives; its answer goes out some time later, unless the participant dies over it. */
-    void take(SagaId saga, PlannedCall call, Consumer<Reply> answer) {
+    public void take(SagaId saga, PlannedCall call, Consumer<Reply> answer) {
         Ledger ledger = ledger(saga, call.entry().seq());
         if (call.kind() == PlannedCall.Kind.ASK) {
             Reply status = status(ledger, call.entry().direction());

@@ -5,21 +5,27 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import tallygate.callback.saga.Reply;
+import tallygate.gateway.saga.run.SimSagaNode;
+import tallygate.gateway.saga.store.NewSaga;
+import tallygate.gateway.saga.store.SagaStore;
+import tallygate.gateway.saga.store.StartResult;
+import tallygate.gateway.saga.store.Transition;
+import tallygate.gateway.saga.store.TransitionResult;
 import tallygate.gateway.task.Lease;
 import tallygate.gateway.task.StoreException;
 
 /** One node's view of the store, with injected outages and unknown commits. */
-final class SimSagaStore implements SagaStore {
+public final class SimSagaStore implements SagaStore {
     private final SagaWorld world;
     private final SimSagaNode node;
 
-    SimSagaStore(SagaWorld world, SimSagaNode node) {
+    public SimSagaStore(SagaWorld world, SimSagaNode node) {
         this.world = world;
         this.node = node;
     }
 
     /** Throws during a simulated outage. */
-    void fail() {
+    public void fail() {
         if (world.strikes(SagaSimPlan.Fault.STORE_UNAVAILABLE)) {
             throw new StoreException(StoreException.Kind.UNAVAILABLE, "away");
         }

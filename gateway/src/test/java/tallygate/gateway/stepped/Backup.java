@@ -10,7 +10,7 @@ import java.util.List;
 import tallygate.gateway.audit.Actor;
 import tallygate.gateway.mysql.MySqlStores;
 import tallygate.gateway.mysql.TestDatabases.TestDatabase;
-import tallygate.gateway.task.LaneStore;
+import tallygate.gateway.task.work.LaneStore;
 
 /** A copy of an idle gateway's tables, which stands for a dump without binary logs. */
 final class Backup implements AutoCloseable {

@@ -22,8 +22,8 @@ import tallygate.callback.provider.read.JsonReader;
 import tallygate.gateway.audit.Actor;
 import tallygate.gateway.mysql.FaultProxy;
 import tallygate.gateway.mysql.TestDatabases;
-import tallygate.gateway.saga.SagaAdminStore;
-import tallygate.gateway.saga.SagaStarter;
+import tallygate.gateway.saga.start.SagaStarter;
+import tallygate.gateway.saga.store.SagaAdminStore;
 import tallygate.gateway.stepped.FaultyOrder.Back;
 import tallygate.gateway.stepped.StubReceiver.Reply;
 

@@ -31,11 +31,11 @@ import tallygate.callback.provider.read.JsonReader;
 import tallygate.gateway.audit.Actor;
 import tallygate.gateway.discrepancy.DiscrepancyMove;
 import tallygate.gateway.operations.OperatorAction;
-import tallygate.gateway.saga.SagaAdminStore;
 import tallygate.gateway.saga.SagaId;
-import tallygate.gateway.saga.SagaStarter;
 import tallygate.gateway.saga.SagaStatus;
-import tallygate.gateway.saga.UndoneSaga;
+import tallygate.gateway.saga.payment.UndoneSaga;
+import tallygate.gateway.saga.start.SagaStarter;
+import tallygate.gateway.saga.store.SagaAdminStore;
 import tallygate.gateway.stepped.SimulatedCheckout.Payment;
 import tallygate.gateway.stepped.SimulatedCheckout.Twist;
 import tallygate.gateway.stepped.SimulatedCheckout.Webhook;
@@ -206,7 +206,7 @@ class CheckoutSimulationTest {
         gateway.runUntilIdle();
         payInTheLastMillisecond(end.plusSeconds(10));
         if (gateway.now().isBefore(end)) {
-            gateway.pass(Duration.between(gateway.now(), end));
+            gateway.passTo(end);
         }
         gateway.runDueJobs();
     }
@@ -361,7 +361,7 @@ class CheckoutSimulationTest {
             if (order.customer == SimulatedCheckout.Customer.LAST_MILLISECOND
                     && moment.isBefore(
                             Collections.max(List.of(before, gateway.now().plusSeconds(3))))) {
-                gateway.pass(Duration.between(gateway.now(), moment));
+                gateway.passTo(moment);
                 pay(order, order.payments.getFirst());
             }
         }

@@ -34,7 +34,7 @@ import tallygate.config.HandlerDatabaseConfig;
 import tallygate.config.value.Secret;
 import tallygate.gateway.local.DatabaseProbe;
 import tallygate.gateway.stepped.ScriptedHandler.Mistake;
-import tallygate.gateway.task.OrderQuery.Reply;
+import tallygate.gateway.task.work.OrderQuery.Reply;
 
 /**
  * Locks in the shop's database: between routes, between releases, and after a timeout. Each subclass brings a server.

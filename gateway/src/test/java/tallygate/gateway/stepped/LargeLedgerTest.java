@@ -30,8 +30,8 @@ import tallygate.gateway.mysql.payment.MySqlLedgerStore;
 import tallygate.gateway.operations.OperatorAction;
 import tallygate.gateway.order.PaymentLine;
 import tallygate.gateway.order.PaymentList;
-import tallygate.gateway.payment.LedgerStore;
-import tallygate.gateway.payment.LedgerStore.Cursor;
+import tallygate.gateway.payment.query.LedgerStore;
+import tallygate.gateway.payment.query.LedgerStore.Cursor;
 
 /** Search and totals in a ledger of more entries than one call reads. Costs are counted in rows read. */
 @Tag("mysql")

@@ -233,7 +233,7 @@ class MoveInJourneyTest {
     }
 
     private void moveTo(LocalDate day, int hour) {
-        gateway.pass(Duration.between(gateway.now(), day.atTime(hour, 0).toInstant(ZoneOffset.UTC)));
+        gateway.passTo(day.atTime(hour, 0).toInstant(ZoneOffset.UTC));
         gateway.runDueJobs();
     }
 

@@ -439,6 +439,11 @@ public final class SteppedGateway implements AutoCloseable {
         return clock;
     }
 
+    /** As {@link #pass}, up to a moment. */
+    public void passTo(Instant time) {
+        pass(Duration.between(now(), time));
+    }
+
     public Instant now() {
         return clock.instant();
     }

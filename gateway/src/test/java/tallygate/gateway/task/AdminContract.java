@@ -11,6 +11,12 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 import tallygate.gateway.audit.Actor;
 import tallygate.gateway.audit.AuditRow;
+import tallygate.gateway.task.admin.ChangeResult;
+import tallygate.gateway.task.admin.StateChange;
+import tallygate.gateway.task.admin.TaskCounts;
+import tallygate.gateway.task.admin.TaskQuery;
+import tallygate.gateway.task.work.TaskTransition;
+import tallygate.gateway.task.work.WorkStore;
 
 /** Operator queries and manual changes. */
 interface AdminContract extends StoreContract {

@@ -8,6 +8,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
+import tallygate.gateway.task.work.TaskTransition;
+import tallygate.gateway.task.work.WorkStore;
 
 /** Claims and lease renewals. */
 interface ClaimContract extends StoreContract {

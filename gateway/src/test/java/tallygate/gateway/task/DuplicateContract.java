@@ -8,6 +8,9 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import tallygate.gateway.audit.Actor;
+import tallygate.gateway.task.admin.StateChange;
+import tallygate.gateway.task.intake.Insertion;
+import tallygate.gateway.task.work.WorkStore;
 
 /** Duplicates, conflicts, id collisions and shared effect keys. */
 interface DuplicateContract extends StoreContract {

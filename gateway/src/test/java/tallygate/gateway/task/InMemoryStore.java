@@ -11,6 +11,22 @@ import tallygate.gateway.audit.Actor;
 import tallygate.gateway.audit.AuditRow;
 import tallygate.gateway.node.NodeLease;
 import tallygate.gateway.node.NodeStore;
+import tallygate.gateway.task.admin.AdminStore;
+import tallygate.gateway.task.admin.ChangeResult;
+import tallygate.gateway.task.admin.StateChange;
+import tallygate.gateway.task.admin.TaskCounts;
+import tallygate.gateway.task.admin.TaskQuery;
+import tallygate.gateway.task.intake.Insertion;
+import tallygate.gateway.task.intake.IntakeStore;
+import tallygate.gateway.task.intake.RejectedRequest;
+import tallygate.gateway.task.intake.RejectedStore;
+import tallygate.gateway.task.intake.Rejection;
+import tallygate.gateway.task.work.ArrivalStore;
+import tallygate.gateway.task.work.LaneStore;
+import tallygate.gateway.task.work.Ordering;
+import tallygate.gateway.task.work.ProbeStore;
+import tallygate.gateway.task.work.TaskTransition;
+import tallygate.gateway.task.work.WorkStore;
 import tallygate.signature.Reason;
 
 /**

@@ -8,6 +8,9 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import tallygate.gateway.audit.Actor;
 import tallygate.gateway.audit.AuditRow;
+import tallygate.gateway.task.work.LaneStore;
+import tallygate.gateway.task.work.TaskTransition;
+import tallygate.gateway.task.work.WorkStore;
 
 /** Lane pauses, ordering and status URLs. */
 interface LaneContract extends StoreContract {

@@ -8,6 +8,11 @@ import java.util.NavigableSet;
 import java.util.Optional;
 import tallygate.gateway.audit.Actor;
 import tallygate.gateway.audit.AuditRow;
+import tallygate.gateway.task.admin.AdminStore;
+import tallygate.gateway.task.admin.ChangeResult;
+import tallygate.gateway.task.admin.StateChange;
+import tallygate.gateway.task.admin.TaskCounts;
+import tallygate.gateway.task.admin.TaskQuery;
 
 final class MemoryAdmin implements AdminStore {
     private final MemoryTasks tasks;

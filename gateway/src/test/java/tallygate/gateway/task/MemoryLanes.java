@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import tallygate.gateway.audit.Actor;
+import tallygate.gateway.task.work.LaneStore;
 
 final class MemoryLanes {
     private final InstantSource clock;

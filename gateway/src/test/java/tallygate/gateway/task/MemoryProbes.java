@@ -7,6 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import tallygate.gateway.task.work.ProbeStore;
 
 final class MemoryProbes implements ProbeStore {
     private final MemoryTasks tasks;

@@ -9,6 +9,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import tallygate.gateway.audit.Actor;
+import tallygate.gateway.task.intake.RejectedRequest;
+import tallygate.gateway.task.intake.RejectedStore;
+import tallygate.gateway.task.intake.Rejection;
 import tallygate.signature.Reason;
 
 final class MemoryRejected implements RejectedStore {

@@ -4,6 +4,13 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.concurrent.atomic.AtomicReference;
 import tallygate.gateway.node.NodeStore;
+import tallygate.gateway.task.admin.AdminStore;
+import tallygate.gateway.task.intake.IntakeStore;
+import tallygate.gateway.task.intake.RejectedStore;
+import tallygate.gateway.task.work.ArrivalStore;
+import tallygate.gateway.task.work.LaneStore;
+import tallygate.gateway.task.work.ProbeStore;
+import tallygate.gateway.task.work.WorkStore;
 
 /** The stores in memory, with a clock that only the test moves. */
 public final class MemoryRig implements StoreRig {

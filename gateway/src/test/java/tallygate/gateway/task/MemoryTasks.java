@@ -17,6 +17,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import tallygate.gateway.task.work.Ordering;
+import tallygate.gateway.task.work.WorkStore;
 
 /** The task table in memory with its three indexes: primary key, dedup key, and due time by status and route. */
 final class MemoryTasks {

@@ -7,6 +7,9 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import tallygate.gateway.task.work.ProbeStore;
+import tallygate.gateway.task.work.TaskTransition;
+import tallygate.gateway.task.work.WorkStore;
 
 /** Transitions and renewals of the in-memory {@link WorkStore}. */
 final class MemoryWork {

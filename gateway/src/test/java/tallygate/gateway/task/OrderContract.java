@@ -6,6 +6,9 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import tallygate.gateway.audit.Actor;
+import tallygate.gateway.task.admin.StateChange;
+import tallygate.gateway.task.work.Ordering;
+import tallygate.gateway.task.work.TaskTransition;
 
 /** Tasks of one business key run one after the other, the oldest row first. */
 interface OrderContract extends StoreContract {

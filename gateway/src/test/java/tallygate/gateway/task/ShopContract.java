@@ -10,6 +10,12 @@ import java.util.OptionalLong;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import tallygate.gateway.audit.Actor;
+import tallygate.gateway.task.admin.StateChange;
+import tallygate.gateway.task.intake.SubmittedTask;
+import tallygate.gateway.task.intake.TaskSubmissionService;
+import tallygate.gateway.task.work.ProbeStore;
+import tallygate.gateway.task.work.TaskTransition;
+import tallygate.gateway.task.work.WorkStore;
 
 /** Task submission, order arrival and outcome probes. */
 interface ShopContract extends StoreContract {

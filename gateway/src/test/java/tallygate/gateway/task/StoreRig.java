@@ -5,6 +5,15 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import tallygate.gateway.node.NodeStore;
+import tallygate.gateway.task.admin.AdminStore;
+import tallygate.gateway.task.admin.TaskQuery;
+import tallygate.gateway.task.intake.Insertion;
+import tallygate.gateway.task.intake.IntakeStore;
+import tallygate.gateway.task.intake.RejectedStore;
+import tallygate.gateway.task.work.ArrivalStore;
+import tallygate.gateway.task.work.LaneStore;
+import tallygate.gateway.task.work.ProbeStore;
+import tallygate.gateway.task.work.WorkStore;
 
 /** All stores over one database, for one test. */
 public interface StoreRig {

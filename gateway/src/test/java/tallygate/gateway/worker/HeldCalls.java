@@ -8,7 +8,7 @@ import java.util.concurrent.CountDownLatch;
 import tallygate.callback.Outcome;
 
 /** Handler calls that wait for the test. {@link WorkerRig} waits for every other call to end. */
-final class HeldCalls {
+public final class HeldCalls {
     private final CountDownLatch released = new CountDownLatch(1);
     private final Set<Thread> threads = ConcurrentHashMap.newKeySet();
     private final Set<CompletableFuture<?>> futures = ConcurrentHashMap.newKeySet();
@@ -25,7 +25,7 @@ final class HeldCalls {
     }
 
     /** The outcome of one non-blocking call at a time, which the test completes. */
-    CompletableFuture<Optional<Outcome>> pending() {
+    public CompletableFuture<Optional<Outcome>> pending() {
         var outcome = new CompletableFuture<Optional<Outcome>>();
         futures.add(outcome);
         return outcome;

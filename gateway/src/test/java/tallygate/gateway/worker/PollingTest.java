@@ -14,9 +14,12 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 import tallygate.gateway.runtime.RuntimeContext;
 import tallygate.gateway.task.InMemoryStore;
-import tallygate.gateway.task.WorkStore;
+import tallygate.gateway.task.work.WorkStore;
+import tallygate.gateway.worker.dispatch.HandlerLauncher;
+import tallygate.gateway.worker.outcome.WakeUps;
 import tallygate.gateway.worker.policy.WorkConfig;
 import tallygate.gateway.worker.policy.WorkConfig.Tuning;
+import tallygate.gateway.worker.queue.WorkerMetrics;
 
 class PollingTest {
     private static final Tuning QUICK = new Tuning(

@@ -5,18 +5,21 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import tallygate.callback.Outcome;
 import tallygate.callback.handler.OutcomeProbe;
 import tallygate.config.Backoff;
 import tallygate.config.value.Jitter;
-import tallygate.gateway.task.ProbeStore;
+import tallygate.gateway.probe.OutcomeProbeJob;
 import tallygate.gateway.task.TaskId;
 import tallygate.gateway.task.TaskStatus;
+import tallygate.gateway.task.work.ProbeStore;
 import tallygate.gateway.worker.policy.ProbeRule;
 import tallygate.gateway.worker.policy.RetryPolicy;
 import tallygate.gateway.worker.policy.WorkRoute;
@@ -24,8 +27,15 @@ import tallygate.gateway.worker.policy.WorkRoute;
 /** A receiver that reports success without applying the effect. */
 class ProbeTest {
     private final WorkerRig rig = new WorkerRig();
+    private final MemoryDiscrepancies discrepancies = new MemoryDiscrepancies();
     private final Set<String> applied = ConcurrentHashMap.newKeySet();
     private final List<OutcomeProbe.Question> questions = new CopyOnWriteArrayList<>();
+
+    @BeforeEach
+    void runTheProbeJob() {
+        rig.probeJobs = interval -> new OutcomeProbeJob(
+                rig.store.probes(), rig.store, discrepancies, Optional.empty(), interval, rig.runtime);
+    }
 
     private OutcomeProbe asking() {
         return asked -> {
@@ -76,7 +86,7 @@ class ProbeTest {
                 .filteredOn(row -> row.action().equals("task-reopen"))
                 .hasSize(20)
                 .allMatch(row -> row.actor().name().equals("probe"));
-        assertThat(rig.discrepancies.opened()).isEmpty();
+        assertThat(discrepancies.opened()).isEmpty();
         assertThat(questions).extracting(OutcomeProbe.Question::idempotencyKey).contains("shop:paid:pi_1");
     }
 
@@ -85,8 +95,8 @@ class ProbeTest {
         var lazy = StubHandler.done();
         rig.startWithLanes(route(lazy, rule(asking(), true)));
         rig.insertDue("orders", 1, 1);
-        rig.runUntil(() -> rig.discrepancies.opened().size() == 1);
-        assertThat(rig.discrepancies.opened().getFirst().kind()).isEqualTo("effect-missing");
+        rig.runUntil(() -> discrepancies.opened().size() == 1);
+        assertThat(discrepancies.opened().getFirst().kind()).isEqualTo("effect-missing");
         assertThat(lazy.calls()).hasSize(2);
         assertThat(rig.row(1).status()).isEqualTo(TaskStatus.SUCCESS);
         assertNotApplied();
@@ -100,8 +110,8 @@ class ProbeTest {
         };
         rig.startWithLanes(route(StubHandler.done(), rule(late, true)));
         rig.insertDue("orders", 1, 1);
-        rig.runUntil(() -> rig.discrepancies.opened().size() == 1);
-        assertThat(rig.discrepancies.opened().getFirst().detail()).contains("retention has removed its payload");
+        rig.runUntil(() -> discrepancies.opened().size() == 1);
+        assertThat(discrepancies.opened().getFirst().detail()).contains("retention has removed its payload");
         assertThat(rig.row(1).status()).isEqualTo(TaskStatus.SUCCESS);
         assertNotApplied();
     }
@@ -116,7 +126,7 @@ class ProbeTest {
         rig.insertDue("orders", 1, 5);
         rig.runUntil(() -> questions.size() == 5);
         assertThat(rig.rows(TaskStatus.SUCCESS)).isEqualTo(5);
-        assertThat(rig.discrepancies.opened()).isEmpty();
+        assertThat(discrepancies.opened()).isEmpty();
     }
 
     @Test

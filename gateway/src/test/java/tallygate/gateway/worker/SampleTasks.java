@@ -15,6 +15,7 @@ import tallygate.gateway.task.NewTask;
 import tallygate.gateway.task.PaymentInfo;
 import tallygate.gateway.task.TaskId;
 import tallygate.gateway.task.TaskSubject;
+import tallygate.gateway.worker.outcome.TransitionPolicy;
 import tallygate.signature.Header;
 import tallygate.signature.RawRequest;
 
@@ -35,7 +36,7 @@ public final class SampleTasks {
         return newTask(id, route, new NewTask.Start.Due());
     }
 
-    static NewTask leased(long id, String route) {
+    public static NewTask leased(long id, String route) {
         return newTask(id, route, new NewTask.Start.Leased());
     }
 
@@ -83,7 +84,7 @@ public final class SampleTasks {
     }
 
     /** A leased task that so many nodes lost before. */
-    static LeasedTask leased(long id, String route, int crashes) {
+    public static LeasedTask leased(long id, String route, int crashes) {
         return task(
                 new Lease(new TaskId(id), 1),
                 subject("shop", route, "payment", "evt_7", "shop:paid:pi_7"),
@@ -91,7 +92,7 @@ public final class SampleTasks {
                 Duration.ZERO);
     }
 
-    static LeasedTask after(AttemptHistory history) {
+    public static LeasedTask after(AttemptHistory history) {
         return task(
                 new Lease(new TaskId(7), 3),
                 subject("shop", "orders", "payment", "evt_7", "shop:paid:pi_7"),
@@ -99,7 +100,7 @@ public final class SampleTasks {
                 Duration.ZERO);
     }
 
-    static LeasedTask identified(String source, String effectKey, String eventId) {
+    public static LeasedTask identified(String source, String effectKey, String eventId) {
         return task(
                 new Lease(new TaskId(7), 3),
                 subject(source, "orders", "payment", eventId, effectKey),

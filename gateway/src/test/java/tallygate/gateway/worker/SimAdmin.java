@@ -2,7 +2,7 @@ package tallygate.gateway.worker;
 
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
-import tallygate.gateway.task.AdminStore;
+import tallygate.gateway.task.admin.AdminStore;
 
 /** The admin store for the outcome probe, with every change checked. */
 final class SimAdmin {

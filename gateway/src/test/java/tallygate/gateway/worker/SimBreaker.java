@@ -9,7 +9,7 @@ import tallygate.gateway.worker.limit.ReceiverSignal;
  * An independent check of one route's circuit breaker: if a node's first two calls fail within the window, no call may
  * start for most of the open period. Checking later calls would mean reimplementing the breaker.
  */
-final class SimBreaker {
+public final class SimBreaker {
     private static final int FAILURES = 2;
     private static final long WITHIN = Duration.ofMillis(3_900).toNanos();
     private static final long SILENCE = Duration.ofMillis(350).toNanos();
@@ -19,11 +19,11 @@ final class SimBreaker {
     private long silentUntil;
 
     /** An abandoned call leaves the breaker's state unknown. */
-    void gaveUp() {
+    public void gaveUp() {
         isJudged = false;
     }
 
-    void ended(ReceiverSignal signal, long nanos) {
+    public void ended(ReceiverSignal signal, long nanos) {
         if (!isJudged) {
             return;
         }

@@ -14,12 +14,12 @@ import tallygate.gateway.task.LeasedTask;
 import tallygate.gateway.task.TaskId;
 import tallygate.gateway.task.TaskRow;
 import tallygate.gateway.task.TaskStatus;
-import tallygate.gateway.task.TaskTransition;
 import tallygate.gateway.task.WaitReason;
-import tallygate.gateway.task.WorkStore.Scan;
+import tallygate.gateway.task.work.TaskTransition;
+import tallygate.gateway.task.work.WorkStore.Scan;
 
 /** Checks after each store call that it made only permitted row changes. */
-final class SimChecker {
+public final class SimChecker {
     private final SimWorld world;
     private final InMemoryStore store;
     private final Map<TaskId, TaskRow> seen = new HashMap<>();
@@ -90,7 +90,7 @@ final class SimChecker {
     }
 
     /** On the lane that keeps its order no call begins while an older task of the key is unfinished. */
-    void isItsTurn(LeasedTask task) {
+    public void isItsTurn(LeasedTask task) {
         if (!task.route().equals("b")) {
             return;
         }

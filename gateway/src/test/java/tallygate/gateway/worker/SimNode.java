@@ -12,17 +12,23 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import tallygate.callback.PaymentEvent;
-import tallygate.gateway.ingest.SimIntake;
+import tallygate.gateway.ingest.commit.SimIntake;
+import tallygate.gateway.probe.OutcomeProbeJob;
 import tallygate.gateway.runtime.NextRun;
 import tallygate.gateway.runtime.RuntimeContext;
-import tallygate.gateway.task.HandOver;
 import tallygate.gateway.task.LeasedTask;
 import tallygate.gateway.task.StoreException;
 import tallygate.gateway.task.TaskId;
+import tallygate.gateway.task.intake.HandOver;
+import tallygate.gateway.worker.dispatch.TaskDispatcher;
+import tallygate.gateway.worker.outcome.WakeUps;
 import tallygate.gateway.worker.policy.WorkConfig;
+import tallygate.gateway.worker.queue.InFlightTask;
+import tallygate.gateway.worker.queue.SimCall;
+import tallygate.gateway.worker.queue.SimReceiver;
 
 /** One incarnation of a node: the production parts, with the simulation in place of threads and clock. */
-final class SimNode {
+public final class SimNode {
     /** Thrown inside a call of a node that died meanwhile, to unwind what its thread was doing. */
     static final class Dead extends Error {
         private static final long serialVersionUID = 1L;
@@ -228,7 +234,7 @@ final class SimNode {
     }
 
     /** Runs something of this node later, if it still lives, and not while it is paused. */
-    void later(long nanos, Runnable action) {
+    public void later(long nanos, Runnable action) {
         timeline.after(nanos, () -> {
             if (isDead) {
                 return;
@@ -292,7 +298,7 @@ final class SimNode {
                 inFlight.lease(),
                 number);
         demand(
-                inFlight.isCrashSuspect() || !inFlight.routeQueue.limiter.isBlocked(),
+                inFlight.isCrashSuspect() || !inFlight.routeQueue.limiter().isBlocked(),
                 "breaker: {} begins though the breaker of its route is open",
                 inFlight.lease());
         demand(

@@ -10,7 +10,7 @@ import java.util.SplittableRandom;
  *
  * @param hasRules enables breaker, ordering, lane pauses and probes; only in some runs, because they are slow
  */
-record SimPlan(
+public record SimPlan(
         long seed,
         int nodes,
         int events,
@@ -22,7 +22,7 @@ record SimPlan(
         Map<Behaviour, Integer> behaviours) {
 
     /** Injectable faults. Each rate is a probability per opportunity. */
-    enum Fault {
+    public enum Fault {
         CRASH,
         /** The process pauses while its monotonic clock continues. */
         PAUSE,
@@ -45,7 +45,7 @@ record SimPlan(
     }
 
     /** What a receiver does with a call. */
-    enum Behaviour {
+    public enum Behaviour {
         DONE,
         REFUSES,
         APPLIES_AND_DROPS,
@@ -111,7 +111,7 @@ record SimPlan(
         return rate != null && random.nextDouble() < rate;
     }
 
-    Behaviour behave(SplittableRandom random) {
+    public Behaviour behave(SplittableRandom random) {
         int sum = behaviours.values().stream().mapToInt(Integer::intValue).sum();
         int at = random.nextInt(sum);
         for (Map.Entry<Behaviour, Integer> entry : behaviours.entrySet()) {

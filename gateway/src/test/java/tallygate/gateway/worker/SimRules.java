@@ -9,12 +9,13 @@ import tallygate.callback.Outcome;
 import tallygate.config.Backoff;
 import tallygate.config.BreakerConfig;
 import tallygate.config.value.Jitter;
-import tallygate.gateway.task.Ordering;
+import tallygate.gateway.task.work.Ordering;
 import tallygate.gateway.worker.policy.ProbeRule;
 import tallygate.gateway.worker.policy.RetryPolicy;
 import tallygate.gateway.worker.policy.RouteRules;
 import tallygate.gateway.worker.policy.WaitPolicy;
 import tallygate.gateway.worker.policy.WorkRoute;
+import tallygate.gateway.worker.queue.SimReceiver;
 
 /** The rules of a history's routes: short times, so that much happens. */
 final class SimRules {

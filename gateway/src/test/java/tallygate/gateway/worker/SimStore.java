@@ -10,17 +10,17 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import tallygate.gateway.audit.Actor;
 import tallygate.gateway.task.InMemoryStore;
-import tallygate.gateway.task.Insertion;
-import tallygate.gateway.task.IntakeStore;
-import tallygate.gateway.task.LaneStore;
 import tallygate.gateway.task.Lease;
 import tallygate.gateway.task.LeasedTask;
 import tallygate.gateway.task.NewTask;
-import tallygate.gateway.task.Ordering;
 import tallygate.gateway.task.StoreException;
 import tallygate.gateway.task.TaskId;
-import tallygate.gateway.task.TaskTransition;
-import tallygate.gateway.task.WorkStore;
+import tallygate.gateway.task.intake.Insertion;
+import tallygate.gateway.task.intake.IntakeStore;
+import tallygate.gateway.task.work.LaneStore;
+import tallygate.gateway.task.work.Ordering;
+import tallygate.gateway.task.work.TaskTransition;
+import tallygate.gateway.task.work.WorkStore;
 
 /** One node's view of the store, with injected outages and unknown commits. */
 final class SimStore implements WorkStore, IntakeStore, LaneStore {

@@ -14,15 +14,17 @@ import java.util.SplittableRandom;
 import java.util.TreeMap;
 import org.slf4j.helpers.MessageFormatter;
 import tallygate.gateway.audit.Actor;
-import tallygate.gateway.ingest.SimIntake;
+import tallygate.gateway.ingest.commit.SimIntake;
 import tallygate.gateway.task.InMemoryStore;
 import tallygate.gateway.task.TaskIds;
 import tallygate.gateway.task.TaskRow;
 import tallygate.gateway.task.TaskStatus;
 import tallygate.gateway.worker.policy.WorkRoute;
+import tallygate.gateway.worker.queue.SimReceiver;
+import tallygate.gateway.worker.queue.WorkerMetrics;
 
 /** One history: nodes, store, provider and receiver on one time line, first with faults, then without. */
-final class SimWorld {
+public final class SimWorld {
     private static final Actor ANNA = new Actor("anna", "cli");
     private static final Instant EPOCH = Instant.parse("2026-11-30T00:00:00Z");
     private static final Duration QUIET_MAX = Duration.ofMinutes(4);
@@ -191,7 +193,7 @@ final class SimWorld {
         return Math.min(length, Math.max(1, chaosEndNanos - timeline.now()));
     }
 
-    void crash(SimNode node) {
+    public void crash(SimNode node) {
         if (node.isUp()) {
             node.die();
             timeline.after(Duration.ofMillis(50 + random.nextInt(950)).toNanos(), () -> startNode(node.number));
@@ -237,13 +239,13 @@ final class SimWorld {
         return SimRules.routes(plan, number, !removed.contains(SimGuard.BREAKER), receiver);
     }
 
-    void require(boolean holds, String what, Object... values) {
+    public void require(boolean holds, String what, Object... values) {
         if (!holds) {
             throw new Violation(MessageFormatter.arrayFormat(what, values).getMessage());
         }
     }
 
-    void sometimes(String what) {
+    public void sometimes(String what) {
         shared.coverage().merge(what, 1, Integer::sum);
     }
 
@@ -255,7 +257,7 @@ final class SimWorld {
         return !removed.contains(SimGuard.LANES);
     }
 
-    boolean isChaos() {
+    public boolean isChaos() {
         return timeline.now() < chaosEndNanos;
     }
 
@@ -263,7 +265,7 @@ final class SimWorld {
         return timeline.now() < storeDownUntil;
     }
 
-    boolean isSteady(SimNode node) {
+    public boolean isSteady(SimNode node) {
         return plan.isNodeZeroSteady() && node.number == 0;
     }
 
@@ -271,11 +273,11 @@ final class SimWorld {
         return nodes.get(random.nextInt(nodes.size()));
     }
 
-    SimPlan plan() {
+    public SimPlan plan() {
         return plan;
     }
 
-    Timeline timeline() {
+    public Timeline timeline() {
         return timeline;
     }
 
@@ -283,11 +285,11 @@ final class SimWorld {
         return random;
     }
 
-    InMemoryStore store() {
+    public InMemoryStore store() {
         return store;
     }
 
-    SimChecker checker() {
+    public SimChecker checker() {
         return checker;
     }
 

@@ -18,7 +18,7 @@ public final class StubHandler implements Handler {
     private final AtomicInteger runningNow = new AtomicInteger();
     private final AtomicInteger runningMost = new AtomicInteger();
 
-    StubHandler(Handler behaviour) {
+    public StubHandler(Handler behaviour) {
         this.behaviour = behaviour;
     }
 
@@ -47,7 +47,7 @@ public final class StubHandler implements Handler {
         return isClosed;
     }
 
-    List<Delivery> calls() {
+    public List<Delivery> calls() {
         return calls;
     }
 

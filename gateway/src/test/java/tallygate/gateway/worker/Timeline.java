@@ -4,7 +4,7 @@ import java.util.PriorityQueue;
 import java.util.SplittableRandom;
 
 /** Virtual time: what happens when, on one thread. Events of one instant come in an order that the seed decides. */
-final class Timeline {
+public final class Timeline {
     private final PriorityQueue<Event> events = new PriorityQueue<>();
     private final SplittableRandom ties;
     private long nowNanos;
@@ -29,7 +29,7 @@ final class Timeline {
         return nowNanos;
     }
 
-    void after(long nanos, Runnable action) {
+    public void after(long nanos, Runnable action) {
         events.add(new Event(nowNanos + Math.max(0, nanos), ties.nextInt(), sequence++, action));
     }
 
@@ -54,7 +54,7 @@ final class Timeline {
     }
 
     /** Every line that is traced goes into the hash: equal hashes are equal histories. */
-    void trace(String what, long a, long b) {
+    public void trace(String what, long a, long b) {
         mix(what.hashCode());
         mix(nowNanos);
         mix(a);

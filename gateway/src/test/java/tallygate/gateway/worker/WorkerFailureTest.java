@@ -8,13 +8,13 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import tallygate.callback.Outcome;
-import tallygate.gateway.task.HandOver;
 import tallygate.gateway.task.InMemoryStore;
-import tallygate.gateway.task.Insertion;
 import tallygate.gateway.task.LeasedTask;
 import tallygate.gateway.task.NewTask;
 import tallygate.gateway.task.StoreException;
 import tallygate.gateway.task.TaskStatus;
+import tallygate.gateway.task.intake.HandOver;
+import tallygate.gateway.task.intake.Insertion;
 import tallygate.gateway.worker.policy.WorkConfig;
 import tallygate.gateway.worker.policy.WorkRoute;
 

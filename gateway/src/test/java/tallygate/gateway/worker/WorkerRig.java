@@ -6,6 +6,7 @@ import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -13,6 +14,7 @@ import java.util.Random;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 import java.util.stream.LongStream;
 import tallygate.callback.handler.Handler;
 import tallygate.config.Backoff;
@@ -22,13 +24,14 @@ import tallygate.gateway.alert.Alerts;
 import tallygate.gateway.alert.LoggedAlerts;
 import tallygate.gateway.ingest.TestClock;
 import tallygate.gateway.runtime.ManualScheduler;
+import tallygate.gateway.runtime.NextRun;
 import tallygate.gateway.runtime.RuntimeContext;
 import tallygate.gateway.task.InMemoryStore;
-import tallygate.gateway.task.LaneStore;
 import tallygate.gateway.task.NewTask;
-import tallygate.gateway.task.Ordering;
 import tallygate.gateway.task.TaskRow;
 import tallygate.gateway.task.TaskStatus;
+import tallygate.gateway.task.work.LaneStore;
+import tallygate.gateway.task.work.Ordering;
 import tallygate.gateway.worker.policy.ProbeRule;
 import tallygate.gateway.worker.policy.RetryPolicy;
 import tallygate.gateway.worker.policy.RouteRules;
@@ -36,7 +39,7 @@ import tallygate.gateway.worker.policy.WorkConfig;
 import tallygate.gateway.worker.policy.WorkRoute;
 
 /** Workers on a store in memory. Handlers run on their own threads; time passes and jobs run only when the test asks. */
-final class WorkerRig {
+public final class WorkerRig {
     private static final Duration STEP = Duration.ofMillis(20);
     private static final Duration SOON = Duration.ofSeconds(20);
 
@@ -48,34 +51,45 @@ final class WorkerRig {
             Duration.ofMillis(500), Duration.ofMillis(500), Duration.ofSeconds(2), Duration.ofMillis(200), 3, 1024);
 
     /** Lets handlers fail without opening a breaker. */
-    static final RouteRules WITHOUT_BREAKER =
+    public static final RouteRules WITHOUT_BREAKER =
             new RouteRules(5, 2, Duration.ofMillis(200), 0, Optional.empty(), Optional.empty(), Optional.empty());
 
     final TestClock clock = new TestClock();
-    final HeldCalls held = new HeldCalls();
-    final InMemoryStore store = new InMemoryStore(clock);
-    final MemoryDiscrepancies discrepancies = new MemoryDiscrepancies();
-    final SimpleMeterRegistry meters = new SimpleMeterRegistry();
-    final RuntimeContext runtime;
+    public final HeldCalls held = new HeldCalls();
+    public final InMemoryStore store = new InMemoryStore(clock);
+
+    /** Makes the probe job of each worker that looks at the lanes. */
+    Function<Duration, ProbeJob> probeJobs = _ -> new ProbeJob() {
+        @Override
+        public void routes(Collection<WorkRoute> routes) {}
+
+        @Override
+        public NextRun runOnce() {
+            return NextRun.after(Duration.ofSeconds(1));
+        }
+    };
+
+    public final SimpleMeterRegistry meters = new SimpleMeterRegistry();
+    public final RuntimeContext runtime;
     private final ManualScheduler scheduler = new ManualScheduler(clock);
     private final List<Worker> workers = new ArrayList<>();
 
-    WorkerRig() {
+    public WorkerRig() {
         this(new LoggedAlerts());
     }
 
-    WorkerRig(Alerts alerts) {
+    public WorkerRig(Alerts alerts) {
         runtime = new RuntimeContext(clock, clock, new Random(1), meters)
                 .with(alerts)
                 .withJobRunner(scheduler);
     }
 
-    static WorkRoute route(String name, Handler handler, WorkRoute.Limits limits) {
+    public static WorkRoute route(String name, Handler handler, WorkRoute.Limits limits) {
         var quick = RetryPolicy.of(new Backoff.Fixed(Duration.ofMillis(20), 7), new Jitter.Share(20));
         return new WorkRoute(name, "", handler, quick, limits, WITHOUT_BREAKER);
     }
 
-    static WorkRoute route(String name, Handler handler) {
+    public static WorkRoute route(String name, Handler handler) {
         return route(name, handler, new WorkRoute.Limits(8, 16, Duration.ofMinutes(1)));
     }
 
@@ -87,7 +101,7 @@ final class WorkerRig {
     }
 
     /** A node that looks at the lanes, too. */
-    Worker startWithLanes(WorkRoute... routes) {
+    public Worker startWithLanes(WorkRoute... routes) {
         return startWithLanes(store, routes);
     }
 
@@ -96,7 +110,7 @@ final class WorkerRig {
                 store,
                 lanes,
                 store,
-                new OutcomeProbeJob(store.probes(), store, discrepancies, Optional.empty(), BRISK.probe(), runtime),
+                probeJobs.apply(BRISK.probe()),
                 new WorkConfig(workers.size() + 1L, WorkConfig.LEASE_DEFAULT, BRISK, List.of(routes)),
                 runtime);
         workers.add(worker);
@@ -104,11 +118,11 @@ final class WorkerRig {
         return worker;
     }
 
-    Worker start(WorkRoute... routes) {
+    public Worker start(WorkRoute... routes) {
         return start(WorkConfig.LEASE_DEFAULT, routes);
     }
 
-    void insertDue(String route, long from, long to) {
+    public void insertDue(String route, long from, long to) {
         List<NewTask> batch = LongStream.rangeClosed(from, to)
                 .mapToObj(id -> SampleTasks.due(id, route))
                 .sorted(Comparator.comparing(NewTask::key))
@@ -118,11 +132,11 @@ final class WorkerRig {
         }
     }
 
-    long rows(TaskStatus status) {
+    public long rows(TaskStatus status) {
         return store.rows().stream().filter(row -> row.status() == status).count();
     }
 
-    TaskRow row(long id) {
+    public TaskRow row(long id) {
         return store.rows().stream()
                 .filter(row -> row.id().value() == id)
                 .findFirst()
@@ -136,16 +150,16 @@ final class WorkerRig {
                 .sum();
     }
 
-    void runUntil(TaskStatus status, long count) {
+    public void runUntil(TaskStatus status, long count) {
         stepUntil(() -> rows(status) == count);
         assertThat(rows(status)).as("%s rows", status).isEqualTo(count);
     }
 
-    void runUntil(BooleanSupplier condition) {
+    public void runUntil(BooleanSupplier condition) {
         assertThat(stepUntil(condition)).as("the condition, within %s", SOON).isTrue();
     }
 
-    void advance(Duration time) {
+    public void advance(Duration time) {
         long end = clock.getAsLong() + time.toNanos();
         runUntil(() -> clock.getAsLong() >= end);
     }
@@ -174,7 +188,7 @@ final class WorkerRig {
     }
 
     /** Returns once the drain has ended or waits. Then {@link #finish} it. */
-    FutureTask<Integer> beginDrain(Worker worker, Duration wait) {
+    public FutureTask<Integer> beginDrain(Worker worker, Duration wait) {
         var drain = new FutureTask<>(() -> worker.drain(wait));
         Thread thread = Thread.ofPlatform().daemon().start(drain);
         spinUntil(() -> drain.isDone() || thread.getState() == Thread.State.TIMED_WAITING);
@@ -182,7 +196,7 @@ final class WorkerRig {
     }
 
     /** @return the leases that the drain could not release */
-    int finish(FutureTask<Integer> drain) {
+    public int finish(FutureTask<Integer> drain) {
         spinUntil(() -> scheduler.runDue().isEmpty() && drain.isDone());
         return drain.resultNow();
     }
@@ -195,7 +209,7 @@ final class WorkerRig {
         }
     }
 
-    static RouteRules inOrder(RouteRules base, Ordering ordering) {
+    public static RouteRules inOrder(RouteRules base, Ordering ordering) {
         return new RouteRules(
                 base.priority(),
                 base.minConcurrency(),
@@ -206,7 +220,7 @@ final class WorkerRig {
                 base.probe());
     }
 
-    static RouteRules probedBy(RouteRules base, ProbeRule rule) {
+    public static RouteRules probedBy(RouteRules base, ProbeRule rule) {
         return new RouteRules(
                 base.priority(),
                 base.minConcurrency(),

@@ -45,10 +45,10 @@ final class StoredSurface {
             "ledger.Report$Basis",
             "payment.HandQuestion$Answer",
             "payment.HandQuestion$Outcome",
-            "payment.LedgerCheckStore$Scan",
+            "payment.query.LedgerCheckStore$Scan",
             "payment.LedgerState",
             "selection.Decision",
-            "task.RetentionStore$Pass");
+            "task.admin.RetentionStore$Pass");
 
     /** Classes whose one-word string constants are stored as field names or keys. */
     private static final List<String> CODECS = List.of(
@@ -78,8 +78,8 @@ final class StoredSurface {
             "gateway.payment.FollowUp.CORRECTION_TYPE",
             "gateway.payment.FollowUp.EVENT_ID_PREFIX",
             "gateway.reconcile.recovery.SkippedMoney.REFERENCE",
-            "gateway.task.EventRouting.TRIAL_PREFIX",
-            "gateway.task.OpeningFacts.ID_PREFIX",
+            "gateway.task.routing.EventRouting.TRIAL_PREFIX",
+            "gateway.task.routing.OpeningFacts.ID_PREFIX",
             "gateway.task.RecoveredRequests.MARK");
 
     private static final String COLUMNS = """

@@ -22,7 +22,7 @@ import tallygate.gateway.ledger.Entry;
 import tallygate.gateway.operations.ApprovalStore;
 import tallygate.gateway.operations.OperatorAction;
 import tallygate.gateway.payment.Correction;
-import tallygate.gateway.payment.LedgerStore;
+import tallygate.gateway.payment.query.LedgerStore;
 import tallygate.gateway.task.TaskId;
 
 /** Enters movements by hand, undoes voids, and previews corrections. */

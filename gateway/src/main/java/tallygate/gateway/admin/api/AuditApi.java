@@ -11,7 +11,7 @@ import tallygate.gateway.admin.web.ProblemException;
 import tallygate.gateway.audit.AuditChainStore;
 import tallygate.gateway.audit.AuditRow;
 import tallygate.gateway.identity.Permission;
-import tallygate.gateway.task.AdminStore;
+import tallygate.gateway.task.admin.AdminStore;
 
 /** The audit log. */
 public final class AuditApi {

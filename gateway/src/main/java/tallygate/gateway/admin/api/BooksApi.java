@@ -45,7 +45,7 @@ import tallygate.gateway.reconcile.statement.Amounts;
 import tallygate.gateway.reconcile.statement.PayoutRecord;
 import tallygate.gateway.reconcile.statement.Period;
 import tallygate.gateway.reconcile.statement.StatedBalance;
-import tallygate.gateway.task.AdminStore;
+import tallygate.gateway.task.admin.AdminStore;
 
 /** A period's figures, payouts and workbook, the export of discrepancies, and the delivery of a missing payment. */
 public final class BooksApi {

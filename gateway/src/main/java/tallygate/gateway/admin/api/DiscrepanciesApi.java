@@ -23,11 +23,11 @@ import tallygate.gateway.discrepancy.DiscrepancyRow;
 import tallygate.gateway.discrepancy.DiscrepancyStatus;
 import tallygate.gateway.discrepancy.DiscrepancyStore;
 import tallygate.gateway.identity.Permission;
-import tallygate.gateway.payment.LedgerFindings;
+import tallygate.gateway.payment.plan.LedgerFindings;
 import tallygate.gateway.reconcile.StatementStore;
 import tallygate.gateway.reconcile.StoredCertificate;
 import tallygate.gateway.saga.SagaId;
-import tallygate.gateway.saga.UndoneSaga;
+import tallygate.gateway.saga.payment.UndoneSaga;
 
 /** Lists, assigns and resolves discrepancies, and lists completeness certificates. */
 public final class DiscrepanciesApi {

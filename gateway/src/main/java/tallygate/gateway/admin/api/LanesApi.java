@@ -17,15 +17,15 @@ import tallygate.gateway.admin.web.ProblemException;
 import tallygate.gateway.identity.Permission;
 import tallygate.gateway.node.LaneReading;
 import tallygate.gateway.node.NodeStore;
-import tallygate.gateway.task.AdminStore;
-import tallygate.gateway.task.BackoffStore;
-import tallygate.gateway.task.LaneStore;
-import tallygate.gateway.task.ProbeStore;
-import tallygate.gateway.task.TaskCounts;
-import tallygate.gateway.task.TaskHealthStore;
 import tallygate.gateway.task.TaskId;
 import tallygate.gateway.task.TaskRow;
 import tallygate.gateway.task.TaskStatus;
+import tallygate.gateway.task.admin.AdminStore;
+import tallygate.gateway.task.admin.TaskCounts;
+import tallygate.gateway.task.admin.TaskHealthStore;
+import tallygate.gateway.task.work.BackoffStore;
+import tallygate.gateway.task.work.LaneStore;
+import tallygate.gateway.task.work.ProbeStore;
 
 /** Pauses and resumes routes, which the API calls lanes, and reports outcome probes. */
 public final class LanesApi {

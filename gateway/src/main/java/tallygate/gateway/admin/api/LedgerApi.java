@@ -21,12 +21,12 @@ import tallygate.gateway.identity.Permission;
 import tallygate.gateway.operations.ApprovalStore;
 import tallygate.gateway.operations.OperatorAction.AssignOrder;
 import tallygate.gateway.operations.OperatorAction.VoidEvent;
-import tallygate.gateway.payment.DailyTotals;
-import tallygate.gateway.payment.LedgerRow;
 import tallygate.gateway.payment.LedgerState;
-import tallygate.gateway.payment.LedgerStore;
-import tallygate.gateway.task.AdminStore;
+import tallygate.gateway.payment.query.DailyTotals;
+import tallygate.gateway.payment.query.LedgerRow;
+import tallygate.gateway.payment.query.LedgerStore;
 import tallygate.gateway.task.TaskId;
+import tallygate.gateway.task.admin.AdminStore;
 
 /** The ledger's totals, entries and export, and an operator's corrections. */
 public final class LedgerApi {

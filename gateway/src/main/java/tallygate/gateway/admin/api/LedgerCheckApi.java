@@ -17,14 +17,14 @@ import tallygate.gateway.discrepancy.Sentence;
 import tallygate.gateway.identity.Permission;
 import tallygate.gateway.operations.ApprovalStore;
 import tallygate.gateway.operations.OperatorAction;
-import tallygate.gateway.payment.LedgerCheckStore;
-import tallygate.gateway.payment.LedgerCheckStore.Difference;
 import tallygate.gateway.payment.LedgerState;
-import tallygate.gateway.payment.LedgerStore;
-import tallygate.gateway.payment.PaymentCheck;
-import tallygate.gateway.payment.Period;
-import tallygate.gateway.payment.RebuildPreview;
-import tallygate.gateway.payment.VerifyCursor;
+import tallygate.gateway.payment.check.PaymentCheck;
+import tallygate.gateway.payment.query.LedgerCheckStore;
+import tallygate.gateway.payment.query.LedgerCheckStore.Difference;
+import tallygate.gateway.payment.query.LedgerStore;
+import tallygate.gateway.payment.query.Period;
+import tallygate.gateway.payment.query.RebuildPreview;
+import tallygate.gateway.payment.query.VerifyCursor;
 
 /** Verifies the ledger on request, and rebuilds a payment that does not add up. */
 public final class LedgerCheckApi {

@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import tallygate.gateway.admin.web.AdminResponse;
-import tallygate.gateway.payment.LedgerRow;
-import tallygate.gateway.payment.LedgerStore;
+import tallygate.gateway.payment.query.LedgerRow;
+import tallygate.gateway.payment.query.LedgerStore;
 import tallygate.gateway.reconcile.statement.Amounts;
 import tallygate.gateway.task.TaskId;
 

@@ -11,8 +11,8 @@ import java.util.function.Function;
 import tallygate.gateway.admin.web.AdminRequest;
 import tallygate.gateway.admin.web.LocalUrls;
 import tallygate.gateway.admin.web.ProblemException;
-import tallygate.gateway.payment.LedgerStore;
-import tallygate.gateway.payment.Period;
+import tallygate.gateway.payment.query.LedgerStore;
+import tallygate.gateway.payment.query.Period;
 
 /**
  * The period and filters of a request for the ledger.

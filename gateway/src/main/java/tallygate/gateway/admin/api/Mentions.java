@@ -19,8 +19,8 @@ import tallygate.gateway.discrepancy.DiscrepancyStore;
 import tallygate.gateway.reconcile.MatchResult;
 import tallygate.gateway.reconcile.StatementStore;
 import tallygate.gateway.reconcile.statement.Amounts;
-import tallygate.gateway.task.RejectedRequest;
-import tallygate.gateway.task.RejectedStore;
+import tallygate.gateway.task.intake.RejectedRequest;
+import tallygate.gateway.task.intake.RejectedStore;
 import tallygate.signature.RawRequest;
 
 /** Finds an order or transaction outside the tasks: in statement rows, discrepancies and rejected webhooks. */

@@ -15,10 +15,10 @@ import tallygate.gateway.identity.Permission;
 import tallygate.gateway.order.PaymentLine;
 import tallygate.gateway.order.PaymentList;
 import tallygate.gateway.order.PaymentSummary;
-import tallygate.gateway.payment.LedgerStore;
-import tallygate.gateway.payment.OrderLedger;
-import tallygate.gateway.saga.OrderSagaState;
-import tallygate.gateway.saga.SagaAdminStore;
+import tallygate.gateway.payment.query.LedgerStore;
+import tallygate.gateway.payment.query.OrderLedger;
+import tallygate.gateway.saga.store.OrderSagaState;
+import tallygate.gateway.saga.store.SagaAdminStore;
 import tallygate.gateway.task.TaskId;
 
 /** The list of payments, and what became of one order. */

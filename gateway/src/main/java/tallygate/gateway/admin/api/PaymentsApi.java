@@ -11,8 +11,8 @@ import tallygate.gateway.admin.web.AdminRoute;
 import tallygate.gateway.admin.web.Problem;
 import tallygate.gateway.admin.web.ProblemException;
 import tallygate.gateway.identity.Permission;
-import tallygate.gateway.payment.OrderLedger;
-import tallygate.gateway.payment.OrderTotals;
+import tallygate.gateway.payment.query.OrderLedger;
+import tallygate.gateway.payment.query.OrderTotals;
 import tallygate.gateway.reconcile.recovery.Backfill;
 
 /** The totals of an order, and the backfill of events from before an account was configured. */

@@ -19,9 +19,9 @@ import tallygate.gateway.ingest.ReverificationResult;
 import tallygate.gateway.ingest.keys.KeyService;
 import tallygate.gateway.json.PlainJson;
 import tallygate.gateway.privacy.Masking;
-import tallygate.gateway.task.AdminStore;
-import tallygate.gateway.task.RejectedRequest;
 import tallygate.gateway.task.TaskId;
+import tallygate.gateway.task.admin.AdminStore;
+import tallygate.gateway.task.intake.RejectedRequest;
 import tallygate.signature.Reason;
 
 /** Lists, diagnoses and re-verifies rejected webhooks. */

@@ -12,10 +12,10 @@ import tallygate.gateway.audit.Actor;
 import tallygate.gateway.identity.Permission;
 import tallygate.gateway.operations.ApprovalStore;
 import tallygate.gateway.operations.OperatorAction.ReleaseTasks;
-import tallygate.gateway.task.AdminStore;
-import tallygate.gateway.task.ChangeResult;
 import tallygate.gateway.task.TaskId;
 import tallygate.gateway.task.TaskRow;
+import tallygate.gateway.task.admin.AdminStore;
+import tallygate.gateway.task.admin.ChangeResult;
 
 /** Releases held tasks in bulk. Those that a revoked key may have signed share one approval request. */
 public final class ReleasesApi {

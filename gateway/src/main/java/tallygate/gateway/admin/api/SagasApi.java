@@ -19,11 +19,11 @@ import tallygate.gateway.identity.Permission;
 import tallygate.gateway.operations.Approval;
 import tallygate.gateway.operations.ApprovalStore;
 import tallygate.gateway.operations.OperatorAction;
-import tallygate.gateway.saga.SagaAdminStore;
 import tallygate.gateway.saga.SagaId;
-import tallygate.gateway.saga.SagaStarter;
 import tallygate.gateway.saga.SagaStatus;
-import tallygate.gateway.saga.StartResult;
+import tallygate.gateway.saga.start.SagaStarter;
+import tallygate.gateway.saga.store.SagaAdminStore;
+import tallygate.gateway.saga.store.StartResult;
 
 /** Starts and inspects sagas, and takes operators' decisions on them. */
 public final class SagasApi {

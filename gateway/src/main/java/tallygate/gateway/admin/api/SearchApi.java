@@ -19,9 +19,9 @@ import tallygate.gateway.operations.OperationsStore;
 import tallygate.gateway.operations.TaskSearch;
 import tallygate.gateway.operations.TaskStatusCounts;
 import tallygate.gateway.operations.TimelineEntry;
-import tallygate.gateway.task.AdminStore;
 import tallygate.gateway.task.TaskId;
 import tallygate.gateway.task.TaskRow;
+import tallygate.gateway.task.admin.AdminStore;
 
 /** Task search, order timelines and counts by status. */
 public final class SearchApi {

@@ -19,11 +19,11 @@ import tallygate.gateway.admin.web.Problem;
 import tallygate.gateway.admin.web.ProblemException;
 import tallygate.gateway.identity.Permission;
 import tallygate.gateway.json.PlainJson;
-import tallygate.gateway.task.ArrivalStore;
-import tallygate.gateway.task.ShopStore;
-import tallygate.gateway.task.SubmittedTask;
 import tallygate.gateway.task.TaskId;
-import tallygate.gateway.task.TaskSubmissionService;
+import tallygate.gateway.task.admin.ShopStore;
+import tallygate.gateway.task.intake.SubmittedTask;
+import tallygate.gateway.task.intake.TaskSubmissionService;
+import tallygate.gateway.task.work.ArrivalStore;
 
 /** Calls made by the merchant's services: submitting tasks, reporting results and signalling new orders. */
 public final class ShopApi {

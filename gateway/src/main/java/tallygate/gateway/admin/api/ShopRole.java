@@ -7,8 +7,8 @@ import java.util.function.Supplier;
 import tallygate.callback.Outcome;
 import tallygate.gateway.admin.web.ProblemException;
 import tallygate.gateway.task.DedupKey;
-import tallygate.gateway.task.ShopStore;
-import tallygate.gateway.task.SubmittedTask;
+import tallygate.gateway.task.admin.ShopStore;
+import tallygate.gateway.task.intake.SubmittedTask;
 
 /** Keeps a token of the role {@code shop} from acting as a provider, and from discarding a provider's delivery. */
 public final class ShopRole {

@@ -5,12 +5,12 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
-import tallygate.gateway.task.DuplicateCount;
 import tallygate.gateway.task.LastOutcome;
 import tallygate.gateway.task.TaskId;
 import tallygate.gateway.task.TaskRow;
 import tallygate.gateway.task.TaskStatus;
 import tallygate.gateway.task.WaitReason;
+import tallygate.gateway.task.admin.DuplicateCount;
 
 /**
  * The API representation of a task.

@@ -24,14 +24,14 @@ import tallygate.gateway.operations.OperatorAction;
 import tallygate.gateway.operations.OperatorAction.ReleaseTasks;
 import tallygate.gateway.operations.OperatorAction.ResendTask;
 import tallygate.gateway.operations.TaskSearch;
-import tallygate.gateway.task.AdminStore;
-import tallygate.gateway.task.ChangeResult;
 import tallygate.gateway.task.Lease;
-import tallygate.gateway.task.StateChange;
 import tallygate.gateway.task.TaskId;
-import tallygate.gateway.task.TaskQuery;
 import tallygate.gateway.task.TaskRow;
 import tallygate.gateway.task.TaskStatus;
+import tallygate.gateway.task.admin.AdminStore;
+import tallygate.gateway.task.admin.ChangeResult;
+import tallygate.gateway.task.admin.StateChange;
+import tallygate.gateway.task.admin.TaskQuery;
 
 /** Lists tasks and changes their status. Each change commits together with its audit entry. */
 public final class TasksApi {

@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import tallygate.gateway.admin.console.view.Activity;
 import tallygate.gateway.payment.LedgerState;
-import tallygate.gateway.payment.LedgerStore;
+import tallygate.gateway.payment.query.LedgerStore;
 
 /**
  * Reads the last two weeks for the overview, newest day first. Today and yesterday are always read. Earlier days are

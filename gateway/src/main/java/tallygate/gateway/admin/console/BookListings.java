@@ -22,7 +22,7 @@ import tallygate.gateway.discrepancy.DiscrepancyFinding;
 import tallygate.gateway.discrepancy.DiscrepancyKind;
 import tallygate.gateway.discrepancy.DiscrepancyRow;
 import tallygate.gateway.discrepancy.Sentence;
-import tallygate.gateway.payment.LedgerRow;
+import tallygate.gateway.payment.query.LedgerRow;
 import tallygate.gateway.reconcile.Category;
 import tallygate.gateway.reconcile.MatchResult;
 import tallygate.gateway.reconcile.ReportStore;

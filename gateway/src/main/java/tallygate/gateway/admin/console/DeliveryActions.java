@@ -18,10 +18,10 @@ import tallygate.gateway.discrepancy.Sentence;
 import tallygate.gateway.identity.Permission;
 import tallygate.gateway.operations.OperationsStore;
 import tallygate.gateway.operations.OperatorAction;
-import tallygate.gateway.task.AdminStore;
 import tallygate.gateway.task.TaskId;
 import tallygate.gateway.task.TaskRow;
 import tallygate.gateway.task.TaskStatus;
+import tallygate.gateway.task.admin.AdminStore;
 
 /** The buttons of one delivery: retry, resend, release, resolve, and "The shop has it". */
 public final class DeliveryActions {

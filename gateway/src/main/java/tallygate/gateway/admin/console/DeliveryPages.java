@@ -20,7 +20,7 @@ import tallygate.gateway.operations.FoundTasks;
 import tallygate.gateway.operations.OperationsStore;
 import tallygate.gateway.operations.ReplayPlanner;
 import tallygate.gateway.operations.TaskSearch;
-import tallygate.gateway.task.AdminStore;
+import tallygate.gateway.task.admin.AdminStore;
 
 /** The list of deliveries: its filters, the causes of the failed ones, the preview of a replay and the export. */
 public final class DeliveryPages {

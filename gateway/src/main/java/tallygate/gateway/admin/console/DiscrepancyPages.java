@@ -33,13 +33,13 @@ import tallygate.gateway.discrepancy.DiscrepancyStore;
 import tallygate.gateway.discrepancy.OutcomeText;
 import tallygate.gateway.identity.Permission;
 import tallygate.gateway.payment.HandQuestion;
-import tallygate.gateway.payment.LedgerFindings;
-import tallygate.gateway.payment.LedgerStore;
-import tallygate.gateway.saga.SagaAdminStore;
+import tallygate.gateway.payment.plan.LedgerFindings;
+import tallygate.gateway.payment.query.LedgerStore;
 import tallygate.gateway.saga.SagaStatus;
-import tallygate.gateway.task.AdminStore;
+import tallygate.gateway.saga.store.SagaAdminStore;
 import tallygate.gateway.task.TaskId;
 import tallygate.gateway.task.TaskRow;
+import tallygate.gateway.task.admin.AdminStore;
 
 /** Lists, assigns and resolves reconciliation discrepancies. */
 public final class DiscrepancyPages {

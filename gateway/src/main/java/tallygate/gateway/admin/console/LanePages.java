@@ -18,8 +18,8 @@ import tallygate.gateway.admin.web.ProblemException;
 import tallygate.gateway.identity.Permission;
 import tallygate.gateway.node.LaneReading;
 import tallygate.gateway.operations.OperatorAction;
-import tallygate.gateway.task.BackoffStore;
-import tallygate.gateway.task.LaneStore;
+import tallygate.gateway.task.work.BackoffStore;
+import tallygate.gateway.task.work.LaneStore;
 
 /** Each route's backlog, concurrency and circuit breakers, with pause, resume and retry. */
 public final class LanePages {

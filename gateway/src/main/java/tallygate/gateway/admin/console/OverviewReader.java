@@ -17,8 +17,8 @@ import tallygate.gateway.ingest.EndpointService;
 import tallygate.gateway.operations.OperationsStore;
 import tallygate.gateway.publicurl.UrlStatus;
 import tallygate.gateway.runtime.RuntimeContext;
-import tallygate.gateway.task.AdminStore;
-import tallygate.gateway.task.TaskCounts;
+import tallygate.gateway.task.admin.AdminStore;
+import tallygate.gateway.task.admin.TaskCounts;
 
 /** Reads the state behind the overview, the list of what needs attention, and its badge. Thread-safe. */
 public final class OverviewReader {

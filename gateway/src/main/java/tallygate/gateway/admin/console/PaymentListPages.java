@@ -24,8 +24,8 @@ import tallygate.gateway.identity.Permission;
 import tallygate.gateway.operations.TaskSearch;
 import tallygate.gateway.order.PaymentLine;
 import tallygate.gateway.order.PaymentList;
-import tallygate.gateway.payment.LedgerStore;
-import tallygate.gateway.saga.OrderSagaState;
+import tallygate.gateway.payment.query.LedgerStore;
+import tallygate.gateway.saga.store.OrderSagaState;
 
 /** The console's main list, which is also the target of its search. */
 public final class PaymentListPages {

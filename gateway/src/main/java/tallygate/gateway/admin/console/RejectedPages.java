@@ -28,7 +28,7 @@ import tallygate.gateway.identity.Permission;
 import tallygate.gateway.ingest.ReverificationResult;
 import tallygate.gateway.ingest.keys.KeyService;
 import tallygate.gateway.json.PlainJson;
-import tallygate.gateway.task.RejectedRequest;
+import tallygate.gateway.task.intake.RejectedRequest;
 
 /** Lists, diagnoses and re-verifies rejected webhooks. */
 public final class RejectedPages {

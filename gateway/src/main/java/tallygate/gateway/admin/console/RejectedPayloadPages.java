@@ -12,8 +12,8 @@ import tallygate.gateway.admin.web.AdminRoute;
 import tallygate.gateway.admin.web.ProblemException;
 import tallygate.gateway.identity.Permission;
 import tallygate.gateway.privacy.Masking;
-import tallygate.gateway.task.AdminStore;
-import tallygate.gateway.task.RejectedStore;
+import tallygate.gateway.task.admin.AdminStore;
+import tallygate.gateway.task.intake.RejectedStore;
 import tallygate.signature.RawRequest;
 
 /** Shows the headers and body of a rejected webhook, masked and audited like a task's payload. */

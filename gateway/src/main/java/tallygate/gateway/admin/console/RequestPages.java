@@ -29,10 +29,10 @@ import tallygate.gateway.operations.OperationsStore;
 import tallygate.gateway.privacy.Masking;
 import tallygate.gateway.selection.SelectionPreview;
 import tallygate.gateway.selection.StoredPayments;
-import tallygate.gateway.task.AdminStore;
 import tallygate.gateway.task.TaskContent;
 import tallygate.gateway.task.TaskId;
 import tallygate.gateway.task.TaskRow;
+import tallygate.gateway.task.admin.AdminStore;
 
 /**
  * Shows whether and what a task sends, rebuilt from the stored event and the route's current settings. Each view is

@@ -11,13 +11,13 @@ import tallygate.gateway.admin.console.view.ConfigSummary;
 import tallygate.gateway.admin.console.view.LaneView;
 import tallygate.gateway.admin.console.view.RouteFailure;
 import tallygate.gateway.node.NodeStore;
-import tallygate.gateway.task.AdminStore;
-import tallygate.gateway.task.BackoffStore;
 import tallygate.gateway.task.InquiryTasks;
-import tallygate.gateway.task.LaneStore;
-import tallygate.gateway.task.TaskCounts;
-import tallygate.gateway.task.TaskHealthStore;
 import tallygate.gateway.task.TaskRow;
+import tallygate.gateway.task.admin.AdminStore;
+import tallygate.gateway.task.admin.TaskCounts;
+import tallygate.gateway.task.admin.TaskHealthStore;
+import tallygate.gateway.task.work.BackoffStore;
+import tallygate.gateway.task.work.LaneStore;
 
 /** Combines configuration, task counts and node heartbeats into the status of each route. */
 public final class RouteStatusReader {

@@ -28,9 +28,9 @@ import tallygate.gateway.discrepancy.Sentence;
 import tallygate.gateway.identity.Permission;
 import tallygate.gateway.operations.ApprovalStore;
 import tallygate.gateway.saga.PaymentFeed;
-import tallygate.gateway.saga.SagaAdminStore;
 import tallygate.gateway.saga.SagaId;
 import tallygate.gateway.saga.SagaStatus;
+import tallygate.gateway.saga.store.SagaAdminStore;
 
 /** Sagas, their steps and their dead letters. */
 public final class SagaPages {

@@ -30,12 +30,12 @@ import tallygate.gateway.operations.OperationsStore;
 import tallygate.gateway.operations.TaskSearch;
 import tallygate.gateway.operations.TimelineEntry;
 import tallygate.gateway.privacy.Masking;
-import tallygate.gateway.task.AdminStore;
-import tallygate.gateway.task.ProbeStore;
 import tallygate.gateway.task.TaskContent;
 import tallygate.gateway.task.TaskId;
 import tallygate.gateway.task.TaskRow;
 import tallygate.gateway.task.TaskStatus;
+import tallygate.gateway.task.admin.AdminStore;
+import tallygate.gateway.task.work.ProbeStore;
 import tallygate.signature.RawRequest;
 
 /** An order's page, and the pages of one delivery and its payload. */

@@ -24,17 +24,17 @@ import tallygate.config.IngestConfig;
 import tallygate.config.RouteConfig;
 import tallygate.config.SagaHandlerConfig;
 import tallygate.config.value.Size;
-import tallygate.gateway.ingest.IngestLimits;
+import tallygate.gateway.ingest.commit.IngestLimits;
 import tallygate.gateway.ingest.endpoint.Endpoint;
 import tallygate.gateway.ingest.endpoint.EndpointTable;
 import tallygate.gateway.ingest.endpoint.IpAllowList;
 import tallygate.gateway.ingest.endpoint.RejectionLimits;
 import tallygate.gateway.operations.AdjustmentTasks;
 import tallygate.gateway.publicurl.PublicUrl;
-import tallygate.gateway.task.EventRouting;
-import tallygate.gateway.task.EventSelector;
-import tallygate.gateway.task.Sandboxes;
 import tallygate.gateway.task.TaskId;
+import tallygate.gateway.task.routing.EventRouting;
+import tallygate.gateway.task.routing.EventSelector;
+import tallygate.gateway.task.routing.Sandboxes;
 
 /** Builds endpoints and ingest limits from the configuration. */
 public final class EndpointFactory {

@@ -22,7 +22,7 @@ import tallygate.config.SagasConfig;
 import tallygate.config.key.Suggestion;
 import tallygate.config.source.Origin;
 import tallygate.config.source.Problem;
-import tallygate.gateway.task.EventSelector;
+import tallygate.gateway.task.routing.EventSelector;
 
 /** Finds settings that are valid but would lose events or act on the wrong ones. */
 public final class RoutingWarnings {

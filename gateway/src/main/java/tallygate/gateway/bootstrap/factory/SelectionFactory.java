@@ -6,7 +6,7 @@ import tallygate.gateway.mysql.MySqlStores;
 import tallygate.gateway.selection.PaymentSelection;
 import tallygate.gateway.selection.SelectingRoutes;
 import tallygate.gateway.selection.StoredPayments;
-import tallygate.gateway.worker.DeliveryFactory;
+import tallygate.gateway.worker.dispatch.DeliveryFactory;
 
 /** Builds what applies the routes' {@code select}. */
 public final class SelectionFactory {

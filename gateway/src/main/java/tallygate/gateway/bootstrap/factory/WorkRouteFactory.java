@@ -23,7 +23,7 @@ import tallygate.config.value.Secret;
 import tallygate.gateway.local.DatabaseProbe;
 import tallygate.gateway.local.LocalHandlers;
 import tallygate.gateway.task.LastOutcome;
-import tallygate.gateway.task.Ordering;
+import tallygate.gateway.task.work.Ordering;
 import tallygate.gateway.worker.policy.ProbeRule;
 import tallygate.gateway.worker.policy.RetryPolicy;
 import tallygate.gateway.worker.policy.RouteRules;

@@ -5,7 +5,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import tallygate.gateway.node.NodeStore;
-import tallygate.gateway.payment.LedgerMonitor;
+import tallygate.gateway.payment.check.LedgerMonitor;
 import tallygate.gateway.runtime.IdleBackoff;
 import tallygate.gateway.runtime.IdleBackoff.Rest;
 import tallygate.gateway.runtime.JobScheduler;

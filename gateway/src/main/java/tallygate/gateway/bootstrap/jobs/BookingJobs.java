@@ -10,16 +10,16 @@ import tallygate.gateway.payment.Booker;
 import tallygate.gateway.payment.BookingContext;
 import tallygate.gateway.payment.BookingHandOver;
 import tallygate.gateway.payment.GapReports;
-import tallygate.gateway.payment.LedgerMonitor;
 import tallygate.gateway.payment.LedgerState;
 import tallygate.gateway.payment.PaymentStore;
+import tallygate.gateway.payment.check.LedgerMonitor;
 import tallygate.gateway.runtime.BackgroundJob;
 import tallygate.gateway.runtime.JobScheduler;
 import tallygate.gateway.runtime.NextRun;
 import tallygate.gateway.runtime.RuntimeContext;
-import tallygate.gateway.task.HandOver;
 import tallygate.gateway.task.StoreException;
 import tallygate.gateway.task.TaskId;
+import tallygate.gateway.task.intake.HandOver;
 
 /** The ledger's threads on one node.  */
 public final class BookingJobs {

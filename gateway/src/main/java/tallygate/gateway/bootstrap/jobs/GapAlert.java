@@ -10,8 +10,8 @@ import tallygate.gateway.alert.AlertKind;
 import tallygate.gateway.alert.Alerts;
 import tallygate.gateway.reconcile.Account;
 import tallygate.gateway.reconcile.recovery.GapCheck;
-import tallygate.gateway.task.LaneStore;
-import tallygate.gateway.task.WebhookHistory;
+import tallygate.gateway.task.intake.WebhookHistory;
+import tallygate.gateway.task.work.LaneStore;
 
 /** Raises {@code gap-found} if no webhook has arrived since a lost one was due. {@link IntakeAlertsJob} ends it. */
 final class GapAlert {

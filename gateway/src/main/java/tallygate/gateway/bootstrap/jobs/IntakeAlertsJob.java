@@ -21,7 +21,7 @@ import tallygate.gateway.alert.AlertManager;
 import tallygate.gateway.alert.Incidents;
 import tallygate.gateway.http.HttpListener;
 import tallygate.gateway.ingest.endpoint.RejectionMonitors;
-import tallygate.gateway.task.WebhookHistory;
+import tallygate.gateway.task.intake.WebhookHistory;
 
 /**
  * Keeps the alerts about webhooks that do not get in in line with the database. Every node takes over those that have

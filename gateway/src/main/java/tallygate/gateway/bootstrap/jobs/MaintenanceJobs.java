@@ -27,7 +27,7 @@ import tallygate.gateway.runtime.NextRun;
 import tallygate.gateway.runtime.RuntimeContext;
 import tallygate.gateway.selection.StuckEntriesJob;
 import tallygate.gateway.selection.UnselectedPaymentsJob;
-import tallygate.gateway.worker.OutageFollowUp;
+import tallygate.gateway.worker.monitor.OutageFollowUp;
 
 /** The schedule of the housekeeping that every node runs. Nodes share the work through row locks and leases. */
 public final class MaintenanceJobs implements AutoCloseable {

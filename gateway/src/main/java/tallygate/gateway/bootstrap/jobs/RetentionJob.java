@@ -8,8 +8,8 @@ import tallygate.config.GatewayConfig;
 import tallygate.config.RetentionConfig;
 import tallygate.gateway.runtime.Meters;
 import tallygate.gateway.runtime.NextRun;
-import tallygate.gateway.task.RejectedStore;
-import tallygate.gateway.task.RetentionStore;
+import tallygate.gateway.task.admin.RetentionStore;
+import tallygate.gateway.task.intake.RejectedStore;
 
 /** Empties old payloads and deletes expired tasks, statement rows and rejected requests, one chunk of each per run. */
 final class RetentionJob {

@@ -12,7 +12,7 @@ import tallygate.gateway.alert.Alert;
 import tallygate.gateway.alert.AlertKind;
 import tallygate.gateway.alert.AlertManager;
 import tallygate.gateway.bootstrap.factory.EndpointFactory;
-import tallygate.gateway.task.Sandboxes;
+import tallygate.gateway.task.routing.Sandboxes;
 
 /**
  * Warns where {@code environment: test} decides whether money counts. Without such an endpoint, it runs no statement.

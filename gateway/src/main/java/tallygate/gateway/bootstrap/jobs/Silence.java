@@ -7,7 +7,7 @@ import java.util.Optional;
 import tallygate.config.EndpointConfig;
 import tallygate.config.GatewayConfig;
 import tallygate.gateway.alert.Alert;
-import tallygate.gateway.task.WebhookHistory;
+import tallygate.gateway.task.intake.WebhookHistory;
 
 /** For alerts that the next webhook ends. They name the last one, so that any node can tell when another has come. */
 final class Silence {

@@ -12,8 +12,8 @@ import tallygate.gateway.alert.AlertManager;
 import tallygate.gateway.ledger.Money;
 import tallygate.gateway.operations.OperationsStore;
 import tallygate.gateway.operations.TaskSearch;
-import tallygate.gateway.task.BackoffStore;
-import tallygate.gateway.task.BackoffStore.Amount;
+import tallygate.gateway.task.work.BackoffStore;
+import tallygate.gateway.task.work.BackoffStore.Amount;
 
 /** Tells the open alerts about a route how much live money it has not delivered. Reads nothing while there are none. */
 public final class WaitingMoney {

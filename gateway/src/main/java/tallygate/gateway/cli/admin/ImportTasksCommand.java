@@ -9,7 +9,7 @@ import tallygate.gateway.cli.support.BaseCommand;
 import tallygate.gateway.cli.support.Exit;
 import tallygate.gateway.cli.support.OfflineDatabase;
 import tallygate.gateway.json.PlainJson;
-import tallygate.gateway.task.TaskImport;
+import tallygate.gateway.task.intake.TaskImport;
 
 /** Imports tasks from an existing application's task table. */
 @Command(name = "import-tasks", mixinStandardHelpOptions = true)

@@ -14,7 +14,7 @@ import tallygate.gateway.admin.web.LocalUrls;
 import tallygate.gateway.cli.support.AdminApiMixin;
 import tallygate.gateway.cli.support.Table;
 import tallygate.gateway.task.InquiryTasks;
-import tallygate.gateway.task.TaskCounts;
+import tallygate.gateway.task.admin.TaskCounts;
 
 /** Shows, pauses, resumes and retries routes, which the API calls lanes. */
 @Command(name = "routes", mixinStandardHelpOptions = true)

@@ -3,7 +3,7 @@ package tallygate.gateway.cli.bench;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
-import tallygate.gateway.ingest.NodeIdentity;
+import tallygate.gateway.ingest.commit.NodeIdentity;
 import tallygate.gateway.mysql.MySqlStores;
 import tallygate.gateway.mysql.jdbc.DatabaseSettings;
 import tallygate.gateway.node.NodeLease;

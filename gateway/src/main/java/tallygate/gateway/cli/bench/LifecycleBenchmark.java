@@ -8,8 +8,8 @@ import tallygate.gateway.bootstrap.jobs.BookingJobs;
 import tallygate.gateway.mysql.MySqlStores;
 import tallygate.gateway.payment.Booker;
 import tallygate.gateway.payment.BookingContext;
-import tallygate.gateway.task.HandOver;
 import tallygate.gateway.task.TaskId;
+import tallygate.gateway.task.intake.HandOver;
 import tallygate.gateway.worker.policy.WorkConfig;
 import tallygate.gateway.worker.policy.WorkRoute;
 

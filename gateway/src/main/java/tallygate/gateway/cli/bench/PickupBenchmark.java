@@ -12,12 +12,12 @@ import tallygate.callback.Outcome;
 import tallygate.callback.PaymentEvent;
 import tallygate.callback.handler.Handler;
 import tallygate.gateway.mysql.MySqlStores;
-import tallygate.gateway.task.IntakeStore;
 import tallygate.gateway.task.NewTask;
 import tallygate.gateway.task.PaymentInfo;
 import tallygate.gateway.task.TaskId;
 import tallygate.gateway.task.TaskIds;
-import tallygate.gateway.task.WorkStore;
+import tallygate.gateway.task.intake.IntakeStore;
+import tallygate.gateway.task.work.WorkStore;
 import tallygate.gateway.worker.policy.WorkRoute;
 
 /** Measures the latency from COMMIT to handler call for tasks found by polling, such as those another node inserted. */

@@ -20,20 +20,20 @@ import tallygate.callback.provider.BoundProvider;
 import tallygate.callback.provider.Judgement;
 import tallygate.gateway.http.codec.HttpReply;
 import tallygate.gateway.ingest.CallbackIntake;
-import tallygate.gateway.ingest.CertificateRequests;
-import tallygate.gateway.ingest.IngestLimits;
-import tallygate.gateway.ingest.NodeIdentity;
+import tallygate.gateway.ingest.commit.IngestLimits;
+import tallygate.gateway.ingest.commit.NodeIdentity;
 import tallygate.gateway.ingest.endpoint.Endpoint;
 import tallygate.gateway.ingest.endpoint.EndpointTable;
 import tallygate.gateway.ingest.endpoint.IpAllowList;
 import tallygate.gateway.ingest.endpoint.RejectionLimits;
+import tallygate.gateway.ingest.rejection.CertificateRequests;
 import tallygate.gateway.runtime.RuntimeContext;
-import tallygate.gateway.task.DuplicateStore;
-import tallygate.gateway.task.EventRouting;
-import tallygate.gateway.task.HandOver;
-import tallygate.gateway.task.IntakeStore;
 import tallygate.gateway.task.LeasedTask;
-import tallygate.gateway.task.RejectedStore;
+import tallygate.gateway.task.intake.DuplicateStore;
+import tallygate.gateway.task.intake.HandOver;
+import tallygate.gateway.task.intake.IntakeStore;
+import tallygate.gateway.task.intake.RejectedStore;
+import tallygate.gateway.task.routing.EventRouting;
 import tallygate.signature.RawRequest;
 
 /** Measures deduplication, commit and acknowledgement of verified 1 KB webhooks, without HTTP. */

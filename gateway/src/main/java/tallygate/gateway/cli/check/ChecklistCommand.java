@@ -24,7 +24,7 @@ import tallygate.gateway.cli.support.OfflineDatabase;
 import tallygate.gateway.identity.Role;
 import tallygate.gateway.identity.User;
 import tallygate.gateway.json.PlainJson;
-import tallygate.gateway.mysql.schema.Evidence;
+import tallygate.gateway.mysql.check.Evidence;
 
 /** Runs the go-live checks against the configuration and the database. */
 @Command(name = "checklist", mixinStandardHelpOptions = true)

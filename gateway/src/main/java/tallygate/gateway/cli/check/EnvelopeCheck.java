@@ -24,7 +24,7 @@ import tallygate.callback.Outcome;
 import tallygate.callback.handler.HandlerTools;
 import tallygate.callback.handler.HttpConfig;
 import tallygate.callback.handler.TrialDelivery;
-import tallygate.gateway.task.EventRouting;
+import tallygate.gateway.task.routing.EventRouting;
 import tallygate.signature.RawRequest;
 
 /** Tests a receiver of envelopes against the numbered rules of the manual, as far as its responses show them. */

@@ -13,7 +13,7 @@ import tallygate.callback.handler.HandlerTools;
 import tallygate.callback.handler.HttpConfig;
 import tallygate.callback.handler.TrialDelivery;
 import tallygate.callback.provider.BoundProvider;
-import tallygate.gateway.worker.HarmlessWebhook;
+import tallygate.gateway.forwarding.HarmlessWebhook;
 
 /** Proves the path to a shop under {@code format: original}: the route must tell its acceptance from its refusal. */
 final class PluginCheck {

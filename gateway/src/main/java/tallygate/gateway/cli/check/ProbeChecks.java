@@ -11,7 +11,7 @@ import tallygate.config.RouteConfig;
 import tallygate.gateway.cli.support.ApiAccess;
 import tallygate.gateway.local.DatabaseProbe;
 import tallygate.gateway.task.EffectKeys;
-import tallygate.gateway.task.OrderQuery;
+import tallygate.gateway.task.work.OrderQuery;
 
 /** Tries a route's query on the shop's database. An unreachable database leaves it unproven. */
 record ProbeChecks(String route, DatabaseProbeConfig config) {

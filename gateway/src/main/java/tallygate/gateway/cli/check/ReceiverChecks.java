@@ -24,7 +24,7 @@ import tallygate.gateway.bootstrap.factory.EndpointBindings;
 import tallygate.gateway.bootstrap.factory.ForwardingFactory;
 import tallygate.gateway.bootstrap.factory.HandlerFactory;
 import tallygate.gateway.cli.check.Checkpoint.BilingualText;
-import tallygate.gateway.worker.HarmlessWebhook;
+import tallygate.gateway.forwarding.HarmlessWebhook;
 
 /**
  * Checks the receivers of a configuration's HTTP routes, with each route's own URL, credentials and reading of

@@ -17,7 +17,7 @@ import tallygate.config.text.Messages;
 import tallygate.gateway.cli.reconcile.ReconcileMixin;
 import tallygate.gateway.cli.support.Exit;
 import tallygate.gateway.json.PlainJson;
-import tallygate.gateway.mysql.schema.Restored;
+import tallygate.gateway.mysql.check.Restored;
 
 /** Reports which events a restored backup may lack, and how to recover them. */
 @Command(name = "restore-check", mixinStandardHelpOptions = true)

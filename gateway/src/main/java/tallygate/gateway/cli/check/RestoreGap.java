@@ -12,7 +12,7 @@ import tallygate.config.EndpointConfig;
 import tallygate.config.GatewayConfig;
 import tallygate.config.RouteConfig;
 import tallygate.gateway.cli.check.Checkpoint.BilingualText;
-import tallygate.gateway.mysql.schema.Restored;
+import tallygate.gateway.mysql.check.Restored;
 import tallygate.gateway.task.EffectKeys;
 
 /**

@@ -17,11 +17,11 @@ import tallygate.callback.provider.read.JsonValue;
 import tallygate.gateway.audit.Actor;
 import tallygate.gateway.cli.drill.DrillResults.Invariant;
 import tallygate.gateway.mysql.MySqlStores;
-import tallygate.gateway.saga.SagaAdminStore;
 import tallygate.gateway.saga.SagaId;
-import tallygate.gateway.saga.SagaStarter;
 import tallygate.gateway.saga.SagaStatus;
-import tallygate.gateway.saga.StartResult;
+import tallygate.gateway.saga.start.SagaStarter;
+import tallygate.gateway.saga.store.SagaAdminStore;
+import tallygate.gateway.saga.store.StartResult;
 
 /**
  * Saga exercises: each action and compensation meets service, database, network and orchestrator faults, then the

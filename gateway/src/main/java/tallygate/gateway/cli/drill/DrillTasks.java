@@ -12,12 +12,12 @@ import java.util.function.BooleanSupplier;
 import tallygate.gateway.audit.Actor;
 import tallygate.gateway.cli.drill.DrillResults.Invariant;
 import tallygate.gateway.mysql.MySqlStores;
-import tallygate.gateway.task.ChangeResult;
-import tallygate.gateway.task.StateChange;
 import tallygate.gateway.task.StoreException;
-import tallygate.gateway.task.TaskQuery;
 import tallygate.gateway.task.TaskRow;
 import tallygate.gateway.task.TaskStatus;
+import tallygate.gateway.task.admin.ChangeResult;
+import tallygate.gateway.task.admin.StateChange;
+import tallygate.gateway.task.admin.TaskQuery;
 
 /** Webhook exercises: receiver outages and hangs, duplicates, forgeries, and worker and database crashes. */
 final class DrillTasks {

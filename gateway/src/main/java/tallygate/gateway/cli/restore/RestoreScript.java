@@ -10,9 +10,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import tallygate.gateway.mysql.check.RestoredQueries;
 import tallygate.gateway.mysql.jdbc.SessionSettings;
 import tallygate.gateway.mysql.schema.OwnTables;
-import tallygate.gateway.mysql.schema.RestoredQueries;
 
 /**
  * The SQL that replaces Tallygate's tables in a database. It is written in full before any of it runs, so that bad

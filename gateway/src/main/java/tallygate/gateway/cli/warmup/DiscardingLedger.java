@@ -8,15 +8,15 @@ import java.util.Map;
 import tallygate.gateway.payment.Booker;
 import tallygate.gateway.payment.BookingContext;
 import tallygate.gateway.payment.BookingHandOver;
-import tallygate.gateway.payment.BookingPlanner;
 import tallygate.gateway.payment.BookingStore;
 import tallygate.gateway.payment.Payment;
 import tallygate.gateway.payment.PaymentTask;
 import tallygate.gateway.payment.TaskChange;
+import tallygate.gateway.payment.plan.BookingPlanner;
 import tallygate.gateway.runtime.RuntimeContext;
-import tallygate.gateway.task.HandOver;
 import tallygate.gateway.task.TaskId;
 import tallygate.gateway.task.TaskIds;
+import tallygate.gateway.task.intake.HandOver;
 
 /** Books each batch of generated events as if its payments were new, and keeps nothing. */
 record DiscardingLedger(TaskIds ids) implements BookingStore {

@@ -26,12 +26,12 @@ import tallygate.gateway.http.ListenerConfig;
 import tallygate.gateway.http.RequestHandler;
 import tallygate.gateway.http.codec.HttpReply;
 import tallygate.gateway.ingest.CallbackIntake;
-import tallygate.gateway.ingest.CertificateRequests;
-import tallygate.gateway.ingest.NodeIdentity;
+import tallygate.gateway.ingest.commit.NodeIdentity;
+import tallygate.gateway.ingest.rejection.CertificateRequests;
 import tallygate.gateway.runtime.RuntimeContext;
 import tallygate.gateway.runtime.TimeLeft;
-import tallygate.gateway.task.DuplicateStore;
 import tallygate.gateway.task.TaskIds;
+import tallygate.gateway.task.intake.DuplicateStore;
 import tallygate.gateway.worker.Worker;
 import tallygate.gateway.worker.policy.WorkConfig;
 

@@ -3,7 +3,7 @@ package tallygate.gateway.ingest.endpoint;
 import java.util.List;
 import java.util.Set;
 import tallygate.callback.provider.BoundProvider;
-import tallygate.gateway.task.EventRouting;
+import tallygate.gateway.task.routing.EventRouting;
 
 /**
  * A URL that a provider calls.

@@ -10,7 +10,7 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import tallygate.callback.provider.HeldKey;
 import tallygate.gateway.runtime.Meters;
-import tallygate.gateway.task.Insertion;
+import tallygate.gateway.task.intake.Insertion;
 import tallygate.signature.Reason;
 
 /** Metrics of one endpoint. Rows are counted only once committed. */

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 import tallygate.gateway.alert.Alert;
 import tallygate.gateway.alert.AlertKind;
 import tallygate.gateway.alert.Alerts;
-import tallygate.gateway.task.WebhookHistory;
+import tallygate.gateway.task.intake.WebhookHistory;
 import tallygate.signature.Reason;
 
 /**

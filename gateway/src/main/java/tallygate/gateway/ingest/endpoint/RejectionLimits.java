@@ -2,7 +2,7 @@ package tallygate.gateway.ingest.endpoint;
 
 import java.time.Duration;
 import tallygate.config.value.DurationText;
-import tallygate.gateway.task.RejectedStore.Quotas;
+import tallygate.gateway.task.intake.RejectedStore.Quotas;
 
 /**
  * Limits for rejected requests. Beyond the queue limits they are counted but not stored.

@@ -14,7 +14,7 @@ import tallygate.callback.provider.Judgement;
 import tallygate.gateway.alert.Alert;
 import tallygate.gateway.alert.AlertKind;
 import tallygate.gateway.alert.Alerts;
-import tallygate.gateway.task.WebhookHistory;
+import tallygate.gateway.task.intake.WebhookHistory;
 import tallygate.signature.RawRequest;
 import tallygate.signature.Reason;
 

@@ -12,7 +12,7 @@ import java.util.function.Function;
 import tallygate.gateway.alert.Alert;
 import tallygate.gateway.alert.AlertKind;
 import tallygate.gateway.alert.Alerts;
-import tallygate.gateway.task.WebhookHistory;
+import tallygate.gateway.task.intake.WebhookHistory;
 
 /** One {@link RejectionMonitor} per endpoint, kept across reloads. */
 public final class RejectionMonitors {

@@ -12,9 +12,9 @@ import tallygate.gateway.ingest.CallbackIntake;
 import tallygate.gateway.ingest.Reverification;
 import tallygate.gateway.ingest.endpoint.Endpoint;
 import tallygate.gateway.ingest.endpoint.EndpointTable;
-import tallygate.gateway.task.AdminStore;
-import tallygate.gateway.task.RejectedRequest;
-import tallygate.gateway.task.RejectedStore;
+import tallygate.gateway.task.admin.AdminStore;
+import tallygate.gateway.task.intake.RejectedRequest;
+import tallygate.gateway.task.intake.RejectedStore;
 
 /**
  * Operator actions on keys and rejected requests: explain, reverify, test candidate keys and list what a key signed.

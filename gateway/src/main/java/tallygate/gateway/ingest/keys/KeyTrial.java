@@ -10,13 +10,13 @@ import tallygate.callback.provider.BoundProvider;
 import tallygate.callback.provider.Judgement;
 import tallygate.gateway.ingest.UnsignedNotifications;
 import tallygate.gateway.privacy.CvvRedactor;
-import tallygate.gateway.task.AdminStore;
 import tallygate.gateway.task.RecoveredRequests;
-import tallygate.gateway.task.RejectedRequest;
-import tallygate.gateway.task.RejectedStore;
 import tallygate.gateway.task.TaskContent;
-import tallygate.gateway.task.TaskQuery;
 import tallygate.gateway.task.TaskRow;
+import tallygate.gateway.task.admin.AdminStore;
+import tallygate.gateway.task.admin.TaskQuery;
+import tallygate.gateway.task.intake.RejectedRequest;
+import tallygate.gateway.task.intake.RejectedStore;
 import tallygate.signature.RawRequest;
 import tallygate.signature.Reason;
 

@@ -8,13 +8,13 @@ import tallygate.gateway.discrepancy.Sentence;
 import tallygate.gateway.identity.Permission;
 import tallygate.gateway.mysql.approval.ActionHandler.Change;
 import tallygate.gateway.mysql.approval.ActionHandler.Proposal;
+import tallygate.gateway.mysql.discrepancy.MySqlDiscrepancyStore;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
 import tallygate.gateway.mysql.payment.LedgerRebuild;
-import tallygate.gateway.mysql.reconcile.MySqlDiscrepancyStore;
 import tallygate.gateway.operations.Approval;
 import tallygate.gateway.operations.OperatorAction.RebuildPayment;
-import tallygate.gateway.payment.LedgerFindings;
-import tallygate.gateway.payment.RebuildPreview;
+import tallygate.gateway.payment.plan.LedgerFindings;
+import tallygate.gateway.payment.query.RebuildPreview;
 import tallygate.gateway.text.AmountText;
 import tallygate.signature.HashAlgorithm;
 

@@ -48,17 +48,17 @@ import tallygate.gateway.mysql.task.MySqlWorkStore;
 import tallygate.gateway.node.NodeStore;
 import tallygate.gateway.privacy.PayloadVault;
 import tallygate.gateway.publicurl.PublicUrlStore;
-import tallygate.gateway.task.ArrivalStore;
-import tallygate.gateway.task.BackoffStore;
-import tallygate.gateway.task.DuplicateStore;
-import tallygate.gateway.task.IntakeStore;
-import tallygate.gateway.task.LaneStore;
-import tallygate.gateway.task.RejectedStore;
-import tallygate.gateway.task.Sandboxes;
-import tallygate.gateway.task.ShopStore;
 import tallygate.gateway.task.TaskId;
-import tallygate.gateway.task.WebhookHistory;
-import tallygate.gateway.task.WorkStore;
+import tallygate.gateway.task.admin.ShopStore;
+import tallygate.gateway.task.intake.DuplicateStore;
+import tallygate.gateway.task.intake.IntakeStore;
+import tallygate.gateway.task.intake.RejectedStore;
+import tallygate.gateway.task.intake.WebhookHistory;
+import tallygate.gateway.task.routing.Sandboxes;
+import tallygate.gateway.task.work.ArrivalStore;
+import tallygate.gateway.task.work.BackoffStore;
+import tallygate.gateway.task.work.LaneStore;
+import tallygate.gateway.task.work.WorkStore;
 
 /**
  * The connections to one MySQL or MariaDB database, and the stores that carry a callback from its commit to its

@@ -16,7 +16,7 @@ import tallygate.gateway.privacy.CvvRedactor;
 import tallygate.gateway.privacy.Masking;
 import tallygate.gateway.task.Lease;
 import tallygate.gateway.task.TaskId;
-import tallygate.gateway.task.TaskTransition;
+import tallygate.gateway.task.work.TaskTransition;
 
 /** Stores the responses of failed attempts in {@code task_attempt}, under the same rules as payloads. */
 public final class AttemptResponses {

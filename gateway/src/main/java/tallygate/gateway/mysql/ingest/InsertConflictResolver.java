@@ -18,11 +18,11 @@ import tallygate.gateway.mysql.encryption.RequestBytes;
 import tallygate.gateway.mysql.jdbc.Batches;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
 import tallygate.gateway.task.DedupKey;
-import tallygate.gateway.task.Insertion;
 import tallygate.gateway.task.NewTask;
 import tallygate.gateway.task.RecoveredRequests;
 import tallygate.gateway.task.StoreException;
 import tallygate.gateway.task.TaskId;
+import tallygate.gateway.task.intake.Insertion;
 
 /**
  * Classifies a batch in which not every row was inserted. Same id and key: new. Same id, different key: an id

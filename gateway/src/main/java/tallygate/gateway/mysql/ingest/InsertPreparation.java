@@ -10,10 +10,10 @@ import tallygate.gateway.mysql.encryption.BatchRequests;
 import tallygate.gateway.mysql.encryption.PayloadCipher;
 import tallygate.gateway.mysql.jdbc.IdColumns;
 import tallygate.gateway.mysql.jdbc.Transactor;
-import tallygate.gateway.task.AccountOpenings;
 import tallygate.gateway.task.DedupKey;
 import tallygate.gateway.task.EffectKeys;
 import tallygate.gateway.task.NewTask;
+import tallygate.gateway.task.routing.AccountOpenings;
 
 /** Adjusts the few tasks whose insert depends on what is already stored. An ordinary event costs no statement here. */
 final class InsertPreparation {

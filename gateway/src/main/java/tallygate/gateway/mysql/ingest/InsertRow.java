@@ -16,13 +16,13 @@ import tallygate.gateway.mysql.jdbc.Params;
 import tallygate.gateway.mysql.jdbc.TextColumns;
 import tallygate.gateway.mysql.task.LaneIds;
 import tallygate.gateway.mysql.task.LongIds;
-import tallygate.gateway.task.Insertion;
 import tallygate.gateway.task.NewTask;
 import tallygate.gateway.task.PaymentInfo;
 import tallygate.gateway.task.StoreException;
 import tallygate.gateway.task.TaskId;
 import tallygate.gateway.task.TaskStatus;
 import tallygate.gateway.task.WaitReason;
+import tallygate.gateway.task.intake.Insertion;
 import tallygate.signature.RawRequest;
 
 /**
@@ -32,7 +32,7 @@ import tallygate.signature.RawRequest;
  * @param dueIn from now to next_retry_time
  * @param error empty for none
  */
-record InsertRow(
+public record InsertRow(
         NewTask task,
         TaskId id,
         int lane,
@@ -52,7 +52,7 @@ record InsertRow(
 
     private static final int KEY_PADDING_MAX = 256;
 
-    static InsertRow of(NewTask given, int lane, long owner, Duration lease) {
+    public static InsertRow of(NewTask given, int lane, long owner, Duration lease) {
         boolean isIgnored = given.payment().isIgnored();
         if (given.start() instanceof NewTask.Start.Held held) {
             NewTask task = given.needsBooking() ? given.awaitingBooking() : given;
@@ -86,7 +86,7 @@ record InsertRow(
         return new InsertRow(task, task.id(), lane, TaskStatus.PENDING, 0, 0, dueIn, WaitReason.NONE, "");
     }
 
-    static InsertRow ended(NewTask task, int lane, TaskStatus status, String error) {
+    public static InsertRow ended(NewTask task, int lane, TaskStatus status, String error) {
         return new InsertRow(task, task.id(), lane, status, 0, 0, Duration.ZERO, WaitReason.NONE, error);
     }
 
@@ -135,7 +135,7 @@ record InsertRow(
      * @param cipher encrypts the payload, if enabled
      * @return whether all of them were new
      */
-    static boolean insert(JdbcSession session, List<InsertRow> rows, PayloadCipher cipher) throws SQLException {
+    public static boolean insert(JdbcSession session, List<InsertRow> rows, PayloadCipher cipher) throws SQLException {
         Params params = session.prepare(IntakeSql.INSERT.exactly(rows.size()));
         for (InsertRow row : rows) {
             row.bind(params, cipher);

@@ -5,7 +5,7 @@ import tallygate.gateway.mysql.jdbc.MultiRowSql;
 /** SQL for inserts into {@code async_task} and {@code callback_conflict}. */
 public final class IntakeSql {
     /** Without IGNORE, which hides refused data and id clashes. The row count says how many were new. */
-    static final MultiRowSql INSERT = MultiRowSql.fineGrained("""
+    public static final MultiRowSql INSERT = MultiRowSql.fineGrained("""
         INSERT INTO async_task (
                id, source, endpoint, provider, route, lane, biz_type, biz_id, event_id, event_type, provider_txn_id,
                amount_minor, currency, occurred_at, content_digest, effect_key, status, attempts,

@@ -10,7 +10,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import tallygate.gateway.mysql.jdbc.IdColumns;
 import tallygate.gateway.mysql.jdbc.Transactor;
-import tallygate.gateway.task.Sandboxes;
+import tallygate.gateway.task.routing.Sandboxes;
 
 /**
  * Which accounts have received live events. Cached: a live account costs one statement per process, a test account one

@@ -4,7 +4,7 @@ import java.util.List;
 import tallygate.gateway.mysql.jdbc.Batches;
 import tallygate.gateway.mysql.jdbc.MultiRowSql;
 import tallygate.gateway.mysql.jdbc.Transactor;
-import tallygate.gateway.task.DuplicateStore;
+import tallygate.gateway.task.intake.DuplicateStore;
 
 /** Counts duplicates in separate rows, so that the task's row is not touched. */
 public final class MySqlDuplicateStore implements DuplicateStore {

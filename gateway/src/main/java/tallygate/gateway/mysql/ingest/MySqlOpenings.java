@@ -9,7 +9,7 @@ import java.util.function.BinaryOperator;
 import tallygate.gateway.mysql.jdbc.IdColumns;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
 import tallygate.gateway.mysql.jdbc.Transactor;
-import tallygate.gateway.task.AccountOpenings;
+import tallygate.gateway.task.routing.AccountOpenings;
 
 /** Stores when each account was first configured. */
 public final class MySqlOpenings implements AccountOpenings {

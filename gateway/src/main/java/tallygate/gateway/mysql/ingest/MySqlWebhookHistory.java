@@ -5,9 +5,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import tallygate.gateway.mysql.jdbc.Transactor;
-import tallygate.gateway.task.EventRouting;
 import tallygate.gateway.task.TaskIds;
-import tallygate.gateway.task.WebhookHistory;
+import tallygate.gateway.task.intake.WebhookHistory;
+import tallygate.gateway.task.routing.EventRouting;
 import tallygate.signature.Reason;
 
 /** Finds webhooks by a range of task ids, which are ordered by time. No index leads to an endpoint's tasks. */

@@ -3,7 +3,7 @@ package tallygate.gateway.mysql.ingest;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import tallygate.gateway.task.RejectedStore;
+import tallygate.gateway.task.intake.RejectedStore;
 import tallygate.signature.Reason;
 
 /** Statements on {@code rejected_callback} and {@code rejected_tally}. */

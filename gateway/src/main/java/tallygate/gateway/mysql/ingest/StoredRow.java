@@ -6,13 +6,13 @@ import java.util.Arrays;
 import java.util.Optional;
 import tallygate.gateway.mysql.jdbc.IdColumns;
 import tallygate.gateway.mysql.jdbc.Row;
-import tallygate.gateway.task.Insertion;
 import tallygate.gateway.task.NewTask;
 import tallygate.gateway.task.PaymentInfo;
 import tallygate.gateway.task.TaskId;
 import tallygate.gateway.task.TaskStatus;
 import tallygate.gateway.task.ThinEvents;
 import tallygate.gateway.task.WaitReason;
+import tallygate.gateway.task.intake.Insertion;
 
 /**
  * The columns of a stored task needed to classify an insert.

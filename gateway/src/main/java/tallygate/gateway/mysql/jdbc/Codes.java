@@ -7,9 +7,9 @@ import java.util.function.ToIntFunction;
 import java.util.regex.Pattern;
 import tallygate.gateway.task.LastOutcome;
 import tallygate.gateway.task.PaymentInfo;
-import tallygate.gateway.task.ProbeStore;
 import tallygate.gateway.task.TaskStatus;
 import tallygate.gateway.task.WaitReason;
+import tallygate.gateway.task.work.ProbeStore;
 
 /**
  * Names the numbers that columns hold. SQL writes {@code status = {task.failed}}, and the database gets

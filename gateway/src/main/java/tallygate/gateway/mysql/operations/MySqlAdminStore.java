@@ -18,18 +18,18 @@ import tallygate.gateway.mysql.task.AdminSql;
 import tallygate.gateway.mysql.task.LaneIds;
 import tallygate.gateway.mysql.task.ProbeScheduler;
 import tallygate.gateway.mysql.task.TaskRows;
-import tallygate.gateway.task.AdminStore;
-import tallygate.gateway.task.ChangeResult;
-import tallygate.gateway.task.DuplicateCount;
-import tallygate.gateway.task.StateChange;
 import tallygate.gateway.task.TaskContent;
-import tallygate.gateway.task.TaskCounts;
 import tallygate.gateway.task.TaskId;
 import tallygate.gateway.task.TaskIds;
-import tallygate.gateway.task.TaskQuery;
 import tallygate.gateway.task.TaskRow;
 import tallygate.gateway.task.TaskStatus;
 import tallygate.gateway.task.WaitReason;
+import tallygate.gateway.task.admin.AdminStore;
+import tallygate.gateway.task.admin.ChangeResult;
+import tallygate.gateway.task.admin.DuplicateCount;
+import tallygate.gateway.task.admin.StateChange;
+import tallygate.gateway.task.admin.TaskCounts;
+import tallygate.gateway.task.admin.TaskQuery;
 
 /** Reads tasks and applies manual changes, each in one transaction with its audit entry. */
 public final class MySqlAdminStore implements AdminStore {

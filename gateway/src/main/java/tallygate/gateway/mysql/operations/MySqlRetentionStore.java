@@ -10,7 +10,7 @@ import tallygate.gateway.mysql.jdbc.IdWindow;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
 import tallygate.gateway.mysql.jdbc.Transactor;
 import tallygate.gateway.saga.Step;
-import tallygate.gateway.task.RetentionStore;
+import tallygate.gateway.task.admin.RetentionStore;
 
 /** Expires old data from a stored cursor. Each step is a short transaction on finished tasks. */
 public final class MySqlRetentionStore implements RetentionStore {

@@ -6,7 +6,7 @@ import tallygate.gateway.mysql.jdbc.IdWindow;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
 import tallygate.gateway.mysql.jdbc.Params;
 import tallygate.gateway.mysql.jdbc.Transactor;
-import tallygate.gateway.task.TaskImport;
+import tallygate.gateway.task.intake.TaskImport;
 
 /** Copies rows inside the database, a bounded range of ids at a time. */
 public final class MySqlTaskImport implements TaskImport {

@@ -6,8 +6,8 @@ import java.util.List;
 import tallygate.gateway.mysql.jdbc.IdColumns;
 import tallygate.gateway.task.TaskId;
 import tallygate.gateway.task.TaskIds;
-import tallygate.gateway.task.TaskQuery;
 import tallygate.gateway.task.TaskStatus;
+import tallygate.gateway.task.admin.TaskQuery;
 
 /** A task query as conditions, with the values of their parameters. */
 record TaskFilter(List<String> conditions, List<Object> values) {

@@ -17,11 +17,11 @@ import tallygate.gateway.operations.TimelineEntry;
 import tallygate.gateway.operations.TimelineEntry.Actor;
 import tallygate.gateway.payment.FollowUp;
 import tallygate.gateway.saga.StepStatus;
-import tallygate.gateway.task.DuplicateCount;
-import tallygate.gateway.task.ProbeStore;
 import tallygate.gateway.task.TaskId;
 import tallygate.gateway.task.TaskRow;
 import tallygate.gateway.task.TaskStatus;
+import tallygate.gateway.task.admin.DuplicateCount;
+import tallygate.gateway.task.work.ProbeStore;
 
 /** Builds an order's timeline from its tasks, attempts, audit entries, statement rows and sagas. */
 final class Timeline {

@@ -12,7 +12,7 @@ import tallygate.gateway.mysql.jdbc.Row;
 import tallygate.gateway.mysql.order.PaymentLineReader.Hit;
 import tallygate.gateway.mysql.payment.LedgerHours;
 import tallygate.gateway.mysql.task.LongIds;
-import tallygate.gateway.payment.LedgerStore.Cursor;
+import tallygate.gateway.payment.query.LedgerStore.Cursor;
 
 /**
  * Walks the entries backwards in time until it has enough matches or has read its budget. Skips hours without a match.

@@ -26,10 +26,10 @@ import tallygate.gateway.mysql.payment.LedgerHours;
 import tallygate.gateway.mysql.payment.MySqlLedgerStore;
 import tallygate.gateway.order.PaymentLine;
 import tallygate.gateway.order.PaymentList;
-import tallygate.gateway.payment.LedgerRow;
-import tallygate.gateway.payment.LedgerStore.Cursor;
 import tallygate.gateway.payment.Payment;
-import tallygate.gateway.payment.StoredEntry;
+import tallygate.gateway.payment.query.LedgerRow;
+import tallygate.gateway.payment.query.LedgerStore.Cursor;
+import tallygate.gateway.payment.query.StoredEntry;
 import tallygate.gateway.task.TaskId;
 
 /** Searches by customer first, then by payment id, order and amount. */

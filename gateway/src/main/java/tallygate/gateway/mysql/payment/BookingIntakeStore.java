@@ -5,10 +5,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import tallygate.gateway.payment.PaymentStore;
-import tallygate.gateway.task.Insertion;
-import tallygate.gateway.task.IntakeStore;
 import tallygate.gateway.task.NewTask;
 import tallygate.gateway.task.TaskId;
+import tallygate.gateway.task.intake.Insertion;
+import tallygate.gateway.task.intake.IntakeStore;
 
 /** Books what it inserts before it returns. Recovery uses it, because it must know whether an effect was new. */
 public final class BookingIntakeStore implements IntakeStore {

@@ -16,8 +16,8 @@ import tallygate.gateway.mysql.jdbc.MultiRowSql;
 import tallygate.gateway.mysql.jdbc.Params;
 import tallygate.gateway.mysql.jdbc.Row;
 import tallygate.gateway.mysql.task.LongIds;
-import tallygate.gateway.payment.LedgerStore;
-import tallygate.gateway.payment.StoredEntry;
+import tallygate.gateway.payment.query.LedgerStore;
+import tallygate.gateway.payment.query.StoredEntry;
 import tallygate.gateway.task.EffectKeys;
 import tallygate.gateway.task.StoreException;
 

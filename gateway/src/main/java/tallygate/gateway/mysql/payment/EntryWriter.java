@@ -12,7 +12,7 @@ import tallygate.gateway.mysql.jdbc.MultiRowSql;
 import tallygate.gateway.mysql.jdbc.Params;
 import tallygate.gateway.mysql.task.LongIds;
 import tallygate.gateway.payment.Payment;
-import tallygate.gateway.payment.StoredEntry;
+import tallygate.gateway.payment.query.StoredEntry;
 
 /** Collects the new and changed rows of {@code ledger_entry} of one transaction. */
 final class EntryWriter {

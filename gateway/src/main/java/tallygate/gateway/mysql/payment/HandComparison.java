@@ -11,11 +11,11 @@ import java.util.Set;
 import java.util.TreeMap;
 import tallygate.gateway.ledger.HandBooking;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
-import tallygate.gateway.payment.HandActions;
-import tallygate.gateway.payment.HandPlanner;
 import tallygate.gateway.payment.Payment;
 import tallygate.gateway.payment.PaymentTask;
-import tallygate.gateway.payment.PlannedPayment;
+import tallygate.gateway.payment.hand.HandActions;
+import tallygate.gateway.payment.hand.HandPlanner;
+import tallygate.gateway.payment.hand.PlannedPayment;
 import tallygate.gateway.task.StoreException;
 import tallygate.gateway.task.TaskId;
 

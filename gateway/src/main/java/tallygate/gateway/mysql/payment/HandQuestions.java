@@ -18,11 +18,11 @@ import tallygate.gateway.mysql.jdbc.MultiRowSql;
 import tallygate.gateway.mysql.jdbc.Params;
 import tallygate.gateway.mysql.jdbc.Row;
 import tallygate.gateway.mysql.task.LongIds;
-import tallygate.gateway.payment.HandAnswers;
 import tallygate.gateway.payment.HandQuestion;
 import tallygate.gateway.payment.HandQuestion.Side;
-import tallygate.gateway.payment.LedgerFindings;
 import tallygate.gateway.payment.PaymentTask;
+import tallygate.gateway.payment.hand.HandAnswers;
+import tallygate.gateway.payment.plan.LedgerFindings;
 
 /** The {@code hand_question} table, inside the caller's transaction. */
 final class HandQuestions {

@@ -10,17 +10,17 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import tallygate.gateway.forwarding.LateState;
+import tallygate.gateway.forwarding.RelatedEvent;
+import tallygate.gateway.forwarding.RelatedTask;
+import tallygate.gateway.forwarding.StripeEvents;
+import tallygate.gateway.forwarding.StripeEvents.Billing;
 import tallygate.gateway.mysql.encryption.PayloadCipher;
+import tallygate.gateway.mysql.forwarding.RelatedTasks;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
-import tallygate.gateway.mysql.task.RelatedTasks;
 import tallygate.gateway.mysql.task.TaskRows;
-import tallygate.gateway.task.LateState;
 import tallygate.gateway.task.LeasedTask;
-import tallygate.gateway.task.RelatedEvent;
-import tallygate.gateway.task.RelatedTask;
 import tallygate.gateway.task.StoreException;
-import tallygate.gateway.task.StripeEvents;
-import tallygate.gateway.task.StripeEvents.Billing;
 import tallygate.gateway.task.TaskId;
 
 /** Reads what {@link LateState} needs to judge one task. */

@@ -12,11 +12,11 @@ import tallygate.gateway.discrepancy.Sentence;
 import tallygate.gateway.ledger.Fact;
 import tallygate.gateway.mysql.jdbc.IdColumns;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
-import tallygate.gateway.payment.LedgerCheckStore.Difference;
 import tallygate.gateway.payment.Payment;
-import tallygate.gateway.payment.PaymentCheck;
 import tallygate.gateway.payment.PaymentTask;
-import tallygate.gateway.payment.StoredEntry;
+import tallygate.gateway.payment.check.PaymentCheck;
+import tallygate.gateway.payment.query.LedgerCheckStore.Difference;
+import tallygate.gateway.payment.query.StoredEntry;
 import tallygate.gateway.task.EffectKeys;
 import tallygate.gateway.task.TaskId;
 

@@ -9,10 +9,10 @@ import java.util.Optional;
 import java.util.stream.Gatherers;
 import tallygate.gateway.mysql.jdbc.Transactor;
 import tallygate.gateway.mysql.task.LaneIds;
-import tallygate.gateway.payment.LedgerCheckStore;
-import tallygate.gateway.payment.Period;
-import tallygate.gateway.payment.RebuildPreview;
-import tallygate.gateway.payment.VerifyCursor;
+import tallygate.gateway.payment.query.LedgerCheckStore;
+import tallygate.gateway.payment.query.Period;
+import tallygate.gateway.payment.query.RebuildPreview;
+import tallygate.gateway.payment.query.VerifyCursor;
 
 /** Checks a page of payments with a few plain reads. Only one that seems to differ is checked again, under its lock. */
 public final class MySqlLedgerCheckStore implements LedgerCheckStore {

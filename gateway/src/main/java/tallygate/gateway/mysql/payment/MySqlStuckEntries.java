@@ -17,10 +17,10 @@ import tallygate.gateway.mysql.task.LaneIds;
 import tallygate.gateway.payment.Correction;
 import tallygate.gateway.payment.GapReports;
 import tallygate.gateway.selection.StuckEntryStore;
-import tallygate.gateway.task.AdminStore;
-import tallygate.gateway.task.ChangeResult;
 import tallygate.gateway.task.TaskId;
 import tallygate.gateway.task.TaskIds;
+import tallygate.gateway.task.admin.AdminStore;
+import tallygate.gateway.task.admin.ChangeResult;
 
 /** The {@code stuck_entry} table. A row of {@code retention_mark} holds the position of the scan. */
 public final class MySqlStuckEntries implements StuckEntryStore {

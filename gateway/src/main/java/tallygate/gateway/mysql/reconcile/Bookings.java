@@ -36,9 +36,9 @@ import tallygate.gateway.payment.Payment;
 import tallygate.gateway.reconcile.LocalPayment;
 import tallygate.gateway.reconcile.statement.RowIds;
 import tallygate.gateway.task.EffectKeys;
-import tallygate.gateway.task.Sandboxes;
 import tallygate.gateway.task.TaskId;
 import tallygate.gateway.task.TaskStatus;
+import tallygate.gateway.task.routing.Sandboxes;
 
 /**
  * Looks up what an account has booked. The ledger supplies effect, amount and order, and a task only the state of the

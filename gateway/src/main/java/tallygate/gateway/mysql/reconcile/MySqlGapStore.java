@@ -7,16 +7,16 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import tallygate.gateway.forwarding.RelatedTask;
+import tallygate.gateway.mysql.forwarding.RelatedTasks;
 import tallygate.gateway.mysql.ingest.MySqlOpenings;
 import tallygate.gateway.mysql.jdbc.IdColumns;
 import tallygate.gateway.mysql.jdbc.MultiRowSql;
 import tallygate.gateway.mysql.jdbc.Transactor;
-import tallygate.gateway.mysql.task.RelatedTasks;
 import tallygate.gateway.reconcile.recovery.GapStore;
 import tallygate.gateway.reconcile.recovery.SkippedStore;
-import tallygate.gateway.task.EventRouting;
 import tallygate.gateway.task.RecoveredRequests;
-import tallygate.gateway.task.RelatedTask;
+import tallygate.gateway.task.routing.EventRouting;
 
 /** Stores the checkpoints of gap checks. */
 public final class MySqlGapStore implements GapStore {

@@ -19,6 +19,8 @@ import tallygate.gateway.discrepancy.DiscrepancyKind;
 import tallygate.gateway.discrepancy.DiscrepancyRow;
 import tallygate.gateway.discrepancy.DiscrepancyStore;
 import tallygate.gateway.mysql.audit.AuditSql;
+import tallygate.gateway.mysql.discrepancy.DiscrepancyRows;
+import tallygate.gateway.mysql.discrepancy.DiscrepancySql;
 import tallygate.gateway.mysql.jdbc.Batches;
 import tallygate.gateway.mysql.jdbc.IdColumns;
 import tallygate.gateway.mysql.jdbc.JdbcSession;

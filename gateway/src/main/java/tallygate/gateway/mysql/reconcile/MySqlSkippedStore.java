@@ -19,7 +19,7 @@ import tallygate.gateway.reconcile.MatchResult;
 import tallygate.gateway.reconcile.StoredStatementRow;
 import tallygate.gateway.reconcile.recovery.SkippedStore;
 import tallygate.gateway.reconcile.statement.StatementRow;
-import tallygate.gateway.task.EventRouting;
+import tallygate.gateway.task.routing.EventRouting;
 
 /** Stores an account's first start, and finds the movements between it and the opening. */
 final class MySqlSkippedStore implements SkippedStore {

@@ -14,6 +14,7 @@ import tallygate.callback.Announcement;
 import tallygate.callback.EffectKind;
 import tallygate.callback.FailedCall;
 import tallygate.callback.PaymentFacts;
+import tallygate.gateway.forwarding.OptionalNotices;
 import tallygate.gateway.ledger.EffectKey;
 import tallygate.gateway.ledger.Fact;
 import tallygate.gateway.mysql.encryption.PaymentColumns;
@@ -24,7 +25,6 @@ import tallygate.gateway.mysql.jdbc.MultiRowSql;
 import tallygate.gateway.mysql.payment.CustomerIndex;
 import tallygate.gateway.mysql.task.DispensableTasks;
 import tallygate.gateway.payment.Payment;
-import tallygate.gateway.task.OptionalNotices;
 import tallygate.gateway.task.PaymentInfo;
 import tallygate.gateway.task.TaskId;
 

@@ -1,6 +1,6 @@
 package tallygate.gateway.mysql.saga;
 
-import tallygate.gateway.saga.TransitionResult;
+import tallygate.gateway.saga.store.TransitionResult;
 
 /** Rolls a batch back because a statement has changed fewer rows than it named. It does not tell which. */
 final class GuardFailed extends RuntimeException {

@@ -9,11 +9,11 @@ import tallygate.gateway.mysql.jdbc.IdColumns;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
 import tallygate.gateway.mysql.jdbc.Transactor;
 import tallygate.gateway.mysql.payment.MySqlLedgerStore;
-import tallygate.gateway.saga.OrderMoney;
 import tallygate.gateway.saga.PaymentFeed;
-import tallygate.gateway.saga.SagaPaymentStore.Standing;
 import tallygate.gateway.saga.SagaSnapshot;
-import tallygate.gateway.saga.StartingPayment;
+import tallygate.gateway.saga.payment.OrderMoney;
+import tallygate.gateway.saga.payment.SagaPaymentStore.Standing;
+import tallygate.gateway.saga.payment.StartingPayment;
 import tallygate.gateway.task.EffectKeys;
 
 /** Finds what has become of a saga's money, just before a step is sent. */

@@ -18,16 +18,16 @@ import tallygate.gateway.mysql.jdbc.Row;
 import tallygate.gateway.mysql.jdbc.TextColumns;
 import tallygate.gateway.mysql.jdbc.Transactor;
 import tallygate.gateway.privacy.Masking;
-import tallygate.gateway.saga.NewSaga;
-import tallygate.gateway.saga.OrderMoney;
 import tallygate.gateway.saga.PaymentFeed;
-import tallygate.gateway.saga.PaymentStep;
-import tallygate.gateway.saga.SagaAdminStore;
 import tallygate.gateway.saga.SagaDefinition;
 import tallygate.gateway.saga.SagaId;
 import tallygate.gateway.saga.SagaSnapshot;
 import tallygate.gateway.saga.SagaStatus;
 import tallygate.gateway.saga.StepStatus;
+import tallygate.gateway.saga.payment.OrderMoney;
+import tallygate.gateway.saga.payment.PaymentStep;
+import tallygate.gateway.saga.store.NewSaga;
+import tallygate.gateway.saga.store.SagaAdminStore;
 
 /** Saga queries and operator actions. Each action locks the saga's row first and writes an audit entry. */
 public final class MySqlSagaAdminStore implements SagaAdminStore {

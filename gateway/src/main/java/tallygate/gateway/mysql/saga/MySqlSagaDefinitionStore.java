@@ -5,10 +5,10 @@ import java.util.Map;
 import java.util.Optional;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
 import tallygate.gateway.mysql.jdbc.Transactor;
-import tallygate.gateway.saga.DefinitionText;
-import tallygate.gateway.saga.NewSaga;
 import tallygate.gateway.saga.SagaDefinition;
-import tallygate.gateway.saga.SagaDefinitionStore;
+import tallygate.gateway.saga.store.DefinitionText;
+import tallygate.gateway.saga.store.NewSaga;
+import tallygate.gateway.saga.store.SagaDefinitionStore;
 import tallygate.signature.HashAlgorithm;
 
 /** Stores saga definitions by type and version. */

@@ -13,12 +13,12 @@ import tallygate.gateway.alert.AlertKind;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
 import tallygate.gateway.mysql.jdbc.Params;
 import tallygate.gateway.mysql.jdbc.Transactor;
-import tallygate.gateway.saga.NewSaga;
 import tallygate.gateway.saga.SagaDefinition;
-import tallygate.gateway.saga.SagaMonitorStore;
 import tallygate.gateway.saga.SagaStatus;
-import tallygate.gateway.saga.SendDelay;
 import tallygate.gateway.saga.Step;
+import tallygate.gateway.saga.monitor.SagaMonitorStore;
+import tallygate.gateway.saga.plan.SendDelay;
+import tallygate.gateway.saga.store.NewSaga;
 
 /** Leases monitoring duties to one node and finds unclaimed sagas. */
 public final class MySqlSagaMonitorStore implements SagaMonitorStore {

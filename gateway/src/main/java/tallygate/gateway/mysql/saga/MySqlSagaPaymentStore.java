@@ -18,14 +18,14 @@ import tallygate.gateway.mysql.jdbc.JdbcSession;
 import tallygate.gateway.mysql.jdbc.Transactor;
 import tallygate.gateway.mysql.payment.DiscrepancyWriter;
 import tallygate.gateway.saga.Direction;
-import tallygate.gateway.saga.OrderMoney;
 import tallygate.gateway.saga.PaymentFeed;
 import tallygate.gateway.saga.RestoreDoubt;
-import tallygate.gateway.saga.SagaPaymentStore;
 import tallygate.gateway.saga.SagaSnapshot;
 import tallygate.gateway.saga.SagaStatus;
-import tallygate.gateway.saga.StartingPayment;
 import tallygate.gateway.saga.Step;
+import tallygate.gateway.saga.payment.OrderMoney;
+import tallygate.gateway.saga.payment.SagaPaymentStore;
+import tallygate.gateway.saga.payment.StartingPayment;
 import tallygate.gateway.task.EffectKeys;
 import tallygate.gateway.task.LeasedTask;
 

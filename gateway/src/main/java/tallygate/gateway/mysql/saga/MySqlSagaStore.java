@@ -10,14 +10,14 @@ import tallygate.callback.saga.Reply;
 import tallygate.gateway.mysql.jdbc.Batches;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
 import tallygate.gateway.mysql.jdbc.Transactor;
-import tallygate.gateway.saga.NewSaga;
 import tallygate.gateway.saga.SagaLease;
 import tallygate.gateway.saga.SagaSnapshot;
 import tallygate.gateway.saga.SagaStatus;
-import tallygate.gateway.saga.SagaStore;
-import tallygate.gateway.saga.StartResult;
-import tallygate.gateway.saga.Transition;
-import tallygate.gateway.saga.TransitionResult;
+import tallygate.gateway.saga.store.NewSaga;
+import tallygate.gateway.saga.store.SagaStore;
+import tallygate.gateway.saga.store.StartResult;
+import tallygate.gateway.saga.store.Transition;
+import tallygate.gateway.saga.store.TransitionResult;
 import tallygate.gateway.task.Lease;
 
 /** Leases sagas and stores step results. {@link SagaCommitter} writes starts and transitions. */

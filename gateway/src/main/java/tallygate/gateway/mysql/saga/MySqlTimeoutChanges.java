@@ -6,7 +6,7 @@ import java.util.Map;
 import tallygate.gateway.mysql.jdbc.Row;
 import tallygate.gateway.mysql.jdbc.Transactor;
 import tallygate.gateway.saga.Direction;
-import tallygate.gateway.saga.MeasuredTimeouts;
+import tallygate.gateway.saga.monitor.MeasuredTimeouts;
 
 /** Stores every change of a step's measured timeout. The newest row of a step and direction applies. */
 public final class MySqlTimeoutChanges implements MeasuredTimeouts.ChangeLog {

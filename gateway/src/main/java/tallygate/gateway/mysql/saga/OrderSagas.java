@@ -14,11 +14,11 @@ import tallygate.gateway.ledger.Money;
 import tallygate.gateway.mysql.jdbc.IdColumns;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
 import tallygate.gateway.mysql.jdbc.Row;
-import tallygate.gateway.saga.OrderMoney;
 import tallygate.gateway.saga.PaymentFeed;
 import tallygate.gateway.saga.SagaId;
 import tallygate.gateway.saga.SagaSnapshot;
 import tallygate.gateway.saga.SagaStatus;
+import tallygate.gateway.saga.payment.OrderMoney;
 import tallygate.gateway.task.EffectKeys;
 
 /**

@@ -12,10 +12,10 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
 import tallygate.gateway.mysql.jdbc.Transactor;
-import tallygate.gateway.saga.NewSaga;
-import tallygate.gateway.saga.StartResult;
-import tallygate.gateway.saga.Transition;
-import tallygate.gateway.saga.TransitionResult;
+import tallygate.gateway.saga.store.NewSaga;
+import tallygate.gateway.saga.store.StartResult;
+import tallygate.gateway.saga.store.Transition;
+import tallygate.gateway.saga.store.TransitionResult;
 import tallygate.gateway.task.Lease;
 import tallygate.gateway.task.StoreException;
 

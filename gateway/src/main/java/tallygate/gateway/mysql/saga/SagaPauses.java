@@ -9,7 +9,7 @@ import java.util.Optional;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
 import tallygate.gateway.saga.PaymentFeed;
 import tallygate.gateway.saga.SagaSnapshot;
-import tallygate.gateway.saga.TimeSpan;
+import tallygate.gateway.saga.store.TimeSpan;
 
 /**
  * The table {@code saga_pause}: pauses of routes that have ended, waits for pending refunds, and the downtime before

@@ -16,8 +16,8 @@ import tallygate.gateway.mysql.jdbc.TextColumns;
 import tallygate.gateway.saga.SagaId;
 import tallygate.gateway.saga.SagaLogEntry;
 import tallygate.gateway.saga.StepStatus;
-import tallygate.gateway.saga.Transition;
-import tallygate.gateway.saga.TransitionResult;
+import tallygate.gateway.saga.store.Transition;
+import tallygate.gateway.saga.store.TransitionResult;
 
 /** Writes rows of {@code saga_log}, each guarded by its expected state. The caller has locked their sagas. */
 final class SagaRequests {

@@ -7,10 +7,10 @@ import java.util.Optional;
 import tallygate.callback.saga.Reply;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
 import tallygate.gateway.mysql.jdbc.TextColumns;
-import tallygate.gateway.saga.NewSaga;
-import tallygate.gateway.saga.SagaStore.DeliveryResult;
 import tallygate.gateway.saga.StepStatus;
-import tallygate.gateway.saga.Transition;
+import tallygate.gateway.saga.store.NewSaga;
+import tallygate.gateway.saga.store.SagaStore.DeliveryResult;
+import tallygate.gateway.saga.store.Transition;
 
 /** Stores an asynchronous step result: locks the saga's row, then completes the request if it is still open. */
 final class SagaResult {

@@ -13,13 +13,13 @@ import tallygate.gateway.mysql.jdbc.IdColumns;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
 import tallygate.gateway.mysql.jdbc.Row;
 import tallygate.gateway.saga.Direction;
-import tallygate.gateway.saga.NewSaga;
 import tallygate.gateway.saga.SagaId;
 import tallygate.gateway.saga.SagaLease;
 import tallygate.gateway.saga.SagaLogEntry;
 import tallygate.gateway.saga.SagaSnapshot;
 import tallygate.gateway.saga.SagaStatus;
 import tallygate.gateway.saga.StepStatus;
+import tallygate.gateway.saga.store.NewSaga;
 
 /** Maps rows of the saga tables to records. */
 final class SagaRows {

@@ -15,9 +15,9 @@ import tallygate.gateway.mysql.jdbc.Params;
 import tallygate.gateway.mysql.jdbc.SqlErrorClassifier;
 import tallygate.gateway.mysql.jdbc.TextColumns;
 import tallygate.gateway.saga.SagaStatus;
-import tallygate.gateway.saga.Transition;
-import tallygate.gateway.saga.Transition.LeaseAction;
-import tallygate.gateway.saga.TransitionResult;
+import tallygate.gateway.saga.store.Transition;
+import tallygate.gateway.saga.store.Transition.LeaseAction;
+import tallygate.gateway.saga.store.TransitionResult;
 
 /**
  * Writes the transitions of many sagas: first the sagas' rows, guarded by epoch and status, then their requests.

@@ -17,11 +17,11 @@ import tallygate.gateway.mysql.jdbc.MultiRowSql;
 import tallygate.gateway.mysql.jdbc.TextColumns;
 import tallygate.gateway.mysql.jdbc.Transactor;
 import tallygate.gateway.mysql.payment.DiscrepancyWriter;
-import tallygate.gateway.saga.OrderMoney;
 import tallygate.gateway.saga.PaymentFeed;
 import tallygate.gateway.saga.SagaSnapshot;
-import tallygate.gateway.saga.TimeSpan;
-import tallygate.gateway.saga.UndoneSaga;
+import tallygate.gateway.saga.payment.OrderMoney;
+import tallygate.gateway.saga.payment.UndoneSaga;
+import tallygate.gateway.saga.store.TimeSpan;
 
 /**
  * The table {@code saga_undone}: keeps each rolled-back saga's {@code paid-but-undone} in step with its order's money.

@@ -33,32 +33,32 @@ public record Finding(Level level, String what, String value, String advice, boo
     }
 
     /** What a failover may lose. */
-    static Finding lossWindow(Level level, String value, String advice) {
+    public static Finding lossWindow(Level level, String value, String advice) {
         return new Finding(level, LOSS_WINDOW, value, advice);
     }
 
-    static Finding ok(String what, String value) {
+    public static Finding ok(String what, String value) {
         return new Finding(Level.OK, what, value, "");
     }
 
-    static Finding warning(String what, String value, String advice) {
+    public static Finding warning(String what, String value, String advice) {
         return new Finding(Level.WARNING, what, value, advice);
     }
 
-    static Finding degraded(String what, String value, String advice) {
+    public static Finding degraded(String what, String value, String advice) {
         return new Finding(Level.DEGRADED, what, value, advice);
     }
 
-    static Finding unsafe(String what, String value, String advice) {
+    public static Finding unsafe(String what, String value, String advice) {
         return new Finding(Level.UNSAFE, what, value, advice);
     }
 
     /** OK if the condition holds, otherwise unsafe. */
-    static Finding require(boolean isFine, String what, String value, String advice) {
+    public static Finding require(boolean isFine, String what, String value, String advice) {
         return isFine ? ok(what, value) : unsafe(what, value, advice);
     }
 
-    static Finding fatal(String what, String value, String advice) {
+    public static Finding fatal(String what, String value, String advice) {
         return new Finding(Level.UNSAFE, what, value, advice, true);
     }
 

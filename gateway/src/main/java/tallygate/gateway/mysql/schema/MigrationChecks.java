@@ -13,7 +13,7 @@ import tallygate.gateway.mysql.jdbc.JdbcSession;
  * Finds what would stop a migration halfway, without changing anything: missing privileges, name clashes and edited
  * scripts.
  */
-final class MigrationChecks {
+public final class MigrationChecks {
     static final String TABLE_NAMES = "table names";
 
     private static final Set<Integer> ACCESS_DENIED = Set.of(1044, 1142, 1143);
@@ -47,12 +47,12 @@ final class MigrationChecks {
     private final JdbcSession session;
     private final SchemaState schema;
 
-    MigrationChecks(JdbcSession session, SchemaState schema) {
+    public MigrationChecks(JdbcSession session, SchemaState schema) {
         this.session = session;
         this.schema = schema;
     }
 
-    List<Finding> run() throws SQLException {
+    public List<Finding> run() throws SQLException {
         return List.of(privileges(), nameClashes(), checksums());
     }
 

@@ -26,7 +26,7 @@ import java.util.zip.ZipFile;
  *
  * @param version such as {@code 13.2}
  */
-record MigrationScript(
+public record MigrationScript(
         String fileName, String version, String description, int checksum, List<MigrationStatement> statements) {
     private static final String FOLDER = "/db/migration";
     private static final Pattern FILE_NAME = Pattern.compile("V(\\d+(?:_\\d+)*)__(.+)\\.sql");
@@ -36,7 +36,7 @@ record MigrationScript(
             Pattern.compile(MigrationStatement.STRING_LITERAL + "|--(?=\\s).*|/\\*(?s:.*?)\\*/|;");
 
     /** The migrations of this version, in order. */
-    static final List<MigrationScript> BUNDLED = load();
+    public static final List<MigrationScript> BUNDLED = load();
 
     static MigrationScript parse(String fileName, String text) {
         Matcher name = FILE_NAME.matcher(fileName);
@@ -54,7 +54,7 @@ record MigrationScript(
     }
 
     /** The tables and views that the bundled migrations create. */
-    static Set<String> tableNames() {
+    public static Set<String> tableNames() {
         return BUNDLED.stream()
                 .flatMap(script -> script.statements().stream())
                 .flatMap(statement -> statement.createdName().stream())

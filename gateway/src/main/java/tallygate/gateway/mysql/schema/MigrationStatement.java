@@ -7,8 +7,8 @@ import java.util.regex.Pattern;
 /**
  * One statement of a migration, with what is needed to check it beforehand and to recognize that it has already run.
  */
-record MigrationStatement(String sql) {
-    static final String STRING_LITERAL = "'(?:[^'\\\\]++|\\\\.)*+'";
+public record MigrationStatement(String sql) {
+    public static final String STRING_LITERAL = "'(?:[^'\\\\]++|\\\\.)*+'";
 
     private static final Pattern DATA_CHANGE = Pattern.compile("(?:INSERT|UPDATE|DELETE|REPLACE)\\b");
     private static final Pattern CREATED = Pattern.compile("^CREATE (?:TABLE|VIEW) (?:IF NOT EXISTS )?`?(\\w+)");
@@ -26,11 +26,11 @@ record MigrationStatement(String sql) {
     }
 
     /** The table or view that it creates. */
-    Optional<String> createdName() {
+    public Optional<String> createdName() {
         return find(CREATED).stream().findFirst();
     }
 
-    boolean createsView() {
+    public boolean createsView() {
         return sql.startsWith("CREATE VIEW");
     }
 
@@ -38,11 +38,11 @@ record MigrationStatement(String sql) {
         return find(COLUMN);
     }
 
-    Optional<String> alteredTable() {
+    public Optional<String> alteredTable() {
         return find(ALTERED).stream().findFirst();
     }
 
-    Optional<String> droppedTable() {
+    public Optional<String> droppedTable() {
         return find(DROPPED).stream().findFirst();
     }
 

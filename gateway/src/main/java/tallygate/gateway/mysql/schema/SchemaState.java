@@ -15,7 +15,7 @@ import tallygate.gateway.mysql.jdbc.JdbcSession;
  * @param tableTypes {@code BASE TABLE} or {@code VIEW}, by name
  * @param checksums of the completed migrations, by version
  */
-record SchemaState(Map<String, String> tableTypes, Map<String, Integer> checksums) {
+public record SchemaState(Map<String, String> tableTypes, Map<String, Integer> checksums) {
     private static final String TABLES =
             "SELECT table_name, table_type FROM information_schema.tables WHERE table_schema = DATABASE()";
     private static final String HISTORY =
@@ -33,7 +33,7 @@ record SchemaState(Map<String, String> tableTypes, Map<String, Integer> checksum
         """;
 
     /** Every index by {@code table.index}, as {@code unique a,b} or {@code a,b}. */
-    static Map<String, String> indexes(JdbcSession session) throws SQLException {
+    public static Map<String, String> indexes(JdbcSession session) throws SQLException {
         Map<String, String> found = new TreeMap<>();
         session.prepare(INDEX_COLUMNS).forEach(row -> {
             String name = row.getString("table_name").toLowerCase(Locale.ROOT) + "." + row.getString("index_name");
@@ -46,7 +46,7 @@ record SchemaState(Map<String, String> tableTypes, Map<String, Integer> checksum
         return found;
     }
 
-    static SchemaState read(JdbcSession session) throws SQLException {
+    public static SchemaState read(JdbcSession session) throws SQLException {
         Map<String, String> tableTypes =
                 session.prepare(TABLES).map(row -> row.getString("table_name"), row -> row.getString("table_type"));
         Map<String, Integer> checksums = tableTypes.containsKey(OwnTables.HISTORY)
@@ -55,7 +55,7 @@ record SchemaState(Map<String, String> tableTypes, Map<String, Integer> checksum
         return new SchemaState(tableTypes, checksums);
     }
 
-    List<MigrationScript> pending() {
+    public List<MigrationScript> pending() {
         return pending(MigrationScript.BUNDLED);
     }
 

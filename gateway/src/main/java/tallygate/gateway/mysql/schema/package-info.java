@@ -1,4 +1,4 @@
-/** Migrations and checks of the server's settings and query plans. */
+/** Migrations, and the check that a schema can take them. */
 @NullMarked
 package tallygate.gateway.mysql.schema;
 

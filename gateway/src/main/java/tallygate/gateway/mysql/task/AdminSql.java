@@ -17,7 +17,7 @@ public final class AdminSql {
 
     public static final String FIND = COLUMNS + " WHERE t.id = ?";
 
-    static final MultiRowSql FIND_ALL = MultiRowSql.of(COLUMNS + " WHERE t.id IN ((…))", "?");
+    public static final MultiRowSql FIND_ALL = MultiRowSql.of(COLUMNS + " WHERE t.id IN ((…))", "?");
 
     /** Locks the row for a read-modify-write. */
     public static final String FIND_LOCKED = """

@@ -4,8 +4,8 @@ import java.sql.SQLException;
 import java.util.List;
 import java.util.Set;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
-import tallygate.gateway.task.Ordering;
 import tallygate.gateway.task.TaskId;
+import tallygate.gateway.task.work.Ordering;
 
 /** Decides whose turn it is on an ordered route. */
 public interface ClaimOrder {

@@ -24,12 +24,12 @@ import tallygate.gateway.mysql.jdbc.Row;
 import tallygate.gateway.mysql.jdbc.SqlErrorClassifier;
 import tallygate.gateway.mysql.jdbc.TextColumns;
 import tallygate.gateway.task.LeasedTask;
-import tallygate.gateway.task.Ordering;
 import tallygate.gateway.task.PaymentInfo;
 import tallygate.gateway.task.StoreException;
 import tallygate.gateway.task.TaskId;
 import tallygate.gateway.task.TaskStatus;
-import tallygate.gateway.task.WorkStore;
+import tallygate.gateway.task.work.Ordering;
+import tallygate.gateway.task.work.WorkStore;
 
 /**
  * Leases tasks lane by lane on a dedicated connection. Only requested lanes with due tasks get a locking scan, so the

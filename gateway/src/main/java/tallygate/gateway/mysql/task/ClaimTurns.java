@@ -8,11 +8,11 @@ import java.util.List;
 import tallygate.gateway.mysql.jdbc.Batches;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
 import tallygate.gateway.mysql.jdbc.MultiRowSql;
-import tallygate.gateway.task.Ordering;
 import tallygate.gateway.task.TaskId;
+import tallygate.gateway.task.work.Ordering;
 
 /** Sorts the candidates of one claim into those that run now, those that are too young, and those that must wait. */
-final class ClaimTurns {
+public final class ClaimTurns {
     /** Minimum delay before a parked task is rechecked without a wake-up. Grows with its age. */
     private static final long RECHECK_MICROS = 30_000_000;
 
@@ -21,11 +21,11 @@ final class ClaimTurns {
     private final List<TaskId> young = new ArrayList<>();
     private final List<TaskId> behind = new ArrayList<>();
 
-    ClaimTurns(Ordering ordering) {
+    public ClaimTurns(Ordering ordering) {
         this.ordering = ordering;
     }
 
-    void place(LeasedRows.Claimed row, Duration age, boolean hasOlder) {
+    public void place(LeasedRows.Claimed row, Duration age, boolean hasOlder) {
         if (hasOlder) {
             behind.add(row.id());
         } else if (ordering.settle().isPositive() && age.compareTo(ordering.settle()) < 0) {
@@ -40,17 +40,17 @@ final class ClaimTurns {
     }
 
     /** Makes a candidate wait after all. */
-    void holdBack(LeasedRows.Claimed row) {
+    public void holdBack(LeasedRows.Claimed row) {
         heads.remove(row);
         behind.add(row.id());
     }
 
     /** Those that run now, in the order in which they were placed. */
-    List<LeasedRows.Claimed> heads() {
+    public List<LeasedRows.Claimed> heads() {
         return Collections.unmodifiableList(heads);
     }
 
-    void parkOthers(JdbcSession session) throws SQLException {
+    public void parkOthers(JdbcSession session) throws SQLException {
         park(session, TaskOrderingSql.LET_SETTLE, ordering.settle().toMillis() * 1000, young);
         park(session, TaskOrderingSql.PARK, RECHECK_MICROS, behind);
     }

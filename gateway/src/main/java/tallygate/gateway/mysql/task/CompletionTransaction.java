@@ -22,7 +22,7 @@ import tallygate.gateway.mysql.jdbc.Transactor;
 import tallygate.gateway.task.Lease;
 import tallygate.gateway.task.TaskId;
 import tallygate.gateway.task.TaskStatus;
-import tallygate.gateway.task.TaskTransition;
+import tallygate.gateway.task.work.TaskTransition;
 
 /** Group-commits transitions on a dedicated connection, usually with one statement for all successes. */
 public final class CompletionTransaction {

@@ -9,9 +9,9 @@ import java.util.Set;
 import tallygate.gateway.mysql.jdbc.Batches;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
 import tallygate.gateway.mysql.jdbc.Row;
-import tallygate.gateway.task.Ordering;
 import tallygate.gateway.task.TaskId;
 import tallygate.gateway.task.TaskStatus;
+import tallygate.gateway.task.work.Ordering;
 
 /** Passes only the oldest unfinished task of each business key. */
 public final class KeyOrder implements ClaimOrder {

@@ -8,12 +8,12 @@ import java.util.concurrent.ConcurrentHashMap;
 public final class KnownRefusals {
     private final Map<String, Set<String>> unwanted = new ConcurrentHashMap<>();
 
-    void set(String route, Set<String> types) {
+    public void set(String route, Set<String> types) {
         unwanted.put(route, Set.copyOf(types));
     }
 
     /** Whether the route's shop is known to refuse every event of the type. */
-    boolean isUnwanted(String route, String type) {
+    public boolean isUnwanted(String route, String type) {
         return unwanted.getOrDefault(route, Set.of()).contains(type);
     }
 }

@@ -12,8 +12,8 @@ import tallygate.gateway.mysql.jdbc.Transactor;
 import tallygate.gateway.task.LeasedTask;
 import tallygate.gateway.task.StoreException;
 import tallygate.gateway.task.TaskId;
-import tallygate.gateway.task.WorkStore.DeliveryRef;
-import tallygate.gateway.task.WorkStore.TakeOverResult;
+import tallygate.gateway.task.work.WorkStore.DeliveryRef;
+import tallygate.gateway.task.work.WorkStore.TakeOverResult;
 
 /** Leases a task in order to apply a late result. */
 public final class LateResultLease {

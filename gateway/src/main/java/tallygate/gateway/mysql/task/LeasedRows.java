@@ -28,8 +28,8 @@ public final class LeasedRows {
     private LeasedRows() {}
 
     /** A leased task, and what only the store needs. */
-    record Claimed(LeasedTask task, Instant due, long effectOf) {
-        TaskId id() {
+    public record Claimed(LeasedTask task, Instant due, long effectOf) {
+        public TaskId id() {
             return task.lease().id();
         }
 

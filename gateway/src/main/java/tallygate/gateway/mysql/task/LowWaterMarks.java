@@ -6,7 +6,7 @@ import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import tallygate.gateway.task.WorkStore;
+import tallygate.gateway.task.work.WorkStore;
 
 /**
  * Remembers how far each lane has been scanned. Index entries of claimed rows remain until InnoDB purges them, which a

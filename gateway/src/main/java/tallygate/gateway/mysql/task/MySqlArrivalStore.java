@@ -3,7 +3,7 @@ package tallygate.gateway.mysql.task;
 import java.util.Optional;
 import tallygate.gateway.mysql.jdbc.IdColumns;
 import tallygate.gateway.mysql.jdbc.Transactor;
-import tallygate.gateway.task.ArrivalStore;
+import tallygate.gateway.task.work.ArrivalStore;
 
 /** Makes an order's early callbacks due once the merchant reports that the order exists. */
 public final class MySqlArrivalStore implements ArrivalStore {

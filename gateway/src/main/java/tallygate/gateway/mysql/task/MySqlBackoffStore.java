@@ -16,9 +16,9 @@ import tallygate.gateway.mysql.jdbc.MultiRowSql;
 import tallygate.gateway.mysql.jdbc.Params;
 import tallygate.gateway.mysql.jdbc.Row;
 import tallygate.gateway.mysql.jdbc.Transactor;
-import tallygate.gateway.task.BackoffStore;
 import tallygate.gateway.task.ErrorCause;
 import tallygate.gateway.task.WaitReason;
+import tallygate.gateway.task.work.BackoffStore;
 
 /**
  * Ends the backoff of a route's tasks early, on an operator's request or after an outage.

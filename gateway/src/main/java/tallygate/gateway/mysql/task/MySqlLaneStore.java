@@ -12,7 +12,7 @@ import tallygate.gateway.mysql.jdbc.JdbcSession;
 import tallygate.gateway.mysql.jdbc.Row;
 import tallygate.gateway.mysql.jdbc.TextColumns;
 import tallygate.gateway.mysql.jdbc.Transactor;
-import tallygate.gateway.task.LaneStore;
+import tallygate.gateway.task.work.LaneStore;
 
 /** Stores lane state. Each change commits with its audit entry. */
 public final class MySqlLaneStore implements LaneStore {

@@ -9,9 +9,9 @@ import tallygate.gateway.mysql.jdbc.Batches;
 import tallygate.gateway.mysql.jdbc.MultiRowSql;
 import tallygate.gateway.mysql.jdbc.TextColumns;
 import tallygate.gateway.mysql.jdbc.Transactor;
-import tallygate.gateway.task.ProbeStore;
 import tallygate.gateway.task.TaskId;
 import tallygate.gateway.task.TaskRow;
+import tallygate.gateway.task.work.ProbeStore;
 
 /** Stores outcome probes in {@code task_probe}. One node at a time claims each. */
 public final class MySqlProbeStore implements ProbeStore {

@@ -10,8 +10,8 @@ import tallygate.gateway.mysql.jdbc.JdbcSession;
 import tallygate.gateway.mysql.jdbc.Transactor;
 import tallygate.gateway.task.DedupKey;
 import tallygate.gateway.task.ErrorCause;
-import tallygate.gateway.task.ShopStore;
 import tallygate.gateway.task.TaskId;
+import tallygate.gateway.task.admin.ShopStore;
 
 /** Reads where a task came from and whether it has left the gateway, and audits reported results. */
 public final class MySqlShopStore implements ShopStore {

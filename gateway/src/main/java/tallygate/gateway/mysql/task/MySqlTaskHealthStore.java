@@ -16,10 +16,10 @@ import tallygate.gateway.mysql.jdbc.JdbcSession;
 import tallygate.gateway.mysql.jdbc.Transactor;
 import tallygate.gateway.task.ErrorCause;
 import tallygate.gateway.task.InquiryTasks;
-import tallygate.gateway.task.RefusedType;
-import tallygate.gateway.task.TaskHealthStore;
 import tallygate.gateway.task.TaskId;
 import tallygate.gateway.task.TaskRow;
+import tallygate.gateway.task.admin.RefusedType;
+import tallygate.gateway.task.admin.TaskHealthStore;
 
 /**
  * Finds failing routes for alerts. It reads lane by lane along the due index, so that the cost does not grow with the

@@ -7,10 +7,10 @@ import java.util.Set;
 import tallygate.gateway.http.codec.Scan;
 import tallygate.gateway.task.Lease;
 import tallygate.gateway.task.LeasedTask;
-import tallygate.gateway.task.Ordering;
 import tallygate.gateway.task.TaskId;
-import tallygate.gateway.task.TaskTransition;
-import tallygate.gateway.task.WorkStore;
+import tallygate.gateway.task.work.Ordering;
+import tallygate.gateway.task.work.TaskTransition;
+import tallygate.gateway.task.work.WorkStore;
 
 /** Leases and completes tasks; claiming and completing have a connection each, so neither waits for the other. */
 public final class MySqlWorkStore implements WorkStore {

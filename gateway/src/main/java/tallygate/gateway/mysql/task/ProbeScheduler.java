@@ -11,10 +11,10 @@ import tallygate.gateway.mysql.jdbc.Batches;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
 import tallygate.gateway.mysql.jdbc.TextColumns;
 import tallygate.gateway.task.Lease;
-import tallygate.gateway.task.ProbeStore.Cause;
 import tallygate.gateway.task.TaskId;
 import tallygate.gateway.task.TaskStatus;
-import tallygate.gateway.task.TaskTransition;
+import tallygate.gateway.task.work.ProbeStore.Cause;
+import tallygate.gateway.task.work.TaskTransition;
 
 /** Schedules an outcome probe in the transaction that completes the task. */
 public final class ProbeScheduler {

@@ -28,7 +28,7 @@ public final class ProbeSql {
          WHERE answer = {answer.open} AND task_id IN ((…))
         """, "?");
 
-    static final String POSTPONE = """
+    public static final String POSTPONE = """
         UPDATE task_probe
            SET due_at = UTC_TIMESTAMP(3) + INTERVAL ? MICROSECOND
          WHERE task_id = ? AND answer = {answer.open}

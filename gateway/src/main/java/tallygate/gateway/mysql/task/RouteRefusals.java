@@ -20,8 +20,8 @@ import tallygate.gateway.mysql.jdbc.MultiRowSql;
 import tallygate.gateway.mysql.jdbc.Row;
 import tallygate.gateway.task.EffectKeys;
 import tallygate.gateway.task.PaymentInfo;
-import tallygate.gateway.task.RefusedType;
 import tallygate.gateway.task.TaskId;
+import tallygate.gateway.task.admin.RefusedType;
 
 /**
  * Learns which event types one route's receiver has no use for, so that refusing them does not look like an outage.

@@ -24,7 +24,7 @@ public final class TaskOrderingSql {
         """, "?");
 
     /** Whether the receiver refused the latest attempt of task {@code o}. */
-    static final String IS_REFUSED =
+    public static final String IS_REFUSED =
             "EXISTS (SELECT 1 FROM task_attempt a WHERE a.task_id = o.id AND a.lease_epoch = o.lease_epoch AND"
                     + " a.refusal_status > 0)";
 

@@ -7,8 +7,8 @@ import tallygate.gateway.mysql.jdbc.Params;
 import tallygate.gateway.mysql.jdbc.TextColumns;
 import tallygate.gateway.privacy.Masking;
 import tallygate.gateway.task.LastOutcome;
-import tallygate.gateway.task.TaskTransition;
 import tallygate.gateway.task.WaitReason;
+import tallygate.gateway.task.work.TaskTransition;
 
 /**
  * The column values of a transition.

@@ -14,8 +14,8 @@ import tallygate.callback.PaymentEvent;
 import tallygate.callback.provider.EventList;
 import tallygate.gateway.audit.Actor;
 import tallygate.gateway.reconcile.Account;
-import tallygate.gateway.task.AdminStore;
-import tallygate.gateway.task.OpeningFacts;
+import tallygate.gateway.task.admin.AdminStore;
+import tallygate.gateway.task.routing.OpeningFacts;
 
 /** Fetches events that gap checks leave alone because they are older than the account's opening. Safe to repeat. */
 public final class Backfill {

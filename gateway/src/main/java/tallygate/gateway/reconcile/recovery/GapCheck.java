@@ -24,7 +24,7 @@ import tallygate.callback.provider.EventList.ListedEvent;
 import tallygate.callback.provider.Webhooks;
 import tallygate.gateway.discrepancy.DiscrepancyStore;
 import tallygate.gateway.reconcile.Account;
-import tallygate.gateway.task.OpeningFacts;
+import tallygate.gateway.task.routing.OpeningFacts;
 
 /**
  * Compares a provider's event list with the stored events and recovers the missing ones. The checkpoint advances only

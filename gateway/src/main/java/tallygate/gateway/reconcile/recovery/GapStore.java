@@ -6,9 +6,9 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import tallygate.gateway.task.AccountOpenings;
-import tallygate.gateway.task.EventRouting;
-import tallygate.gateway.task.RelatedTask;
+import tallygate.gateway.forwarding.RelatedTask;
+import tallygate.gateway.task.routing.AccountOpenings;
+import tallygate.gateway.task.routing.EventRouting;
 
 /** Checkpoints of the comparison between providers' event lists and stored events. */
 public interface GapStore extends AccountOpenings {

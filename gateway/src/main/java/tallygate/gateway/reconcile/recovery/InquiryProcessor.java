@@ -17,7 +17,7 @@ import tallygate.gateway.discrepancy.DiscrepancyStore;
 import tallygate.gateway.reconcile.StatementStore;
 import tallygate.gateway.reconcile.recovery.InquiryStore.Leased;
 import tallygate.gateway.reconcile.recovery.InquiryStore.Outcome;
-import tallygate.gateway.task.AccountOpenings;
+import tallygate.gateway.task.routing.AccountOpenings;
 
 /**
  * Queries providers about payments of unknown outcome. The schedule is stored, so any node can continue it. A definite

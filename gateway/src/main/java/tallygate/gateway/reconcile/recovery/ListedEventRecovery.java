@@ -13,12 +13,12 @@ import tallygate.gateway.discrepancy.DiscrepancyKind;
 import tallygate.gateway.discrepancy.DiscrepancyQuery;
 import tallygate.gateway.discrepancy.DiscrepancyStore;
 import tallygate.gateway.discrepancy.Sentence;
+import tallygate.gateway.forwarding.RelatedEvent;
+import tallygate.gateway.forwarding.RelatedTask;
 import tallygate.gateway.reconcile.Account;
 import tallygate.gateway.task.EffectKeys;
-import tallygate.gateway.task.EventRouting;
-import tallygate.gateway.task.OpeningFacts;
-import tallygate.gateway.task.RelatedEvent;
-import tallygate.gateway.task.RelatedTask;
+import tallygate.gateway.task.routing.EventRouting;
+import tallygate.gateway.task.routing.OpeningFacts;
 
 /**
  * Decides which routes get an event from the provider's list. None gets a state that a later event has replaced, and a

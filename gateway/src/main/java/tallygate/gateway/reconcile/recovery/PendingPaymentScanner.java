@@ -11,7 +11,7 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import tallygate.gateway.reconcile.LocalPayment;
-import tallygate.gateway.task.OpeningFacts;
+import tallygate.gateway.task.routing.OpeningFacts;
 
 /**
  * Opens an inquiry for each payment that is held or whose last callback was not final. Tasks are scanned only after

@@ -12,8 +12,8 @@ import tallygate.gateway.discrepancy.DiscrepancyKind;
 import tallygate.gateway.discrepancy.Sentence;
 import tallygate.gateway.reconcile.Account;
 import tallygate.gateway.reconcile.LocalPayment;
-import tallygate.gateway.task.OpeningFacts;
 import tallygate.gateway.task.RecoveredRequests;
+import tallygate.gateway.task.routing.OpeningFacts;
 
 /** Stores the events that a provider's response to an inquiry has and no webhook brought. */
 final class QueriedEventRecovery {

@@ -11,18 +11,18 @@ import java.util.function.Supplier;
 import tallygate.callback.EffectKind;
 import tallygate.callback.PaymentEvent;
 import tallygate.callback.PaymentFacts;
+import tallygate.gateway.forwarding.OptionalNotices;
 import tallygate.gateway.reconcile.Account;
 import tallygate.gateway.task.ErrorCause;
-import tallygate.gateway.task.EventRouting;
-import tallygate.gateway.task.HoldRules;
-import tallygate.gateway.task.Insertion;
-import tallygate.gateway.task.IntakeStore;
 import tallygate.gateway.task.NewTask;
-import tallygate.gateway.task.OpeningFacts;
-import tallygate.gateway.task.OptionalNotices;
 import tallygate.gateway.task.PaymentInfo.Flag;
 import tallygate.gateway.task.RecoveredRequests;
 import tallygate.gateway.task.TaskId;
+import tallygate.gateway.task.intake.Insertion;
+import tallygate.gateway.task.intake.IntakeStore;
+import tallygate.gateway.task.routing.EventRouting;
+import tallygate.gateway.task.routing.HoldRules;
+import tallygate.gateway.task.routing.OpeningFacts;
 import tallygate.signature.RawRequest;
 
 /**

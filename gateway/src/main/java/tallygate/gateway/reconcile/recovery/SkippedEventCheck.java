@@ -17,7 +17,7 @@ import tallygate.gateway.reconcile.Account;
 import tallygate.gateway.reconcile.recovery.GapCheck.Checked;
 import tallygate.gateway.reconcile.recovery.SkippedStore.Interval;
 import tallygate.gateway.reconcile.recovery.SkippedStore.Movement;
-import tallygate.gateway.task.OpeningFacts;
+import tallygate.gateway.task.routing.OpeningFacts;
 
 /**
  * Compares the event list for the time that an account's opening has passed. It recovers only what a stated opening

@@ -6,7 +6,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import tallygate.gateway.ledger.Money;
-import tallygate.gateway.task.EventRouting;
+import tallygate.gateway.task.routing.EventRouting;
 
 /**
  * Payments and refunds made after the gateway first started, but before the account's opening (the time from which the

@@ -13,6 +13,7 @@ import tallygate.callback.PaymentEvent;
 import tallygate.callback.PaymentFacts;
 import tallygate.callback.provider.StateQuery;
 import tallygate.gateway.discrepancy.Sentence;
+import tallygate.gateway.forwarding.OptionalNotices;
 import tallygate.gateway.json.PlainJson;
 import tallygate.gateway.reconcile.Account;
 import tallygate.gateway.reconcile.LocalPayment;
@@ -22,7 +23,6 @@ import tallygate.gateway.reconcile.recovery.ProviderClients;
 import tallygate.gateway.reconcile.recovery.Recovery;
 import tallygate.gateway.reconcile.statement.RowKind;
 import tallygate.gateway.reconcile.statement.StatementRow;
-import tallygate.gateway.task.OptionalNotices;
 import tallygate.gateway.task.RecoveredRequests;
 import tallygate.signature.HashAlgorithm;
 

@@ -3,7 +3,7 @@ package tallygate.gateway.worker.policy;
 import java.time.Duration;
 import tallygate.callback.handler.OutcomeProbe;
 import tallygate.config.value.DurationText;
-import tallygate.gateway.task.OrderQuery;
+import tallygate.gateway.task.work.OrderQuery;
 
 /**
  * Settings of a route's outcome probe.

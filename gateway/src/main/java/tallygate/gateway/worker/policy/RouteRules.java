@@ -4,7 +4,7 @@ import java.time.Duration;
 import java.util.Optional;
 import tallygate.config.BreakerConfig;
 import tallygate.config.value.DurationText;
-import tallygate.gateway.task.Ordering;
+import tallygate.gateway.task.work.Ordering;
 
 /**
  * A route's scheduling and protection settings, apart from retries.

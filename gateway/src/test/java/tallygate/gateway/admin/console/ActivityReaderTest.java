@@ -18,7 +18,7 @@ import tallygate.gateway.admin.AdminRig;
 import tallygate.gateway.admin.console.view.Activity;
 import tallygate.gateway.ledger.Money;
 import tallygate.gateway.payment.LedgerState;
-import tallygate.gateway.payment.LedgerStore;
+import tallygate.gateway.payment.query.LedgerStore;
 
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Tag("mysql")

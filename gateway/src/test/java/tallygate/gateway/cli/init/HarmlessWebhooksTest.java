@@ -11,7 +11,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import tallygate.callback.provider.Judgement;
 import tallygate.callback.provider.catalog.Providers;
-import tallygate.gateway.worker.HarmlessWebhook;
+import tallygate.gateway.forwarding.HarmlessWebhook;
 
 /** The path check's two webhooks, for every provider that {@code init} can give keys. */
 @Tag("ci")

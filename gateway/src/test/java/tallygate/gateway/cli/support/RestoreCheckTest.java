@@ -24,7 +24,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import tallygate.gateway.cli.TestCommands;
 import tallygate.gateway.cli.TestCommands.Result;
 import tallygate.gateway.mysql.TestDatabases;
-import tallygate.gateway.mysql.schema.RestoredQueries;
+import tallygate.gateway.mysql.check.RestoredQueries;
 import tallygate.project.InstalledPrograms;
 
 /** Restores a mariadb-dump backup and checks that later events are reported as missing. */

@@ -9,7 +9,7 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import tallygate.gateway.alert.Alert;
-import tallygate.gateway.ingest.IntakeRig;
+import tallygate.gateway.ingest.commit.IntakeRig;
 import tallygate.signature.Reason;
 
 /** Alerts when an endpoint rejects everything, but not for occasional forgeries. */

@@ -15,13 +15,13 @@ import tallygate.callback.provider.Credentials;
 import tallygate.callback.provider.Credentials.Value;
 import tallygate.callback.provider.SampleEvent;
 import tallygate.callback.provider.catalog.Providers;
-import tallygate.gateway.ingest.IntakeRig;
+import tallygate.gateway.ingest.commit.IntakeRig;
 import tallygate.gateway.ingest.endpoint.Endpoint;
 import tallygate.gateway.ingest.endpoint.EndpointTable;
 import tallygate.gateway.ingest.endpoint.IpAllowList;
-import tallygate.gateway.task.EventRouting;
-import tallygate.gateway.task.RejectedStore;
-import tallygate.gateway.task.Rejection;
+import tallygate.gateway.task.intake.RejectedStore;
+import tallygate.gateway.task.intake.Rejection;
+import tallygate.gateway.task.routing.EventRouting;
 import tallygate.signature.RawRequest;
 import tallygate.signature.Reason;
 

@@ -20,9 +20,9 @@ import tallygate.gateway.audit.Actor;
 import tallygate.gateway.audit.AuditAnchorWriter;
 import tallygate.gateway.audit.AuditChainStore;
 import tallygate.gateway.ingest.RecordingAlerts;
-import tallygate.gateway.task.StateChange;
 import tallygate.gateway.task.TaskId;
 import tallygate.gateway.task.TaskStatus;
+import tallygate.gateway.task.admin.StateChange;
 
 /** The audit log's hash chain, and the detection of status changes that have no audit entry. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)

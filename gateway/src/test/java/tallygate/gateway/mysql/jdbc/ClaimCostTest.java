@@ -28,8 +28,8 @@ import tallygate.gateway.mysql.task.WorkSql;
 import tallygate.gateway.task.Lease;
 import tallygate.gateway.task.LeasedTask;
 import tallygate.gateway.task.StoreRig;
-import tallygate.gateway.task.TaskTransition;
-import tallygate.gateway.task.WorkStore;
+import tallygate.gateway.task.work.TaskTransition;
+import tallygate.gateway.task.work.WorkStore;
 
 /** What claims cost the server, by its own counters: they do not depend on who else uses the machine. */
 @Tag("ci")

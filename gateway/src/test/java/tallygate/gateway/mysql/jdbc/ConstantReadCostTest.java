@@ -21,13 +21,13 @@ import tallygate.gateway.mysql.RowFactory;
 import tallygate.gateway.mysql.ServerCpu;
 import tallygate.gateway.mysql.ServerReads;
 import tallygate.gateway.mysql.TestDatabases;
-import tallygate.gateway.mysql.schema.HotQuery;
+import tallygate.gateway.mysql.check.HotQuery;
 import tallygate.gateway.task.LeasedTask;
 import tallygate.gateway.task.NewTask;
 import tallygate.gateway.task.Samples;
 import tallygate.gateway.task.StoreRig;
-import tallygate.gateway.task.TaskTransition;
-import tallygate.gateway.task.WorkStore;
+import tallygate.gateway.task.work.TaskTransition;
+import tallygate.gateway.task.work.WorkStore;
 
 /**
  * The same work reads the same number of rows and index entries however many tasks have finished, by the server's own counters: they

@@ -21,9 +21,9 @@ import tallygate.gateway.task.NewTask;
 import tallygate.gateway.task.Samples;
 import tallygate.gateway.task.StoreException;
 import tallygate.gateway.task.StoreRig;
-import tallygate.gateway.task.TaskCounts;
 import tallygate.gateway.task.TaskId;
-import tallygate.gateway.task.WorkStore;
+import tallygate.gateway.task.admin.TaskCounts;
+import tallygate.gateway.task.work.WorkStore;
 
 /** What a claim reads, and what its low-water mark leaves out. */
 @Tag("ci")

@@ -18,7 +18,7 @@ import tallygate.gateway.mysql.RealStore;
 import tallygate.gateway.mysql.RootSql;
 import tallygate.gateway.mysql.TestDatabases;
 import tallygate.gateway.mysql.TestDatabases.TestDatabase;
-import tallygate.gateway.mysql.schema.CommitProbe;
+import tallygate.gateway.mysql.check.CommitProbe;
 import tallygate.gateway.mysql.schema.Finding;
 import tallygate.gateway.task.Samples;
 import tallygate.gateway.task.TaskIds;

@@ -25,10 +25,10 @@ import tallygate.gateway.mysql.RealRig;
 import tallygate.gateway.mysql.TestDatabases;
 import tallygate.gateway.payment.BookingContext;
 import tallygate.gateway.payment.EventBuilder;
-import tallygate.gateway.payment.LedgerFindings;
 import tallygate.gateway.payment.PaymentStore;
-import tallygate.gateway.task.EventRouting;
+import tallygate.gateway.payment.plan.LedgerFindings;
 import tallygate.gateway.task.TaskId;
+import tallygate.gateway.task.routing.EventRouting;
 
 /**
  * Goes on from rows that release 0.5.0 wrote. Orders {@code included} and {@code open} have an adjusted refund of 10.00, the first

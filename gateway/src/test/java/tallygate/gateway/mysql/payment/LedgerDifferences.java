@@ -9,11 +9,11 @@ import tallygate.callback.PaymentFacts.Mode;
 import tallygate.gateway.discrepancy.Sentence;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
 import tallygate.gateway.mysql.jdbc.Transactor;
-import tallygate.gateway.payment.LedgerCheckStore;
-import tallygate.gateway.payment.LedgerCheckStore.Difference;
-import tallygate.gateway.payment.LedgerCheckStore.Page;
-import tallygate.gateway.payment.LedgerCheckStore.Scan;
-import tallygate.gateway.payment.Period;
+import tallygate.gateway.payment.query.LedgerCheckStore;
+import tallygate.gateway.payment.query.LedgerCheckStore.Difference;
+import tallygate.gateway.payment.query.LedgerCheckStore.Page;
+import tallygate.gateway.payment.query.LedgerCheckStore.Scan;
+import tallygate.gateway.payment.query.Period;
 
 /** Runs the whole ledger check, on a gateway's store or on a test's own connection. */
 public final class LedgerDifferences {

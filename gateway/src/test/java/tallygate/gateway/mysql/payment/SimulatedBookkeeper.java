@@ -27,13 +27,13 @@ import tallygate.gateway.mysql.RealRig;
 import tallygate.gateway.mysql.payment.SimulatedPayment.RealMovement;
 import tallygate.gateway.operations.ApprovalStore;
 import tallygate.gateway.operations.OperatorAction;
-import tallygate.gateway.payment.LedgerFindings;
-import tallygate.gateway.payment.LedgerRow;
-import tallygate.gateway.task.StateChange;
+import tallygate.gateway.payment.plan.LedgerFindings;
+import tallygate.gateway.payment.query.LedgerRow;
 import tallygate.gateway.task.StoreException;
 import tallygate.gateway.task.TaskId;
-import tallygate.gateway.task.TaskQuery;
 import tallygate.gateway.task.TaskStatus;
+import tallygate.gateway.task.admin.StateChange;
+import tallygate.gateway.task.admin.TaskQuery;
 
 /**
  * Books real movements by hand, mistypes some, and does what the discrepancies say. It knows the provider's dashboard, what it has

@@ -13,7 +13,7 @@ import tallygate.callback.LedgerEffect;
 import tallygate.callback.PaymentEvent;
 import tallygate.gateway.ledger.EffectKey;
 import tallygate.gateway.ledger.EntryRules;
-import tallygate.gateway.payment.LedgerRow;
+import tallygate.gateway.payment.query.LedgerRow;
 import tallygate.gateway.task.EffectKeys;
 
 /** The receiver of the manual, or a saga, which starts once per key whether or not the delivery has an effect. */

@@ -7,8 +7,8 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import tallygate.config.GatewayConfig;
 import tallygate.config.Loading;
-import tallygate.gateway.task.EventRouting;
-import tallygate.gateway.task.EventSelector;
+import tallygate.gateway.task.routing.EventRouting;
+import tallygate.gateway.task.routing.EventSelector;
 
 /** The configuration of the simulated endpoint, which a run can change. */
 record SimulatedRoutes(Kind main, boolean everyEvent, boolean isRenamed, boolean hasAdditional) {

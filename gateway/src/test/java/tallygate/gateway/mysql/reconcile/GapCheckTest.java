@@ -36,8 +36,8 @@ import tallygate.gateway.reconcile.recovery.GapCheck;
 import tallygate.gateway.reconcile.recovery.GapCheck.Checked;
 import tallygate.gateway.reconcile.recovery.ProviderClients;
 import tallygate.gateway.reconcile.recovery.Recovery;
-import tallygate.gateway.task.EventRouting;
 import tallygate.gateway.task.TaskIds;
+import tallygate.gateway.task.routing.EventRouting;
 import tallygate.signature.RawRequest;
 
 /** The gap check against a simulated provider, on a real database. */

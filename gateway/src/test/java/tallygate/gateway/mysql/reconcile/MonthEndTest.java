@@ -52,8 +52,8 @@ import tallygate.gateway.reconcile.statement.ProviderFormat;
 import tallygate.gateway.reconcile.statement.RowKind;
 import tallygate.gateway.reconcile.statement.StatedBalance;
 import tallygate.gateway.reconcile.statement.StatementFormat;
-import tallygate.gateway.task.IntakeStore;
 import tallygate.gateway.task.TaskId;
+import tallygate.gateway.task.intake.IntakeStore;
 
 /** A month from its file to its certificates and payouts, with payments that are booked in the ledger. */
 @Tag("mysql")

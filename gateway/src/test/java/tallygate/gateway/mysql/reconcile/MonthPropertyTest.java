@@ -41,9 +41,9 @@ import tallygate.gateway.reconcile.books.ResultSum;
 import tallygate.gateway.reconcile.books.Settled;
 import tallygate.gateway.reconcile.imports.StatementImport;
 import tallygate.gateway.reconcile.run.Balance;
-import tallygate.gateway.task.IntakeStore;
 import tallygate.gateway.task.TaskStatus;
 import tallygate.gateway.task.WaitReason;
+import tallygate.gateway.task.intake.IntakeStore;
 
 /** Every row of a seeded month is in one shown sum, and the month agrees only if nothing is missing or changed. */
 @Tag("mysql")

@@ -49,10 +49,10 @@ import tallygate.gateway.reconcile.run.ReconciliationNotifier;
 import tallygate.gateway.reconcile.run.RunReport;
 import tallygate.gateway.reconcile.statement.ProviderFormat;
 import tallygate.gateway.reconcile.statement.StatementFixtures;
-import tallygate.gateway.task.EventRouting;
-import tallygate.gateway.task.IntakeStore;
 import tallygate.gateway.task.NewTask;
 import tallygate.gateway.task.TaskIds;
+import tallygate.gateway.task.intake.IntakeStore;
+import tallygate.gateway.task.routing.EventRouting;
 import tallygate.signature.RawRequest;
 
 /** Statements and tasks of one account on a real database, for the tests of reconciliation. */

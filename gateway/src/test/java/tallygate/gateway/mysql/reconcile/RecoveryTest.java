@@ -18,9 +18,9 @@ import tallygate.callback.provider.StateQuery;
 import tallygate.gateway.reconcile.Account;
 import tallygate.gateway.reconcile.recovery.Recovery;
 import tallygate.gateway.reconcile.run.RunReport;
-import tallygate.gateway.task.Insertion;
 import tallygate.gateway.task.NewTask;
 import tallygate.gateway.task.PaymentInfo;
+import tallygate.gateway.task.intake.Insertion;
 import tallygate.signature.RawRequest;
 
 /** Recovery of missing callbacks, on a real database. */

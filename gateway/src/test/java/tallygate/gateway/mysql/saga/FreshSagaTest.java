@@ -10,11 +10,11 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import tallygate.gateway.mysql.RealRig;
 import tallygate.gateway.mysql.TestDatabases;
-import tallygate.gateway.saga.NewSaga;
 import tallygate.gateway.saga.SagaDefinition;
 import tallygate.gateway.saga.SagaId;
 import tallygate.gateway.saga.SagaSnapshot;
-import tallygate.gateway.saga.StartResult;
+import tallygate.gateway.saga.store.NewSaga;
+import tallygate.gateway.saga.store.StartResult;
 
 /** A node begins a saga with what it stored, without reading it again. */
 class FreshSagaTest {

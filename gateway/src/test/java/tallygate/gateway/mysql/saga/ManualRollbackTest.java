@@ -16,11 +16,11 @@ import tallygate.gateway.audit.Actor;
 import tallygate.gateway.mysql.MySqlStores;
 import tallygate.gateway.mysql.TestDatabases;
 import tallygate.gateway.saga.RetryDelays;
-import tallygate.gateway.saga.SagaAdminStore.ActionResult;
 import tallygate.gateway.saga.SagaDefinition;
 import tallygate.gateway.saga.SagaId;
 import tallygate.gateway.saga.Step;
 import tallygate.gateway.saga.TimeoutRule;
+import tallygate.gateway.saga.store.SagaAdminStore.ActionResult;
 
 /** A manual rollback follows the same pivot rule as an automatic one, unless a person has checked a held saga. */
 @Tag("mysql")

@@ -20,10 +20,10 @@ import tallygate.gateway.mysql.RealRig;
 import tallygate.gateway.mysql.TestDatabases.TestDatabase;
 import tallygate.gateway.saga.SagaDefinition;
 import tallygate.gateway.saga.SagaRig;
-import tallygate.gateway.saga.SagaStore;
-import tallygate.gateway.saga.SagaStoreContract;
 import tallygate.gateway.saga.Sagas;
-import tallygate.gateway.saga.StartResult;
+import tallygate.gateway.saga.run.SagaStoreContract;
+import tallygate.gateway.saga.store.SagaStore;
+import tallygate.gateway.saga.store.StartResult;
 
 /** Runs the contract on one kind of server, or skips it if that is not installed. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)

@@ -4,7 +4,7 @@ import java.time.Duration;
 import java.util.List;
 import tallygate.gateway.mysql.RealRig;
 import tallygate.gateway.saga.SagaRig;
-import tallygate.gateway.saga.SagaStore;
+import tallygate.gateway.saga.store.SagaStore;
 import tallygate.gateway.task.Lease;
 import tallygate.gateway.task.TaskId;
 

@@ -1,10 +1,10 @@
 package tallygate.gateway.mysql.saga;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static tallygate.gateway.saga.TransitionResult.APPLIED;
-import static tallygate.gateway.saga.TransitionResult.LOCKED;
-import static tallygate.gateway.saga.TransitionResult.LOST;
-import static tallygate.gateway.saga.TransitionResult.STALE;
+import static tallygate.gateway.saga.store.TransitionResult.APPLIED;
+import static tallygate.gateway.saga.store.TransitionResult.LOCKED;
+import static tallygate.gateway.saga.store.TransitionResult.LOST;
+import static tallygate.gateway.saga.store.TransitionResult.STALE;
 
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -27,17 +27,17 @@ import tallygate.gateway.mysql.jdbc.SqlErrorClassifier;
 import tallygate.gateway.mysql.jdbc.Transactor;
 import tallygate.gateway.mysql.payment.ObservedBookings;
 import tallygate.gateway.saga.Direction;
-import tallygate.gateway.saga.NewSaga;
 import tallygate.gateway.saga.SagaDefinition;
 import tallygate.gateway.saga.SagaLogEntry;
 import tallygate.gateway.saga.SagaSnapshot;
 import tallygate.gateway.saga.SagaStatus;
 import tallygate.gateway.saga.Sagas;
-import tallygate.gateway.saga.StartResult;
 import tallygate.gateway.saga.StepStatus;
-import tallygate.gateway.saga.Transition;
-import tallygate.gateway.saga.Transition.LeaseAction;
-import tallygate.gateway.saga.TransitionResult;
+import tallygate.gateway.saga.store.NewSaga;
+import tallygate.gateway.saga.store.StartResult;
+import tallygate.gateway.saga.store.Transition;
+import tallygate.gateway.saga.store.Transition.LeaseAction;
+import tallygate.gateway.saga.store.TransitionResult;
 import tallygate.gateway.task.Lease;
 import tallygate.gateway.task.StoreException;
 

@@ -24,18 +24,18 @@ import tallygate.gateway.audit.Actor;
 import tallygate.gateway.mysql.MySqlStores;
 import tallygate.gateway.mysql.TestDatabases;
 import tallygate.gateway.rendering.Raised;
-import tallygate.gateway.saga.MeasuredTimeouts;
-import tallygate.gateway.saga.NewSaga;
 import tallygate.gateway.saga.RetryDelays;
-import tallygate.gateway.saga.SagaAdminStore.ActionResult;
 import tallygate.gateway.saga.SagaDefinition;
 import tallygate.gateway.saga.SagaId;
 import tallygate.gateway.saga.SagaLogEntry;
-import tallygate.gateway.saga.SagaMaintenance;
 import tallygate.gateway.saga.SagaSnapshot;
 import tallygate.gateway.saga.Step;
 import tallygate.gateway.saga.StepStatus;
 import tallygate.gateway.saga.TimeoutRule;
+import tallygate.gateway.saga.monitor.MeasuredTimeouts;
+import tallygate.gateway.saga.monitor.SagaMaintenance;
+import tallygate.gateway.saga.store.NewSaga;
+import tallygate.gateway.saga.store.SagaAdminStore.ActionResult;
 
 /** Cluster-wide saga monitoring, definition changes and manual retries. */
 class SagaMonitorStoreTest {

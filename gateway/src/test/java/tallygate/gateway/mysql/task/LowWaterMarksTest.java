@@ -7,7 +7,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
-import tallygate.gateway.task.WorkStore.Scan;
+import tallygate.gateway.task.work.WorkStore.Scan;
 
 class LowWaterMarksTest {
     private static final Instant NOW = Instant.parse("2026-11-30T12:00:00Z");

@@ -106,7 +106,7 @@ public final class OrderMonth {
 
     private void take(Step step) throws Exception {
         if (step.at().isAfter(gateway.now())) {
-            gateway.runUntilIdle().pass(Duration.between(gateway.now(), step.at()));
+            gateway.runUntilIdle().passTo(step.at());
             gateway.runDueJobs();
         }
         List<Webhook> burst = new ArrayList<>(step.act().call());

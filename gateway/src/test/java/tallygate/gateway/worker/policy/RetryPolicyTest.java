@@ -19,9 +19,9 @@ import tallygate.callback.Outcome;
 import tallygate.config.Backoff;
 import tallygate.config.value.Jitter;
 import tallygate.gateway.task.LastOutcome;
-import tallygate.gateway.task.TaskTransition;
+import tallygate.gateway.task.work.TaskTransition;
 import tallygate.gateway.worker.SampleTasks;
-import tallygate.gateway.worker.TransitionPolicy;
+import tallygate.gateway.worker.outcome.TransitionPolicy;
 
 class RetryPolicyTest {
     private static final Optional<Duration> NO_RETRY_AFTER = Optional.empty();

@@ -14,9 +14,9 @@ import tallygate.gateway.alert.AlertKind;
 import tallygate.gateway.discrepancy.OutcomeText;
 import tallygate.gateway.node.LaneReading;
 import tallygate.gateway.node.NodeStore;
-import tallygate.gateway.task.LaneStore;
-import tallygate.gateway.task.TaskCounts;
 import tallygate.gateway.task.TaskStatus;
+import tallygate.gateway.task.admin.TaskCounts;
+import tallygate.gateway.task.work.LaneStore;
 
 /**
  * The status of one route across all nodes.

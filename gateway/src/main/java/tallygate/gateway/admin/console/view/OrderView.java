@@ -7,7 +7,7 @@ import java.util.OptionalLong;
 import tallygate.config.text.Language;
 import tallygate.gateway.admin.api.PaymentListApi;
 import tallygate.gateway.discrepancy.DiscrepancyRow;
-import tallygate.gateway.payment.LedgerRow;
+import tallygate.gateway.payment.query.LedgerRow;
 import tallygate.gateway.task.TaskId;
 
 /**

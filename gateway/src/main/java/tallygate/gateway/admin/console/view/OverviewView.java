@@ -14,8 +14,8 @@ import tallygate.gateway.ingest.EndpointService;
 import tallygate.gateway.operations.OperationsStore;
 import tallygate.gateway.publicurl.UrlStatus;
 import tallygate.gateway.reconcile.books.Coverage;
-import tallygate.gateway.task.TaskCounts;
 import tallygate.gateway.task.TaskStatus;
+import tallygate.gateway.task.admin.TaskCounts;
 
 /** What the overview shows, as read at one moment. */
 public record OverviewView(

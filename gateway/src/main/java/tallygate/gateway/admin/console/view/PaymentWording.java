@@ -12,8 +12,8 @@ import tallygate.gateway.ledger.Money;
 import tallygate.gateway.order.PaymentLine;
 import tallygate.gateway.order.PaymentState;
 import tallygate.gateway.order.PaymentSummary;
-import tallygate.gateway.payment.LedgerRow.Delivery;
-import tallygate.gateway.saga.OrderSagaState;
+import tallygate.gateway.payment.query.LedgerRow.Delivery;
+import tallygate.gateway.saga.store.OrderSagaState;
 import tallygate.gateway.task.InquiryTasks;
 
 /** How the console words a payment or an order: "Charged back · net EUR 0.00 · delivered to games". */

@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import tallygate.gateway.admin.api.LedgerQuery;
-import tallygate.gateway.payment.DailyTotals;
-import tallygate.gateway.payment.Sums;
+import tallygate.gateway.payment.query.DailyTotals;
+import tallygate.gateway.payment.query.Sums;
 
 /** The Totals page: a period's totals per currency, with a chart, and by day and account. */
 public record PaymentsView(LedgerQuery query, List<DailyTotals.Line> lines, List<String> accounts, boolean isComplete) {

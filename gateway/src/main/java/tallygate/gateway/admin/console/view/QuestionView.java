@@ -10,9 +10,9 @@ import tallygate.gateway.admin.console.view.Listing.Field;
 import tallygate.gateway.admin.console.view.Listing.Row;
 import tallygate.gateway.discrepancy.DiscrepancyRow;
 import tallygate.gateway.ledger.Fact;
-import tallygate.gateway.payment.HandFindings;
 import tallygate.gateway.payment.HandQuestion;
 import tallygate.gateway.payment.HandQuestion.Side;
+import tallygate.gateway.payment.hand.HandFindings;
 import tallygate.gateway.task.TaskRow;
 
 /** Shows a hand booking next to the movement that it may be, and what each answer would deliver. */

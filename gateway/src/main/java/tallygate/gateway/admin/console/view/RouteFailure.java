@@ -4,8 +4,8 @@ import java.time.Instant;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import tallygate.gateway.discrepancy.OutcomeText;
-import tallygate.gateway.task.BackoffStore;
 import tallygate.gateway.task.TaskId;
+import tallygate.gateway.task.work.BackoffStore;
 
 /** A route's latest attempt, which failed and which no success has followed. */
 public record RouteFailure(TaskId task, String error, Instant at, BackoffStore.Waiting waiting) {

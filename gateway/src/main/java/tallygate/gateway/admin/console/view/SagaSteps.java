@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import tallygate.gateway.saga.SagaAdminStore;
+import tallygate.gateway.saga.store.SagaAdminStore;
 
 /** The steps of a saga as a diagram: forward above, compensation below. */
 public final class SagaSteps {

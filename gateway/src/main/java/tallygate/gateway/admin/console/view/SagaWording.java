@@ -3,9 +3,9 @@ package tallygate.gateway.admin.console.view;
 import java.util.stream.Stream;
 import tallygate.gateway.admin.web.LocalUrls;
 import tallygate.gateway.discrepancy.OutcomeText;
-import tallygate.gateway.saga.SagaAdminStore;
 import tallygate.gateway.saga.SagaId;
 import tallygate.gateway.saga.SagaStatus;
+import tallygate.gateway.saga.store.SagaAdminStore;
 
 /** How the console words a saga, on its own pages and on those of its order and its discrepancy. */
 public final class SagaWording {

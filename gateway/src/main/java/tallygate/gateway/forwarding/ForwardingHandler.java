@@ -1,0 +1,173 @@
+package tallygate.gateway.forwarding;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import tallygate.callback.Delivery;
+import tallygate.callback.Outcome;
+import tallygate.callback.handler.Handler;
+import tallygate.callback.provider.BoundProvider;
+import tallygate.callback.provider.HeldKey;
+import tallygate.callback.provider.Resigner;
+import tallygate.gateway.task.RecoveredRequests;
+import tallygate.gateway.task.StoreException;
+import tallygate.gateway.task.TaskId;
+import tallygate.gateway.worker.dispatch.HandlerDecorator;
+import tallygate.signature.RawRequest;
+import tallygate.signature.UnusableKeyException;
+
+/**
+ * Prepares requests for a route with {@code format: original}. An aged signature is replaced, as the provider does for
+ * its own retries. Where that is impossible, a success response proves nothing, because some plugins refuse a
+ * signature with 2xx, so it is reported unless the body confirms it.
+ */
+public final class ForwardingHandler extends HandlerDecorator {
+    private static final Logger log = LoggerFactory.getLogger(ForwardingHandler.class);
+
+    /** A younger signature is forwarded as it is. */
+    private static final Duration FRESH = Duration.ofMinutes(2);
+
+    /**
+     * The part of the provider's window that is left for the transfer and the receiver's clock. With a shorter window,
+     * such as the 5 s of Paddle's SDKs, every attempt is signed.
+     */
+    private static final Duration MARGIN = Duration.ofMinutes(3);
+
+    /**
+     * The endpoint that a task came from.
+     *
+     * @param paths its paths other than {@code /callbacks/NAME}
+     */
+    public record Source(BoundProvider provider, List<String> paths) {}
+
+    /** @param key for public-key schemes */
+    public record Signing(boolean isEnabled, Optional<Resigner.OwnKey> key) {}
+
+    private final Signing signing;
+    private final Function<String, Optional<Source>> sources;
+    private final StaleSignatures stale;
+    private final InstantSource clock;
+
+    public ForwardingHandler(
+            Handler delegate,
+            Signing signing,
+            Function<String, Optional<Source>> sources,
+            StaleSignatures stale,
+            InstantSource clock) {
+        super(delegate);
+        this.signing = signing;
+        this.sources = sources;
+        this.stale = stale;
+        this.clock = clock;
+    }
+
+    @Override
+    public Outcome handle(Delivery delivery) throws InterruptedException {
+        Optional<Source> source = sources.apply(delivery.endpoint());
+        if (source.isEmpty()) {
+            return delegate.handle(delivery);
+        }
+        Resigner resigner = source.get().provider().resigner();
+        RawRequest request;
+        try {
+            request = signed(delivery, source.get().provider());
+        } catch (UnusableKeyException e) {
+            return new Outcome.Misconfigured("signing-key does not fit " + delivery.provider() + ": " + e.getMessage());
+        }
+        Outcome outcome = delegate.forward(
+                delivery.withRequest(request.withTarget(
+                        canonicalTarget(delivery.endpoint(), source.get().paths(), delivery.request()))),
+                source.get().provider().successTest(request));
+        if (!(outcome instanceof Outcome.Done done)) {
+            return outcome;
+        }
+        try {
+            var task = new TaskId(delivery.taskId());
+            Optional<String> defect = done.isConfirmed() ? Optional.empty() : defect(request, resigner);
+            if (defect.isPresent()) {
+                log.warn("task={} route={} success in response to {}", task, delivery.route(), defect.get());
+                stale.add(task);
+            } else if (delivery.handOut() > 1) {
+                stale.remove(task, delivery.source());
+            }
+            return outcome;
+        } catch (StoreException e) {
+            return new Outcome.Unknown("the state of the signature could not be recorded: " + e.getMessage());
+        }
+    }
+
+    private RawRequest signed(Delivery delivery, BoundProvider provider) {
+        Instant now = clock.instant();
+        Resigner resigner = provider.resigner();
+        RawRequest request = delivery.request();
+        if (request.remoteAddress().equals(RecoveredRequests.FROM_EVENT_LIST)
+                && request.headers().isEmpty()) {
+            // Signed with the first secret, which need not be the current one.
+            Set<String> all = provider.keys().stream().map(HeldKey::id).collect(Collectors.toSet());
+            var keys = new Resigner.Keys(all, validKeys(provider, now), signing.key());
+            return resigner.webhookOf(request.body(), now)
+                    .map(webhook -> resigner.resign(webhook, now, keys).orElse(webhook))
+                    .orElse(request);
+        }
+        boolean isDue = signing.isEnabled()
+                && resigner.signedTime(request)
+                        .filter(time -> needsSignature(time, now))
+                        .isPresent();
+        if (!isDue) {
+            return request;
+        }
+        var keys =
+                new Resigner.Keys(validKeys(provider, delivery.receivedAt()), validKeys(provider, now), signing.key());
+        return resigner.resign(request, now, keys).orElse(request);
+    }
+
+    /** A receiver that installed our public key may no longer have the provider's, so that key signs every attempt. */
+    private static boolean needsSignature(Resigner.SignedTime time, Instant now) {
+        Duration fresh = time.window()
+                .map(window -> window.minus(MARGIN))
+                .filter(part -> part.compareTo(FRESH) < 0)
+                .orElse(FRESH);
+        return time.isPublicKey() || Duration.between(time.at(), now).compareTo(fresh) > 0;
+    }
+
+    private static Set<String> validKeys(BoundProvider provider, Instant at) {
+        return provider.keys().stream()
+                .filter(key -> key.notBefore().filter(at::isBefore).isEmpty())
+                .filter(key -> key.notAfter().filter(end -> !at.isBefore(end)).isEmpty())
+                .map(HeldKey::id)
+                .collect(Collectors.toSet());
+    }
+
+    /**
+     * The handler forwards what follows {@code /callbacks/NAME}, so the endpoint's other paths are rewritten to that.
+     */
+    private static String canonicalTarget(String endpoint, List<String> paths, RawRequest request) {
+        return paths.stream()
+                .map(path -> path.endsWith("/") ? path : path + "/")
+                .filter(request.path()::startsWith)
+                .findFirst()
+                .map(path -> "/callbacks/" + endpoint + "/" + request.target().substring(path.length()))
+                .orElse(request.target());
+    }
+
+    /** Why a receiver that verifies this request would have refused it. */
+    private Optional<String> defect(RawRequest sent, Resigner resigner) {
+        if (sent.remoteAddress().startsWith(RecoveredRequests.MARK)) {
+            return Optional.of("a recovered event without a signature");
+        }
+        Instant now = clock.instant();
+        return resigner.signedTime(sent)
+                .filter(time -> time.window()
+                        .filter(window -> !now.isBefore(time.at().plus(window)))
+                        .isPresent())
+                .map(time -> "a signature that was "
+                        + Duration.between(time.at(), now).toSeconds() + " s old");
+    }
+}

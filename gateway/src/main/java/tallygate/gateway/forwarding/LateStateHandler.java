@@ -1,0 +1,115 @@
+package tallygate.gateway.forwarding;
+
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import tallygate.callback.Delivery;
+import tallygate.callback.Outcome;
+import tallygate.callback.handler.Handler;
+import tallygate.gateway.audit.Actor;
+import tallygate.gateway.discrepancy.DiscrepancyFinding;
+import tallygate.gateway.discrepancy.DiscrepancyKind;
+import tallygate.gateway.discrepancy.DiscrepancyStore;
+import tallygate.gateway.discrepancy.Sentence;
+import tallygate.gateway.task.LeasedTask;
+import tallygate.gateway.task.StoreException;
+import tallygate.gateway.task.TaskId;
+import tallygate.gateway.task.TaskStatus;
+import tallygate.gateway.task.admin.AdminStore;
+import tallygate.gateway.task.admin.ChangeResult;
+import tallygate.gateway.task.admin.StateChange;
+import tallygate.gateway.task.work.LeasedHandler;
+import tallygate.gateway.worker.dispatch.DeliveryFactory;
+import tallygate.gateway.worker.dispatch.HandlerDecorator;
+
+/** After a plugin has accepted a {@link LateState}, sends the newest state again and reports the order of events. */
+public final class LateStateHandler extends HandlerDecorator implements LeasedHandler {
+    private static final Logger log = LoggerFactory.getLogger(LateStateHandler.class);
+    private static final Actor GATEWAY = new Actor("ordering", "gateway");
+
+    private final Function<LeasedTask, Optional<LateState>> lateStates;
+    private final AdminStore tasks;
+    private final DiscrepancyStore discrepancies;
+
+    public LateStateHandler(
+            Handler delegate,
+            Function<LeasedTask, Optional<LateState>> lateStates,
+            AdminStore tasks,
+            DiscrepancyStore discrepancies) {
+        super(delegate);
+        this.lateStates = lateStates;
+        this.tasks = tasks;
+        this.discrepancies = discrepancies;
+    }
+
+    @Override
+    public Outcome handle(LeasedTask task) throws InterruptedException {
+        Optional<LateState> late;
+        try {
+            // Read first, so that a database failure does not repeat an ordinary delivery.
+            late = task.isInOrder() ? Optional.empty() : lateStates.apply(task);
+        } catch (StoreException e) {
+            return new Outcome.Retry("the related events could not be read: " + e.getMessage(), Optional.empty());
+        }
+        Delivery delivery = DeliveryFactory.of(task);
+        Outcome outcome = delegate.handle(delivery);
+        if (late.isPresent() && outcome instanceof Outcome.Done) {
+            try {
+                repair(delivery, late.get(), subject(task, late.get()));
+            } catch (StoreException e) {
+                return new Outcome.Unknown("the order of events could not be recorded: " + e.getMessage());
+            }
+        }
+        return outcome;
+    }
+
+    /** The subscription or payment, which has one open discrepancy however many of its events are late. */
+    private static String subject(LeasedTask task, LateState state) {
+        return Stream.of(
+                        StripeEvents.subscriptionOf(task.eventType(), task.content()),
+                        task.payment().paymentId(),
+                        state.late().event().object())
+                .filter(id -> !id.isEmpty())
+                .findFirst()
+                .orElse(task.bizId());
+    }
+
+    private void repair(Delivery delivery, LateState state, String subject) {
+        TaskId newest = state.newest().task();
+        boolean isRepeated = state.canRepeatNewest()
+                && tasks.change(new StateChange(
+                                newest,
+                                TaskStatus.SUCCESS,
+                                TaskStatus.PENDING,
+                                GATEWAY,
+                                "the older event of delivery " + delivery.taskId() + " followed it"))
+                        instanceof ChangeResult.Made;
+        log.info(
+                "task={} route={} newest={} repeated={} delivered after a newer event",
+                delivery.taskId(),
+                delivery.route(),
+                newest,
+                isRepeated);
+        RelatedEvent late = state.late().event();
+        Sentence why = Sentence.of(
+                isRepeated ? "webhook.late-repeated" : "webhook.late",
+                late.type(),
+                delivery.bizId().isEmpty() ? subject : delivery.bizId(),
+                state.newest().event().type(),
+                newest);
+        // An operator who has resolved an earlier report has not seen this event.
+        String reference = subject;
+        for (int number = 2;
+                discrepancies.open(finding(delivery, reference, why)) instanceof DiscrepancyStore.Opened.Settled;
+                number++) {
+            reference = subject + "#" + number;
+        }
+    }
+
+    private static DiscrepancyFinding finding(Delivery delivery, String reference, Sentence why) {
+        return DiscrepancyFinding.of(DiscrepancyKind.OUT_OF_ORDER.code(), delivery.source(), reference, "delivery", why)
+                .about(delivery.taskId(), delivery.bizId());
+    }
+}

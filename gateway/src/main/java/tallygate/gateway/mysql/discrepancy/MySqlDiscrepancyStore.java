@@ -1,0 +1,255 @@
+package tallygate.gateway.mysql.discrepancy;
+
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BiConsumer;
+import java.util.stream.Collectors;
+import tallygate.gateway.audit.Actor;
+import tallygate.gateway.discrepancy.DiscrepancyFinding;
+import tallygate.gateway.discrepancy.DiscrepancyKind;
+import tallygate.gateway.discrepancy.DiscrepancyMove;
+import tallygate.gateway.discrepancy.DiscrepancyQuery;
+import tallygate.gateway.discrepancy.DiscrepancyRow;
+import tallygate.gateway.discrepancy.DiscrepancyStatus;
+import tallygate.gateway.discrepancy.DiscrepancyStore;
+import tallygate.gateway.ledger.HandBooking;
+import tallygate.gateway.mysql.audit.AuditSql;
+import tallygate.gateway.mysql.jdbc.IdColumns;
+import tallygate.gateway.mysql.jdbc.JdbcSession;
+import tallygate.gateway.mysql.jdbc.Params;
+import tallygate.gateway.mysql.jdbc.TextColumns;
+import tallygate.gateway.mysql.jdbc.Transactor;
+import tallygate.gateway.mysql.payment.DiscrepancyWriter;
+import tallygate.gateway.mysql.payment.HandBookings;
+import tallygate.gateway.payment.hand.AdjustmentPlanner;
+
+/** Stores discrepancies. Each transition commits together with its audit entry. */
+public final class MySqlDiscrepancyStore implements DiscrepancyStore {
+
+    public static final DiscrepancyWriter WRITER =
+            new DiscrepancyWriter(MySqlDiscrepancyStore::open, MySqlDiscrepancyStore::explain);
+
+    private final Transactor transactor;
+
+    public MySqlDiscrepancyStore(Transactor transactor) {
+        this.transactor = transactor;
+    }
+
+    @Override
+    public Opened open(DiscrepancyFinding finding) {
+        return transactor.transaction("open discrepancy", session -> open(session, finding));
+    }
+
+    /** Runs in the caller's transaction. */
+    public static Opened open(JdbcSession session, DiscrepancyFinding finding) throws SQLException {
+        Params params = session.prepare(
+                DiscrepancySql.INSERT,
+                finding.kind(),
+                IdColumns.column(finding.source()),
+                IdColumns.column(finding.reference()),
+                TextColumns.truncate(finding.statement(), 255),
+                finding.task(),
+                IdColumns.column(finding.bizId()));
+        int inserted = amounts(params, finding).update();
+        DiscrepancyRow row = byKey(session, finding.source(), finding.reference(), finding.kind())
+                .orElseThrow(
+                        () -> new IllegalStateException("a discrepancy that was inserted is not there: " + finding));
+        if (inserted == 1) {
+            return new Opened.Fresh(row.id());
+        }
+        if (row.status() != DiscrepancyStatus.RESOLVED) {
+            seen(session, DiscrepancySql.SEEN, row, finding);
+            return new Opened.Known(row.id());
+        }
+        if (!row.resolvedBy().equals(RECONCILE.name())) {
+            return new Opened.Settled(row.id());
+        }
+        seen(session, DiscrepancySql.REOPEN_SEEN, row, finding);
+        audit(session, RECONCILE, new DiscrepancyMove.Reopen("found again in " + finding.statement()), row);
+        return new Opened.Reopened(row.id());
+    }
+
+    private static Params amounts(Params params, DiscrepancyFinding finding) throws SQLException {
+        return params.addAll(
+                finding.oursMinor(),
+                finding.theirsMinor(),
+                finding.currency(),
+                TextColumns.truncate(finding.detail(), 1000),
+                finding.day(),
+                finding.sentence().key().isEmpty() || finding.detail().length() > 1000
+                        ? null
+                        : finding.sentence().toJson().toString(),
+                finding.delivery().ordinal());
+    }
+
+    private static void seen(JdbcSession session, String sql, DiscrepancyRow row, DiscrepancyFinding finding)
+            throws SQLException {
+        Params params = session.prepare(
+                sql, TextColumns.truncate(finding.statement(), 255), finding.task(), IdColumns.column(finding.bizId()));
+        // The row is locked, so a count of 0 only means that the same values were written within one millisecond.
+        amounts(params, finding).addAll(row.id(), row.version()).update();
+    }
+
+    @Override
+    public Moved move(long id, int seenVersion, DiscrepancyMove move, Actor actor) {
+        Moved moved = transactor.transaction("change discrepancy", session -> {
+            Optional<DiscrepancyRow> seen = find(session, id);
+            if (seen.isEmpty()) {
+                return new Moved.Missing();
+            }
+            new HandBookings(session).answering(seen.get().finding());
+            return moved(
+                    session,
+                    session.prepare(DiscrepancySql.FIND_LOCKED, id).one(DiscrepancyRows::row),
+                    seenVersion,
+                    move,
+                    actor);
+        });
+        if (moved instanceof Moved.Made(DiscrepancyRow after) && after.isAccepted()) {
+            AdjustmentPlanner.acceptance(after)
+                    .ifPresent(accepted -> transactor.transaction("compare acceptance", session -> {
+                        new HandBookings(session).compare(accepted, true, WRITER);
+                        return accepted;
+                    }));
+        }
+        return moved;
+    }
+
+    private static Moved moved(JdbcSession session, DiscrepancyRow before, int seen, DiscrepancyMove move, Actor actor)
+            throws SQLException {
+        if (before.version() != seen || !before.status().next().contains(move.target())) {
+            return new Moved.Stale(before);
+        }
+        int changed = apply(session, before, move, actor);
+        if (changed != 1) {
+            throw new IllegalStateException(
+                    changed + " rows of discrepancy " + before.id() + " changed under its lock, rolled back");
+        }
+        DiscrepancyRow after = audit(session, actor, move, before);
+        Optional<HandBooking> acceptance = AdjustmentPlanner.acceptance(after);
+        if (acceptance.isPresent() && after.isAccepted() != before.isAccepted()) {
+            var bookings = new HandBookings(session);
+            bookings.save(acceptance.get());
+            bookings.compare(acceptance.get(), false, WRITER);
+        }
+        return new Moved.Made(after);
+    }
+
+    private static int apply(JdbcSession session, DiscrepancyRow row, DiscrepancyMove move, Actor actor)
+            throws SQLException {
+        Params params = switch (move) {
+            case DiscrepancyMove.Assign(var owner, var note) ->
+                session.prepare(DiscrepancySql.ASSIGN, owner, TextColumns.truncate(note, 1000));
+            case DiscrepancyMove.Resolve resolve ->
+                session.prepare(DiscrepancySql.RESOLVE, TextColumns.truncate(resolve.stored(), 1000), actor.name());
+            case DiscrepancyMove.Reopen(var note) -> session.prepare(DiscrepancySql.REOPEN, note);
+        };
+        return params.addAll(row.id(), row.version()).update();
+    }
+
+    private static DiscrepancyRow audit(JdbcSession session, Actor actor, DiscrepancyMove move, DiscrepancyRow before)
+            throws SQLException {
+        DiscrepancyRow after = find(session, before.id()).orElseThrow();
+        var entry = new AuditSql.Entry(
+                move.action(),
+                "discrepancy",
+                Long.toString(before.id()),
+                before.stateLine(),
+                after.stateLine(),
+                move.note());
+        AuditSql.write(session, actor, entry);
+        return after;
+    }
+
+    @Override
+    public boolean explain(String source, String reference, String kind, String how) {
+        return transactor.transaction("explain discrepancy", session -> explain(session, source, reference, kind, how));
+    }
+
+    /** Runs in the caller's transaction. */
+    public static boolean explain(JdbcSession session, String source, String reference, String kind, String how)
+            throws SQLException {
+        Optional<DiscrepancyRow> row = byKey(session, source, reference, kind);
+        if (row.isEmpty() || row.get().status() == DiscrepancyStatus.RESOLVED) {
+            return false;
+        }
+        var resolve = new DiscrepancyMove.Resolve(TextColumns.truncate(how, 1000));
+        moved(session, row.get(), row.get().version(), resolve, RECONCILE);
+        return true;
+    }
+
+    private static Optional<DiscrepancyRow> byKey(JdbcSession session, String source, String reference, String kind)
+            throws SQLException {
+        return session.prepare(
+                        DiscrepancySql.BY_KEY_LOCKED, IdColumns.column(source), IdColumns.column(reference), kind)
+                .first(DiscrepancyRows::row);
+    }
+
+    @Override
+    public Optional<DiscrepancyRow> findAccepted(String source, String reference, String kind) {
+        return transactor
+                .transaction("find discrepancy", session -> byKey(session, source, reference, kind))
+                .filter(DiscrepancyRow::isAccepted);
+    }
+
+    @Override
+    public Optional<DiscrepancyRow> find(long id) {
+        return transactor.read("find discrepancy", session -> find(session, id));
+    }
+
+    private static Optional<DiscrepancyRow> find(JdbcSession session, long id) throws SQLException {
+        return session.prepare(DiscrepancySql.FIND, id).first(DiscrepancyRows::row);
+    }
+
+    @Override
+    public List<DiscrepancyRow> list(DiscrepancyQuery query) {
+        List<String> conditions = new ArrayList<>(List.of("id < ?"));
+        List<Object> values = new ArrayList<>(List.of(query.before()));
+        BiConsumer<String, Optional<?>> filter = (condition, value) -> value.ifPresent(present -> {
+            conditions.add(condition);
+            values.add(present);
+        });
+        filter.accept("source = ?", query.source().map(IdColumns::column));
+        query.kind().map(DiscrepancyKind::selectedBy).ifPresent(kinds -> {
+            conditions.add("kind IN (" + String.join(", ", Collections.nCopies(kinds.size(), "?")) + ")");
+            values.addAll(kinds);
+        });
+        query.order().map(IdColumns::column).ifPresent(order -> {
+            // A statement's row need not name the order that the ledger knows.
+            conditions.add("(biz_id = ? OR task_id IN (SELECT t.id FROM async_task t WHERE t.biz_id = ?))");
+            values.addAll(List.of(order, order));
+        });
+        filter.accept("task_id = ?", query.task());
+        filter.accept("COALESCE(bill_day, DATE(opened_at)) >= ?", query.from());
+        filter.accept("COALESCE(bill_day, DATE(opened_at)) <= ?", query.through());
+        if (!query.statuses().isEmpty()) {
+            // At most three enum codes, so there are only a few distinct statements.
+            conditions.add(query.statuses().stream()
+                    .map(status -> Integer.toString(status.code()))
+                    .sorted()
+                    .collect(Collectors.joining(", ", "status IN (", ")")));
+        }
+        values.add(query.limit());
+        return transactor.list(
+                "list discrepancies", DiscrepancyRows::row, DiscrepancySql.list(conditions), values.toArray());
+    }
+
+    @Override
+    public List<Count> counts() {
+        return transactor.list(
+                "count discrepancies",
+                row -> new Count(
+                        row.text("source"), row.getString("kind"), row.getLong("total"), row.getLong("oldest_seconds")),
+                DiscrepancySql.COUNTS);
+    }
+
+    @Override
+    public long countUnfetchedEvents() {
+        return transactor.read(
+                "count unfetched events",
+                session -> session.prepare(DiscrepancySql.UNFETCHED_EVENTS).number());
+    }
+}

@@ -1,0 +1,5 @@
+/** Stores discrepancies. */
+@NullMarked
+package tallygate.gateway.mysql.discrepancy;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,113 @@
+package tallygate.gateway.payment.check;
+
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import tallygate.gateway.alert.Alert;
+import tallygate.gateway.alert.AlertKind;
+import tallygate.gateway.discrepancy.DiscrepancyFinding;
+import tallygate.gateway.discrepancy.DiscrepancyQuery;
+import tallygate.gateway.discrepancy.DiscrepancyRow;
+import tallygate.gateway.discrepancy.DiscrepancyStatus;
+import tallygate.gateway.discrepancy.DiscrepancyStore;
+import tallygate.gateway.payment.LedgerState;
+import tallygate.gateway.payment.plan.LedgerFindings;
+import tallygate.gateway.payment.query.LedgerCheckStore;
+import tallygate.gateway.payment.query.LedgerCheckStore.Scan;
+import tallygate.gateway.payment.query.LedgerStore;
+import tallygate.gateway.payment.query.Period;
+import tallygate.gateway.runtime.NextRun;
+import tallygate.gateway.runtime.RuntimeContext;
+
+/**
+ * Watches the ledger in the background: checks changed payments promptly and all others in turn, and notices a stalled
+ * booking.
+ */
+public final class LedgerMonitor {
+    public static final Duration INTERVAL = Duration.ofSeconds(5);
+
+    private static final String SUBJECT = "ledger";
+    private static final Duration DELAY_MAX = Duration.ofSeconds(30);
+    /**
+     * The check rests this many times as long as it has worked. Under full load it falls behind, and catches up later.
+     */
+    private static final int REST_FACTOR = 30;
+
+    private static final Duration REST_MAX = Duration.ofMinutes(1);
+    private static final int RECHECKS = 20;
+
+    private final LedgerCheckStore store;
+    private final LedgerStore ledger;
+    private final DiscrepancyStore discrepancies;
+    private final RuntimeContext runtime;
+    private long recheckBefore = Long.MAX_VALUE;
+
+    public LedgerMonitor(
+            LedgerCheckStore store, LedgerStore ledger, DiscrepancyStore discrepancies, RuntimeContext runtime) {
+        this.store = store;
+        this.ledger = ledger;
+        this.discrepancies = discrepancies;
+        this.runtime = runtime;
+    }
+
+    /** Checks the next page of the payments with new tasks. */
+    public NextRun checkChanged() {
+        return NextRun.after(step(Scan.CHANGED).orElse(INTERVAL));
+    }
+
+    /** Checks the next page of all payments, rows and tasks, and resolves the differences that are gone. */
+    public void sweep() {
+        Scan.COMPLETE.forEach(this::step);
+        List<DiscrepancyRow> open = discrepancies.list(new DiscrepancyQuery(
+                Set.of(DiscrepancyStatus.OPEN),
+                Optional.empty(),
+                Optional.of(LedgerFindings.DIFFERS),
+                recheckBefore,
+                RECHECKS));
+        recheckBefore = open.size() < RECHECKS ? Long.MAX_VALUE : open.getLast().id();
+        for (DiscrepancyRow row : open) {
+            DiscrepancyFinding found = row.finding();
+            if (store.check(found.reference(), found.bizId()).isEmpty()) {
+                discrepancies.explain(found.source(), found.reference(), found.kind(), "The payment adds up again.");
+            }
+        }
+    }
+
+    /** Returns the pause before the next page; empty if it was not this node's turn. */
+    private Optional<Duration> step(Scan scan) {
+        return store.claim(scan).map(cursor -> {
+            long began = runtime.nanos().getAsLong();
+            LedgerCheckStore.Page page = store.check(scan, cursor, Period.ALWAYS);
+            page.differences().forEach(difference -> discrepancies.open(LedgerFindings.differs(difference)));
+            Duration rest =
+                    Duration.ofNanos(Math.min((runtime.nanos().getAsLong() - began) * REST_FACTOR, REST_MAX.toNanos()));
+            Duration pause = page.isLast() && rest.compareTo(INTERVAL) < 0 ? INTERVAL : rest;
+            store.advance(scan, page.isLast() && scan != Scan.CHANGED ? "" : page.cursor(), pause);
+            return pause;
+        });
+    }
+
+    /** @param error why booking last failed on this node */
+    public void watchBooking(Optional<String> error) {
+        Duration delay = store.bookingDelay();
+        if (delay.compareTo(DELAY_MAX) < 0) {
+            runtime.alerts().resolve(AlertKind.BOOKING_STALLED, SUBJECT);
+            return;
+        }
+        String cause = ledger.state() == LedgerState.WAITING_FOR_OLDER_NODES
+                ? "Booking starts once the last node of a version before 0.3.0 has left."
+                : "The log of the jobs ledger-booking and payment-linking names the cause.";
+        Map<String, String> facts = new HashMap<>(Map.of("waiting_seconds", Long.toString(delay.toSeconds())));
+        error.ifPresent(text -> facts.put("error", text));
+        runtime.alerts()
+                .raise(new Alert(
+                        AlertKind.BOOKING_STALLED,
+                        SUBJECT,
+                        Alert.Severity.CRITICAL,
+                        "Payments are acknowledged and stored, but not booked or delivered. " + cause,
+                        facts));
+    }
+}

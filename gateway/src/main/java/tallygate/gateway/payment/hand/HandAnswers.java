@@ -1,0 +1,187 @@
+package tallygate.gateway.payment.hand;
+
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import tallygate.gateway.ledger.EffectKey;
+import tallygate.gateway.ledger.HandBooking;
+import tallygate.gateway.ledger.HandPair;
+import tallygate.gateway.payment.HandQuestion;
+import tallygate.gateway.payment.HandQuestion.Answer;
+import tallygate.gateway.payment.HandQuestion.Outcome;
+import tallygate.gateway.payment.PaymentTask;
+
+/**
+ * The questions of one booking: takes in the answers that operators have given, asks new ones, and closes those that
+ * are outdated.
+ */
+public final class HandAnswers {
+    /**
+     * @param resolved the references of those whose discrepancy an operator has resolved
+     * @param inherited the discrepancies for which version 0.5.0 holds tasks. It stored no pair
+     * @param closed the resolved discrepancies of the same orders, which are all that it kept of an answer
+     */
+    public record Stored(
+            List<HandQuestion> questions, Set<String> resolved, List<Inherited> inherited, List<Inherited> closed) {
+        public static final Stored NONE = new Stored(List.of(), Set.of(), List.of(), List.of());
+    }
+
+    /** @param reference the effect that waits. The order and amount are the hand booking's */
+    public record Inherited(String account, String reference, long task, String order, long minor) {}
+
+    private static final String OUTDATED =
+            "The movement or the hand booking has changed, so this question no longer applies.";
+
+    private final Map<String, HandQuestion> questions = new LinkedHashMap<>();
+    private final Set<String> current = new HashSet<>();
+    private final Stored stored;
+    private final HandActions actions;
+
+    HandAnswers(Stored stored, HandActions actions) {
+        this.stored = stored;
+        this.actions = actions;
+        stored.questions().forEach(question -> questions.put(question.reference(), question));
+    }
+
+    /** Stores the answer to the pair's open question, if there is one. */
+    void read(HandPair pair, List<PaymentTask> tasks) {
+        tasks.stream().filter(PaymentTask::awaitsAnswer).forEach(task -> adopt(pair, task));
+        open(pair).ifPresent(question -> given(question, tasks).ifPresent(answer -> answer(question, answer)));
+    }
+
+    /** Whether the answer is "same money", even if {@link #read} has not stored it yet. */
+    boolean isSame(HandPair pair, List<PaymentTask> tasks) {
+        return open(pair)
+                .flatMap(question -> given(question, tasks))
+                .orElse(to(pair))
+                .isSame();
+    }
+
+    /** Releasing a task says "another movement", and resolving a task or the discrepancy "same money". */
+    private Optional<Answer> given(HandQuestion question, List<PaymentTask> tasks) {
+        List<PaymentTask> waiting =
+                tasks.stream().filter(PaymentTask::awaitsAnswer).toList();
+        if (waiting.stream().noneMatch(task -> task.id().value() == question.task())) {
+            return Optional.empty();
+        }
+        if (waiting.stream().anyMatch(task -> !task.isHeld() && !task.isRejected())) {
+            return Optional.of(Answer.ANOTHER);
+        }
+        if (waiting.stream().anyMatch(PaymentTask::isRejected)) {
+            return Optional.of(Answer.SAME_UNDELIVERED);
+        }
+        return stored.resolved().contains(question.reference())
+                ? Optional.of(question.isInherited() ? Answer.SAME_UNDELIVERED : Answer.SAME)
+                : Optional.empty();
+    }
+
+    /** A question of version 0.5.0 is about the likeliest pair with the order and amount that it names. */
+    private void adopt(HandPair pair, PaymentTask task) {
+        for (Inherited old : stored.inherited()) {
+            if (old.task() == task.id().value()
+                    && !questions.containsKey(old.reference())
+                    && open(pair).isEmpty()
+                    && old.order().equals(pair.booking().order())
+                    && old.minor() == pair.booking().amount().minor()) {
+                save(HandQuestion.of(
+                                pair,
+                                old.task(),
+                                task.fact().isAdjustment() ? Outcome.DROP_ADJUSTMENT : Outcome.REPLACE)
+                        .under(old.reference()));
+            }
+        }
+    }
+
+    /** Whether version 0.5.0 has had an answer about the booking while this effect waited. */
+    boolean hadAnswer(HandBooking booking, EffectKey waited) {
+        return stored.closed().stream()
+                .anyMatch(old -> old.reference().equals(waited.toString())
+                        && old.account().equals(booking.account())
+                        && old.order().equals(booking.order())
+                        && old.minor() == booking.amount().minor());
+    }
+
+    private void answer(HandQuestion question, Answer answer) {
+        save(question.with(answer));
+        close(
+                question,
+                answer == Answer.ANOTHER ? "It is another movement." : "It is the same movement, and counts once.");
+    }
+
+    private Optional<HandQuestion> open(HandPair pair) {
+        return questions.values().stream()
+                .filter(question -> question.answer() == Answer.NONE && question.shows(pair))
+                .findFirst();
+    }
+
+    /**
+     * "Same money" lapses if an order or amount changes before it is applied, since it would then do something else.
+     */
+    Answer to(HandPair pair) {
+        return questions.values().stream()
+                .filter(question -> question.answer().isSame()
+                        ? question.shows(pair)
+                        : question.isAbout(pair) && question.answer() != Answer.NONE)
+                .map(HandQuestion::answer)
+                .findFirst()
+                .orElse(Answer.NONE);
+    }
+
+    /** The orders of the hand bookings that an operator has called the same money as a movement without one. */
+    Stream<String> confirmedOrders() {
+        return questions.values().stream()
+                .filter(question -> question.answer().isSame()
+                        && question.movement().order().isEmpty())
+                .map(question -> question.booking().order())
+                .filter(order -> !order.isEmpty());
+    }
+
+    private List<HandQuestion> about(HandBooking booking) {
+        return questions.values().stream()
+                .filter(question -> question.isAbout(booking))
+                .toList();
+    }
+
+    void ask(HandPair pair, long task, Outcome outcome) {
+        HandQuestion question =
+                open(pair).filter(HandQuestion::isInherited).orElse(HandQuestion.of(pair, task, outcome));
+        current.add(question.reference());
+        if (!question.equals(questions.get(question.reference()))) {
+            save(question);
+            actions.findings.add(HandFindings.of(question));
+        }
+    }
+
+    /** Closes the open questions of these tasks that were not asked again. */
+    void closeOthers(Set<Long> tasks) {
+        questions.values().stream()
+                .filter(question -> question.answer() == Answer.NONE
+                        && tasks.contains(question.task())
+                        && !current.contains(question.reference()))
+                .forEach(question -> close(question, OUTDATED));
+        stored.inherited().stream()
+                .filter(old -> !current.contains(old.reference()))
+                .forEach(
+                        old -> actions.closings.add(new HandActions.Closing(old.account(), old.reference(), OUTDATED)));
+    }
+
+    /** An adjustment that was voided or replaced no longer counts twice. */
+    void closeWarnings(HandBooking adjustment) {
+        about(adjustment).stream()
+                .filter(question -> question.answer() == Answer.NOT_NEEDED)
+                .forEach(question -> close(question, OUTDATED));
+    }
+
+    private void save(HandQuestion question) {
+        questions.put(question.reference(), question);
+        actions.questions.add(question);
+    }
+
+    private void close(HandQuestion question, String how) {
+        actions.closings.add(new HandActions.Closing(question.account(), question.reference(), how));
+    }
+}

@@ -1,0 +1,277 @@
+package tallygate.gateway.payment.plan;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import tallygate.gateway.discrepancy.DiscrepancyFinding;
+import tallygate.gateway.discrepancy.DiscrepancyKind;
+import tallygate.gateway.discrepancy.Sentence;
+import tallygate.gateway.ledger.Conflict;
+import tallygate.gateway.ledger.EffectKey;
+import tallygate.gateway.ledger.Entry;
+import tallygate.gateway.ledger.Fact;
+import tallygate.gateway.ledger.Money;
+import tallygate.gateway.ledger.OrderReference;
+import tallygate.gateway.ledger.Report;
+import tallygate.gateway.payment.OpenGap;
+import tallygate.gateway.payment.PaymentTask;
+import tallygate.gateway.payment.query.LedgerCheckStore;
+import tallygate.gateway.task.EffectKeys;
+
+/** The discrepancies that booking opens. */
+public final class LedgerFindings {
+    /** All events of one endpoint and type share one discrepancy until it is resolved. */
+    public static final String UNBOOKED = DiscrepancyKind.UNBOOKED_EVENT.code();
+
+    public static final String BOOKING_FAILED = DiscrepancyKind.BOOKING_FAILED.code();
+    public static final String DIFFERS = DiscrepancyKind.LEDGER_DIFFERS.code();
+    public static final String UNDELIVERED = DiscrepancyKind.CORRECTION_UNDELIVERED.code();
+
+    public static final String BOOKED_BY_HAND = DiscrepancyKind.BOOKED_BY_HAND.code();
+
+    public static final String FOUND_BY = "ledger";
+    /** Marks the discrepancies that the ledger resolves once their gaps have closed. */
+    public static final String FOUND_BY_GAP = "announcement";
+
+    private static final String UNKNOWN_TYPE_TEXT = "ledger.unknown-type";
+    private static final int NAMED_MAX = 3;
+
+    private LedgerFindings() {}
+
+    static DiscrepancyFinding of(Conflict conflict, PaymentTask task) {
+        Fact chosen = conflict.chosen();
+        Fact rival = conflict.rival();
+        if (chosen.reference().tier() == OrderReference.Tier.OPERATOR) {
+            String order = chosen.reference().order();
+            return about(
+                    task,
+                    DiscrepancyKind.ORDER_CONFLICT.code(),
+                    conflict.reference(),
+                    order,
+                    OptionalLong.empty(),
+                    "",
+                    Sentence.of(
+                            "ledger.carried-order",
+                            conflict.reference(),
+                            order,
+                            rival.eventId(),
+                            rival.reference().order()));
+        }
+        boolean isOrder = conflict.subject() == Conflict.Subject.ORDER;
+        Sentence detail = isOrder
+                ? Sentence.of(
+                        "ledger.order-conflict",
+                        chosen.eventId(),
+                        chosen.reference().order(),
+                        rival.eventId(),
+                        rival.reference().order())
+                : Sentence.of(
+                        rival.announcement().isDenial() ? "ledger.denied" : "ledger.amount-conflict",
+                        chosen.eventId(),
+                        rival.eventId());
+        return DiscrepancyFinding.of(
+                        isOrder ? DiscrepancyKind.ORDER_CONFLICT.code() : DiscrepancyKind.AMOUNT_CONFLICT.code(),
+                        chosen.account(),
+                        conflict.reference(),
+                        FOUND_BY,
+                        detail)
+                .about(task.id().value(), chosen.reference().order())
+                .withAmounts(
+                        isOrder ? OptionalLong.empty() : minor(chosen),
+                        isOrder ? OptionalLong.empty() : minor(rival),
+                        isOrder ? "" : amount(chosen).map(Money::currency).orElse(""));
+    }
+
+    private static Optional<Money> amount(Fact fact) {
+        return fact.report().flatMap(Report::amount);
+    }
+
+    private static OptionalLong minor(Fact fact) {
+        return amount(fact).map(money -> OptionalLong.of(money.minor())).orElse(OptionalLong.empty());
+    }
+
+    static DiscrepancyFinding unbooked(PaymentTask task, String order, String cause) {
+        PaymentTask.Event event = task.event();
+        return about(
+                task,
+                UNBOOKED,
+                event.endpoint() + " " + event.type(),
+                order,
+                "Endpoint %s received events of type %s that may have moved money, but %s. The latest is %s%s. Book them by hand; the task list shows all of this type."
+                        .formatted(
+                                event.endpoint(),
+                                event.type(),
+                                cause,
+                                event.id(),
+                                order.isEmpty() ? "" : ", for order " + order));
+    }
+
+    /** @param reference the gap's group, numbered if earlier ones are taken */
+    public static DiscrepancyFinding of(OpenGap gap, String reference) {
+        Sentence event = gap.order().isEmpty()
+                ? Sentence.verbatim(gap.eventId())
+                : Sentence.of("ledger.event-of-order", gap.eventId(), gap.order());
+        String key = switch (gap.cause()) {
+            case UNKNOWN_TYPE -> UNKNOWN_TYPE_TEXT;
+            case THIN_EVENT -> "ledger.thin-events";
+            case MONEY_IN -> "ledger.announced-in";
+            case MONEY_OUT -> "ledger.announced-out";
+            case EXCESS_REFUND -> "ledger.excess-refund";
+            case FIRST_TOTAL -> "ledger.first-total";
+            case SHORT_OF_TOTAL -> "ledger.short-of-total";
+        };
+        Sentence detail = Sentence.of(key, gap.endpoint(), gap.type(), event);
+        return DiscrepancyFinding.of(UNBOOKED, gap.account(), reference, FOUND_BY_GAP, detail)
+                .about(gap.task().value(), gap.order())
+                .withTheirs(gap.amountMinor(), gap.currency());
+    }
+
+    /** Whether an operator can mark the type of such a finding as harmless. */
+    public static boolean isOfUnknownType(DiscrepancyFinding finding) {
+        return finding.sentence().key().equals(UNKNOWN_TYPE_TEXT);
+    }
+
+    static DiscrepancyFinding withdrawn(PaymentTask voided, String order, List<String> siblings) {
+        return about(
+                voided,
+                UNBOOKED,
+                "voided " + voided.event().id(),
+                order,
+                "Event %s was voided, and with it %s, which reported the same movement. Ask the provider whether the money moved. If it did, reconcile that day or book it by hand."
+                        .formatted(
+                                voided.event().id(),
+                                String.join(", ", siblings.subList(0, Math.min(siblings.size(), NAMED_MAX)))));
+    }
+
+    static DiscrepancyFinding reportedAfterVoid(PaymentTask task, String order, String voidedEvent) {
+        return about(
+                task,
+                UNBOOKED,
+                "voided " + voidedEvent,
+                order,
+                task.booking().amountMinor(),
+                task.booking().currency(),
+                Sentence.of("ledger.reported-after-void", task.event().id(), voidedEvent, task.id()));
+    }
+
+    static DiscrepancyFinding voidedWithProvider(PaymentTask adjustment, String event) {
+        PaymentTask.Booking row = adjustment.booking();
+        return about(
+                adjustment,
+                UNBOOKED,
+                "voided " + adjustment.event().id(),
+                row.order(),
+                row.amountMinor(),
+                row.currency(),
+                Sentence.of("by-hand.voided-with-provider", adjustment.id(), event));
+    }
+
+    /** Names the entries that a route could not take. Its amount is their sum, if they share a currency. */
+    static DiscrepancyFinding undelivered(PaymentTask task, RouteTasks route, List<Entry> entries) {
+        Entry first = entries.getFirst();
+        String currency = first.amount().currency();
+        boolean hasOneCurrency =
+                entries.stream().allMatch(entry -> entry.amount().currency().equals(currency));
+        String cause = route.isRemoved
+                ? "ledger.route-removed"
+                : route.settings.isSaga()
+                        ? "ledger.route-is-saga"
+                        : route.isPassive ? "ledger.route-is-original" : "ledger.route-does-not-select";
+        Sentence steps = Sentence.clauses(entries.stream()
+                .map(entry -> Sentence.of("ledger.entry", entry.amount().text(), entry.order(), entry.publicKey()))
+                .toList());
+        boolean isBookedByHand = route.drafts.stream()
+                .anyMatch(draft ->
+                        draft.fact.reports(first.effect()) && !draft.handOrder().isEmpty());
+        return about(
+                task,
+                UNDELIVERED,
+                route.settings.name() + " " + first.key(),
+                first.order(),
+                hasOneCurrency
+                        ? OptionalLong.of(entries.stream()
+                                .mapToLong(entry -> entry.amount().minor())
+                                .sum())
+                        : OptionalLong.empty(),
+                hasOneCurrency ? currency : "",
+                isBookedByHand
+                        ? Sentence.of("by-hand.corrected", route.settings.name(), steps)
+                        : Sentence.of(
+                                "ledger.correction-undelivered", Sentence.of(cause, route.settings.name()), steps));
+    }
+
+    /** The first entry that {@link #undelivered} has named, from the discrepancy's reference. */
+    public static EffectKey undeliveredKey(String reference) {
+        return EffectKey.parse(reference.substring(reference.indexOf(' ') + 1));
+    }
+
+    public static DiscrepancyFinding differs(LedgerCheckStore.Difference difference) {
+        List<Sentence> details = difference.details();
+        Sentence detail = Sentence.of(
+                "check.differs",
+                difference.payment(),
+                Sentence.clauses(details.subList(0, Math.min(details.size(), NAMED_MAX))));
+        return DiscrepancyFinding.of(DIFFERS, accountOf(difference.payment()), difference.payment(), FOUND_BY, detail)
+                .aboutOrder(difference.order());
+    }
+
+    /** The account of a payment's key. A damaged key stands for itself. */
+    public static String accountOf(String payment) {
+        String account = EffectKeys.scope(payment);
+        return account.isEmpty() ? payment : account;
+    }
+
+    /** The finding as the given group of its kind, for use after the earlier groups were resolved. */
+    public static DiscrepancyFinding numbered(DiscrepancyFinding finding, int group) {
+        return DiscrepancyFinding.of(
+                        finding.kind(),
+                        finding.source(),
+                        finding.reference() + " #" + group,
+                        finding.statement(),
+                        finding.sentence())
+                .about(finding.task(), finding.bizId())
+                .withAmounts(finding.oursMinor(), finding.theirsMinor(), finding.currency());
+    }
+
+    static DiscrepancyFinding lateOrder(PaymentTask task, String order) {
+        return about(
+                task,
+                DiscrepancyKind.ORDER_LATE.code(),
+                task.id().toString(),
+                order,
+                task.booking().amountMinor(),
+                task.booking().currency(),
+                Sentence.of("ledger.order-late", order));
+    }
+
+    /** The task stays in the booking lane and is tried again. */
+    public static DiscrepancyFinding bookingFailed(String account, long task, String cause) {
+        return DiscrepancyFinding.of(
+                        BOOKING_FAILED,
+                        account,
+                        Long.toString(task),
+                        FOUND_BY,
+                        Sentence.of("ledger.booking-failed", cause))
+                .about(task, "");
+    }
+
+    private static DiscrepancyFinding about(
+            PaymentTask task, String kind, String reference, String order, String detail) {
+        PaymentTask.Booking booking = task.booking();
+        return about(
+                task, kind, reference, order, booking.amountMinor(), booking.currency(), Sentence.verbatim(detail));
+    }
+
+    private static DiscrepancyFinding about(
+            PaymentTask task,
+            String kind,
+            String reference,
+            String order,
+            OptionalLong minor,
+            String currency,
+            Sentence detail) {
+        return DiscrepancyFinding.of(kind, task.event().account(), reference, FOUND_BY, detail)
+                .about(task.id().value(), order)
+                .withTheirs(minor, currency);
+    }
+}

@@ -1,0 +1,88 @@
+package tallygate.gateway.payment.plan;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import tallygate.gateway.ledger.EffectKey;
+import tallygate.gateway.payment.BookingContext;
+import tallygate.gateway.payment.Payment;
+import tallygate.gateway.payment.Payment.Carrier;
+import tallygate.gateway.payment.Payment.Member;
+import tallygate.gateway.task.TaskId;
+
+/** One route's part of a payment during a booking: its tasks, and which of them carries which entry. */
+final class RouteTasks {
+    final String scope;
+    /** The route as it is configured now. */
+    final BookingContext.Route settings;
+
+    final boolean isRemoved;
+    /** Ignored events and forwarded originals tell no receiver about entries, so nothing is ever sent for one. */
+    final boolean isPassive;
+
+    final List<TaskDraft> drafts;
+    private final Map<EffectKey, Carrier> carriers;
+
+    /**
+     * @param latest the route's latest task in the payment
+     * @param configured empty if the route was removed
+     * @param carriers the route's, by entry key; updated in place
+     */
+    RouteTasks(
+            Member latest,
+            Optional<BookingContext.Route> configured,
+            List<TaskDraft> drafts,
+            Map<EffectKey, Carrier> carriers) {
+        this.scope = latest.scope();
+        this.settings = configured.orElseGet(() -> BookingContext.Route.plain(latest.route()));
+        this.isRemoved = configured.isEmpty();
+        this.isPassive = scope.equals(Payment.IGNORED) || settings.sendsOriginal();
+        this.drafts = drafts;
+        this.carriers = carriers;
+    }
+
+    /** Whether the key has a carrier, or is known to need none. */
+    boolean isDecided(EffectKey key) {
+        return carriers.containsKey(key);
+    }
+
+    boolean reachesReceiver(EffectKey key) {
+        Carrier carrier = carriers.get(key);
+        return carrier != null && carrier.reachesReceiver();
+    }
+
+    boolean isLeftToOperator(EffectKey key) {
+        Carrier carrier = carriers.get(key);
+        return carrier != null && carrier.isLeftToOperator();
+    }
+
+    Optional<TaskId> carrierId(EffectKey key) {
+        return Optional.ofNullable(carriers.get(key)).flatMap(Carrier::task);
+    }
+
+    /** Null if the key has no carrier, or that task has expired or takes no part in this booking. */
+    @Nullable
+    TaskDraft carrier(EffectKey key) {
+        Optional<TaskId> task = carrierId(key);
+        for (TaskDraft draft : drafts) {
+            if (task.isPresent() && draft.task.id().equals(task.get())) {
+                return draft;
+            }
+        }
+        return null;
+    }
+
+    /** @param task empty if the entry ends undelivered */
+    void setCarrier(EffectKey key, Optional<TaskId> task) {
+        carriers.put(key, new Carrier(scope, key, task, false));
+    }
+
+    void leaveToOperator(EffectKey key) {
+        carriers.put(key, new Carrier(scope, key, Optional.empty(), true));
+    }
+
+    void forget(EffectKey key) {
+        carriers.remove(key);
+    }
+}

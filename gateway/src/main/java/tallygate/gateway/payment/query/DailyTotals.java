@@ -1,0 +1,59 @@
+package tallygate.gateway.payment.query;
+
+import java.time.LocalDate;
+import java.time.ZoneId;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/** Sums the ledger by day, account and currency. */
+public final class DailyTotals {
+    public record Line(LocalDate day, String account, String currency, Sums sums, long entries) {}
+
+    private static final Comparator<Line> BY_ACCOUNT =
+            Comparator.comparing(Line::account).thenComparing(Line::currency);
+
+    private DailyTotals() {}
+
+    /**
+     * Days without entries have no line. One query per day, which is right in every time zone and keeps each query
+     * short.
+     */
+    public static List<Line> of(LedgerStore ledger, LedgerStore.Filter filter, ZoneId zone) {
+        List<Line> lines = new ArrayList<>();
+        for (LocalDate day = LocalDate.ofInstant(filter.from(), zone);
+                day.atStartOfDay(zone).toInstant().isBefore(filter.until());
+                day = day.plusDays(1)) {
+            Map<Line, Line> ofDay = new TreeMap<>(BY_ACCOUNT);
+            for (LedgerStore.Sum sum : ledger.sums(
+                    day.atStartOfDay(zone).toInstant(),
+                    day.plusDays(1).atStartOfDay(zone).toInstant(),
+                    filter.isTest())) {
+                String currency = sum.amount().currency();
+                if ((filter.accounts().isEmpty() || filter.accounts().contains(sum.account()))
+                        && (filter.currency().isEmpty() || filter.currency().equals(currency))) {
+                    var line = new Line(
+                            day,
+                            sum.account(),
+                            currency,
+                            Sums.ZERO.plus(sum.kind(), sum.amount().minor()),
+                            sum.entries());
+                    ofDay.merge(line, line, DailyTotals::add);
+                }
+            }
+            lines.addAll(ofDay.values());
+        }
+        return lines;
+    }
+
+    private static Line add(Line one, Line other) {
+        return new Line(
+                one.day(),
+                one.account(),
+                one.currency(),
+                one.sums().plus(other.sums()),
+                one.entries() + other.entries());
+    }
+}

@@ -1,0 +1,215 @@
+package tallygate.gateway.probe;
+
+import io.micrometer.core.instrument.Counter;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import tallygate.callback.handler.OutcomeProbe;
+import tallygate.gateway.alert.Alert;
+import tallygate.gateway.alert.AlertKind;
+import tallygate.gateway.audit.Actor;
+import tallygate.gateway.discrepancy.DiscrepancyFinding;
+import tallygate.gateway.discrepancy.DiscrepancyKind;
+import tallygate.gateway.discrepancy.DiscrepancyStore;
+import tallygate.gateway.runtime.NextRun;
+import tallygate.gateway.runtime.RuntimeContext;
+import tallygate.gateway.task.StoreException;
+import tallygate.gateway.task.TaskId;
+import tallygate.gateway.task.TaskStatus;
+import tallygate.gateway.task.admin.AdminStore;
+import tallygate.gateway.task.admin.ChangeResult;
+import tallygate.gateway.task.admin.StateChange;
+import tallygate.gateway.task.work.OrderQuery;
+import tallygate.gateway.task.work.ProbeStore;
+import tallygate.gateway.text.ErrorText;
+import tallygate.gateway.worker.ProbeJob;
+import tallygate.gateway.worker.dispatch.IdempotencyKey;
+import tallygate.gateway.worker.policy.ProbeRule;
+import tallygate.gateway.worker.policy.WorkRoute;
+import tallygate.gateway.worker.queue.WorkerMetrics;
+
+/**
+ * Asks receivers in batches whether successful tasks really took effect. A negative reply reopens the task once, with
+ * an audit entry, or opens a discrepancy. A missing reply is never treated as negative. Failed tasks with an unknown
+ * outcome are checked too, so that an operator knows before compensating. {@link OrderProbes} has the rules for a
+ * shop's database.
+ */
+public final class OutcomeProbeJob implements ProbeJob {
+    static final String KIND = DiscrepancyKind.EFFECT_MISSING.code();
+    private static final Logger log = LoggerFactory.getLogger(OutcomeProbeJob.class);
+    static final Actor PROBE = new Actor("probe", "gateway");
+    private static final Duration INITIAL_RETRY_DELAY = Duration.ofMinutes(1);
+    private static final Duration MAX_RETRY_DELAY = Duration.ofHours(6);
+
+    private final ProbeStore probes;
+    private final AdminStore tasks;
+    private final DiscrepancyStore discrepancies;
+    private final Optional<OrderProbes> orders;
+    private final Duration interval;
+    private final RuntimeContext runtime;
+    private volatile Map<String, ProbeRule> rules = Map.of();
+
+    public OutcomeProbeJob(
+            ProbeStore probes,
+            AdminStore tasks,
+            DiscrepancyStore discrepancies,
+            Optional<OrderProbes> orders,
+            Duration interval,
+            RuntimeContext runtime) {
+        this.probes = probes;
+        this.tasks = tasks;
+        this.discrepancies = discrepancies;
+        this.orders = orders;
+        this.interval = interval;
+        this.runtime = runtime;
+    }
+
+    /** Compares probes by identity, so that one still in use is not closed. */
+    @Override
+    @SuppressWarnings("ReferenceEquality")
+    public void routes(Collection<WorkRoute> routes) {
+        var next = new HashMap<String, ProbeRule>();
+        routes.forEach(route -> route.rules().probe().ifPresent(rule -> next.put(route.name(), rule)));
+        // Prometheus cannot see an increase from nothing.
+        next.keySet().forEach(route -> counter(route, OutcomeProbe.Answer.NOT_APPLIED));
+        var retired = new ArrayList<>(rules.values());
+        retired.removeIf(rule -> next.values().stream().anyMatch(kept -> kept.probe() == rule.probe()));
+        rules = Map.copyOf(next);
+        // This aborts any query in progress; it is repeated later.
+        retired.forEach(rule -> rule.probe().close());
+    }
+
+    @Override
+    public NextRun runOnce() {
+        boolean isMore = false;
+        orders.ifPresent(all -> all.retain(rules.entrySet().stream()
+                .filter(rule -> rule.getValue().asksAboutOrders())
+                .map(Map.Entry::getKey)
+                .collect(Collectors.toSet())));
+        for (Map.Entry<String, ProbeRule> rule : rules.entrySet()) {
+            try {
+                isMore |= probeRoute(rule.getKey(), rule.getValue());
+            } catch (StoreException e) {
+                WorkerMetrics.storeFailed(runtime.meters(), WorkerMetrics.Loop.PROBE, e.kind());
+                log.debug("loop=probe kind={} outcome probe failed: {}; will retry", e.kind(), e.getMessage());
+            } catch (InterruptedException _) {
+                Thread.currentThread().interrupt();
+                return NextRun.notBefore(interval);
+            }
+        }
+        return isMore ? NextRun.NOW : NextRun.notBefore(interval);
+    }
+
+    private boolean probeRoute(String route, ProbeRule rule) throws InterruptedException {
+        if (rule.probe() instanceof OrderQuery query) {
+            return orders.orElseThrow()
+                    .run(
+                            route,
+                            query,
+                            rule.batch(),
+                            answer -> counter(route, answer).increment());
+        }
+        List<ProbeStore.Probe> due = probes.claim(route, rule.batch(), INITIAL_RETRY_DELAY);
+        if (due.isEmpty()) {
+            return false;
+        }
+        Map<Long, OutcomeProbe.Answer> answers =
+                rule.probe().ask(due.stream().map(OutcomeProbeJob::question).toList());
+        for (ProbeStore.Probe probe : due) {
+            OutcomeProbe.Answer answer = answers.getOrDefault(probe.task().id().value(), OutcomeProbe.Answer.UNKNOWN);
+            counter(route, answer).increment();
+            switch (answer) {
+                case APPLIED -> probes.settle(probe.task().id(), ProbeStore.Answer.APPLIED, "", false);
+                case NOT_APPLIED -> handleMissingEffect(probe, rule);
+                case UNKNOWN -> handleNoReply(probe, rule);
+            }
+        }
+        return due.size() == rule.batch() && !answers.isEmpty();
+    }
+
+    private Counter counter(String route, OutcomeProbe.Answer answer) {
+        String label = answer.name().toLowerCase(Locale.ROOT).replace('_', '-');
+        return runtime.meters().counter("tallygate.probe", "route", route, "answer", label);
+    }
+
+    private static OutcomeProbe.Question question(ProbeStore.Probe probe) {
+        var task = probe.task();
+        return new OutcomeProbe.Question(
+                task.id().value(), IdempotencyKey.of(task), task.bizType(), task.bizId(), task.eventId());
+    }
+
+    private void handleMissingEffect(ProbeStore.Probe probe, ProbeRule rule) {
+        TaskId id = probe.task().id();
+        if (probe.cause() != ProbeStore.Cause.DONE) {
+            probes.settle(id, ProbeStore.Answer.NOT_APPLIED, "the receiver reports: not applied", false);
+            return;
+        }
+        boolean isPayloadRemoved = false;
+        if (rule.isReopening() && probe.reopened() == 0) {
+            isPayloadRemoved = reopen(id) instanceof ChangeResult.Emptied;
+            if (!isPayloadRemoved) {
+                probes.settle(id, ProbeStore.Answer.NOT_APPLIED, "reopened", true);
+                return;
+            }
+        }
+        String detail = "The task succeeded, but its receiver reports that it was not applied"
+                + (probe.reopened() > 0 ? ", even after a retry." : ".")
+                + (isPayloadRemoved ? " It cannot be retried because retention has removed its payload." : "");
+        discrepancies.open(DiscrepancyFinding.ofTask(KIND, probe.task(), "probe", detail));
+        probes.settle(id, ProbeStore.Answer.NOT_APPLIED, "discrepancy opened", false);
+        alert(probe, detail);
+    }
+
+    /** A guarded update: a task whose status has changed meanwhile is left alone. */
+    private ChangeResult reopen(TaskId id) {
+        String reason = "the receiver reports that the task was not applied";
+        ChangeResult changed = tasks.change(new StateChange(id, TaskStatus.SUCCESS, TaskStatus.PENDING, PROBE, reason));
+        if (changed instanceof ChangeResult.Made) {
+            log.warn(
+                    "event=TASK_REOPENED task={} the receiver reports no effect; retrying with the same idempotency"
+                            + " key",
+                    id);
+        }
+        return changed;
+    }
+
+    private void handleNoReply(ProbeStore.Probe probe, ProbeRule rule) {
+        TaskId id = probe.task().id();
+        if (probe.asked() + 1 >= rule.maxQueries()) {
+            // Resolving the discrepancy is how an operator ends the alert.
+            String detail = "The receiver could not confirm whether the task was applied.";
+            discrepancies.open(DiscrepancyFinding.ofTask(KIND, probe.task(), "probe", detail));
+            probes.settle(id, ProbeStore.Answer.CANNOT_TELL, "asked " + (probe.asked() + 1) + " times", false);
+            alert(probe, detail);
+            return;
+        }
+        probes.postpone(id, retryDelay(probe.asked()));
+    }
+
+    static Duration retryDelay(int earlierQueries) {
+        Duration delay = INITIAL_RETRY_DELAY.multipliedBy(1L << Math.min(earlierQueries, 9));
+        return delay.compareTo(MAX_RETRY_DELAY) < 0 ? delay : MAX_RETRY_DELAY;
+    }
+
+    private void alert(ProbeStore.Probe probe, String summary) {
+        var task = probe.task();
+        runtime.alerts()
+                .raise(new Alert(
+                        AlertKind.EFFECT_MISSING,
+                        task.id().toString(),
+                        Alert.Severity.CRITICAL,
+                        summary,
+                        Map.of(
+                                "route", task.route(),
+                                "biz_id", ErrorText.of(task.bizId(), 128),
+                                "event_id", ErrorText.of(task.eventId(), 128))));
+    }
+}

@@ -1,0 +1,150 @@
+package tallygate.gateway.saga.payment;
+
+import java.time.Instant;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import tallygate.gateway.ledger.Money;
+import tallygate.gateway.task.EffectKeys;
+
+/**
+ * One order's money, as its sagas see it. Has no side effects.
+ *
+ * @param delivered what routes have delivered to the order's sagas, oldest first
+ * @param booked the order's ledger entries
+ * @param claims those of running and completed sagas, oldest first
+ * @param acceptances the order's discrepancies that an operator has ended by keeping the money
+ */
+public record OrderMoney(
+        List<Delivered> delivered, List<Booked> booked, List<Claim> claims, List<Acceptance> acceptances) {
+    public static final OrderMoney NONE = new OrderMoney(List.of(), List.of(), List.of(), List.of());
+
+    /** @param account with the route's name if an additional route has delivered it */
+    public record Delivered(
+            long id, String sagaType, String account, String effectKey, String paymentId, long task, Money amount) {
+        /** The entry's key in the ledger, which is the same through every route. */
+        String ledgerKey() {
+            return EffectKeys.account(account) + ":" + EffectKeys.effect(effectKey);
+        }
+    }
+
+    /** @param isDispute it is a chargeback, its reversal, or a correction of either */
+    public record Booked(
+            String account, String effectKey, String paymentId, Money amount, Instant time, boolean isDispute) {}
+
+    /** @param lastDelivered the id of the newest delivered entry when the saga took the money */
+    public record Claim(long sagaRow, String sagaType, Money amount, long lastDelivered) {}
+
+    /** Covers one payment and what is left of those before it. */
+    public sealed interface Acceptance {
+        /** Of {@code paid-but-undone}, which names the task of the newest payment. */
+        record Undone(long task) implements Acceptance {}
+
+        /** Of {@code paid-twice}. The first saga may still take its price. */
+        record Surplus(String ledgerKey) implements Acceptance {}
+    }
+
+    /** The money that a saga of this type can take. */
+    public Money unclaimed(String sagaType, String currency) {
+        return new Money(new MoneyShares(this, sagaType, currency).unclaimed(), currency);
+    }
+
+    /**
+     * Whether the money that a saga has claimed was refunded in full, or is short because of a dispute. If the order
+     * was paid twice, one refund leaves the saga its money.
+     */
+    public boolean hasGoneBack(Claim claim) {
+        var shares = new MoneyShares(this, claim.sagaType(), claim.amount().currency());
+        long share = shares.of(claim);
+        return share < claim.amount().minor() && (share == 0 || shares.isDisputed(claim));
+    }
+
+    /** The claim with the payments that came after it, if they cover it in full. */
+    public Optional<Claim> renewed(Claim claim) {
+        var renewed = new Claim(claim.sagaRow(), claim.sagaType(), claim.amount(), lastDelivered());
+        var after = new OrderMoney(
+                delivered,
+                booked,
+                Stream.concat(claims.stream().filter(other -> !other.equals(claim)), Stream.of(renewed))
+                        .toList(),
+                acceptances);
+        long share = new MoneyShares(after, claim.sagaType(), claim.amount().currency()).of(renewed);
+        return Optional.of(renewed).filter(_ -> share == claim.amount().minor());
+    }
+
+    /** What sagas of this type were given by a time, as the provider dates it, whatever has gone back since. */
+    public long paidBy(Instant time, String sagaType, String currency) {
+        return sum(
+                deliveredTo(sagaType)
+                        .filter(entry -> entry.amount().minor() > 0
+                                && booked.stream()
+                                        .noneMatch(one -> one.effectKey().equals(entry.ledgerKey())
+                                                && one.time().isAfter(time)))
+                        .map(Delivered::amount),
+                currency);
+    }
+
+    /** Providers date a movement to the second. */
+    public boolean hasLostMoneySince(Instant time) {
+        return booked.stream()
+                .anyMatch(entry -> entry.amount().minor() < 0
+                        && !entry.time().plusSeconds(1).isBefore(time));
+    }
+
+    public Optional<Claim> claimOf(long sagaRow) {
+        return claims.stream().filter(claim -> claim.sagaRow() == sagaRow).findFirst();
+    }
+
+    public long lastDelivered() {
+        return delivered.isEmpty() ? 0 : delivered.getLast().id();
+    }
+
+    /** As it will be once these movements are booked. */
+    public OrderMoney with(List<Booked> expected) {
+        return new OrderMoney(
+                delivered, Stream.concat(booked.stream(), expected.stream()).toList(), claims, acceptances);
+    }
+
+    /** Whether sagas of the two types were given the same entry. */
+    public boolean isShared(String sagaType, String otherType) {
+        Set<String> keys = deliveredTo(sagaType).map(Delivered::ledgerKey).collect(Collectors.toSet());
+        return deliveredTo(otherType).anyMatch(entry -> keys.contains(entry.ledgerKey()));
+    }
+
+    /**
+     * How much of one payment the order still holds. A refund counts whether it names the payment or only the order.
+     */
+    Money leftOf(String effectKey, Money paid) {
+        Optional<String> payment = booked.stream()
+                .filter(entry -> entry.effectKey().equals(effectKey))
+                .map(Booked::paymentId)
+                .findFirst();
+        long ofOrder = sum(booked.stream().map(Booked::amount), paid.currency());
+        long ofPayment = payment.map(id -> sum(
+                        booked.stream()
+                                .filter(entry -> entry.paymentId().equals(id))
+                                .map(Booked::amount),
+                        paid.currency()))
+                .orElse(ofOrder);
+        return paid.withMinor(Math.clamp(Math.min(ofOrder, ofPayment), 0, paid.minor()));
+    }
+
+    /** Each entry once, although several routes may have delivered it. */
+    Stream<Delivered> deliveredTo(String sagaType) {
+        Map<String, Delivered> first = new LinkedHashMap<>();
+        delivered.stream()
+                .filter(entry -> entry.sagaType().equals(sagaType))
+                .forEach(entry -> first.putIfAbsent(entry.ledgerKey(), entry));
+        return first.values().stream();
+    }
+
+    private static long sum(Stream<Money> amounts, String currency) {
+        return amounts.filter(amount -> amount.currency().equals(currency))
+                .mapToLong(Money::minor)
+                .sum();
+    }
+}

@@ -1,0 +1,191 @@
+package tallygate.gateway.saga.plan;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import tallygate.gateway.saga.Direction;
+import tallygate.gateway.saga.SagaDefinition;
+import tallygate.gateway.saga.SagaLogEntry;
+import tallygate.gateway.saga.SagaSnapshot;
+import tallygate.gateway.saga.SagaStatus;
+import tallygate.gateway.saga.Step;
+import tallygate.gateway.saga.StepStatus;
+import tallygate.gateway.saga.store.Transition;
+
+/** Accumulates the planner's decisions for one saga. */
+final class PlanBuilder {
+    private static final int MAX_QUERIES = 20;
+
+    private final SagaDefinition definition;
+    private final Set<String> inFlight;
+    private final SagaStatus from;
+    private final Map<String, Transition.Write> writes = new LinkedHashMap<>();
+    private final List<Transition.DeadLetter> deadLetters = new ArrayList<>();
+    private final List<PlannedCall> calls = new ArrayList<>();
+    private SagaSnapshot saga;
+    private String why = "";
+    private boolean isAnyInFlight;
+    private boolean isAbandoned;
+    private Optional<Duration> wait = Optional.empty();
+
+    /** @param inFlight requests whose replies this node awaits */
+    PlanBuilder(SagaDefinition definition, SagaSnapshot saga, Set<String> inFlight) {
+        this.definition = definition;
+        this.saga = saga;
+        this.inFlight = Set.copyOf(inFlight);
+        this.from = saga.status();
+    }
+
+    /** The state of a request, as the planner sees it. */
+    private enum RequestState {
+        SETTLED,
+        /** In flight, about to be sent, or not yet due. */
+        OPEN,
+        /** No attempt is left. */
+        EXHAUSTED
+    }
+
+    SagaDefinition definition() {
+        return definition;
+    }
+
+    SagaSnapshot saga() {
+        return saga;
+    }
+
+    boolean isAnyForwardInFlight() {
+        return inFlight.stream().anyMatch(request -> !request.contains(":c:"));
+    }
+
+    /** True until the transition out of CREATED is committed, which must precede any other. */
+    boolean isBeginning() {
+        return from == SagaStatus.CREATED;
+    }
+
+    void transitionTo(SagaStatus status, String reason) {
+        saga = saga.withStatus(status);
+        why = reason;
+    }
+
+    /** Records that the saga is rolled back although no participant refused it. */
+    void markAbandoned() {
+        isAbandoned = true;
+    }
+
+    /** True if the request is settled or has no attempts left. */
+    boolean isFinished(Direction direction, Step step) {
+        return saga.entry(direction, step.seq())
+                .map(entry -> stateOf(entry, step) != RequestState.OPEN)
+                .orElse(false);
+    }
+
+    boolean isExhausted(SagaLogEntry entry, Step step) {
+        return stateOf(entry, step) == RequestState.EXHAUSTED;
+    }
+
+    private RequestState stateOf(SagaLogEntry entry, Step step) {
+        if (entry.status().isSettled()) {
+            return RequestState.SETTLED;
+        }
+        boolean isOpen = inFlight.contains(entry.requestId())
+                || !entry.isDue()
+                || mayQuery(entry, step)
+                || step.rules().delays(entry.direction()).allows(entry.spentAttempts());
+        return isOpen ? RequestState.OPEN : RequestState.EXHAUSTED;
+    }
+
+    /** The status is queried once after each send, and again while the participant reports it as in progress. */
+    private static boolean mayQuery(SagaLogEntry entry, Step step) {
+        if (step.awaitsPayment()) {
+            return true;
+        }
+        boolean isOffered =
+                step.operations().status().isPresent() || !entry.statusUrl().isEmpty();
+        return isOffered
+                && entry.queries() < MAX_QUERIES
+                && (entry.queries() == 0 || entry.status() == StepStatus.SENT);
+    }
+
+    /** Plans the next action for an unfinished request: send, query, retry or wait. */
+    void advance(Direction direction, Step step) {
+        Optional<SagaLogEntry> known = saga.entry(direction, step.seq());
+        if (known.isEmpty()) {
+            SagaLogEntry first =
+                    SagaLogEntry.sent(saga.id(), direction, step.seq(), saga.sequence() + 1, Duration.ZERO);
+            write(first, step);
+            calls.add(new PlannedCall(PlannedCall.Kind.SEND, step, first));
+            return;
+        }
+        SagaLogEntry entry = known.get();
+        if (inFlight.contains(entry.requestId())) {
+            isAnyInFlight = true;
+        } else if (!entry.isDue()) {
+            wait = wait.filter(other -> other.compareTo(entry.due()) <= 0).or(() -> Optional.of(entry.due()));
+        } else if (mayQuery(entry, step)) {
+            calls.add(new PlannedCall(PlannedCall.Kind.ASK, step, entry));
+        } else {
+            SagaLogEntry again = entry.sentAgain(saga.sequence() + 1, Duration.ZERO);
+            write(again, step);
+            calls.add(new PlannedCall(PlannedCall.Kind.SEND, step, again));
+        }
+    }
+
+    void settle(SagaLogEntry entry, StepStatus status, String reason, Step step) {
+        write(entry.settled(status, entry.response(), reason), step);
+    }
+
+    void deadLetter(SagaLogEntry entry, Step step) {
+        deadLetters.add(new Transition.DeadLetter(
+                entry.requestId(), entry.seq(), step.name(), entry.attempts(), entry.error()));
+    }
+
+    private void write(SagaLogEntry after, Step step) {
+        Optional<SagaLogEntry> before = Optional.ofNullable(saga.entries().get(after.requestId()));
+        writes.merge(after.requestId(), new Transition.Write(before, after, step.name()), Transition.Write::then);
+        saga = saga.with(after);
+    }
+
+    /** @param lease held while calls are in flight */
+    Plan plan(Duration lease) {
+        boolean isAwaited = isAnyInFlight || !calls.isEmpty();
+        return plan(
+                isAwaited
+                        ? new Transition.LeaseAction.Keep(lease)
+                        : new Transition.LeaseAction.Release(wait.orElse(Duration.ZERO)));
+    }
+
+    /** Writes what is known and keeps the lease until the outstanding replies arrive. */
+    Plan awaitReplies(Duration lease) {
+        return plan(new Transition.LeaseAction.Keep(lease));
+    }
+
+    /** Commits a pending status change first, so that no transition skips a state. */
+    Plan end(SagaStatus status, Duration lease) {
+        if (saga.status() != from) {
+            return plan(new Transition.LeaseAction.Keep(lease));
+        }
+        saga = saga.withStatus(status);
+        return plan(new Transition.LeaseAction.End());
+    }
+
+    Plan hold(String reason) {
+        why = reason;
+        return plan(new Transition.LeaseAction.Hold(reason));
+    }
+
+    private Plan plan(Transition.LeaseAction leaseAction) {
+        int step = saga.entries().values().stream()
+                .filter(entry -> entry.direction() == Direction.FORWARD)
+                .mapToInt(SagaLogEntry::seq)
+                .max()
+                .orElse(0);
+        var details = new Transition.Details(deadLetters, List.of(), why, isAbandoned);
+        var transition = new Transition(
+                saga.lease(), from, saga.status(), step, List.copyOf(writes.values()), details, leaseAction);
+        return new Plan(transition, saga, List.copyOf(calls));
+    }
+}

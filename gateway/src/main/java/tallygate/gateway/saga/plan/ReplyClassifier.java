@@ -1,0 +1,146 @@
+package tallygate.gateway.saga.plan;
+
+import java.time.Duration;
+import tallygate.callback.saga.Reply;
+import tallygate.gateway.saga.Direction;
+import tallygate.gateway.saga.RetryDelays;
+import tallygate.gateway.saga.SagaLogEntry;
+import tallygate.gateway.saga.StepStatus;
+
+/** Maps a participant's reply to the request's next state. Has no side effects. */
+public final class ReplyClassifier {
+    private static final Duration MIN_WAIT = Duration.ofMillis(100);
+    private static final Duration MAX_WAIT = Duration.ofSeconds(30);
+
+    private ReplyClassifier() {}
+
+    public static SagaLogEntry after(PlannedCall call, Reply reply, Duration sagaAge, Duration timeLimit) {
+        SagaLogEntry entry = call.entry();
+        if (call.step().awaitsPayment() && reply instanceof Reply.Accepted(String url, Duration wait)) {
+            return entry.accepted(wait, url);
+        }
+        RetryDelays delays = call.step().rules().delays(entry.direction());
+        return switch (call.kind()) {
+            case SEND -> afterSend(entry, reply, delays, sagaAge, timeLimit);
+            case ASK -> afterQuery(entry.queried(Duration.ZERO), reply, delays);
+        };
+    }
+
+    private static SagaLogEntry afterSend(
+            SagaLogEntry entry, Reply reply, RetryDelays delays, Duration sagaAge, Duration timeLimit) {
+        return switch (reply) {
+            case Reply.Done(String response) -> done(entry, response);
+            case Reply.Failed(String reason, String response) -> failed(entry, reason, response, delays);
+            case Reply.Later later when SendDelay.is(later) -> entry.parked(later.notBefore(), later.error());
+            case Reply.Later later -> unavailable(entry, later, delays, sagaAge, timeLimit);
+            case Reply.Unknown unknown
+            when unknown.isUnavailable() -> unanswered(entry, unknown.error(), delays, sagaAge, timeLimit);
+            case Reply.Unknown(String error) ->
+                entry.unknown(delays.beforeRetry(entry.spentAttempts(), Duration.ZERO), error);
+            case Reply.Accepted(String url, Duration retryAfter) -> entry.accepted(retryAfter, url);
+            case Reply.NotSeen _ ->
+                entry.unknown(
+                        delays.beforeRetry(entry.spentAttempts(), Duration.ZERO),
+                        "unexpected not-seen reply to a step call");
+        };
+    }
+
+    /**
+     * A step that responds 202 is asked again with backoff, without spending attempts, until the time limit. A
+     * compensation may only begin then, so it gets as long again. After that the retry schedule applies.
+     */
+    public static SagaLogEntry stillRunning(
+            PlannedCall call, String statusUrl, Duration retryAfter, Duration sagaAge, Duration timeLimit) {
+        SagaLogEntry entry = call.entry();
+        RetryDelays delays = call.step().rules().delays(entry.direction());
+        Duration left = timeLimit
+                .multipliedBy(entry.direction() == Direction.FORWARD ? 1 : 2)
+                .minus(sagaAge);
+        if (!left.isPositive()) {
+            return entry.accepted(delays.delay(entry.spentAttempts(), retryAfter), statusUrl);
+        }
+        if (statusUrl.isEmpty() && call.step().operations().status().isEmpty()) {
+            return entry.uncounted().accepted(backoff(sagaAge, delays.delay(1, retryAfter), left), "");
+        }
+        // The status queries have their own backoff. The send stays on record unless it would be the last one allowed.
+        return (entry.attempts() == 1 && delays.allows(1) ? entry : entry.uncounted())
+                .accepted(backoff(Duration.ZERO, retryAfter, left), statusUrl);
+    }
+
+    /** A quarter of the saga's age, but no further than just past the time that is left. */
+    private static Duration backoff(Duration sagaAge, Duration atLeast, Duration left) {
+        long backoff = Math.clamp(sagaAge.toMillis() / 4, MIN_WAIT.toMillis(), MAX_WAIT.toMillis());
+        return Duration.ofMillis(Math.min(Math.max(backoff, atLeast.toMillis()), left.toMillis() + 1));
+    }
+
+    /**
+     * A step that has met nothing but the outage waits for its participant until the time limit, without spending
+     * attempts. Other requests get {@link SagaLogEntry#FREE_MISSES}.
+     */
+    private static SagaLogEntry unavailable(
+            SagaLogEntry entry, Reply.Later reply, RetryDelays delays, Duration sagaAge, Duration timeLimit) {
+        SagaLogEntry missed = entry.missed(Duration.ZERO, reply.error());
+        if (entry.direction() == Direction.FORWARD && entry.isFirstAttempt() && sagaAge.compareTo(timeLimit) < 0) {
+            return entry.parked(
+                    backoff(sagaAge, delays.delay(1, reply.notBefore()), timeLimit.minus(sagaAge)), reply.error());
+        }
+        return delays.allows(missed.spentAttempts())
+                ? entry.missed(delays.delay(entry.attempts(), reply.notBefore()), reply.error())
+                : missed;
+    }
+
+    /**
+     * Like {@link #unavailable}, but the send may have taken effect, so a step is compensated if the saga rolls back.
+     */
+    private static SagaLogEntry unanswered(
+            SagaLogEntry entry, String error, RetryDelays delays, Duration sagaAge, Duration timeLimit) {
+        if (entry.direction() == Direction.FORWARD && entry.isFirstAttempt()) {
+            Duration first = delays.delay(1, Duration.ZERO);
+            if (sagaAge.compareTo(timeLimit) < 0) {
+                return entry.uncounted().unknown(backoff(sagaAge, first, timeLimit.minus(sagaAge)), error);
+            }
+            if (!entry.missed(Duration.ZERO, error).mayHaveRun()) {
+                return entry.uncounted().unknown(first, error);
+            }
+        }
+        // From here on an earlier send already marks the step as one that may have run.
+        return unavailable(entry, new Reply.Later(error, Duration.ZERO), delays, sagaAge, timeLimit);
+    }
+
+    /** @param entry already counts this query */
+    private static SagaLogEntry afterQuery(SagaLogEntry entry, Reply reply, RetryDelays delays) {
+        return switch (reply) {
+            case Reply.Done(String response) -> done(entry, response);
+            case Reply.Failed(String reason, String response) -> failed(entry, reason, response, delays);
+            case Reply.Accepted(String url, Duration retryAfter) ->
+                entry.accepted(delays.delay(entry.queries(), retryAfter), url);
+            case Reply.NotSeen _ ->
+                entry.unknown(
+                        Duration.ZERO, entry.error().isEmpty() ? "the participant has not seen it" : entry.error());
+            case Reply.Later(String error, Duration retryAfter) ->
+                entry.unknown(delays.beforeRetry(entry.spentAttempts(), retryAfter), error);
+            // No send is left, so the request would be given up only because its participant is away.
+            case Reply.Unknown unknown
+            when unknown.isUnavailable() && !delays.allows(entry.spentAttempts()) ->
+                entry.queryAgain(delays.delay(entry.queries(), Duration.ZERO), unknown.error());
+            case Reply.Unknown(String error) ->
+                entry.unknown(delays.beforeRetry(entry.spentAttempts(), Duration.ZERO), error);
+        };
+    }
+
+    private static SagaLogEntry done(SagaLogEntry entry, String response) {
+        return switch (entry.direction()) {
+            case FORWARD -> entry.settled(StepStatus.DONE, response, "");
+            case COMPENSATION -> entry.settled(StepStatus.COMPENSATED, response, "");
+        };
+    }
+
+    /** A rejected compensation is retried, because only an operator may abandon it. */
+    private static SagaLogEntry failed(SagaLogEntry entry, String reason, String response, RetryDelays delays) {
+        return switch (entry.direction()) {
+            case FORWARD -> entry.settled(StepStatus.FAILED, response, reason);
+            case COMPENSATION ->
+                entry.unknown(delays.beforeRetry(entry.spentAttempts(), Duration.ZERO), "refused: " + reason);
+        };
+    }
+}

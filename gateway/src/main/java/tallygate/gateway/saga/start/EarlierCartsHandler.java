@@ -1,0 +1,57 @@
+package tallygate.gateway.saga.start;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import tallygate.callback.Delivery;
+import tallygate.callback.LedgerEffect;
+import tallygate.callback.Outcome;
+import tallygate.gateway.saga.payment.SagaPaymentHandler;
+import tallygate.gateway.saga.payment.SagaPaymentStore;
+import tallygate.gateway.task.EffectKeys;
+import tallygate.gateway.task.LeasedTask;
+import tallygate.gateway.task.StoreException;
+import tallygate.gateway.task.work.LeasedHandler;
+
+/** For a route that starts sagas, but whose account used to continue some: a cart that still waits gets its payment. */
+public final class EarlierCartsHandler implements LeasedHandler {
+    private final SagaStartHandler starter;
+    private final Function<String, List<SagaPaymentStore.Recipient>> former;
+    private final SagaPaymentStore store;
+    private final Runnable wakeWorker;
+
+    /** @param former the definitions that an account no longer feeds */
+    public EarlierCartsHandler(
+            SagaStartHandler starter,
+            Function<String, List<SagaPaymentStore.Recipient>> former,
+            SagaPaymentStore store,
+            Runnable wakeWorker) {
+        this.starter = starter;
+        this.former = former;
+        this.store = store;
+        this.wakeWorker = wakeWorker;
+    }
+
+    @Override
+    public Outcome handle(LeasedTask task) {
+        List<SagaPaymentStore.Recipient> recipients = former.apply(EffectKeys.account(task.source()));
+        Optional<LedgerEffect> payment = task.effect().filter(SagaPaymentHandler::isPayment);
+        try {
+            if (payment.isPresent()
+                    && !recipients.isEmpty()
+                    && !task.bizId().isEmpty()
+                    && store.divert(recipients, task, payment.get())) {
+                wakeWorker.run();
+                return new Outcome.Done("given to the sagas of its order");
+            }
+        } catch (StoreException e) {
+            return new Outcome.Unknown("unknown whether the saga got the payment: " + e.kind());
+        }
+        return starter.handle(task);
+    }
+
+    @Override
+    public Outcome handle(Delivery delivery) {
+        return starter.handle(delivery);
+    }
+}

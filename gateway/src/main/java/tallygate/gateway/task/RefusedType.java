@@ -1,4 +1,0 @@
-package tallygate.gateway.task;
-
-/** An event type that a route's receiver has only ever refused, while it accepted others. */
-public record RefusedType(String route, String type, boolean movesMoney) {}

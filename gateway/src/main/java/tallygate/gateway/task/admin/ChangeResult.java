@@ -1,0 +1,24 @@
+package tallygate.gateway.task.admin;
+
+import tallygate.gateway.task.TaskRow;
+
+/** The result of a manual change, which commits together with its audit entry. */
+public sealed interface ChangeResult {
+    /** Committed, with its audit row. */
+    record Made(TaskRow after) implements ChangeResult {}
+
+    /** The status is no longer what the actor saw. Nothing was written. */
+    record Stale(TaskRow now) implements ChangeResult {}
+
+    /** An outcome probe must finish first. Nothing was written. */
+    record ProbePending(TaskRow now) implements ChangeResult {}
+
+    /** Retention has removed the payload, so the task cannot run again. Nothing was written. */
+    record Emptied(TaskRow now) implements ChangeResult {}
+
+    /** The task is held because of a revoked key and needs a second operator's approval. Nothing was written. */
+    record NeedsApproval(TaskRow now) implements ChangeResult {}
+
+    /** There is no such task. */
+    record Missing() implements ChangeResult {}
+}

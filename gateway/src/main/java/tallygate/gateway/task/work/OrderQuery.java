@@ -1,0 +1,35 @@
+package tallygate.gateway.task.work;
+
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import tallygate.callback.handler.OutcomeProbe;
+
+/** An outcome probe that knows orders instead of deliveries: it tells whether an order has ever been paid. */
+public interface OrderQuery extends OutcomeProbe {
+    /** @param detail what the query returned, or its error */
+    record Reply(Answer answer, String detail) {}
+
+    /** Leaves out the orders that were not asked about, because the database was slow or kept failing. */
+    Map<String, Reply> askAbout(Collection<String> orders);
+
+    String sql();
+
+    /** Changes with the query and with its database. */
+    String digest();
+
+    @Override
+    default Map<Long, Answer> ask(List<Question> questions) {
+        Map<String, Reply> replies =
+                askAbout(questions.stream().map(Question::bizId).distinct().toList());
+        Map<Long, Answer> answers = new HashMap<>();
+        for (Question question : questions) {
+            Reply reply = replies.get(question.bizId());
+            if (reply != null) {
+                answers.put(question.taskId(), reply.answer());
+            }
+        }
+        return answers;
+    }
+}

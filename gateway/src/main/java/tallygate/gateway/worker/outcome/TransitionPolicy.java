@@ -1,0 +1,191 @@
+package tallygate.gateway.worker.outcome;
+
+import java.time.Duration;
+import java.util.Optional;
+import java.util.random.RandomGenerator;
+import tallygate.callback.Outcome;
+import tallygate.config.value.DurationText;
+import tallygate.config.value.Jitter;
+import tallygate.gateway.task.LastOutcome;
+import tallygate.gateway.task.LeasedTask;
+import tallygate.gateway.task.WaitReason;
+import tallygate.gateway.task.work.TaskTransition;
+import tallygate.gateway.text.ErrorText;
+import tallygate.gateway.worker.policy.ProbeRule;
+import tallygate.gateway.worker.policy.RetryPolicy;
+import tallygate.gateway.worker.policy.RouteRules;
+import tallygate.gateway.worker.policy.WaitPolicy;
+import tallygate.gateway.worker.policy.WorkRoute;
+import tallygate.gateway.worker.queue.CrashSuspectQueue;
+import tallygate.gateway.worker.queue.InFlightTask;
+
+/** Maps the outcome of an attempt to a task transition. Has no side effects. */
+public final class TransitionPolicy {
+    private static final Duration BREAKER_WAIT_MIN = Duration.ofMillis(200);
+    private static final Duration RARE_RETRY = Duration.ofHours(1);
+
+    private TransitionPolicy() {}
+
+    public static TaskTransition after(Outcome outcome, LeasedTask task, WorkRoute route, RandomGenerator random) {
+        TaskTransition transition = after(outcome, task, route.policy(), random);
+        if (transition instanceof TaskTransition.Done && outcome instanceof Outcome.Done done) {
+            Optional<ProbeRule> ofOrders = route.rules().probe().filter(ProbeRule::asksAboutOrders);
+            if (ofOrders.isPresent() && task.isLivePayment()) {
+                return new TaskTransition.Done(task.lease(), ofOrders.get().after(), done.detail());
+            }
+        }
+        return withProbe(transition, route);
+    }
+
+    private static TaskTransition withProbe(TaskTransition transition, WorkRoute route) {
+        return route.rules()
+                .probe()
+                .filter(rule -> !rule.asksAboutOrders())
+                .map(rule -> withProbe(transition, rule))
+                .orElse(transition);
+    }
+
+    /** Schedules an outcome probe after a success, or after a failure that may have taken effect. */
+    private static TaskTransition withProbe(TaskTransition transition, ProbeRule rule) {
+        return switch (transition) {
+            case TaskTransition.Done done -> new TaskTransition.Done(done.lease(), rule.after());
+            case TaskTransition.Fail fail
+            when fail.outcome() == LastOutcome.UNKNOWN ->
+                new TaskTransition.Fail(fail.lease(), fail.outcome(), fail.error(), true, Optional.empty());
+            case TaskTransition.Fail _,
+                    TaskTransition.Retry _,
+                    TaskTransition.Park _,
+                    TaskTransition.Release _,
+                    TaskTransition.Lost _ -> transition;
+        };
+    }
+
+    /** @param policy the route's; its rules for the task's business type are looked up here */
+    public static TaskTransition after(Outcome outcome, LeasedTask task, RetryPolicy policy, RandomGenerator random) {
+        RetryPolicy rules = policy.forBizType(task.bizType());
+        return switch (outcome) {
+            case Outcome.Done _ -> new TaskTransition.Done(task.lease());
+            case Outcome.Retry(String error, Optional<Duration> notBefore) ->
+                retryOrFail(LastOutcome.REFUSED, error, notBefore, task, rules, random);
+            case Outcome.Misconfigured(String error) ->
+                retryOrFail(LastOutcome.REFUSED, error, Optional.empty(), task, rules, random);
+            case Outcome.Unknown(String error, Duration notBefore) ->
+                retryOrFail(
+                        LastOutcome.UNKNOWN,
+                        error,
+                        Optional.of(notBefore).filter(Duration::isPositive),
+                        task,
+                        rules,
+                        random);
+            case Outcome.Park park -> park(park, task, rules, random);
+            case Outcome.Permanent(String error) ->
+                new TaskTransition.Fail(
+                        task.lease(), known(task, LastOutcome.REFUSED), ErrorText.of("permanent: " + error));
+        };
+    }
+
+    /** Puts off the retry of a type that the shop always refuses, but not beyond the route's deadline. */
+    public static TaskTransition rarely(TaskTransition.Retry retry, LeasedTask task, RetryPolicy policy) {
+        Duration delay = policy.forBizType(task.bizType())
+                .deadline()
+                .map(deadline -> deadline.minus(task.age()))
+                .filter(left -> left.compareTo(RARE_RETRY) < 0)
+                .orElse(RARE_RETRY);
+        return delay.compareTo(retry.delay()) > 0
+                ? new TaskTransition.Retry(retry.lease(), delay, retry.outcome(), retry.error())
+                : retry;
+    }
+
+    /**
+     * The transition for a leased task that will not run here.
+     *
+     * @param open how long the breaker of its route stays open
+     */
+    public static TaskTransition unstarted(InFlightTask inFlight, Duration open, RandomGenerator random) {
+        LeasedTask task = inFlight.task();
+        return switch (inFlight.skipReason()) {
+            case NOT_ACCEPTING -> new TaskTransition.Release(task.lease());
+            case PAUSED -> new TaskTransition.Park(task.lease(), Duration.ZERO, WaitReason.LANE, "its lane is paused");
+            case BREAKER -> withProbe(breakerOpen(task, inFlight.route(), open, random), inFlight.route());
+            case WORKERS_LOST ->
+                new TaskTransition.Lost(
+                        task.lease(),
+                        "worker-lost: " + task.crashes()
+                                + " consecutive nodes crashed or stalled while running it, the last "
+                                + (task.crashes() - CrashSuspectQueue.CRASHES_BEFORE) + " in isolation");
+        };
+    }
+
+    /** Parks the task until the breaker half-opens, with jitter. Past the deadline it counts as a failed attempt. */
+    private static TaskTransition breakerOpen(LeasedTask task, WorkRoute route, Duration open, RandomGenerator random) {
+        Duration deadline =
+                route.rules().breaker().orElse(RouteRules.DEFAULT_BREAKER).deadline();
+        if (task.age().compareTo(deadline) > 0) {
+            String error = "receiver unavailable and task older than " + DurationText.format(deadline)
+                    + ", so this counts as an attempt";
+            return retryOrFail(
+                    LastOutcome.REFUSED,
+                    error,
+                    Optional.empty(),
+                    task,
+                    route.policy().forBizType(task.bizType()),
+                    random);
+        }
+        long millis = Math.max(BREAKER_WAIT_MIN.toMillis(), open.toMillis());
+        return new TaskTransition.Park(
+                task.lease(),
+                Duration.ofMillis(millis + random.nextLong(millis)),
+                WaitReason.BREAKER,
+                "receiver unavailable: the circuit breaker of route " + route.name() + " is open");
+    }
+
+    /** A refusal says nothing about an earlier attempt that may have been applied. */
+    private static LastOutcome known(LeasedTask task, LastOutcome latest) {
+        return task.lastOutcome() == LastOutcome.UNKNOWN || task.crashes() > 0 ? LastOutcome.UNKNOWN : latest;
+    }
+
+    private static TaskTransition retryOrFail(
+            LastOutcome latest,
+            String error,
+            Optional<Duration> notBefore,
+            LeasedTask task,
+            RetryPolicy rules,
+            RandomGenerator random) {
+        LastOutcome known = known(task, latest);
+        Optional<Duration> next = rules.delay(task.retryCount(), latest, notBefore, random);
+        if (next.isPresent()
+                && rules.deadline()
+                        .filter(deadline -> task.age().plus(next.get()).compareTo(deadline) > 0)
+                        .isPresent()) {
+            return new TaskTransition.Fail(
+                    task.lease(),
+                    known,
+                    ErrorText.of("retry deadline of "
+                            + DurationText.format(rules.deadline().get()) + " exceeded: " + error));
+        }
+        return next.<TaskTransition>map(
+                        delay -> new TaskTransition.Retry(task.lease(), delay, known, ErrorText.of(error)))
+                .orElseGet(() -> new TaskTransition.Fail(
+                        task.lease(),
+                        known,
+                        ErrorText.of("retries exhausted (" + (task.retryCount() + 1) + "): " + error)));
+    }
+
+    private static TaskTransition park(
+            Outcome.Park parked, LeasedTask task, RetryPolicy rules, RandomGenerator random) {
+        String reason = parked.reason();
+        Duration requested = parked.delay();
+        WaitPolicy waits = rules.waits();
+        Duration left = waits.deadline().minus(task.age());
+        if (!left.isPositive()) {
+            String error = "has waited longer than " + DurationText.format(waits.deadline())
+                    + ", so this counts as an attempt: " + reason;
+            return retryOrFail(LastOutcome.REFUSED, error, Optional.empty(), task, rules, random);
+        }
+        Duration planned = requested.isPositive() ? requested : waits.delayAt(task.age());
+        Duration spread = new Jitter.Share(10).spread(rules.roundUpToStep(planned), random);
+        Duration bounded = spread.compareTo(waits.maxRetryAfter()) < 0 ? spread : waits.maxRetryAfter();
+        return new TaskTransition.Park(
+                task.lease(), bounded, WaitReason.EARLY, ErrorText.of(reason), parked.statusUrl(), Optional.empty());
+    }
+}

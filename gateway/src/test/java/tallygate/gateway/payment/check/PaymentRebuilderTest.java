@@ -1,0 +1,229 @@
+package tallygate.gateway.payment.check;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import tallygate.gateway.discrepancy.DiscrepancyFinding;
+import tallygate.gateway.ledger.Balance;
+import tallygate.gateway.ledger.Fact;
+import tallygate.gateway.ledger.Money;
+import tallygate.gateway.ledger.OrderReference;
+import tallygate.gateway.ledger.Report;
+import tallygate.gateway.payment.BookingFixture;
+import tallygate.gateway.payment.BookingScript;
+import tallygate.gateway.payment.Payment;
+import tallygate.gateway.payment.PaymentTask;
+import tallygate.gateway.payment.check.PaymentRebuilder.Refusal;
+import tallygate.gateway.payment.plan.LedgerFindings;
+import tallygate.gateway.payment.query.StoredEntry;
+import tallygate.gateway.task.PaymentInfo;
+import tallygate.gateway.task.TaskId;
+
+/** Damages a payment in memory, rebuilds it, and goes on booking. The operations are those of the booking tables. */
+class PaymentRebuilderTest {
+    @ParameterizedTest(name = "{0}")
+    @CsvSource(delimiter = '|', textBlock = """
+        # name | history | damage | what follows | sums, or the refusal
+        a lost record | event p paid:p 100 A, event r refunded:1 7; settle | record | assign p B | B=93
+        lost rows | event p paid:p 100 A, event r refunded:1 7; settle | rows | void r | A=100
+        both | event p paid:p 100 A, event r refunded:1 7; settle | record rows | event s refunded:2 3 | A=90
+        a moved payment on two routes | route audit, event p paid:p 100 A; settle; assign p B; settle | record rows | assign p C | C=100
+        a withdrawn entry | event p paid:p 100 A; assign p B; settle | record | assign p C | C=100
+        an undelivered void | event p paid:p 100 A; void p | record rows | undo p | A=100; main has nothing
+        a delivered void | event p paid:p 100 A; settle; void p; settle | record | undo p | A=100
+        a resolved and voided saga | route main saga, event p paid:p 100 A; resolve p; void p | record | undo p | A=100
+        a rejected carrier and its sibling | event p paid:p 100 A, event q paid:p 100 A; hold p; reject p | record | event r paid:p 100 A | A=100
+        a sibling of a held carrier | event p paid:p 100 A, event q paid:p 100 A; hold p | record | reject p | nothing
+        a changed amount | event p paid:p 100 A; settle | amounts | event r refunded:1 7 | A=93
+        a changed amount of a held event | held p paid:p 100 A | amounts | release p | A=100
+        a changed order of a held event | held p paid:p 100 A | orders | release p | A=100
+        an expired payment | event p paid:p 100 A, event r refunded:1 7; settle; expire p | record | event s refunded:2 3; assign s B | B=90
+        an expired assignment | route audit, event p paid:p 100 A; settle; assign p B, event r refunded:1 7; settle; expire p, expire p@audit | rows amounts-of-r | assign r C | C=93
+        an expired running total | event p paid:p 100 A, event t refunded:1 10 total; event u refunded:2 30 total; settle; expire t | record | event v refunded:3 35 total | A=65
+        an expired payment still gives refunds their order | event p paid:p 100 A, event r refunded:1 7; settle; expire p | record | event s refunded:2 3 | A=90
+        an expired partial capture | event p paid:p 100 A, event r refunded:1 7; settle; event c captured:c 60 basis=CORRECTS_PAYMENT; settle; expire r | record | void c | A=93
+        the same with its record | event p paid:p 100 A, event r refunded:1 7; settle; event c captured:c 60 basis=CORRECTS_PAYMENT; settle; expire r | rows | void c | A=93
+        a typo that was entered again during its attempt | adjust h paid:p 100 B; start h; void h; adjust i paid:p 100 A; deliver h; settle | record rows | event r refunded:1 7 | A=93
+        a lost void of an adjustment | route main saga, adjust h paid:p 100 A; settle; void h | record rows | settle | a correction of paid:p is lost, and may have been booked by hand already
+        a route that was added later | event p paid:p 100 A; settle; route audit, event r refunded:1 7; settle | record | event q paid:p 100 A | A=93
+        a delivered sibling of a held carrier | route main every-event, event p paid:p 100 A, event q paid:p 100 A; settle; hold p | record | settle | A=100
+        a partial capture | event p paid:p 100 A; settle; event c captured:c 60 basis=CORRECTS_PAYMENT; settle | record | event r refunded:1 7 | A=53
+        an ignored refund | route main events=effect:paid, event p paid:p 100 A, event r refunded:1 7; settle | record | void r | A=100
+        a correction that was left to an operator | route main saga, event p paid:p 100 A; settle; assign p B | record | event q paid:p 100 A | B=100; main has A=100
+        the same without its rows | route main saga, event p paid:p 100 A; settle; assign p B | record rows | settle | a correction of paid:p is lost, and may have been booked by hand already
+        a single lost void is reported again | route main saga, event p paid:p 100 A; settle; void p | record rows | void p | nothing; main has A=100
+        a lost void and its undo | route main saga, event p paid:p 100 A; settle; void p; undo p | record rows | settle | a correction of paid:p is lost, and may have been booked by hand already
+        the same with their rows | route main saga, event p paid:p 100 A; settle; void p; undo p | record | settle | A=100
+        two lost voids | route main saga, event p paid:p 100 A, event r refunded:1 7; settle; void p, void r | record rows | settle | a correction of paid:p is lost, and may have been booked by hand already
+        a changed fact of an expired event | event p paid:p 100 A; settle; expire p | amounts | event r refunded:1 7 | A=93
+        a replaced adjustment that named the order | adjust h paid:h 100 A; settle; event p paid:p 100; same p | record rows | event r refunded:1 7 | A=93
+        the same as 0.5.0 stored it | adjust h paid:h 100 A; settle; event p paid:p 100; same p | record hand-orders | settle | no stored event says why paid:p is on order A
+        """)
+    void aRebuiltPaymentGoesOnOrIsRefused(String name, String history, String damage, String later, String result) {
+        var script = new BookingScript(true);
+        Stream.of(history.split("; ")).forEach(script::run);
+        String outcome;
+        try {
+            script.fixture.payment = rebuild(script.fixture, List.of(damage.split(" ")));
+            Stream.of(later.split("; ")).forEach(script::run);
+            outcome = script.run("settle");
+        } catch (Refusal refusal) {
+            outcome = refusal.getMessage();
+        }
+
+        assertThat(outcome).as(name).isEqualTo(result);
+    }
+
+    /** With its rows and tasks, a lost record comes back with the same entries, and a sound one is kept. */
+    @ParameterizedTest
+    @MethodSource("tallygate.gateway.payment.hand.HandPlannerTest#tables")
+    void everyStateOfAHandBookingIsRebuilt(List<String> table) throws Refusal {
+        var script = new BookingScript(true);
+        for (String line : table.subList(1, table.size())) {
+            script.run(line.substring(0, line.indexOf('|')).strip());
+            script.run("settle");
+            Payment intact = script.fixture.payment;
+            Payment rebuilt = rebuild(script.fixture, List.of("record"));
+
+            assertThat(rebuilt.entries())
+                    .as("%s: %s", table.getFirst(), line)
+                    .containsExactlyInAnyOrderElementsOf(intact.entries());
+            assertThat(rebuilt.dueEntries())
+                    .as("%s: %s", table.getFirst(), line)
+                    .isEmpty();
+            assertThat(rebuilt.members()).containsExactlyInAnyOrderElementsOf(intact.members());
+            assertThat(rebuild(script.fixture, List.of("rows"))).isSameAs(intact);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "event p paid:p 100 A test, event r refunded:1 7; settle; expire p",
+                "event p paid:p 100 A, event r refunded:1 7, event s refunded:2 9; settle; expire p, expire s",
+                "event p paid:p 100 A, event t refunded:1 10 total; event u refunded:2 30 total; settle; expire t",
+                "v0.2 p paid:p 100 A, v0.2 r refunded:1 7; deliver p, deliver r; upgrade; event s refunded:2 9; settle"
+            })
+    void whatExpiredTasksAndEarlierVersionsHaveEnteredIsKept(String history) throws Refusal {
+        var script = new BookingScript(true);
+        Stream.of(history.split("; ")).forEach(script::run);
+        Payment intact = script.fixture.payment;
+
+        Payment rebuilt = rebuild(script.fixture, List.of("record"));
+
+        assertThat(StoredEntry.of(rebuilt)).containsExactlyInAnyOrderElementsOf(StoredEntry.of(intact));
+        assertThat(rebuilt.dueEntries()).isEmpty();
+        assertThat(Balance.of(rebuilt.facts()).isTest()).isEqualTo(history.contains("test"));
+        assertThat(rebuild(script.fixture, List.of("rows"))).isSameAs(intact);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        event p paid:p 100 A  | void p
+        adjust h paid:h 100 A | void h
+        """)
+    void anOlderRecordDoesNotTakeAwayTheOrderThatAVoidedEventGave(String naming, String voiding) {
+        var script = new BookingScript(true);
+        script.run("event r refunded:1 7");
+        Payment older = script.fixture.payment;
+        Stream.of(naming, "settle", voiding, "settle").forEach(script::run);
+        script.fixture.payment = older;
+
+        assertThatThrownBy(() -> rebuild(script.fixture, List.of()))
+                .isInstanceOf(Refusal.class)
+                .hasMessage("no stored event says why refunded:1 is on order A");
+    }
+
+    @Test
+    void theRecordSuppliesTheFactsOfExpiredTasks() throws Refusal {
+        var script = new BookingScript(true);
+        Stream.of("event p paid:p 100 A, event r refunded:1 7", "settle", "expire p")
+                .forEach(script::run);
+
+        assertThat(rebuild(script.fixture, List.of("amounts-of-r")).facts())
+                .extracting(Fact::eventId)
+                .containsExactlyInAnyOrder("p", "r");
+    }
+
+    @Test
+    void anEventThatAwaitsItsBookingIsLeftToIt() throws Refusal {
+        var script = new BookingScript(true);
+        script.run("event p paid:p 100 A");
+        Payment before = script.fixture.payment;
+        script.run("event r refunded:1 7");
+        script.fixture.payment = before;
+        BookingFixture.Row waiting = script.fixture.row("r");
+        waiting.booking = waiting.inserted.booking();
+        waiting.trigger = PaymentTask.Trigger.BOOKING_LANE;
+
+        assertThat(rebuild(script.fixture, List.of("record")).facts())
+                .extracting(Fact::eventId)
+                .containsExactly("p");
+    }
+
+    private static Payment rebuild(BookingFixture fixture, List<String> damage) throws Refusal {
+        Payment intact = fixture.payment;
+        Payment record = damage.contains("record") ? Payment.EMPTY : intact;
+        List<Fact> changed =
+                record.facts().stream().map(fact -> changed(fact, damage)).toList();
+        if (!changed.equals(record.facts())) {
+            record = new Payment(changed, record.entries(), record.members(), record.carriers());
+        }
+        List<PaymentTask> tasks = fixture.rows.values().stream()
+                .map(BookingFixture.Row::read)
+                .map(task ->
+                        damage.contains("hand-orders") ? task.with(task.info().with(PaymentInfo.ByHand.NONE)) : task)
+                .toList();
+        long expiredThrough = intact.taskIds().stream()
+                .filter(task -> !fixture.rows.containsKey(task))
+                .mapToLong(TaskId::value)
+                .max()
+                .orElse(0);
+        Payment rebuilt = new PaymentRebuilder(
+                        record, damage.contains("rows") ? List.of() : StoredEntry.of(intact), tasks, expiredThrough)
+                .rebuild();
+        PaymentRebuilder.requireOrders(rebuilt, fixture.byHand.bookings.values());
+        PaymentRebuilder.requireReportedCorrections(
+                rebuilt,
+                fixture.findings.stream()
+                        .filter(finding -> finding.kind().equals(LedgerFindings.UNDELIVERED))
+                        .map(DiscrepancyFinding::reference)
+                        .toList());
+        return rebuilt;
+    }
+
+    private static Fact changed(Fact fact, List<String> damage) {
+        if (damage.contains("orders")) {
+            return new Fact(
+                    fact.eventId(),
+                    fact.account(),
+                    fact.ids(),
+                    fact.report(),
+                    new OrderReference("Z", OrderReference.Tier.PAYMENT, 1),
+                    fact.time(),
+                    fact.mode(),
+                    fact.source(),
+                    fact.admission(),
+                    fact.announcement());
+        }
+        return fact.report()
+                .filter(_ -> damage.contains("amounts") || damage.contains("amounts-of-" + fact.eventId()))
+                .map(report -> fact.with(new Report(
+                        report.effect(),
+                        Optional.of(new Money(555, "EUR")),
+                        report.basis(),
+                        report.reverses(),
+                        0,
+                        false,
+                        "")))
+                .orElse(fact);
+    }
+}

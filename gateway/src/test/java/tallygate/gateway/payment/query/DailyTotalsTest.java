@@ -1,0 +1,43 @@
+package tallygate.gateway.payment.query;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.lang.reflect.Proxy;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.ZoneId;
+import java.util.List;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import tallygate.callback.EffectKind;
+import tallygate.gateway.ledger.Money;
+
+class DailyTotalsTest {
+    /** Sums any period of a ledger that collects one cent every minute. */
+    private static final LedgerStore CENT_PER_MINUTE = (LedgerStore) Proxy.newProxyInstance(
+            LedgerStore.class.getClassLoader(), new Class<?>[] {LedgerStore.class}, (_, _, period) -> {
+                long minutes = Duration.between((Instant) period[0], (Instant) period[1])
+                        .toMinutes();
+                return List.of(new LedgerStore.Sum("shop", EffectKind.PAID, new Money(minutes, "EUR"), minutes));
+            });
+
+    @ParameterizedTest
+    @CsvSource({
+        "Europe/Berlin, 2025-03-30, 1380",
+        "Europe/Berlin, 2025-10-26, 1500",
+        "Australia/Lord_Howe, 2025-10-05, 1410",
+        "Asia/Kolkata, 2025-03-30, 1440"
+    })
+    void aDayRunsFromMidnightToMidnightWhenTheClocksChange(ZoneId zone, LocalDate day, long minutes) {
+        var threeDays = new LedgerStore.Filter(
+                day.minusDays(1).atStartOfDay(zone).toInstant(),
+                day.plusDays(2).atStartOfDay(zone).toInstant(),
+                List.of(),
+                "",
+                false);
+        assertThat(DailyTotals.of(CENT_PER_MINUTE, threeDays, zone))
+                .extracting(line -> line.sums().collected())
+                .containsExactly(1440L, minutes, 1440L);
+    }
+}
