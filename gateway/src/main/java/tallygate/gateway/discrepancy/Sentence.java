@@ -76,7 +76,7 @@ public record Sentence(String key, String text, List<Sentence> arguments) {
     }
 
     private String bundle() {
-        if (key.startsWith("outcome.")) {
+        if (key.startsWith("outcome.") || key.startsWith("saga-error.")) {
             return "outcomes";
         }
         return isKnown(key) ? BUNDLE : "console";

@@ -10,7 +10,6 @@ import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import tallygate.config.text.Language;
 import tallygate.config.text.Messages;
 import tallygate.config.value.DurationText;
@@ -20,8 +19,8 @@ import tallygate.config.value.DurationText;
  * English, so a message's English wording is also the pattern that recognises it. Other text, such as a receiver's own
  * reason, stays as it is. For display only: no decision may depend on it.
  *
- * <p>The messages are those of the {@code outcomes} bundle, and {@code saga-error.*} of {@code findings}. Most writers
- * are in a module without bundles, so {@code OutcomeTextTest} checks that the sources and the messages agree.
+ * <p>The messages are those of the {@code outcomes} bundle. Most writers are in a module without bundles, so
+ * {@code OutcomeTextTest} checks that the sources and the messages agree.
  */
 public final class OutcomeWordings {
     private static final Pattern ISO_DURATION =
@@ -39,13 +38,14 @@ public final class OutcomeWordings {
     private static final int DEPTH_MAX = 7;
 
     /** A wording with a fixed beginning is the outer one, and of two that match, the longer is more specific. */
-    public static final List<Wording> WORDINGS = Stream.concat(
-                    keys("outcomes"), keys("findings").filter(key -> key.startsWith("saga-error.")))
-            .map(Wording::of)
-            .sorted(Comparator.comparing((Wording wording) -> wording.english().startsWith(ARGUMENT))
-                    .thenComparingInt(wording -> -wording.english().length())
-                    .thenComparing(Wording::key))
-            .toList();
+    public static final List<Wording> WORDINGS =
+            ResourceBundle.getBundle("tallygate.messages.outcomes", Language.ENGLISH.locale()).keySet().stream()
+                    .map(Wording::of)
+                    .sorted(Comparator.comparing(
+                                    (Wording wording) -> wording.english().startsWith(ARGUMENT))
+                            .thenComparingInt(wording -> -wording.english().length())
+                            .thenComparing(Wording::key))
+                    .toList();
 
     public record Wording(String key, String english, Pattern pattern) {
         static Wording of(String key) {
@@ -65,13 +65,8 @@ public final class OutcomeWordings {
 
     private OutcomeWordings() {}
 
-    private static Stream<String> keys(String bundle) {
-        return ResourceBundle.getBundle("tallygate.messages." + bundle, Language.ENGLISH.locale()).keySet().stream();
-    }
-
     private static String message(String key, List<String> arguments, Language language) {
-        return Messages.of(key.startsWith("outcome.") ? "outcomes" : "findings", language)
-                .get(key, arguments.toArray());
+        return Messages.of("outcomes", language).get(key, arguments.toArray());
     }
 
     public static String translate(String stored, Language language) {

@@ -1,25 +1,22 @@
 package tallygate.project.surface;
 
-import java.io.IOException;
-import java.io.StringReader;
 import java.lang.classfile.Attributes;
 import java.lang.classfile.ClassModel;
 import java.lang.classfile.MethodModel;
 import java.lang.reflect.AccessFlag;
 import java.lang.reflect.Method;
-import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Properties;
+import java.util.ResourceBundle;
 import java.util.Set;
 import java.util.regex.Pattern;
 import tallygate.gateway.discrepancy.DiscrepancyStore;
 import tallygate.gateway.mysql.schema.ReleasedSchema;
 import tallygate.gateway.stepped.SteppedGateway;
 import tallygate.gateway.task.ErrorCause;
-import tallygate.project.Repository;
 
 /**
  * What a version leaves in the database: the schema, and the numbers, names and texts that later versions read back.
@@ -151,7 +148,7 @@ final class StoredSurface {
         }
     }
 
-    static void addTexts(Surface surface, CompiledClasses classes) throws ReflectiveOperationException, IOException {
+    static void addTexts(Surface surface, CompiledClasses classes) throws ReflectiveOperationException {
         for (String constant : TEXTS) {
             String type = "tallygate." + constant.substring(0, constant.lastIndexOf('.'));
             Object value = CompiledClasses.constant(type, shortName(constant));
@@ -169,6 +166,9 @@ final class StoredSurface {
         // A stored sentence names its message. The console has a label for each approved action and each audit or
         // timeline event.
         messageKeys("findings").forEach(key -> surface.add("message", key));
+        messageKeys("outcomes").stream()
+                .filter(key -> key.startsWith("saga-error."))
+                .forEach(key -> surface.add("message", key));
         Set<String> ofApprovals = classes.literals(GATEWAY + "mysql.approval.");
         Set<String> ofGateway = classes.literals(GATEWAY);
         for (String key : messageKeys("console")) {
@@ -182,11 +182,9 @@ final class StoredSurface {
         }
     }
 
-    private static Set<String> messageKeys(String bundle) throws IOException {
-        var messages = new Properties();
-        messages.load(new StringReader(
-                Repository.text(Path.of("gateway/src/main/resources/tallygate/messages", bundle + "_en.properties"))));
-        return messages.stringPropertyNames();
+    private static Set<String> messageKeys(String bundle) {
+        return ResourceBundle.getBundle("tallygate.messages." + bundle, Locale.ENGLISH)
+                .keySet();
     }
 
     private static List<Enum<?>> constants(String type) throws ClassNotFoundException {
