@@ -27,6 +27,12 @@
     <module>callback-handlers/spring-boot-starter</module>
     <module>callback-handlers</module>
     <module>loadtest</module>
+    <module>gateway/parent</module>
+    <module>gateway/core</module>
+    <module>gateway/ledger</module>
+    <module>gateway/reconcile</module>
+    <module>gateway/saga</module>
+    <module>gateway/admin</module>
     <module>gateway</module>
   </modules>
 
@@ -292,6 +298,8 @@
         <exclusions>
           <exclusion><groupId>com.aayushatharva.brotli4j</groupId><artifactId>brotli4j</artifactId></exclusion>
           <exclusion><groupId>com.google.code.findbugs</groupId><artifactId>jsr305</artifactId></exclusion>
+          <exclusion><groupId>io.netty</groupId><artifactId>netty-codec-marshalling</artifactId></exclusion>
+          <exclusion><groupId>io.netty</groupId><artifactId>netty-codec-protobuf</artifactId></exclusion>
           <exclusion><groupId>io.netty</groupId><artifactId>netty-handler-proxy</artifactId></exclusion>
           <exclusion><groupId>io.netty</groupId><artifactId>netty-resolver-dns-native-macos</artifactId></exclusion>
           <exclusion><groupId>io.netty</groupId><artifactId>netty-tcnative-boringssl-static</artifactId></exclusion>

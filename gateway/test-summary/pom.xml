@@ -36,9 +36,10 @@
             <goals><goal>run</goal></goals>
             <configuration>
               <target xmlns:if="ant:if" xmlns:unless="ant:unless">
-                <loadfile property="skipped" srcFile="${project.basedir}/../target/skipped-tests.txt" quiet="true">
+                <loadresource property="skipped" quiet="true">
+                  <concat><fileset dir="${project.basedir}/.." includes="target/skipped-tests.txt,*/target/skipped-tests.txt"/></concat>
                   <filterchain><sortfilter/><uniqfilter/></filterchain>
-                </loadfile>
+                </loadresource>
                 <echo unless:set="skipped" level="info" message="No test was skipped for a missing prerequisite."/>
                 <echo if:set="skipped" message="Skipped for a missing prerequisite:${line.separator}${skipped}"/>
                 <echo if:set="skipped" message="To install the servers and tools, run .ci/install-test-dependencies"/>

@@ -8,13 +8,13 @@ import tallygate.defences.SourcePatch;
 public enum Defence {
     ACKNOWLEDGE_ONLY_AFTER_COMMIT(
             "I1",
-            "gateway:gateway/ingest/commit/GroupCommitter",
+            "gateway/core:gateway/ingest/commit/GroupCommitter",
             "            handleStoreFailure(batch, e);\n            return;",
             "            committed = batch.tasks().stream()"
                     + ".<Insertion>map(task -> new Insertion.Fresh(task.id())).toList();"),
     LEASE_FENCING(
             "I3",
-            "gateway:gateway/mysql/task/WorkSql",
+            "gateway/core:gateway/mysql/task/WorkSql",
             "         WHERE status = {task.processing} AND (id, lease_epoch) IN ((…), (0, 0))\n"
                     + "        \"\"\", \"(?, ?)\");\n\n"
                     + "    /**\n     * All transitions",
@@ -24,12 +24,12 @@ public enum Defence {
     UNIQUE_KEY("I1", "", "", ""),
     STABLE_IDEMPOTENCY_KEY(
             "I3",
-            "gateway:gateway/worker/dispatch/IdempotencyKey",
+            "gateway/core:gateway/worker/dispatch/IdempotencyKey",
             "return of(task.source(), task.effectKey(), task.eventId());",
             "return of(task.source(), task.effectKey(), task.eventId()) + \"-\" + System.nanoTime();"),
     AUDIT_IN_THE_SAME_TRANSACTION(
             "I4",
-            "gateway:gateway/mysql/operations/MySqlAdminStore",
+            "gateway/admin:gateway/mysql/operations/MySqlAdminStore",
             "        AuditSql.write(session, actor, new AuditSql.Entry(action, \"task\", id.toString(), before.line(),"
                     + " line, reason));",
             "        try { AuditSql.write(session, actor, new AuditSql.Entry(action, \"task\", id.toString(),"

@@ -14,15 +14,19 @@ import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTag;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
+import java.nio.file.Path;
 import java.sql.PreparedStatement;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import tallygate.callback.provider.Judgement;
 import tallygate.gateway.alert.Alert;
+import tallygate.gateway.ingest.commit.DedupCache;
 import tallygate.gateway.task.TaskId;
 import tallygate.gateway.task.intake.Insertion;
 
@@ -30,118 +34,40 @@ import tallygate.gateway.task.intake.Insertion;
 @AnalyzeClasses(packages = "tallygate", importOptions = ImportOption.DoNotIncludeTests.class)
 @ArchTag("ci")
 class ArchitectureTest {
-    /** The gateway packages that each gateway package may depend on. */
-    private static final Map<String, Set<String>> DEPENDENCIES = Map.ofEntries(
-            Map.entry(
-                    "admin",
-                    Set.of(
-                            "alert",
-                            "audit",
-                            "discrepancy",
-                            "http",
-                            "identity",
-                            "ingest",
-                            "ledger",
-                            "node",
-                            "operations",
-                            "order",
-                            "payment",
-                            "privacy",
-                            "publicurl",
-                            "reconcile",
-                            "runtime",
-                            "saga",
-                            "selection",
-                            "task")),
-            Map.entry("alert", Set.of("ledger", "text")),
-            Map.entry("audit", Set.of("alert")),
-            Map.entry(
-                    "bootstrap",
-                    Set.of(
-                            "admin",
-                            "alert",
-                            "audit",
-                            "confirm",
-                            "discrepancy",
-                            "embedded",
-                            "http",
-                            "identity",
-                            "ingest",
-                            "ledger",
-                            "local",
-                            "mysql",
-                            "node",
-                            "operations",
-                            "order",
-                            "payment",
-                            "privacy",
-                            "provider",
-                            "publicurl",
-                            "reconcile",
-                            "runtime",
-                            "saga",
-                            "selection",
-                            "task",
-                            "worker")),
-            Map.entry("confirm", Set.of("alert", "discrepancy", "ingest", "ledger", "provider", "runtime", "task")),
-            Map.entry("provider", Set.of("alert", "runtime")),
-            Map.entry("discrepancy", Set.of("audit", "task", "text")),
-            Map.entry("embedded", Set.of()),
-            Map.entry("http", Set.of()),
-            Map.entry("identity", Set.of("audit")),
-            Map.entry("ingest", Set.of("alert", "audit", "http", "privacy", "publicurl", "runtime", "task", "trace")),
-            Map.entry(
-                    "mysql",
-                    Set.of(
-                            "alert",
-                            "audit",
-                            "discrepancy",
-                            "identity",
-                            "ledger",
-                            "node",
-                            "operations",
-                            "order",
-                            "payment",
-                            "privacy",
-                            "publicurl",
-                            "reconcile",
-                            "saga",
-                            "selection",
-                            "task")),
-            Map.entry("node", Set.of("alert", "ingest", "runtime", "task")),
-            Map.entry("operations", Set.of("audit", "discrepancy", "identity", "task")),
-            Map.entry("order", Set.of("ledger", "payment", "task")),
-            Map.entry("ledger", Set.of()),
-            Map.entry("local", Set.of("alert", "privacy", "runtime", "task")),
-            Map.entry("payment", Set.of("alert", "audit", "discrepancy", "ledger", "provider", "runtime", "task")),
-            Map.entry("privacy", Set.of()),
-            Map.entry("publicurl", Set.of("alert")),
-            Map.entry("reconcile", Set.of("alert", "audit", "discrepancy", "ledger", "payment", "task")),
-            Map.entry("runtime", Set.of("alert", "task", "trace")),
-            Map.entry("saga", Set.of("alert", "audit", "discrepancy", "ledger", "runtime", "task", "trace")),
-            Map.entry("selection", Set.of("discrepancy", "ledger", "payment", "task")),
-            Map.entry("task", Set.of("audit", "privacy")),
-            Map.entry("text", Set.of()),
-            Map.entry("trace", Set.of()),
-            Map.entry(
-                    "worker",
-                    Set.of(
-                            "alert",
-                            "audit",
-                            "discrepancy",
-                            "ledger",
-                            "payment",
-                            "runtime",
-                            "selection",
-                            "task",
-                            "trace")));
+    /**
+     * The packages of its own module that a package may use; one paragraph for each module that has several. Maven
+     * enforces the order of the modules.
+     */
+    private static final String DEPENDENCIES = """
+        alert: text
+        audit: alert
+        embedded:
+        http:
+        ingest: alert audit http privacy publicurl runtime task trace
+        local: alert privacy runtime task
+        node: alert ingest runtime task
+        privacy:
+        publicurl: alert
+        runtime: alert task trace
+        task: audit privacy
+        text:
+        trace:
+        worker: alert audit runtime task text trace
 
-    /** The modules that each module may depend on. */
-    private static final Map<String, Set<String>> MODULES = Map.of(
-            "config", Set.of(),
-            "signature", Set.of(),
-            "callback", Set.of("signature"),
-            "gateway", Set.of("config", "signature", "callback"));
+        confirm: discrepancy ledger provider
+        discrepancy:
+        forwarding: discrepancy
+        ledger:
+        order: ledger payment
+        payment: discrepancy ledger provider
+        probe: discrepancy forwarding ledger
+        provider:
+        selection: discrepancy forwarding ledger payment
+
+        admin: identity operations
+        identity:
+        operations: identity
+        """;
 
     /** Only a stored alert may have a code that this version does not know. */
     @ArchTest
@@ -158,47 +84,60 @@ class ArchitectureTest {
 
     @ArchTest
     static void packagesUseOnlyTheirAllowedDependencies(JavaClasses classes) {
-        DEPENDENCIES.forEach((name, allowed) -> {
-            Set<String> forbidden = new TreeSet<>(DEPENDENCIES.keySet());
-            forbidden.removeAll(allowed);
-            forbidden.remove(name);
-            forbidden.add("cli");
-            noClasses()
-                    .that(resideInAPackage("tallygate.gateway." + name + ".."))
-                    .should()
-                    .dependOnClassesThat(resideInAnyPackage(forbidden.stream()
-                            .map(s -> "tallygate.gateway." + s + "..")
-                            .toArray(String[]::new)))
-                    .check(classes);
-        });
+        Set<String> withRule =
+                new TreeSet<>(Set.of("bootstrap", "cli", "command", "core", "json", "mysql", "reconcile", "saga"));
+        for (String module : DEPENDENCIES.split("\n\n")) {
+            List<List<String>> rows =
+                    module.lines().map(row -> List.of(row.split("[: ]+"))).toList();
+            for (List<String> row : rows) {
+                withRule.add(row.getFirst());
+                noClasses()
+                        .that(resideInAPackage("tallygate.gateway." + row.getFirst() + ".."))
+                        .should()
+                        .dependOnClassesThat(resideInAnyPackage(rows.stream()
+                                .map(List::getFirst)
+                                .filter(other -> !row.contains(other))
+                                .map(other -> "tallygate.gateway." + other + "..")
+                                .toArray(String[]::new)))
+                        .check(classes);
+            }
+        }
         assertThat(classes.stream()
                         .map(JavaClass::getPackageName)
                         .filter(name -> name.startsWith("tallygate.gateway."))
                         .map(name -> name.split("\\.")[2])
-                        .filter(name -> !Set.of("cli", "command", "json").contains(name))
                         .distinct())
-                .as("every package has a rule, except the commands and the JSON mapper")
-                .containsExactlyInAnyOrderElementsOf(DEPENDENCIES.keySet());
+                .as("a new package needs a row")
+                .containsExactlyInAnyOrderElementsOf(withRule);
     }
 
     @ArchTest
-    static void modulesUseOnlyTheirAllowedDependencies(JavaClasses classes) {
-        MODULES.forEach((name, allowed) -> {
-            Set<String> forbidden = new TreeSet<>(MODULES.keySet());
-            forbidden.removeAll(allowed);
-            forbidden.remove(name);
-            noClasses()
-                    .that(resideInAPackage("tallygate." + name + ".."))
-                    .should()
-                    .dependOnClassesThat(resideInAnyPackage(
-                            forbidden.stream().map(s -> "tallygate." + s + "..").toArray(String[]::new)))
-                    .check(classes);
-        });
-        assertThat(classes.stream()
-                        .map(type -> type.getPackageName().split("\\.")[1])
-                        .distinct())
-                .as("every module on the gateway's class path has a rule")
-                .containsExactlyInAnyOrderElementsOf(MODULES.keySet());
+    static final ArchRule featuresKnowOnlyTheirStoreInterfaces = noClasses()
+            .that()
+            .resideOutsideOfPackages(
+                    "tallygate.gateway.mysql..", "tallygate.gateway.bootstrap..", "tallygate.gateway.cli..")
+            .should()
+            .dependOnClassesThat(resideInAPackage("tallygate.gateway.mysql.."));
+
+    @ArchTest
+    static final ArchRule wiringKnowsNoCommand = noClasses()
+            .that()
+            .resideInAnyPackage("tallygate.gateway.mysql..", "tallygate.gateway.bootstrap..")
+            .should()
+            .dependOnClassesThat(resideInAPackage("tallygate.gateway.cli.."));
+
+    @ArchTest
+    static void noPackageSpansTwoModules(JavaClasses classes) {
+        Map<String, Set<String>> modules = new TreeMap<>();
+        for (Path file : Repository.applicationSources()) {
+            String[] parts = file.getParent().toString().split("/src/main/java/");
+            if (parts.length == 2) {
+                modules.computeIfAbsent(parts[1], _ -> new TreeSet<>()).add(parts[0]);
+            }
+        }
+        assertThat(modules)
+                .isNotEmpty()
+                .allSatisfy((name, homes) -> assertThat(homes).as(name).hasSize(1));
     }
 
     /** Only a commit produces a receipt, and only a receipt a success response. */
@@ -218,6 +157,13 @@ class ArchitectureTest {
                 .doNotHaveFullyQualifiedName(receipt)
                 .should()
                 .callConstructor(receipt, TaskId.class.getName(), "boolean")
+                .check(classes);
+        noClasses()
+                .that()
+                .doNotBelongToAnyOf(DedupCache.class)
+                .should()
+                .callConstructorWhere(DescribedPredicate.describe(
+                        "a row of the cache", call -> call.getTargetOwner().isEquivalentTo(DedupCache.CachedRow.class)))
                 .check(classes);
         noClasses()
                 .that()

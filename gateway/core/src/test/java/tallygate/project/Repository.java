@@ -53,6 +53,13 @@ public final class Repository {
                 .toList();
     }
 
+    /** The main sources and resources of the application's six modules, by path relative to the root. */
+    public static List<Path> applicationSources() {
+        return FILES.stream()
+                .filter(file -> file.toString().matches("gateway/([a-z]+/)?src/main/.*"))
+                .toList();
+    }
+
     /** Our files in the folder and below it, by absolute path. A relative folder starts at the working directory. */
     public static Stream<Path> filesIn(Path folder) {
         Path absolute = folder.toAbsolutePath().normalize();

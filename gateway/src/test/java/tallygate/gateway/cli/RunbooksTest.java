@@ -102,7 +102,7 @@ class RunbooksTest {
     @Test
     void everyPageNamesACommandAndEveryCommandIsThere() throws Exception {
         String routes = Repository.files(".java").stream()
-                .filter(file -> file.startsWith("gateway/src/main/java/tallygate/gateway/admin/api"))
+                .filter(file -> file.startsWith("gateway/admin/src/main/java/tallygate/gateway/admin/api"))
                 .map(Repository::text)
                 .collect(Collectors.joining());
         Map<String, String> wrong = new TreeMap<>();

@@ -34,7 +34,7 @@ class OutcomeTextTest {
 
     /** The main sources, with adjacent literals joined. */
     private static final List<String> SOURCES = Repository.files(".java").stream()
-            .filter(file -> file.toString().matches("(gateway|callback-handlers)/src/main/(?!.*/cli/).*"))
+            .filter(file -> file.toString().matches("(gateway(/[a-z]+)?|callback-handlers)/src/main/(?!.*/cli/).*"))
             .map(file -> Repository.text(file).replaceAll("\"\\s+\\+ \"", ""))
             .toList();
 

@@ -332,7 +332,7 @@ class BookedByHandFlowTest {
         String rows = "SELECT CONCAT_WS(' ', " + columns + ") FROM hand_booking";
         List<String> written = gateway.column(rows);
         gateway.execute("DELETE FROM hand_booking");
-        for (String statement : Files.readString(Path.of("src/main/resources/db/migration/V43__hand_bookings.sql"))
+        for (String statement : Files.readString(Path.of("core/src/main/resources/db/migration/V43__hand_bookings.sql"))
                 .split(";\n")) {
             if (statement.contains("INSERT")) {
                 gateway.execute(

@@ -2,10 +2,7 @@ package tallygate.gateway.rendering;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.IOException;
 import java.lang.reflect.Method;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -16,6 +13,7 @@ import org.junit.platform.commons.annotation.Testable;
 import org.junit.platform.commons.support.AnnotationSupport;
 import tallygate.gateway.alert.AlertKind;
 import tallygate.gateway.discrepancy.DiscrepancyKind;
+import tallygate.project.Repository;
 
 /** Every kind has a row in {@link KindTable}, whose test runs in CI. */
 class KindTableTest {
@@ -50,19 +48,20 @@ class KindTableTest {
     }
 
     @Test
-    void nothingRaisesARetiredKind() throws IOException {
-        try (Stream<Path> files = Files.walk(Path.of("src/main/java"))) {
-            for (Path file : files.filter(Files::isRegularFile).toList()) {
-                String source = Files.readString(file);
-                assertThat(RETIRED).as(file.toString()).noneMatch(kind -> source.contains("AlertKind." + kind));
-            }
-        }
+    void nothingRaisesARetiredKind() {
+        assertThat(Repository.applicationSources()).isNotEmpty().allSatisfy(file -> {
+            String source = Repository.text(file);
+            assertThat(RETIRED).as(file.toString()).noneMatch(kind -> source.contains("AlertKind." + kind));
+        });
     }
 
     @Test
     void everyListedTestRunsInCi() throws ClassNotFoundException {
         for (KindTable.Row row : KindTable.ROWS) {
             Class<?> type = Class.forName(row.className(), false, getClass().getClassLoader());
+            assertThat(type.getProtectionDomain())
+                    .as("%s is in this module, where its kind is rendered", row)
+                    .isEqualTo(getClass().getProtectionDomain());
             List<Method> tests = Stream.of(type.getDeclaredMethods())
                     .filter(method -> method.getName().equals(row.method())
                             && AnnotationSupport.isAnnotated(method, Testable.class))

@@ -56,7 +56,15 @@ class ReleasedSurfaceTest {
 
     private static Surface current(Path folder) throws Exception {
         var surface = new Surface();
-        var application = new CompiledClasses("gateway", "callback-handlers", "signature");
+        var application = new CompiledClasses(
+                "gateway",
+                "gateway/core",
+                "gateway/ledger",
+                "gateway/reconcile",
+                "gateway/saga",
+                "gateway/admin",
+                "callback-handlers",
+                "signature");
         var libraries = new CompiledClasses(
                 "config",
                 "signature",

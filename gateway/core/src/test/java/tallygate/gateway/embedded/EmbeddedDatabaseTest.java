@@ -30,7 +30,7 @@ import tallygate.project.TestPorts;
 class EmbeddedDatabaseTest {
     private static final Path GLIBC = Path.of("/lib64/ld-linux-x86-64.so.2");
 
-    private static final Path BINARIES = Path.of("target", "embedded").toAbsolutePath();
+    private static final Path BINARIES = TestServers.PROGRAMS;
 
     @TempDir
     Path folder;

@@ -19,6 +19,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.condition.OS;
 import tallygate.project.InstalledPrograms;
 import tallygate.project.MySqlProgram;
+import tallygate.project.Repository;
 import tallygate.project.TestPorts;
 
 /**
@@ -36,7 +37,10 @@ public final class TestServers {
             "ALTER USER tallygate@'127.0.0.1' IDENTIFIED BY 'tallygate';",
             "GRANT ALL ON `tallygate%`.* TO tallygate@'127.0.0.1';");
     private static final Path DEBIAN = Path.of("/usr/sbin/mariadbd");
-    private static final Path PROGRAMS = Path.of("target", "embedded").toAbsolutePath();
+
+    /** All modules share one unpacked copy. */
+    static final Path PROGRAMS = Repository.root().resolve("gateway/target/embedded");
+
     private static final Path SERVERS = Path.of(System.getProperty("tallygate.test.servers", "target/servers"))
             .toAbsolutePath();
 

@@ -65,7 +65,7 @@ public final class TestListener implements AutoCloseable {
         return with(changes, (_, _) -> {});
     }
 
-    static TestListener with(Consumer<Settings> changes, RequestHandler handler) {
+    public static TestListener with(Consumer<Settings> changes, RequestHandler handler) {
         var settings = new Settings();
         changes.accept(settings);
         return new TestListener(settings, handler);

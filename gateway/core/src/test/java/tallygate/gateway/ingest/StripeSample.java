@@ -20,11 +20,11 @@ import tallygate.signature.Hmac;
 import tallygate.signature.RawRequest;
 
 /** Distinct signed Stripe callbacks of 1 KB, for measuring the hot path. */
-final class StripeSample {
+public final class StripeSample {
     static final Instant AT = Instant.parse("2026-11-30T12:00:00Z");
     static final int BODY_BYTES = 1_024;
 
-    private static final String SECRET = "whsec_sample0123456789abcdef";
+    public static final String SECRET = "whsec_sample0123456789abcdef";
     private static final Hmac HMAC = Hmac.Hash.SHA256.keyed(SECRET.getBytes(StandardCharsets.UTF_8));
 
     private StripeSample() {}
@@ -37,7 +37,7 @@ final class StripeSample {
         };
     }
 
-    static EndpointTable table() {
+    public static EndpointTable table() {
         return new EndpointTable(List.of(new Endpoint(
                 "shop",
                 "stripe-eu",

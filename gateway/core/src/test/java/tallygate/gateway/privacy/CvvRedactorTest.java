@@ -92,7 +92,8 @@ class CvvRedactorTest {
 
     @Test
     void noSampleOfAProviderIsTouched() throws IOException {
-        try (Stream<Path> files = Repository.filesIn(Path.of("../callback-handlers/src/test/resources"))) {
+        try (Stream<Path> files =
+                Repository.filesIn(Repository.root().resolve("callback-handlers/src/test/resources"))) {
             List<Path> samples = files.filter(Files::isRegularFile).toList();
             assertThat(samples).isNotEmpty();
             for (Path sample : samples) {

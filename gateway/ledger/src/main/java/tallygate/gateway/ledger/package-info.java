@@ -1,4 +1,10 @@
-/** The booking rules, without I/O: from the facts of a payment to its order and its ledger entries. */
+/**
+ * The booking rules, without I/O: {@link Fact}s add up to a {@link Balance}, from which {@link EntryRules} derives the
+ * entries.
+ *
+ * <p>The module {@code ledger} has what needs to know a payment, but no statement: booking, discrepancies, queries to
+ * providers, the probes of receivers, and forwarding to unchanged shops.
+ */
 @NullMarked
 package tallygate.gateway.ledger;
 

@@ -2,14 +2,11 @@ package tallygate.gateway.admin.console;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ResourceBundle;
 import java.util.Set;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import tallygate.callback.provider.Finding;
 import tallygate.config.text.Language;
@@ -35,23 +32,16 @@ class ConsoleMessagesTest {
     private final Set<String> keys = ResourceBundle.getBundle("tallygate.messages.console", Language.ENGLISH.locale())
             .keySet();
 
-    private static String sources() throws IOException {
-        var text = new StringBuilder();
-        Path main = Repository.root().resolve("gateway/src/main");
-        try (Stream<Path> files = Repository.filesIn(main)) {
-            for (Path file : files.filter(Files::isRegularFile).toList()) {
-                if (main.relativize(file)
-                        .toString()
-                        .matches("(.*/)?(jte|admin|operations|approval)/.*|.*/Sentence.java")) {
-                    text.append(Files.readString(file));
-                }
-            }
-        }
-        return text.toString();
+    private static String sources() {
+        return Repository.applicationSources().stream()
+                .filter(file -> file.toString()
+                        .matches(".*/src/main/((.*/)?(jte|admin|operations|approval)/.*|.*/Sentence.java)"))
+                .map(Repository::text)
+                .collect(Collectors.joining());
     }
 
     @Test
-    void everyKeyUsedExists() throws IOException {
+    void everyKeyUsedExists() {
         assertThat(LOOKUP.matcher(sources())
                         .results()
                         .flatMap(call -> KEY.matcher(call.group(1)).results())
@@ -62,7 +52,7 @@ class ConsoleMessagesTest {
     }
 
     @Test
-    void everyKeyIsUsed() throws IOException {
+    void everyKeyIsUsed() {
         String sources = sources();
         assertThat(keys)
                 .filteredOn(key ->
@@ -71,7 +61,7 @@ class ConsoleMessagesTest {
     }
 
     @Test
-    void everyFieldThatCanBeRefusedHasALabel() throws IOException {
+    void everyFieldThatCanBeRefusedHasALabel() {
         Set<String> ofApiOnly = Set.of("amountMinor", "bizId", "heads", "occurredAt", "outcome", "payload", "saga");
 
         assertThat(Pattern.compile("(?:badRequest|requiredField|InvalidArgumentException)\\(\\s*\"(\\w+)\"")

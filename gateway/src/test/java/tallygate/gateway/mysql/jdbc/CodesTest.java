@@ -3,13 +3,10 @@ package tallygate.gateway.mysql.jdbc;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.ToIntFunction;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import tallygate.gateway.discrepancy.DiscrepancyFinding;
 import tallygate.gateway.discrepancy.DiscrepancyStatus;
@@ -18,6 +15,7 @@ import tallygate.gateway.operations.BulkJob;
 import tallygate.gateway.reconcile.statement.RowKind;
 import tallygate.gateway.saga.SagaStatus;
 import tallygate.gateway.saga.StepStatus;
+import tallygate.project.Repository;
 
 class CodesTest {
     @Test
@@ -51,15 +49,13 @@ class CodesTest {
 
     /** Names are replaced when a statement is prepared, so a typo in a rare statement would otherwise go unnoticed. */
     @Test
-    void everyNameInTheStoresIsKnown() throws IOException {
-        List<Path> sources;
-        try (Stream<Path> files = Files.walk(Path.of("src/main/java/tallygate/gateway/mysql"))) {
-            sources = files.filter(file -> Files.isRegularFile(file) && !file.endsWith("Codes.java"))
-                    .toList();
-        }
+    void everyNameInTheStoresIsKnown() {
+        List<Path> sources = Repository.applicationSources().stream()
+                .filter(file -> file.toString().contains("/gateway/mysql/") && !file.endsWith("Codes.java"))
+                .toList();
         assertThat(sources).isNotEmpty();
         for (Path source : sources) {
-            assertThat(Codes.expand(Files.readString(source)))
+            assertThat(Codes.expand(Repository.text(source)))
                     .as(source.toString())
                     .doesNotContain("{task.");
         }

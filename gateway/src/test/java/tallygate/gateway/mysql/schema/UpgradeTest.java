@@ -33,7 +33,7 @@ import tallygate.gateway.mysql.jdbc.SessionSettings;
 @Tag("mysql")
 @Tag("ci")
 class UpgradeTest {
-    private static final Path MIGRATIONS = Path.of("src/main/resources/db/migration");
+    private static final Path MIGRATIONS = Path.of("core/src/main/resources/db/migration");
     private static final String NAME =
             "tallygate_t_upgrade_" + ProcessHandle.current().pid();
 

@@ -1,0 +1,96 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0"
+         xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
+         xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+  <parent>
+    <groupId>tallygate</groupId><artifactId>tallygate-parent</artifactId><version>0.9.0</version>
+    <relativePath>../parent/pom.xml</relativePath>
+  </parent>
+  <artifactId>tallygate-admin</artifactId>
+  <name>Tallygate admin</name>
+  <description>The management API and console, operators' actions, users and tokens.</description>
+
+  <dependencies>
+    <dependency><groupId>tallygate</groupId><artifactId>tallygate-core</artifactId></dependency>
+    <dependency><groupId>tallygate</groupId><artifactId>tallygate-ledger</artifactId></dependency>
+    <dependency><groupId>tallygate</groupId><artifactId>tallygate-reconcile</artifactId></dependency>
+    <dependency><groupId>tallygate</groupId><artifactId>tallygate-saga</artifactId></dependency>
+    <dependency><groupId>tallygate</groupId><artifactId>tallygate-config</artifactId></dependency>
+    <dependency><groupId>tallygate</groupId><artifactId>tallygate-signature</artifactId></dependency>
+    <dependency><groupId>tallygate</groupId><artifactId>tallygate-callback-handlers</artifactId></dependency>
+    <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-core</artifactId></dependency>
+    <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-annotations</artifactId></dependency>
+    <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
+    <dependency><groupId>com.fasterxml.jackson.datatype</groupId><artifactId>jackson-datatype-jdk8</artifactId></dependency>
+    <dependency><groupId>com.fasterxml.jackson.datatype</groupId><artifactId>jackson-datatype-jsr310</artifactId></dependency>
+    <dependency><groupId>com.fasterxml.jackson.dataformat</groupId><artifactId>jackson-dataformat-csv</artifactId></dependency>
+    <dependency><groupId>org.dhatim</groupId><artifactId>fastexcel</artifactId></dependency>
+    <dependency><groupId>com.linecorp.armeria</groupId><artifactId>armeria</artifactId></dependency>
+    <dependency><groupId>org.reactivestreams</groupId><artifactId>reactive-streams</artifactId></dependency>
+    <!-- annotations in Armeria's classes, without which the compiler warns -->
+    <dependency><groupId>com.google.code.findbugs</groupId><artifactId>jsr305</artifactId><scope>provided</scope></dependency>
+    <dependency><groupId>gg.jte</groupId><artifactId>jte-runtime</artifactId></dependency>
+    <dependency><groupId>org.webjars.npm</groupId><artifactId>htmx.org</artifactId><scope>runtime</scope></dependency>
+    <dependency><groupId>com.nimbusds</groupId><artifactId>nimbus-jose-jwt</artifactId></dependency>
+    <dependency><groupId>org.bouncycastle</groupId><artifactId>bcprov-jdk18on</artifactId></dependency>
+    <dependency><groupId>com.github.ben-manes.caffeine</groupId><artifactId>caffeine</artifactId></dependency>
+    <dependency><groupId>io.micrometer</groupId><artifactId>micrometer-core</artifactId></dependency>
+    <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId></dependency>
+    <dependency><groupId>tallygate</groupId><artifactId>tallygate-core</artifactId><type>test-jar</type><scope>test</scope></dependency>
+    <dependency><groupId>org.snakeyaml</groupId><artifactId>snakeyaml-engine</artifactId><scope>test</scope></dependency>
+  </dependencies>
+
+  <profiles>
+    <profile>
+      <!-- the generator fails on a tree without templates, for example one of poms only -->
+      <id>console-templates</id>
+      <activation><file><exists>${basedir}/src/main/jte</exists></file></activation>
+      <build>
+        <plugins>
+          <plugin>
+            <!-- the console's templates as classes: no template is read, parsed or compiled at run time -->
+            <groupId>gg.jte</groupId>
+            <artifactId>jte-maven-plugin</artifactId>
+            <executions>
+              <execution>
+                <phase>generate-sources</phase>
+                <goals><goal>generate</goal></goals>
+                <configuration>
+                  <sourceDirectory>${project.basedir}/src/main/jte</sourceDirectory>
+                  <contentType>Html</contentType>
+                  <trimControlStructures>true</trimControlStructures>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <!-- The generator rewrites every file. Unchanged ones get their date back, or every build would compile the whole module. -->
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-antrun-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>keep-template-dates</id>
+                <phase>process-sources</phase>
+                <goals><goal>run</goal></goals>
+                <configuration>
+                  <target>
+                    <property name="generated" value="${project.build.directory}/generated-sources/jte"/>
+                    <property name="kept" value="${project.build.directory}/jte-kept"/>
+                    <mkdir dir="${kept}"/>
+                    <copy todir="${kept}" overwrite="true" preservelastmodified="true">
+                      <fileset dir="${generated}"><different targetdir="${kept}" ignoreFileTimes="true"/></fileset>
+                    </copy>
+                    <copy todir="${generated}" overwrite="true" preservelastmodified="true">
+                      <fileset dir="${kept}"><present targetdir="${generated}"/></fileset>
+                    </copy>
+                  </target>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+  </profiles>
+</project>
