@@ -29,8 +29,9 @@ import tallygate.gateway.task.PaymentInfo;
 import tallygate.gateway.task.TaskId;
 
 /**
- * Finds the refused deliveries under {@code format: original} that the shop can do without. They hold no day. A
- * delivery is refused if its latest attempt was; see {@link FailedCall#isRefusal}. The first line that fits decides:
+ * Finds the refused deliveries under {@code format: original} that the shop can do without. They do not keep a day
+ * from being complete. A delivery is refused if its latest attempt was; see {@link FailedCall#isRefusal}. The first
+ * line that fits decides:
  *
  * <table>
  *   <caption>Whether the shop can do without a refused event</caption>
