@@ -54,7 +54,7 @@ class CommandTextTest {
     @Test
     void aLaneNamesItsPausedVersions() throws JsonProcessingException {
         JsonNode lane = json("""
-            {'route': 'orders', 'isPaused': false, 'pausedVersions':
+            {'route': 'orders', 'status': 'version-paused', 'isPaused': false, 'pausedVersions':
               [{'version': '3f9c', 'since': '2026-11-30T08:00:00Z', 'by': 'tallygate', 'why': 'refused 100 in a row'}],
              'nodes': [{'node': 'a', 'running': 1, 'limit': 8, 'waiting': 0, 'breaker': 'closed'}]}
             """);
@@ -68,8 +68,8 @@ class CommandTextTest {
 
     @Test
     void namesAnOpenCircuitBreaker() throws JsonProcessingException {
-        assertThat(RoutesCommand.line(
-                        json("{'route': 'orders', 'nodes': [{'breaker': 'closed'}, {'breaker': 'open'}]}")))
+        assertThat(RoutesCommand.line(json("{'route': 'orders', 'status': 'breaker-open',"
+                        + " 'nodes': [{'breaker': 'closed'}, {'breaker': 'open'}]}")))
                 .contains("orders  circuit breaker open");
     }
 

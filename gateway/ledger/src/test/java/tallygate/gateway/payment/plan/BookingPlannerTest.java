@@ -21,7 +21,8 @@ public class BookingPlannerTest {
     public static List<Named<List<String>>> read(String... files) throws IOException {
         List<Named<List<String>>> tables = new ArrayList<>();
         for (String file : files) {
-            try (InputStream in = BookingPlannerTest.class.getResourceAsStream("booking/" + file + ".txt")) {
+            try (InputStream in = BookingPlannerTest.class.getResourceAsStream(
+                    "/tallygate/gateway/payment/booking/" + file + ".txt")) {
                 for (String table : new String(in.readAllBytes(), StandardCharsets.UTF_8).split("(\r?\n){2,}")) {
                     List<String> lines = table.lines().toList();
                     tables.add(Named.of(lines.getFirst(), lines));
