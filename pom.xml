@@ -183,6 +183,14 @@
           <exclusion><groupId>io.netty</groupId><artifactId>netty-codec-native-quic</artifactId></exclusion>
         </exclusions>
       </dependency>
+      <!-- Other libraries bring this smaller aggregate. -->
+      <dependency>
+        <groupId>io.netty</groupId><artifactId>netty-codec</artifactId><version>${netty.version}</version>
+        <exclusions>
+          <exclusion><groupId>io.netty</groupId><artifactId>netty-codec-protobuf</artifactId></exclusion>
+          <exclusion><groupId>io.netty</groupId><artifactId>netty-codec-marshalling</artifactId></exclusion>
+        </exclusions>
+      </dependency>
       <dependency>
         <groupId>com.fasterxml.jackson</groupId><artifactId>jackson-bom</artifactId><version>${jackson.version}</version><type>pom</type>
         <scope>import</scope>
@@ -298,8 +306,6 @@
         <exclusions>
           <exclusion><groupId>com.aayushatharva.brotli4j</groupId><artifactId>brotli4j</artifactId></exclusion>
           <exclusion><groupId>com.google.code.findbugs</groupId><artifactId>jsr305</artifactId></exclusion>
-          <exclusion><groupId>io.netty</groupId><artifactId>netty-codec-marshalling</artifactId></exclusion>
-          <exclusion><groupId>io.netty</groupId><artifactId>netty-codec-protobuf</artifactId></exclusion>
           <exclusion><groupId>io.netty</groupId><artifactId>netty-handler-proxy</artifactId></exclusion>
           <exclusion><groupId>io.netty</groupId><artifactId>netty-resolver-dns-native-macos</artifactId></exclusion>
           <exclusion><groupId>io.netty</groupId><artifactId>netty-tcnative-boringssl-static</artifactId></exclusion>

@@ -11,6 +11,13 @@
   <name>Tallygate admin</name>
   <description>The management API and console, operators' actions, users and tokens.</description>
 
+  <properties>
+    <mutation.skip>false</mutation.skip>
+    <mutation.targets>*.account.LoginRateLimiter,*.web.ShopCallLimiter</mutation.targets>
+    <mutation.tests>*.LoginRateLimiterTest,*.ShopCallLimiterTest</mutation.tests>
+    <mutation.threshold>0</mutation.threshold>
+  </properties>
+
   <dependencies>
     <dependency><groupId>tallygate</groupId><artifactId>tallygate-core</artifactId></dependency>
     <dependency><groupId>tallygate</groupId><artifactId>tallygate-ledger</artifactId></dependency>

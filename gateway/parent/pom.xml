@@ -69,35 +69,35 @@
             </execution>
           </executions>
         </plugin>
-        <plugin>
-          <groupId>org.apache.maven.plugins</groupId>
-          <artifactId>maven-surefire-plugin</artifactId>
-          <executions>
-            <execution>
-              <id>default-test</id>
-              <configuration>
-                <!-- For NoBufferLeaks and KindRendering. -->
-                <systemPropertyVariables>
-                  <io.netty.customResourceLeakDetector>tallygate.gateway.http.RecordedLeaks</io.netty.customResourceLeakDetector>
-                  <tallygate.test.tags>${tests.selected}</tallygate.test.tags>
-                </systemPropertyVariables>
-              </configuration>
-            </execution>
-          </executions>
-          <configuration>
-            <!-- the exports are for the formatter, which reads sources with javac's own parser -->
-            <argLine>@{argLine} ${test.jvm} -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=200m -Xms700m -Xmx1500m
-              --add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED
-              --add-exports=jdk.compiler/com.sun.tools.javac.code=ALL-UNNAMED
-              --add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED
-              --add-exports=jdk.compiler/com.sun.tools.javac.parser=ALL-UNNAMED
-              --add-exports=jdk.compiler/com.sun.tools.javac.tree=ALL-UNNAMED
-              --add-exports=jdk.compiler/com.sun.tools.javac.util=ALL-UNNAMED</argLine>
-          </configuration>
-        </plugin>
       </plugins>
     </pluginManagement>
     <plugins>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-surefire-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>default-test</id>
+            <configuration>
+              <!-- For NoBufferLeaks and KindRendering. -->
+              <systemPropertyVariables>
+                <io.netty.customResourceLeakDetector>tallygate.gateway.http.RecordedLeaks</io.netty.customResourceLeakDetector>
+                <tallygate.test.tags>${tests.selected}</tallygate.test.tags>
+              </systemPropertyVariables>
+            </configuration>
+          </execution>
+        </executions>
+        <configuration>
+          <!-- the exports are for the formatter, which reads sources with javac's own parser -->
+          <argLine>@{argLine} ${test.jvm} -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=200m -Xms700m -Xmx1500m
+            --add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED
+            --add-exports=jdk.compiler/com.sun.tools.javac.code=ALL-UNNAMED
+            --add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED
+            --add-exports=jdk.compiler/com.sun.tools.javac.parser=ALL-UNNAMED
+            --add-exports=jdk.compiler/com.sun.tools.javac.tree=ALL-UNNAMED
+            --add-exports=jdk.compiler/com.sun.tools.javac.util=ALL-UNNAMED</argLine>
+        </configuration>
+      </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-antrun-plugin</artifactId>

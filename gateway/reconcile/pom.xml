@@ -11,6 +11,13 @@
   <name>Tallygate reconcile</name>
   <description>Compares the ledger with statements and provider APIs, recovers lost callbacks and reports the books.</description>
 
+  <properties>
+    <mutation.skip>false</mutation.skip>
+    <mutation.targets>*.reconcile.run.RowMatcher</mutation.targets>
+    <mutation.tests>*.RowMatcherTest</mutation.tests>
+    <mutation.threshold>0</mutation.threshold>
+  </properties>
+
   <dependencies>
     <dependency><groupId>tallygate</groupId><artifactId>tallygate-core</artifactId></dependency>
     <dependency><groupId>tallygate</groupId><artifactId>tallygate-ledger</artifactId></dependency>

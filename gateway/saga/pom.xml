@@ -11,6 +11,13 @@
   <name>Tallygate saga</name>
   <description>Runs steps with compensation, such as a checkout that awaits its payment.</description>
 
+  <properties>
+    <mutation.skip>false</mutation.skip>
+    <mutation.targets>*.saga.plan.SagaPlanner,*.saga.plan.PlanBuilder</mutation.targets>
+    <mutation.tests>*.SagaPlannerTest</mutation.tests>
+    <mutation.threshold>0</mutation.threshold>
+  </properties>
+
   <dependencies>
     <dependency><groupId>tallygate</groupId><artifactId>tallygate-core</artifactId></dependency>
     <dependency><groupId>tallygate</groupId><artifactId>tallygate-ledger</artifactId></dependency>

@@ -50,13 +50,9 @@ public final class RoutesCommand {
                 message("route." + status);
             case "breaker-open" ->
                 message(
-                        "route.breaker",
-                        lane.path("nodes")
-                                .valueStream()
-                                .map(node -> node.path("breaker").asText())
-                                .filter(state -> !state.equals("closed"))
-                                .findFirst()
-                                .orElse("open"));
+                        lane.path("nodes").findValuesAsText("breaker").contains("open")
+                                ? "route.breaker-open"
+                                : "route.breaker-trials");
             default -> status; // from a gateway of another version
         };
     }
