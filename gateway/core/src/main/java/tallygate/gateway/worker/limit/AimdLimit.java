@@ -1,7 +1,7 @@
 package tallygate.gateway.worker.limit;
 
 /**
- * An additive-increase, multiplicative-decrease concurrency limit: one more after a successful round of calls, a third
+ * An additive-increase, multiplicative-decrease concurrency limit: one more after a successful round of calls, 30 %
  * less after a failed one. It starts at the maximum, so a healthy receiver is never throttled. Guarded by the lock of
  * {@code InFlightTasks}.
  */
