@@ -297,6 +297,21 @@ public enum Safeguard {
             "if (!claim(connection, event, sharesLast))",
             "if (key.isEmpty())",
             "gateway.payment.LocalHandlerBookingFlowTest#everyKindOfDeliveryTakesEffectOnce"),
+    SILENT_REFUSAL_CHECK(
+            "gateway/ledger:gateway/forwarding/RefusalWatch",
+            "if (refusals.contains(outcome) || (isDoubtful && isResponseToForgery(outcome, delivery))) {",
+            "if (refusals.contains(outcome)) {",
+            "gateway.forwarding.RefusalWatchTest#aShopThatRefusesWith204FromTheStartLosesNothing"),
+    STATEMENT_UNPACK_LIMIT(
+            "gateway/reconcile:gateway/reconcile/statement/Archives",
+            "return unpacked > RATIO_FREE_BYTES && unpacked / limits.ratioMax() > packed;",
+            "return unpacked < 0;",
+            "gateway.reconcile.statement.HostileFilesTest#refusesAGzipBomb"),
+    SAGA_CRASH_LIMIT(
+            "gateway/saga:gateway/saga/plan/SagaPlanner",
+            "if (saga.crashes() >= crashesMax && inFlight.isEmpty()) {",
+            "if (saga.crashes() < 0) {",
+            "gateway.saga.plan.SagaPlannerTest#holdsSagaAtCrashLimit"),
     CSRF_TOKEN(
             "gateway/admin:gateway/admin/web/AdminDispatcher",
             "        return offered.isPresent() && Secrets.same(offered.get(), Secrets.formToken(call.cookie()));",
