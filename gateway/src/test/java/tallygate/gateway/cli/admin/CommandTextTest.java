@@ -6,6 +6,8 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import tallygate.gateway.cli.support.Table;
 import tallygate.gateway.cli.verify.VerdictText;
 import tallygate.gateway.ledger.Money;
@@ -71,6 +73,19 @@ class CommandTextTest {
         assertThat(RoutesCommand.line(json("{'route': 'orders', 'status': 'breaker-open',"
                         + " 'nodes': [{'breaker': 'closed'}, {'breaker': 'open'}]}")))
                 .contains("orders  circuit breaker open");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
+        'nodes': [{'breaker': 'closed'}]                          | active
+        'nodes': [{'breaker': 'closed'}], 'isPaused': true        | paused
+        'nodes': [{'breaker': 'closed'}], 'lastError': 'HTTP 500' | receiver failing
+        'nodes': [{'breaker': 'closed'}, {'breaker': 'open'}]     | circuit breaker open
+        'nodes': []                                               | no node reporting
+        """)
+    void givesARouteOfAnEarlierVersionItsStatus(String fields, String status) throws JsonProcessingException {
+        assertThat(RoutesCommand.line(json("{'route': 'orders', " + fields + "}")))
+                .contains("orders  " + status);
     }
 
     @Test
