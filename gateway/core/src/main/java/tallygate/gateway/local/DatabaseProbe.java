@@ -15,6 +15,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 import tallygate.config.DatabaseProbeConfig;
@@ -33,6 +37,9 @@ public final class DatabaseProbe implements OrderQuery {
 
     /** A run starts no query after this, because the probes of all routes share one thread. */
     private static final Duration RUN_MAX = Duration.ofSeconds(10);
+
+    /** A driver would wait for ever for a server that accepts the connection and then stays silent. */
+    private static final Duration LOGIN_MAX = Duration.ofSeconds(5);
 
     private static final int ERRORS_PER_RUN_MAX = 3;
 
@@ -113,6 +120,24 @@ public final class DatabaseProbe implements OrderQuery {
 
     /** One query on a connection of its own, for commands. */
     public Checked check(String order) {
+        Duration limit = config.timeout().plus(LOGIN_MAX);
+        var query = new FutureTask<>(() -> connectAndRun(order));
+        Thread.startVirtualThread(query);
+        try {
+            return query.get(limit.toMillis(), TimeUnit.MILLISECONDS);
+        } catch (TimeoutException _) {
+            return new Checked(new Reply(Answer.UNKNOWN, "no response within " + limit.toSeconds() + " s"), true);
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+            return new Checked(new Reply(Answer.UNKNOWN, "interrupted"), true);
+        } catch (ExecutionException e) {
+            return new Checked(failure(new SQLException(e.getCause())), false);
+        } finally {
+            query.cancel(true);
+        }
+    }
+
+    private Checked connectAndRun(String order) {
         try (Connection connection = HandlerDatabase.connect(settings)) {
             connection.setAutoCommit(false);
             try (PreparedStatement query = prepare(connection)) {

@@ -3,8 +3,13 @@ package tallygate.gateway.cli.check;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -40,5 +45,16 @@ class ProbeChecksTest {
 
         assertThat(result.out()).contains(expected).doesNotContain("serve would not start");
         assertThat(result.exit()).isEqualTo(exit);
+    }
+
+    @Test
+    @Tag("ci")
+    @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+    void givesUpOnADatabaseThatAcceptsTheConnectionAndStaysSilent(@TempDir Path folder) throws IOException {
+        try (var silent = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            String probe = "database: { url: 'jdbc:mysql://127.0.0.1:%s/shop' }, sql: 'SELECT ?', timeout: 100ms";
+
+            namesWhatIsWrong(probe.formatted(silent.getLocalPort()), 69, "did not respond", folder);
+        }
     }
 }

@@ -31,7 +31,10 @@ public final class TransitionPolicy {
         if (transition instanceof TaskTransition.Done && outcome instanceof Outcome.Done done) {
             Optional<ProbeRule> ofOrders = route.rules().probe().filter(ProbeRule::asksAboutOrders);
             if (ofOrders.isPresent() && task.isLivePayment()) {
-                return new TaskTransition.Done(task.lease(), ofOrders.get().after(), done.detail());
+                return new TaskTransition.Done(
+                        task.lease(),
+                        ofOrders.get().after(),
+                        done.withoutConfirmation().detail());
             }
         }
         return withProbe(transition, route);

@@ -45,12 +45,15 @@ public final class MySqlOrderProbeStore implements OrderProbeStore {
          WHERE task_id = ? AND cause <> {cause.done}
         """;
 
-    /** Precedes the shop's response in {@code detail}, which an order's timeline shows. */
-    private static final String UNPAID = "unpaid in the shop's database; ";
+    /** What {@code detail} says after a no, for an order's timeline. */
+    private static final String UNPAID = "unpaid in the shop's database";
+
+    /** The same, followed by the shop's response if the payment was delivered. */
+    private static final String UNPAID_AFTER = "unpaid in the shop's database, although the delivery got ";
 
     private static final String NO = """
         UPDATE task_probe
-           SET detail = IF(asked = 0, LEFT(CONCAT(?, detail), 512), detail), asked = asked + 1,
+           SET detail = IF(asked = 0, IF(detail = '', ?, LEFT(CONCAT(?, detail), 512)), detail), asked = asked + 1,
                answered_at = UTC_TIMESTAMP(3), due_at = UTC_TIMESTAMP(3) + INTERVAL ? MICROSECOND
          WHERE task_id = ? AND answer = {answer.open}
         """;
@@ -146,7 +149,7 @@ public final class MySqlOrderProbeStore implements OrderProbeStore {
                             row.taskId("task_id"),
                             row.getInt("cause") == ProbeStore.Cause.DONE.code(),
                             row.getInt("asked"),
-                            row.getString("detail").replace(UNPAID, "")));
+                            row.getString("detail").replace(UNPAID_AFTER, "").replace(UNPAID, "")));
             Batches.updateAll(session, CLAIM, taken.stream().map(Due::task).toList(), again);
             return taken;
         });
@@ -205,7 +208,7 @@ public final class MySqlOrderProbeStore implements OrderProbeStore {
 
     @Override
     public void recordNo(TaskId task, Duration nextQuestion) {
-        database.update("record a no", NO, UNPAID, nextQuestion, task);
+        database.update("record a no", NO, UNPAID, UNPAID_AFTER, nextQuestion, task);
     }
 
     @Override

@@ -143,9 +143,9 @@ public record DeliveryView(
      */
     public static String detail(PageContext context, TimelineEntry entry) {
         String[] parts = entry.text().split(": ", 2);
-        boolean isAttempt =
-                entry.actor() == TimelineEntry.Actor.WORKER && !entry.kind().startsWith("probe-");
-        String subject = isAttempt && parts[0].matches("\\d+") ? context.text("order.attempt", parts[0]) : parts[0];
+        boolean isNumbered = entry.actor() == TimelineEntry.Actor.WORKER && parts[0].matches("\\d+");
+        String label = entry.kind().startsWith("probe-") ? "order.probe-query" : "order.attempt";
+        String subject = isNumbered ? context.text(label, parts[0]) : parts[0];
         if (parts.length == 1) {
             return subject;
         }
