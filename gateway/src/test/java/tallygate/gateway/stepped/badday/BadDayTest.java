@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tallygate.config.HandlerConfig;
 
-/** A few cells of {@link BadDayTableTest} that need no broker. */
+/** A few cells of {@link BadDayTable} that need no broker. */
 class BadDayTest {
     @Test
     void everyHandlerKindHasARow() {
