@@ -59,6 +59,7 @@
     <!-- Test tiers, as JUnit tag expressions: see CONTRIBUTING.md. -->
     <tests.selected>!slow &amp; !ci &amp; !full</tests.selected>
     <packaged.selected>smoke &amp; !slow</packaged.selected>
+    <mysql.selected>mysql &amp; !full</mysql.selected>
     <mysql.phase>none</mysql.phase>
     <mutation.phase>none</mutation.phase>
     <aot.phase>none</aot.phase>

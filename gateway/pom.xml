@@ -247,7 +247,7 @@
             <phase>${mysql.phase}</phase>
             <goals><goal>test</goal></goals>
             <configuration>
-              <groups>mysql &amp; !full</groups>
+              <groups>${mysql.selected}</groups>
               <forkCount>2</forkCount>
               <reportsDirectory>${project.build.directory}/surefire-reports-on-mysql</reportsDirectory>
               <systemPropertyVariables>
