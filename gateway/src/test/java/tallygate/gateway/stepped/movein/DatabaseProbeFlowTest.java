@@ -64,7 +64,8 @@ class DatabaseProbeFlowTest extends MovedInShop {
                 .asString()
                 .contains("effect-missing", "A-2", "CNY 100.00", "with HTTP 200, but", "no row");
         String delivery = gateway.column("SELECT task_id FROM task_probe").getFirst();
-        assertThat(gateway.get("/tasks/" + delivery).body()).contains("Query 1", "although the delivery got HTTP 200");
+        assertThat(gateway.get("/tasks/" + delivery).body())
+                .containsPattern("Query \\d+: unpaid .* although the delivery got HTTP 200");
         assertThat(alerts("discrepancies-open")).hasSize(1);
         assertThat(reconcile(day)).isFalse();
 
