@@ -52,9 +52,10 @@ class ProbeChecksTest {
     @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
     void givesUpOnADatabaseThatAcceptsTheConnectionAndStaysSilent(@TempDir Path folder) throws IOException {
         try (var silent = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            String probe = "database: { url: 'jdbc:mysql://127.0.0.1:%s/shop' }, sql: 'SELECT ?', timeout: 100ms";
+            String probe = "database: { url: 'jdbc:mysql://127.0.0.1:%s/shop' }, sql: 'SELECT ?', timeout: 100ms"
+                    .formatted(silent.getLocalPort());
 
-            namesWhatIsWrong(probe.formatted(silent.getLocalPort()), 69, "did not respond", folder);
+            namesWhatIsWrong(probe, 69, "did not respond", folder);
         }
     }
 }
