@@ -15,7 +15,7 @@
     <mutation.skip>false</mutation.skip>
     <mutation.targets>*.account.LoginRateLimiter,*.web.ShopCallLimiter</mutation.targets>
     <mutation.tests>*.LoginRateLimiterTest,*.ShopCallLimiterTest</mutation.tests>
-    <mutation.threshold>0</mutation.threshold>
+    <mutation.threshold>60</mutation.threshold>
   </properties>
 
   <dependencies>

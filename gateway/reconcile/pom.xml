@@ -15,7 +15,7 @@
     <mutation.skip>false</mutation.skip>
     <mutation.targets>*.reconcile.run.RowMatcher</mutation.targets>
     <mutation.tests>*.RowMatcherTest</mutation.tests>
-    <mutation.threshold>0</mutation.threshold>
+    <mutation.threshold>55</mutation.threshold>
   </properties>
 
   <dependencies>

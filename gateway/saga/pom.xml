@@ -15,7 +15,7 @@
     <mutation.skip>false</mutation.skip>
     <mutation.targets>*.saga.plan.SagaPlanner,*.saga.plan.PlanBuilder</mutation.targets>
     <mutation.tests>*.SagaPlannerTest</mutation.tests>
-    <mutation.threshold>0</mutation.threshold>
+    <mutation.threshold>70</mutation.threshold>
   </properties>
 
   <dependencies>

@@ -3,8 +3,10 @@ package tallygate.gateway.worker.outcome;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.SplittableRandom;
 import java.util.random.RandomGenerator;
 import org.junit.jupiter.api.Tag;
@@ -13,10 +15,15 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import tallygate.callback.Outcome;
 import tallygate.config.Backoff;
+import tallygate.config.DatabaseProbeConfig;
+import tallygate.config.HandlerDatabaseConfig;
 import tallygate.config.value.Jitter;
+import tallygate.config.value.Secret;
+import tallygate.gateway.local.DatabaseProbe;
 import tallygate.gateway.task.AttemptHistory;
 import tallygate.gateway.task.LastOutcome;
 import tallygate.gateway.task.LeasedTask;
+import tallygate.gateway.task.PaymentInfo;
 import tallygate.gateway.task.WaitReason;
 import tallygate.gateway.task.work.TaskTransition;
 import tallygate.gateway.worker.SampleTasks;
@@ -196,6 +203,22 @@ class TransitionPolicyTest {
                 .isEqualTo(new TaskTransition.Done(last.lease(), Duration.ofMinutes(5)));
         assertThat(failure(new Outcome.Unknown("timeout"), last).isProbed()).isTrue();
         assertThat(failure(new Outcome.Permanent("HTTP 400"), last).isProbed()).isFalse();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"paid:pi_7, PT10M, HTTP 200", "refunded:re_7, PT0S, ''"})
+    void asksAShopsDatabaseOnlyAboutPayments(String effect, Duration probeAfter, String response) {
+        var database = new HandlerDatabaseConfig(
+                Optional.of(new Secret("jdbc:mysql://127.0.0.1:1/shop")), Optional.empty(), Optional.empty(), 1);
+        var config = new DatabaseProbeConfig(database, "SELECT ?", Duration.ofMinutes(10), Duration.ofSeconds(5), 100);
+        var rule = new ProbeRule(new DatabaseProbe("orders", config, () -> 0), config.after(), 100, 3, false);
+        var route = new WorkRoute(
+                "orders", "", PROBED.handler(), EXACT, PROBED.limits(), WorkerRig.probedBy(RouteRules.DEFAULT, rule));
+        PaymentInfo payment = PaymentInfo.NONE.enteredAs(List.of("pi_7"), effect, "");
+        LeasedTask task = task(0, YOUNG).withBooking("order-7", OptionalLong.of(1099), "USD", payment);
+
+        assertThat(TransitionPolicy.after(new Outcome.Done("HTTP 200").confirmed(), task, route, random))
+                .isEqualTo(new TaskTransition.Done(task.lease(), probeAfter, response));
     }
 
     private TaskTransition.Fail failure(Outcome outcome, LeasedTask task) {
