@@ -118,6 +118,17 @@ class AlertLedgerTest {
     }
 
     @Test
+    void aRestartedNodeNotifiesAfterTheDatabasesClockHasGoneBack() throws Exception {
+        one.pass();
+        rig.execute("UPDATE alert_teller SET lease_until = lease_until + INTERVAL 8 HOUR");
+
+        two.alertManager.raise(backlog("orders"));
+        two.pass();
+
+        assertThat(sent).flatExtracting(AlertMessage::raised).containsExactly(backlog("orders"));
+    }
+
+    @Test
     void anotherNodeTakesOverFromCrashedNotifier() throws Exception {
         one.alertManager.raise(backlog("orders"));
         two.alertManager.raise(backlog("orders"));

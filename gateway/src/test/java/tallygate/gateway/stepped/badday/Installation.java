@@ -29,7 +29,8 @@ import tallygate.project.TestPorts;
 
 /**
  * Two nodes behind a proxy, set up by {@code init} with a public URL and a heartbeat, and all around them: providers,
- * shop, alert channels and the service that gets the heartbeat. It opens at noon, UTC.
+ * shop, alert channels and the service that gets the heartbeat. It opens tomorrow at noon, UTC, which is later than the
+ * leases that the migrations have stored.
  */
 final class Installation implements AutoCloseable {
     static final String HOST = "pay.shop.test";
@@ -79,7 +80,7 @@ final class Installation implements AutoCloseable {
                 folder,
                 config,
                 database,
-                Instant.now().truncatedTo(ChronoUnit.DAYS).plus(Duration.ofHours(12)));
+                Instant.now().truncatedTo(ChronoUnit.DAYS).plus(Duration.ofHours(36)));
         gateway.receiver().respond("/", this::shop);
         shopFront.serve(List.of(URI.create(gateway.receiver().url()).getPort()), false);
         console = new Console(gateway);

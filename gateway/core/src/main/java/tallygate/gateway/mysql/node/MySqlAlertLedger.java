@@ -29,10 +29,12 @@ public final class MySqlAlertLedger implements AlertLedger {
     private static final int FACT_MAX = 2_000;
     private static final int INCIDENT_MAX = 400;
 
+    /** A lease far in the future means that the clock has gone back. If its owner has stopped, nobody would notify. */
     private static final String LEASE = """
         UPDATE alert_teller
            SET owner = ?, lease_until = UTC_TIMESTAMP(3) + INTERVAL 15 SECOND
-         WHERE id = 1 AND (owner = ? OR lease_until <= UTC_TIMESTAMP(3))
+         WHERE id = 1
+           AND (owner = ? OR lease_until <= UTC_TIMESTAMP(3) OR lease_until > UTC_TIMESTAMP(3) + INTERVAL 1 MINUTE)
         """;
 
     private static final String NOTIFIER = "SELECT owner FROM alert_teller WHERE id = 1";
