@@ -66,13 +66,15 @@
     <demo-archive.phase>none</demo-archive.phase>
     <!-- Less inlining cuts the work of the JIT compiler. Only Linux knows the flag for huge pages. -->
     <test.jvm>
-      -XX:+UseSerialGC -XX:FreqInlineSize=50 -XX:InlineSmallCode=500 -XX:MetaspaceSize=256m
+      -XX:TieredStopAtLevel=${test.jit} -XX:+UseSerialGC -XX:FreqInlineSize=50 -XX:InlineSmallCode=500 -XX:MetaspaceSize=256m
       -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages -Djazzer.hooks=${fuzz.hooks}
       --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -Dfile.encoding=UTF-8
     </test.jvm>
     <!-- Libraries to preload into the tests and their servers, such as libfaketime. -->
     <test.preload/>
     <test.no-fsync/>
+    <!-- 1 is the quick JIT compiler alone, and 4 adds the optimizing one, without which RSA is several times slower. -->
+    <test.jit>4</test.jit>
     <javac.jit>1</javac.jit>
     <lint.phase>none</lint.phase>
     <licences.phase>none</licences.phase>
@@ -512,6 +514,8 @@
       </plugin>
 
       <plugin>
+        <!-- It is not marked as thread-safe, but finds the JDKs in the root module, which is built alone. .mvn/jvm.config hides the
+             warning that Maven would repeat for each module. -->
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-toolchains-plugin</artifactId>
         <executions>
@@ -554,7 +558,7 @@
             <arg>-J-XX:FreqInlineSize=50</arg>
             <arg>-J-XX:InlineSmallCode=500</arg>
             <arg>-J-XX:+UseSerialGC</arg>
-            <arg>-J-Xms1500m</arg>
+            <arg>-J-Xms500m</arg>
             <arg>-J-XX:MetaspaceSize=128m</arg>
             <arg>-J-XX:+IgnoreUnrecognizedVMOptions</arg>
             <arg>-J-XX:+UseTransparentHugePages</arg>

@@ -8,6 +8,10 @@
   <name>Tallygate config</name>
   <description>Parses and validates the configuration.</description>
 
+  <properties>
+    <test.jit>1</test.jit>
+  </properties>
+
   <dependencies>
     <dependency><groupId>org.snakeyaml</groupId><artifactId>snakeyaml-engine</artifactId></dependency>
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId><scope>test</scope></dependency>

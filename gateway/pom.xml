@@ -12,6 +12,8 @@
   <description>The application: its commands, their wiring and the distribution.</description>
 
   <properties>
+    <!-- Each fork starts its own servers, on its own ports. -->
+    <forkCount>2</forkCount>
     <!-- Compiling this module takes long enough for the optimizing JIT compiler to pay off, on an otherwise idle core. -->
     <javac.jit>4</javac.jit>
   </properties>
@@ -226,7 +228,7 @@
             <goals><goal>integration-test</goal><goal>verify</goal></goals>
             <configuration>
               <classesDirectory>${project.build.outputDirectory}</classesDirectory>
-              <argLine>@{argLine} ${test.jvm} -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=200m -Xmx1g</argLine>
+              <argLine>@{argLine} ${test.jvm} -XX:ReservedCodeCacheSize=200m -Xmx1g</argLine>
               <groups>${packaged.selected}</groups>
               <redirectTestOutputToFile>true</redirectTestOutputToFile>
               <environmentVariables>
@@ -334,7 +336,7 @@
                 <goals><goal>integration-test</goal><goal>verify</goal></goals>
                 <configuration>
                   <classesDirectory>${project.build.outputDirectory}</classesDirectory>
-                  <argLine>@{argLine} ${test.jvm} -XX:TieredStopAtLevel=1</argLine>
+                  <argLine>@{argLine} ${test.jvm}</argLine>
                   <test>BackupIT#restoresOnMySql</test>
                   <groups>full</groups>
                   <summaryFile>${project.build.directory}/failsafe-reports/summary-on-oldest-mysql.xml</summaryFile>
@@ -349,7 +351,7 @@
                 <goals><goal>integration-test</goal><goal>verify</goal></goals>
                 <configuration>
                   <classesDirectory>${project.build.outputDirectory}</classesDirectory>
-                  <argLine>@{argLine} ${test.jvm} -XX:TieredStopAtLevel=1</argLine>
+                  <argLine>@{argLine} ${test.jvm}</argLine>
                   <test>BackupIT#restoresOnMySql</test>
                   <groups>full</groups>
                   <summaryFile>${project.build.directory}/failsafe-reports/summary-on-newest-mysql.xml</summaryFile>

@@ -12,6 +12,7 @@
   <description>Verifies a callback, commits it, acknowledges it and delivers it with retries.</description>
 
   <properties>
+    <forkCount>2</forkCount>
     <mutation.skip>false</mutation.skip>
     <mutation.targets>*.ingest.commit.Submission,*.worker.outcome.TransitionPolicy</mutation.targets>
     <mutation.tests>*.SubmissionTest,*.TransitionPolicyTest</mutation.tests>

@@ -12,8 +12,7 @@
   <description>What the six modules of the application share.</description>
 
   <properties>
-    <!-- Each fork starts its own servers, on its own ports. -->
-    <forkCount>2</forkCount>
+    <test.jit>1</test.jit>
     <!-- A module with rules to mutate sets this to false, and names its targets, tests and threshold. -->
     <mutation.skip>true</mutation.skip>
   </properties>
@@ -89,7 +88,7 @@
         </executions>
         <configuration>
           <!-- the exports are for the formatter, which reads sources with javac's own parser -->
-          <argLine>@{argLine} ${test.jvm} -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=200m -Xms700m -Xmx1500m
+          <argLine>@{argLine} ${test.jvm} -XX:ReservedCodeCacheSize=200m -Xms700m -Xmx1500m
             --add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED
             --add-exports=jdk.compiler/com.sun.tools.javac.code=ALL-UNNAMED
             --add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED

@@ -20,7 +20,7 @@ class TidyTest {
 
     private static final Map<Pattern, String> BANNED_IN_JAVA = Map.of(
             Pattern.compile("\\b(TO" + "DO|FIX" + "ME|X" + "XX)\\b"), "an issue",
-            Pattern.compile("\\bSystem\\.(out|err)\\.print(?!.*// console)"), "a logger, or the command's own output",
+            Pattern.compile("System\\.(out|err)\\.print(?!.*// console)"), "a logger, or the command's own output",
             Pattern.compile("\\.printStackTrace\\("), "a log line that says what happens next",
             Pattern.compile("INSERT" + " IGNORE"),
                     "ON DUPLICATE KEY UPDATE id = id: IGNORE hides truncation and bad values",

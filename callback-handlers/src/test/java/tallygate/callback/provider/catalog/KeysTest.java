@@ -20,6 +20,7 @@ import tallygate.callback.provider.Credentials;
 import tallygate.callback.provider.Credentials.Value;
 import tallygate.callback.provider.Judgement;
 import tallygate.callback.provider.Problem;
+import tallygate.callback.provider.RsaKeys;
 import tallygate.signature.RawRequest;
 import tallygate.signature.Reason;
 
@@ -33,11 +34,9 @@ class KeysTest {
     }
 
     private static KeyPair pair(String algorithm) throws GeneralSecurityException {
-        KeyPairGenerator generator = KeyPairGenerator.getInstance(algorithm);
-        if (algorithm.equals("RSA")) {
-            generator.initialize(2048); // The default of 3,072 bits takes seconds to generate.
-        }
-        return generator.generateKeyPair();
+        return algorithm.equals("RSA")
+                ? RsaKeys.next()
+                : KeyPairGenerator.getInstance(algorithm).generateKeyPair();
     }
 
     @Test

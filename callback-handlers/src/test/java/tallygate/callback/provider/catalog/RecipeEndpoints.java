@@ -8,6 +8,7 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import tallygate.callback.provider.Credentials.Value;
+import tallygate.callback.provider.RsaKeys;
 import tallygate.callback.provider.SampleEndpoint;
 
 /** The conformance test endpoints of all recipes. */
@@ -110,11 +111,9 @@ final class RecipeEndpoints {
 
     private static KeyPair pair(String algorithm) {
         try {
-            KeyPairGenerator generator = KeyPairGenerator.getInstance(algorithm);
-            if (algorithm.equals("RSA")) {
-                generator.initialize(2048); // The default of 3,072 bits takes seconds to generate.
-            }
-            return generator.generateKeyPair();
+            return algorithm.equals("RSA")
+                    ? RsaKeys.next()
+                    : KeyPairGenerator.getInstance(algorithm).generateKeyPair();
         } catch (GeneralSecurityException e) {
             throw new IllegalStateException(e);
         }

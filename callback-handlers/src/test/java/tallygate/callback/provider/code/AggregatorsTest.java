@@ -8,7 +8,6 @@ import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.KeyPair;
-import java.security.KeyPairGenerator;
 import java.security.MessageDigest;
 import java.security.Signature;
 import java.util.Base64;
@@ -20,6 +19,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import tallygate.callback.PaymentEvent;
 import tallygate.callback.provider.Judgement;
+import tallygate.callback.provider.RsaKeys;
 import tallygate.callback.provider.query.TestCertificate;
 import tallygate.signature.HashAlgorithm;
 import tallygate.signature.Header;
@@ -28,21 +28,11 @@ import tallygate.signature.Reason;
 
 /** Chinese aggregators. Each request is signed here by the provider's published formula, not by its definition. */
 class AggregatorsTest {
-    private static final KeyPair KEY = rsa();
+    private static final KeyPair KEY = RsaKeys.next();
     private static final String PUBLIC =
             Base64.getEncoder().encodeToString(KEY.getPublic().getEncoded());
     private static final String EPAY_FIELDS =
             "money=9.9&name=会员&out_trade_no=A-7&pid=1001&trade_no=E1&trade_status=TRADE_SUCCESS&type=alipay";
-
-    private static KeyPair rsa() {
-        try {
-            KeyPairGenerator generator = KeyPairGenerator.getInstance("RSA");
-            generator.initialize(2048);
-            return generator.generateKeyPair();
-        } catch (GeneralSecurityException e) {
-            throw new AssertionError(e);
-        }
-    }
 
     private static String sign(String algorithm, String text) throws GeneralSecurityException {
         Signature signature = Signature.getInstance(algorithm);

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import tallygate.callback.provider.RsaKeys;
 import tallygate.signature.PublicKeyAlgorithm;
 import tallygate.signature.RawRequest;
 import tallygate.signature.SigningKey;
@@ -17,7 +18,7 @@ import tallygate.signature.WireText;
 
 /** Notifications of Alipay with any fields, signed. */
 final class AlipayForms {
-    static final KeyPair KEYS = TestKeys.rsa();
+    static final KeyPair KEYS = RsaKeys.next();
     static final Charset GBK = Charset.forName("GBK");
     static final TestEndpoint ALIPAY = TestEndpoint.of("alipay")
             .with("public-key", TestKeys.line(KEYS.getPublic()))

@@ -25,12 +25,13 @@ import org.junit.jupiter.params.provider.ValueSource;
 import tallygate.callback.provider.CallbackMaker;
 import tallygate.callback.provider.Finding;
 import tallygate.callback.provider.Judgement;
+import tallygate.callback.provider.RsaKeys;
 import tallygate.signature.PublicKeyAlgorithm;
 import tallygate.signature.RawRequest;
 import tallygate.signature.Reason;
 
 class AlipaySchemeTest {
-    private static final KeyPair ROOT_KEYS = TestKeys.rsa();
+    private static final KeyPair ROOT_KEYS = RsaKeys.next();
 
     @ParameterizedTest
     @Tag("O-013")
@@ -129,7 +130,7 @@ class AlipaySchemeTest {
 
     @Test
     void twoPublicKeysAreValidAtOnce() {
-        KeyPair next = TestKeys.rsa();
+        KeyPair next = RsaKeys.next();
         TestEndpoint both = TestEndpoint.of("alipay")
                 .withAll("public-key", TestKeys.line(next.getPublic()), TestKeys.line(KEYS.getPublic()));
         assertThat(both.genuine(signed(fields(), StandardCharsets.UTF_8)).keyId())

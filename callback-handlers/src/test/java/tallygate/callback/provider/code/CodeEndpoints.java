@@ -4,12 +4,13 @@ import java.security.KeyPair;
 import java.util.List;
 import java.util.stream.Stream;
 import tallygate.callback.provider.Credentials;
+import tallygate.callback.provider.RsaKeys;
 import tallygate.callback.provider.SampleEndpoint;
 
 /** The conformance test endpoints of this package's providers. */
 public final class CodeEndpoints {
-    static final KeyPair RSA = TestKeys.rsa();
-    static final KeyPair ROOT = TestKeys.rsa();
+    static final KeyPair RSA = RsaKeys.next();
+    static final KeyPair ROOT = RsaKeys.next();
     static final String ROOT_CERTIFICATE = TestKeys.certificate("CN=root", ROOT, "CN=root", ROOT.getPrivate(), true);
 
     static final TestEndpoint WECHAT_V2 =

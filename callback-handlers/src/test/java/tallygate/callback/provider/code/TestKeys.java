@@ -27,16 +27,6 @@ final class TestKeys {
 
     private TestKeys() {}
 
-    static KeyPair rsa() {
-        try {
-            KeyPairGenerator generator = KeyPairGenerator.getInstance("RSA");
-            generator.initialize(2048);
-            return generator.generateKeyPair();
-        } catch (GeneralSecurityException e) {
-            throw new IllegalStateException(e);
-        }
-    }
-
     static KeyPair sm2() {
         try {
             KeyPairGenerator generator = KeyPairGenerator.getInstance("EC", BC);

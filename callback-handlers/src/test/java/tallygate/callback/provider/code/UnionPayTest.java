@@ -22,6 +22,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import tallygate.callback.PaymentEvent;
 import tallygate.callback.provider.Judgement;
+import tallygate.callback.provider.RsaKeys;
 import tallygate.callback.provider.read.FormFields;
 import tallygate.signature.HashAlgorithm;
 import tallygate.signature.PublicKeyAlgorithm;
@@ -113,7 +114,7 @@ class UnionPayTest {
 
     @Test
     void aNewCertificateOfTheSameChainNeedsNoConfiguration() {
-        KeyPair next = TestKeys.rsa();
+        KeyPair next = RsaKeys.next();
         String certificate = TestKeys.certificate("CN=041@1@中国银联股份有限公司@2", next, "CN=root", ROOT.getPrivate(), false);
         assertThat(UNIONPAY.genuine(signed(fields(certificate), next, StandardCharsets.UTF_8))
                         .events())

@@ -2,11 +2,12 @@ package tallygate.callback.provider.code;
 
 import java.security.KeyPair;
 import java.util.List;
+import tallygate.callback.provider.RsaKeys;
 
 /** Endpoints of all providers whose notifications are of the WeChat Pay API v3 kind. */
 final class WechatPayV3Endpoints {
-    static final KeyPair RSA = TestKeys.rsa();
-    static final KeyPair OTHER = TestKeys.rsa();
+    static final KeyPair RSA = RsaKeys.next();
+    static final KeyPair OTHER = RsaKeys.next();
     static final KeyPair SM2 = TestKeys.sm2();
     static final String KEY_ID = "PUB_KEY_ID_0114232134912410000000000000";
     static final String API_KEY = "0123456789abcdef0123456789ABCDEF";

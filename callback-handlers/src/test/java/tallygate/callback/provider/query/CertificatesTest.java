@@ -5,8 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
 import java.security.KeyPair;
-import java.security.KeyPairGenerator;
-import java.security.NoSuchAlgorithmException;
 import java.security.Signature;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -31,6 +29,7 @@ import tallygate.callback.provider.CertificateSource.Fetched;
 import tallygate.callback.provider.Credentials;
 import tallygate.callback.provider.Credentials.Value;
 import tallygate.callback.provider.QueryTools;
+import tallygate.callback.provider.RsaKeys;
 import tallygate.callback.provider.query.ApiSimulator.Reply;
 import tallygate.signature.AesGcm;
 import tallygate.signature.Header;
@@ -39,9 +38,9 @@ import tallygate.signature.RawRequest;
 /** Downloaded certificates must be verified before use. */
 class CertificatesTest {
     private static final String API_KEY = "0123456789abcdef0123456789ABCDEF";
-    private static final KeyPair MERCHANT = keys();
-    private static final KeyPair PLATFORM = keys();
-    private static final KeyPair STRANGER = keys();
+    private static final KeyPair MERCHANT = RsaKeys.next();
+    private static final KeyPair PLATFORM = RsaKeys.next();
+    private static final KeyPair STRANGER = RsaKeys.next();
     private static final BigInteger SERIAL = new BigInteger("5157F09EFDC096DE15EBE81A47057A72", 16);
     private static final String SERIAL_TEXT = "5157F09EFDC096DE15EBE81A47057A72";
     private static final String PEM = TestCertificate.pem("Tenpay.com sign", SERIAL, PLATFORM);
@@ -51,16 +50,6 @@ class CertificatesTest {
     @AfterEach
     void close() {
         api.close();
-    }
-
-    private static KeyPair keys() {
-        try {
-            KeyPairGenerator generator = KeyPairGenerator.getInstance("RSA");
-            generator.initialize(2048);
-            return generator.generateKeyPair();
-        } catch (NoSuchAlgorithmException e) {
-            throw new AssertionError(e);
-        }
     }
 
     private static String base64(byte[] bytes) {

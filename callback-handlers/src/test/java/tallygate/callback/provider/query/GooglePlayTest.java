@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.math.BigInteger;
 import java.security.GeneralSecurityException;
 import java.security.KeyPair;
-import java.security.KeyPairGenerator;
 import java.security.Signature;
 import java.util.Base64;
 import java.util.HashMap;
@@ -23,6 +22,7 @@ import tallygate.callback.provider.BoundProvider;
 import tallygate.callback.provider.CertificateSource;
 import tallygate.callback.provider.EventList;
 import tallygate.callback.provider.Judgement;
+import tallygate.callback.provider.RsaKeys;
 import tallygate.callback.provider.StateQuery.Found;
 import tallygate.callback.provider.StateQuery.Subject;
 import tallygate.callback.provider.query.ApiSimulator.Reply;
@@ -32,7 +32,7 @@ import tallygate.signature.Reason;
 
 /** Pub/Sub push tokens, and API responses in the shape of the discovery document androidpublisher.v3. */
 class GooglePlayTest {
-    private static final KeyPair KEY = rsa();
+    private static final KeyPair KEY = RsaKeys.next();
     private static final String CERTIFICATE = TestCertificate.pem("google", BigInteger.ONE, KEY);
     private static final String APP = "/androidpublisher/v3/applications/com.example.app";
     private static final long NOW = ApiSimulator.NOW.getEpochSecond();
@@ -73,16 +73,6 @@ class GooglePlayTest {
     @AfterEach
     void close() {
         api.close();
-    }
-
-    private static KeyPair rsa() {
-        try {
-            KeyPairGenerator generator = KeyPairGenerator.getInstance("RSA");
-            generator.initialize(2048);
-            return generator.generateKeyPair();
-        } catch (GeneralSecurityException e) {
-            throw new AssertionError(e);
-        }
     }
 
     private static String base64Url(byte[] bytes) {

@@ -9,8 +9,6 @@ import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.KeyPair;
-import java.security.KeyPairGenerator;
-import java.security.NoSuchAlgorithmException;
 import java.security.Signature;
 import java.util.Base64;
 import java.util.List;
@@ -27,6 +25,7 @@ import tallygate.callback.PaymentEvent;
 import tallygate.callback.provider.BoundProvider;
 import tallygate.callback.provider.Credentials;
 import tallygate.callback.provider.Credentials.Value;
+import tallygate.callback.provider.RsaKeys;
 import tallygate.callback.provider.StateQuery.Found;
 import tallygate.callback.provider.StateQuery.Standing;
 import tallygate.callback.provider.StateQuery.Subject;
@@ -34,8 +33,8 @@ import tallygate.callback.provider.query.ApiSimulator.Reply;
 
 /** WeChat Pay and Alipay, whose requests and responses are both signed. */
 class SignedQueriesTest {
-    static final KeyPair OURS = keys();
-    static final KeyPair THEIRS = keys();
+    static final KeyPair OURS = RsaKeys.next();
+    static final KeyPair THEIRS = RsaKeys.next();
     private static final String PUBLIC_KEY_ID = "PUB_KEY_ID_0114232134912410000000000000";
 
     private final ApiSimulator api = new ApiSimulator();
@@ -43,16 +42,6 @@ class SignedQueriesTest {
     @AfterEach
     void close() {
         api.close();
-    }
-
-    private static KeyPair keys() {
-        try {
-            KeyPairGenerator generator = KeyPairGenerator.getInstance("RSA");
-            generator.initialize(2048);
-            return generator.generateKeyPair();
-        } catch (NoSuchAlgorithmException e) {
-            throw new AssertionError(e);
-        }
     }
 
     static String base64(byte[] bytes) {

@@ -2,13 +2,13 @@ package tallygate.callback.provider.query;
 
 import java.math.BigInteger;
 import java.security.KeyPair;
-import java.security.KeyPairGenerator;
 import java.time.Duration;
 import java.util.Base64;
 import java.util.Date;
 import javax.security.auth.x500.X500Principal;
 import org.bouncycastle.cert.jcajce.JcaX509v3CertificateBuilder;
 import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
+import tallygate.callback.provider.RsaKeys;
 
 /** A self-signed certificate. */
 public final class TestCertificate {
@@ -16,9 +16,7 @@ public final class TestCertificate {
 
     public static String pem(String commonName) {
         try {
-            KeyPairGenerator generator = KeyPairGenerator.getInstance("RSA");
-            generator.initialize(2048);
-            return pem(commonName, BigInteger.valueOf(4711), generator.generateKeyPair());
+            return pem(commonName, BigInteger.valueOf(4711), RsaKeys.next());
         } catch (Exception e) {
             throw new AssertionError(e);
         }

@@ -7,10 +7,7 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.KeyPairGenerator;
-import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
-import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -26,6 +23,7 @@ import tallygate.callback.provider.catalog.Providers;
 import tallygate.callback.provider.code.PlainPayloads;
 import tallygate.callback.provider.recipe.RecipeDefinition;
 import tallygate.project.Repository;
+import tallygate.project.SampleKey;
 import tallygate.signature.Header;
 import tallygate.signature.RawRequest;
 
@@ -37,7 +35,6 @@ import tallygate.signature.RawRequest;
 public record Lifecycle(String name, String provider, List<Step> steps, Map<String, Long> net) {
     private static final Path FOLDER = Path.of("src/test/resources/tallygate/callback/provider/lifecycles");
     private static final Providers PROVIDERS = Providers.builtIn();
-    private static final String PUBLIC_KEY = publicKey();
 
     /**
      * One request.
@@ -102,7 +99,7 @@ public record Lifecycle(String name, String provider, List<Step> steps, Map<Stri
         for (CredentialKey key : PROVIDERS.named(provider).orElseThrow().keys()) {
             if ((key.kind() == CredentialKey.Kind.PUBLIC_KEY || key.kind() == CredentialKey.Kind.CERTIFICATE)
                     && key.isRequired()) {
-                keys.put(key.name(), new Credentials.Value.Text(PUBLIC_KEY));
+                keys.put(key.name(), new Credentials.Value.Text(SampleKey.RSA_PUBLIC));
             } else if (key.isRequired() || key.name().startsWith("secrets")) {
                 keys.put(
                         key.name(),
@@ -122,17 +119,6 @@ public record Lifecycle(String name, String provider, List<Step> steps, Map<Stri
                 bound.provider().readProven(new RawRequest("POST", "https", "", "/", headers, body, ""));
             case Binding.Refused refused -> throw new AssertionError(provider + refused.problems());
         };
-    }
-
-    private static String publicKey() {
-        try {
-            KeyPairGenerator generator = KeyPairGenerator.getInstance("RSA");
-            generator.initialize(2048);
-            return Base64.getEncoder()
-                    .encodeToString(generator.generateKeyPair().getPublic().getEncoded());
-        } catch (NoSuchAlgorithmException e) {
-            throw new AssertionError(e);
-        }
     }
 
     /** Adds the amount that the gateway would query for an event that has none. */

@@ -4,15 +4,13 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.GeneralSecurityException;
-import java.security.KeyPairGenerator;
-import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import tallygate.callback.provider.catalog.Providers;
 import tallygate.config.GatewayConfig;
 import tallygate.config.Loading;
 import tallygate.gateway.ingest.endpoint.Endpoint;
+import tallygate.project.SampleKey;
 
 /** A configuration with one endpoint that can be signed for, {@code shop-stripe}, and one that cannot, {@code shop-wise}. */
 public record RigEndpoints(Loading.Loaded configuration, EndpointBindings bindings) {
@@ -34,24 +32,11 @@ public record RigEndpoints(Loading.Loaded configuration, EndpointBindings bindin
             handler: { kind: log }
         """;
 
-    private static final byte[] PUBLIC_KEY = publicKey();
-
-    private static byte[] publicKey() {
-        try {
-            var generator = KeyPairGenerator.getInstance("RSA");
-            generator.initialize(2048);
-            return generator.generateKeyPair().getPublic().getEncoded();
-        } catch (GeneralSecurityException e) {
-            throw new IllegalStateException(e);
-        }
-    }
-
     /** @param settings more lines of the configuration */
     public static RigEndpoints make(String settings) {
         try {
             Path file = Files.createTempFile("tallygate", ".yaml");
-            Files.writeString(
-                    file, CONFIGURATION.replace("KEY", Base64.getEncoder().encodeToString(PUBLIC_KEY)) + settings);
+            Files.writeString(file, CONFIGURATION.replace("KEY", SampleKey.RSA_PUBLIC) + settings);
             Loading loading = GatewayConfig.load(file, Map.of());
             Files.delete(file);
             if (!(loading instanceof Loading.Loaded loaded)) {
