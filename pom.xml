@@ -20,9 +20,10 @@
   </licenses>
 
   <modules>
-    <module>config</module>
+    <!-- The longest chain comes first, for the parallel build. -->
     <module>signature</module>
     <module>callback-handlers/guard</module>
+    <module>config</module>
     <module>callback-handlers/receiver</module>
     <module>callback-handlers/spring-boot-starter</module>
     <module>callback-handlers</module>
@@ -64,10 +65,12 @@
     <mutation.phase>none</mutation.phase>
     <aot.phase>none</aot.phase>
     <demo-archive.phase>none</demo-archive.phase>
-    <!-- Less inlining cuts the work of the JIT compiler. Only Linux knows the flag for huge pages. -->
+    <!-- Less inlining cuts the work of the JIT compiler. Only Linux knows the flag for huge pages. Bytecode is verified only in
+         the programs that tests start. -->
     <test.jvm>
       -XX:TieredStopAtLevel=${test.jit} -XX:+UseSerialGC -XX:FreqInlineSize=50 -XX:InlineSmallCode=500 -XX:MetaspaceSize=256m
       -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages -Djazzer.hooks=${fuzz.hooks}
+      -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote
       --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -Dfile.encoding=UTF-8
     </test.jvm>
     <!-- Libraries to preload into the tests and their servers, such as libfaketime. -->
@@ -562,6 +565,8 @@
             <arg>-J-XX:MetaspaceSize=128m</arg>
             <arg>-J-XX:+IgnoreUnrecognizedVMOptions</arg>
             <arg>-J-XX:+UseTransparentHugePages</arg>
+            <arg>-J-XX:+UnlockDiagnosticVMOptions</arg>
+            <arg>-J-XX:-BytecodeVerificationRemote</arg>
             <arg>-XDcompilePolicy=simple</arg>
             <arg>--should-stop=ifError=FLOW</arg>
             <arg>-XDaddTypeAnnotationsToSymbol=true</arg>

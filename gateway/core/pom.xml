@@ -13,6 +13,8 @@
 
   <properties>
     <forkCount>2</forkCount>
+    <!-- CallbackPathTest takes longest, so it must not come last. -->
+    <surefire.runOrder>alphabetical</surefire.runOrder>
     <mutation.skip>false</mutation.skip>
     <mutation.targets>*.ingest.commit.Submission,*.worker.outcome.TransitionPolicy</mutation.targets>
     <mutation.tests>*.SubmissionTest,*.TransitionPolicyTest</mutation.tests>
