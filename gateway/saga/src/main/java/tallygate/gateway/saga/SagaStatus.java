@@ -2,7 +2,6 @@ package tallygate.gateway.saga;
 
 import java.util.EnumSet;
 import java.util.Set;
-import tallygate.gateway.saga.store.SagaAdminStore;
 
 /** The saga lifecycle and its legal transitions. The codes are stored in the database. */
 public enum SagaStatus {
@@ -36,7 +35,7 @@ public enum SagaStatus {
         throw new IllegalArgumentException("no saga status has the code " + code);
     }
 
-    /** The automatic transitions. Operators have others; see {@link SagaAdminStore}. */
+    /** The automatic transitions. Operators have others; see {@code SagaAdminStore}. */
     public Set<SagaStatus> next() {
         return switch (this) {
             case CREATED -> EnumSet.of(RUNNING, COMPENSATING);
