@@ -98,8 +98,12 @@ final class ReferencePage {
             "sagas.definitions.NAME.steps[].timeout-ceiling",
             "sagas.definitions.NAME.steps[].timeout-factor");
 
-    /** Error messages show how to write a duration or size. The page shows it once, in its head. */
-    private static final Pattern UNIT_EXAMPLES = Pattern.compile("(, as |，写作 )(250ms.*?7d|512B.*?1GiB)");
+    /** Error messages show how to write each kind of value. The page shows it once, in its head. */
+    private static final Pattern EXAMPLES = Pattern.compile(
+            "(, as |，写作 |，如 )(250ms.*?7d|512B.*?1GiB|0.0.0.0:8080.*?localhost:8080|10.0.0.0/8.*?/32|409.*?599)"
+                    + "|(, best as|, preferably with its password as|，(其中的密码)?最好写作) \\$\\{file:PATH}.*?\\{env:NAME}");
+
+    private static final Pattern NAME_FORMAT = Pattern.compile("letters, digits, .*?at most 64|字母、数字、.*?最多 64 个字符");
 
     private final Language language;
     private final Messages messages;
@@ -165,11 +169,10 @@ final class ReferencePage {
             return;
         }
         group.keys().forEach(key -> keysByPath.put(path.isEmpty() ? key.name() : path + "." + key.name(), key));
-        Map<Boolean, String> rowsByTuning = group.keys().stream()
-                .collect(Collectors.partitioningBy(
-                        key -> isTuning(path + "." + key.name()), Collectors.mapping(this::row, Collectors.joining())));
-        String sectionTable = table(rowsByTuning.getOrDefault(false, ""));
-        String tuningTable = table(rowsByTuning.getOrDefault(true, ""));
+        Map<Boolean, List<Key<?>>> keysByTuning =
+                group.keys().stream().collect(Collectors.partitioningBy(key -> isTuning(path + "." + key.name())));
+        String sectionTable = table(keysByTuning.get(false));
+        String tuningTable = table(keysByTuning.get(true));
         part.append(heading).append(translate(group.words())).append("\n\n");
         if (!isTuning(path) && !tuningTable.isEmpty()) {
             sections.append(messages.get("more-keys")).append("\n\n");
@@ -180,10 +183,9 @@ final class ReferencePage {
         group.branches().forEach(branch -> branch(path, branch));
     }
 
-    private String table(String rows) {
-        return rows.isEmpty()
-                ? ""
-                : messages.get("columns") + "\n| --- | --- | --- | --- | --- | --- |\n" + rows + "\n";
+    private String table(List<Key<?>> keys) {
+        String head = messages.get("columns") + "\n| --- | --- | --- | --- | --- |\n";
+        return keys.isEmpty() ? "" : keys.stream().map(this::row).collect(Collectors.joining("", head, "\n"));
     }
 
     private void branch(String path, Group.Branch branch) {
@@ -204,12 +206,13 @@ final class ReferencePage {
     }
 
     private String row(Key<?> key) {
-        String reload = messages.get(key.reload() == Reload.LIVE ? "reload" : "restart");
+        String names =
+                KeyAliases.standardName(key).map(alias -> "`" + alias + "`, ").orElse("") + "`" + key.name() + "`";
+        String allowed = EXAMPLES.matcher(translate(key.kind().allowed())).replaceAll("");
         List<String> cells = List.of(
-                KeyAliases.standardName(key).map(alias -> "`" + alias + "`, ").orElse("") + "`" + key.name() + "`",
-                UNIT_EXAMPLES.matcher(translate(key.kind().allowed())).replaceAll(""),
+                key.reload() == Reload.LIVE ? names : messages.get("restart", names),
+                NAME_FORMAT.matcher(allowed).replaceAll(messages.get("name")),
                 fallback(key),
-                reload,
                 key.since(),
                 translate(key.words()));
         return cells.stream().map(ReferencePage::cell).collect(Collectors.joining(" | ", "| ", " |\n"));

@@ -5,10 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.ResourceBundle;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import picocli.CommandLine;
@@ -30,7 +34,20 @@ class CliReferenceTest {
         var page = new StringBuilder(current.substring(0, current.indexOf(START)));
         CommandLine root = Main.commandLine()
                 .setResourceBundle(ResourceBundle.getBundle("tallygate.messages.help", Locale.of(language)));
-        describe(root.getCommandSpec(), language.equals("zh"), page);
+        List<CommandSpec> commands = withSubcommands(root.getCommandSpec()).toList();
+        List<String> sharedRows = sharedRows(commands);
+        boolean isChinese = language.equals("zh");
+        page.append(heading(root.getCommandSpec()))
+                .append(table(isChinese ? "常见参数 | 说明" : "Argument of many commands | Description", sharedRows));
+        for (CommandSpec command : commands.subList(1, commands.size())) {
+            List<String> rows = arguments(command).stream()
+                    .map(CliReferenceTest::row)
+                    .filter(row -> !sharedRows.contains(row))
+                    .toList();
+            page.append(heading(command))
+                    .append(synopsis(command, sharedRows))
+                    .append(table(isChinese ? "参数 | 说明" : "Argument | Description", rows));
+        }
         String expected = page.toString().stripTrailing() + "\n";
         if ("apply".equals(System.getProperty("tallygate.docs"))) {
             Files.writeString(file, expected);
@@ -38,38 +55,77 @@ class CliReferenceTest {
         assertThat(file).as("update it with -Dtallygate.docs=apply").hasContent(expected);
     }
 
-    private static void describe(CommandSpec command, boolean isChinese, StringBuilder page) {
-        String name = command.qualifiedName();
-        assertThat(command.usageMessage().description()).as(name).isNotEmpty();
-        page.append(name.split(" ").length > 2 ? "### " : "## ").append(name).append("\n\n");
-        page.append((text(command.usageMessage().description()) + " "
-                        + text(command.usageMessage().footer()))
-                .strip());
-        page.append("\n\n");
-        List<ArgSpec> arguments = command.args().stream()
+    private static Stream<CommandSpec> withSubcommands(CommandSpec command) {
+        return Stream.concat(
+                Stream.of(command),
+                command.subcommands().values().stream()
+                        .distinct()
+                        .map(CommandLine::getCommandSpec)
+                        .filter(child -> !child.usageMessage().hidden())
+                        .flatMap(CliReferenceTest::withSubcommands));
+    }
+
+    private static List<ArgSpec> arguments(CommandSpec command) {
+        return command.args().stream()
                 .filter(argument -> !argument.hidden() && !isCommon(command, argument))
                 .toList();
-        if (!arguments.isEmpty()) {
-            page.append(isChinese ? "| 参数 | 说明 |" : "| Argument | Description |")
-                    .append("\n|---|---|\n");
-            for (ArgSpec argument : arguments) {
-                assertThat(text(argument.description()))
-                        .as("%s %s", name, argument)
-                        .isNotBlank();
-                assertThat(label(argument)).as(name).doesNotContain("<arg");
-                page.append("| `%s`%s | %s |\n"
-                        .formatted(
-                                label(argument).replace("|", "\\|"),
-                                !argument.required() ? "" : isChinese ? "（必填）" : " (required)",
-                                text(argument.description())));
-            }
-            page.append('\n');
-        }
-        command.subcommands().values().stream()
+    }
+
+    /** The rows that many commands have. The page shows each once, at its top. */
+    private static List<String> sharedRows(List<CommandSpec> commands) {
+        List<String> rows = commands.stream()
+                .flatMap(command -> arguments(command).stream())
+                .map(CliReferenceTest::row)
+                .toList();
+        return rows.stream()
                 .distinct()
-                .map(CommandLine::getCommandSpec)
-                .filter(child -> !child.usageMessage().hidden())
-                .forEach(child -> describe(child, isChinese, page));
+                .filter(row -> Collections.frequency(rows, row) >= 5)
+                .sorted()
+                .toList();
+    }
+
+    private static String heading(CommandSpec command) {
+        String name = command.qualifiedName();
+        assertThat(command.usageMessage().description()).as(name).isNotEmpty();
+        String description = text(command.usageMessage().description()) + " "
+                + text(command.usageMessage().footer());
+        return (name.split(" ").length > 2 ? "### " : "## ") + name + "\n\n" + description.strip() + "\n\n";
+    }
+
+    private static String table(String columns, List<String> rows) {
+        return rows.isEmpty() ? "" : "| " + columns + " |\n|---|---|\n" + String.join("", rows) + "\n";
+    }
+
+    /** Names the operands, the required options, and the options that the command's own table leaves out. */
+    private static String synopsis(CommandSpec command, List<String> sharedRows) {
+        List<ArgSpec> named = arguments(command).stream()
+                .filter(argument ->
+                        argument.isPositional() || argument.required() || sharedRows.contains(row(argument)))
+                .sorted(Comparator.comparing(ArgSpec::isOption).thenComparing(argument -> !argument.required()))
+                .toList();
+        if (named.isEmpty()) {
+            return "";
+        }
+        String group = usage(named.stream().filter(argument -> argument.group() != null));
+        return "`" + command.qualifiedName()
+                + usage(named.stream().filter(argument -> argument.group() == null))
+                + (group.isEmpty() ? "" : " [" + group.strip() + "]")
+                + (named.size() < arguments(command).size() ? " [OPTIONS]" : "")
+                + "`\n\n";
+    }
+
+    private static String usage(Stream<ArgSpec> arguments) {
+        return arguments
+                .map(argument ->
+                        (argument.isOption() && !argument.required() ? " [%s]" : " %s").formatted(label(argument))
+                                + (argument.isMultiValue() ? "..." : ""))
+                .collect(Collectors.joining());
+    }
+
+    private static String row(ArgSpec argument) {
+        assertThat(text(argument.description())).as("%s", argument).isNotBlank();
+        assertThat(label(argument)).as("%s", argument).doesNotContain("<arg");
+        return "| `%s` | %s |\n".formatted(label(argument).replace("|", "\\|"), text(argument.description()));
     }
 
     private static boolean isCommon(CommandSpec command, ArgSpec argument) {
