@@ -184,7 +184,7 @@ final class ReferencePage {
     }
 
     private String table(List<Key<?>> keys) {
-        String head = messages.get("columns") + "\n| --- | --- | --- | --- | --- |\n";
+        String head = messages.get("columns") + "\n| --- | --- | --- | --- |\n";
         return keys.isEmpty() ? "" : keys.stream().map(this::row).collect(Collectors.joining("", head, "\n"));
     }
 
@@ -209,12 +209,12 @@ final class ReferencePage {
         String names =
                 KeyAliases.standardName(key).map(alias -> "`" + alias + "`, ").orElse("") + "`" + key.name() + "`";
         String allowed = EXAMPLES.matcher(translate(key.kind().allowed())).replaceAll("");
+        String description = translate(key.words());
         List<String> cells = List.of(
                 key.reload() == Reload.LIVE ? names : messages.get("restart", names),
                 NAME_FORMAT.matcher(allowed).replaceAll(messages.get("name")),
                 fallback(key),
-                key.since(),
-                translate(key.words()));
+                key.since().equals("0.1.0") ? description : messages.get("since", description, key.since()));
         return cells.stream().map(ReferencePage::cell).collect(Collectors.joining(" | ", "| ", " |\n"));
     }
 
