@@ -99,8 +99,8 @@ final class ReferencePage {
             "sagas.definitions.NAME.steps[].timeout-factor");
 
     /** Error messages show how to write each kind of value. The page shows it once, in its head. */
-    private static final Pattern EXAMPLES = Pattern.compile(
-            "(, as |，写作 |，如 )(250ms.*?7d|512B.*?1GiB|0.0.0.0:8080.*?localhost:8080|10.0.0.0/8.*?/32|409.*?599)"
+    private static final Pattern EXAMPLES =
+            Pattern.compile("(, as |，写作 |，如 )(250ms.*?7d|512B.*?1GiB|0.0.0.0:8080.*?localhost:8080)"
                     + "|(, best as|, preferably with its password as|，(其中的密码)?最好写作) \\$\\{file:PATH}.*?\\{env:NAME}");
 
     private static final Pattern NAME_FORMAT = Pattern.compile("letters, digits, .*?at most 64|字母、数字、.*?最多 64 个字符");
@@ -141,8 +141,11 @@ final class ReferencePage {
         var table = new StringBuilder(messages.get("everyday-columns") + "\n| --- | --- | --- |\n");
         for (String path : EVERYDAY) {
             Key<?> key = Objects.requireNonNull(keysByPath.get(path), path);
-            table.append("| `%s` | %s | %s |\n"
-                    .formatted(path.replace(" (kind: http)", ""), cell(fallback(key)), cell(translate(key.words()))));
+            table.append("| %s | %s | %s |\n"
+                    .formatted(
+                            markRestart(key, "`" + path.replace(" (kind: http)", "") + "`"),
+                            cell(fallback(key)),
+                            cell(translate(key.words()))));
         }
         return table + "\n";
     }
@@ -211,11 +214,15 @@ final class ReferencePage {
         String allowed = EXAMPLES.matcher(translate(key.kind().allowed())).replaceAll("");
         String description = translate(key.words());
         List<String> cells = List.of(
-                key.reload() == Reload.LIVE ? names : messages.get("restart", names),
+                markRestart(key, names),
                 NAME_FORMAT.matcher(allowed).replaceAll(messages.get("name")),
                 fallback(key),
                 key.since().equals("0.1.0") ? description : messages.get("since", description, key.since()));
         return cells.stream().map(ReferencePage::cell).collect(Collectors.joining(" | ", "| ", " |\n"));
+    }
+
+    private String markRestart(Key<?> key, String name) {
+        return key.reload() == Reload.LIVE ? name : messages.get("restart", name);
     }
 
     private String fallback(Key<?> key) {

@@ -9,6 +9,7 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.ResourceBundle;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -26,6 +27,18 @@ class CliReferenceTest {
     private static final String START = "## tallygate\n";
     private static final Set<String> MANAGEMENT_OPTIONS = Set.of("--config", "--url", "--token-file", "--json");
 
+    /** These commands check their own combinations of options, which the parser's model therefore lacks. */
+    private static final Map<String, List<String>> FORMS = Map.of(
+            "tallygate ledger adjust",
+                    List.of(
+                            "--endpoint ENDPOINT --order ORDER --kind KIND --amount AMOUNT --currency CODE --reason"
+                                    + " TEXT [--at TIME] [--payment ID] [--reference ID] [--booked]",
+                            "--undo-void DELIVERY (--reason TEXT | --dry-run)"),
+            "tallygate ledger assign", List.of("DELIVERY ORDER (--reason TEXT | --dry-run)"),
+            "tallygate ledger rebuild", List.of("PAYMENT (--reason TEXT | --dry-run) [OPTIONS]"),
+            "tallygate ledger void", List.of("DELIVERY (--reason TEXT | --dry-run)"),
+            "tallygate jobs plan", List.of("(--all | --endpoint ENDPOINT | OPTIONS)"));
+
     @ParameterizedTest
     @ValueSource(strings = {"en", "zh"})
     void theReferenceMatchesTheHelp(String language) throws IOException {
@@ -38,7 +51,7 @@ class CliReferenceTest {
         List<String> sharedRows = sharedRows(commands);
         boolean isChinese = language.equals("zh");
         page.append(heading(root.getCommandSpec()))
-                .append(table(isChinese ? "常见参数 | 说明" : "Argument of many commands | Description", sharedRows));
+                .append(table(isChinese ? "常见参数 | 说明" : "Common argument | Description", sharedRows));
         for (CommandSpec command : commands.subList(1, commands.size())) {
             List<String> rows = arguments(command).stream()
                     .map(CliReferenceTest::row)
@@ -98,28 +111,27 @@ class CliReferenceTest {
 
     /** Names the operands, the required options, and the options that the command's own table leaves out. */
     private static String synopsis(CommandSpec command, List<String> sharedRows) {
+        String name = command.qualifiedName();
+        if (FORMS.containsKey(name)) {
+            return FORMS.get(name).stream()
+                    .map(form -> "`" + name + " " + form + "`\n\n")
+                    .collect(Collectors.joining());
+        }
         List<ArgSpec> named = arguments(command).stream()
                 .filter(argument ->
                         argument.isPositional() || argument.required() || sharedRows.contains(row(argument)))
                 .sorted(Comparator.comparing(ArgSpec::isOption).thenComparing(argument -> !argument.required()))
                 .toList();
-        if (named.isEmpty()) {
-            return "";
-        }
-        String group = usage(named.stream().filter(argument -> argument.group() != null));
-        return "`" + command.qualifiedName()
-                + usage(named.stream().filter(argument -> argument.group() == null))
-                + (group.isEmpty() ? "" : " [" + group.strip() + "]")
-                + (named.size() < arguments(command).size() ? " [OPTIONS]" : "")
-                + "`\n\n";
+        String usage = named.stream().map(CliReferenceTest::usage).collect(Collectors.joining())
+                + (named.size() < arguments(command).size() ? " [OPTIONS]" : "");
+        return usage.isEmpty() ? "" : "`" + name + usage + "`\n\n";
     }
 
-    private static String usage(Stream<ArgSpec> arguments) {
-        return arguments
-                .map(argument ->
-                        (argument.isOption() && !argument.required() ? " [%s]" : " %s").formatted(label(argument))
-                                + (argument.isMultiValue() ? "..." : ""))
-                .collect(Collectors.joining());
+    private static String usage(ArgSpec argument) {
+        if (argument.isPositional()) {
+            return " " + label(argument) + (argument.isMultiValue() ? "..." : "");
+        }
+        return argument.required() ? " " + label(argument) : " [" + label(argument) + "]";
     }
 
     private static String row(ArgSpec argument) {
