@@ -13,7 +13,7 @@ x-logging: &logging
   options: { max-size: 50m, max-file: "5" }
 
 x-gateway: &gateway
-  image: ${TALLYGATE_IMAGE:-tallygate:0.9.0}
+  image: ${TALLYGATE_IMAGE:-tallygate:0.10.0}
   user: "10001:10001"
   read_only: true
   cap_drop: [ALL]
