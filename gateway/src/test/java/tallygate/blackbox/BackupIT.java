@@ -86,7 +86,7 @@ class BackupIT {
                             + " shop.async_task SET stock = stock - 1; END");
             assertSucceeds(server.backUp());
             execute(database, "UPDATE stock SET n = n - 1", "FLUSH BINARY LOGS");
-            try (MySqlStores stores = database.open()) {
+            try (MySqlStores stores = database.open(MySqlStores::new)) {
                 stores.migrate();
             }
             execute(

@@ -29,7 +29,7 @@ public enum Defence {
             "return of(task.source(), task.effectKey(), task.eventId()) + \"-\" + System.nanoTime();"),
     AUDIT_IN_THE_SAME_TRANSACTION(
             "I4",
-            "gateway/admin:gateway/mysql/operations/MySqlAdminStore",
+            "gateway/core:gateway/mysql/taskadmin/MySqlAdminStore",
             "        AuditSql.write(session, actor, new AuditSql.Entry(action, \"task\", id.toString(), before.line(),"
                     + " line, reason));",
             "        try { AuditSql.write(session, actor, new AuditSql.Entry(action, \"task\", id.toString(),"

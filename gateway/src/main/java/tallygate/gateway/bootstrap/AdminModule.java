@@ -178,7 +178,7 @@ public final class AdminModule {
                 stores.admin(),
                 stores.lanes(),
                 stores.nodes(),
-                stores.taskHealth(),
+                stores.reconcile().taskHealth(),
                 stores.backoff(),
                 this::configSummary);
         this.alerts = new AlertsApi(stores::openAlerts, runtime.clock());
@@ -203,7 +203,7 @@ public final class AdminModule {
 
     private Mentions mentions() {
         return new Mentions(
-                stores.statements(),
+                stores.reconcile().statements(),
                 stores.discrepancies(),
                 stores.rejected(),
                 () -> configSummary().accounts());
@@ -297,7 +297,8 @@ public final class AdminModule {
         routes.addAll(new ConflictsApi(stores.operations()).routes());
         var reconciliation = new ReconciliationFactory(this::config, bindings, stores, ids, runtime);
         StatementService statements = reconciliation.statementService();
-        var discrepancies = new DiscrepancyMoves(stores.discrepancies(), stores.statements(), statements);
+        var discrepancies =
+                new DiscrepancyMoves(stores.discrepancies(), stores.reconcile().statements(), statements);
         routes.addAll(new DiscrepanciesApi(discrepancies).routes());
 
         // Console
@@ -335,14 +336,16 @@ public final class AdminModule {
         routes.addAll(new ReconciliationPage(
                         views,
                         stores.discrepancies(),
-                        stores.statements(),
-                        stores.reconciliation().reports(),
+                        stores.reconcile().statements(),
+                        stores.reconcile().reconciliation().reports(),
                         this::coverage)
                 .routes());
         routes.addAll(
                 new DiscrepancyPages(views, discrepancies, stores.ledger(), stores.admin(), sagaAdmin()).routes());
         routes.addAll(new StatementPages(
-                        views, stores.statements(), () -> configSummary().accounts())
+                        views,
+                        stores.reconcile().statements(),
+                        () -> configSummary().accounts())
                 .routes());
         routes.addAll(new SagaPages(views, sagaAdmin(), approvals(), saga -> SagaDefinitionFactory.feed(config(), saga))
                 .routes());
@@ -363,7 +366,7 @@ public final class AdminModule {
                         stores.nodes(),
                         stores.probes(),
                         stores.backoff(),
-                        stores.taskHealth(),
+                        stores.reconcile().taskHealth(),
                         stores.admin(),
                         route -> Optional.ofNullable(config().routes().get(route))
                                 .map(RouteConfig::concurrency)
@@ -381,16 +384,20 @@ public final class AdminModule {
         routes.addAll(adjustments.routes());
         routes.addAll(new LedgerCheckApi(stores.ledgerCheck(), stores.ledger(), approvals(), runtime.clock()).routes());
         routes.addAll(new PaymentPages(views, ledger, adjustments, requiresApproval()).routes());
-        routes.addAll(new OrdersApi(stores.orders(), statements::accounts).routes());
-        routes.addAll(
-                new StatementsApi(statements, stores.statements(), stores.fetches(), stores.inquiries()).routes());
-        PeriodReports reports = new PeriodReports(stores.reconciliation(), stores.ledger());
+        routes.addAll(new OrdersApi(stores.reconcile().orders(), statements::accounts).routes());
+        routes.addAll(new StatementsApi(
+                        statements,
+                        stores.reconcile().statements(),
+                        stores.reconcile().fetches(),
+                        stores.reconcile().inquiries())
+                .routes());
+        PeriodReports reports = new PeriodReports(stores.reconcile().reconciliation(), stores.ledger());
         BooksApi books =
                 new BooksApi(statements, reports, stores.discrepancies(), approvals(), stores.admin(), runtime.clock());
         routes.addAll(books.routes());
         routes.add(BooksApi.coverageRoute(this::coverage));
         routes.addAll(new BookPages(views, books, reports).routes());
-        routes.addAll(new UploadPages(views, statements, stores.statements()).routes());
+        routes.addAll(new UploadPages(views, statements, stores.reconcile().statements()).routes());
 
         // Endpoints and their keys
         routes.addAll(new RejectedApi(keyService, stores.admin()).routes());
@@ -472,6 +479,6 @@ public final class AdminModule {
 
     private List<Coverage> coverage() {
         return new ConfiguredAccounts(this::config, bindings)
-                .coverage(stores.reconciliation().reports());
+                .coverage(stores.reconcile().reconciliation().reports());
     }
 }

@@ -105,7 +105,7 @@ final class AlertModule implements AutoCloseable {
             Optional<URI> url = heartbeatUrl;
             return NextRun.after(url.isPresent() ? heartbeat.run(url.get()) : Heartbeat.INTERVAL);
         });
-        var health = stores.taskHealth();
+        var health = stores.reconcile().taskHealth();
         var taskAlerts = new TaskAlerts(health, stores.admin(), alertManager);
         var money = new WaitingMoney(stores.backoff(), stores.operations());
         jobs.schedule("intake-alerts", IntakeAlertsJob.INTERVAL, intake::run);

@@ -148,7 +148,7 @@ public final class Gateway {
                 EndpointFactory.rejectionLimits(config),
                 EndpointFactory.table(config, certificates.addCertificates(config.endpoints(), bindings)));
 
-        this.confirmations = new ConfirmationModule(intake, stores.gaps(), stores.discrepancies(), runtime);
+        this.confirmations = new ConfirmationModule(intake, stores.reconcile().gaps(), stores.discrepancies(), runtime);
     }
 
     /** Starts listening. Callbacks get a retry response until {@link #open()} has leased a node number. */

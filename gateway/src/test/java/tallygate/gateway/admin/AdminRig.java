@@ -76,7 +76,7 @@ public final class AdminRig implements AutoCloseable {
 
     public AdminRig(String settings, TestDatabases.TestDatabase database) {
         this.direct = new DirectSql(database);
-        this.stores = database.open();
+        this.stores = database.open(MySqlStores::new);
         this.intake = stores.intake("writer", ids::next);
         this.endpoints = RigEndpoints.make(settings);
         this.refusing = new RefusingEndpoint(stores, ids, clock, endpoints.all());

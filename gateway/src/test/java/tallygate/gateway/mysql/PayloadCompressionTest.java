@@ -21,7 +21,7 @@ class PayloadCompressionTest {
                     + " COMMENT 'the exact bytes of the body; NULL: emptied by retention'";
     private static final String BODY = "{\"field\": \"买家\"}, ".repeat(150);
 
-    private final RealRig rig = new RealRig(TestDatabases.embedded());
+    private final GatewayStoreRig rig = new GatewayStoreRig(TestDatabases.embedded());
 
     @AfterEach
     void close() {

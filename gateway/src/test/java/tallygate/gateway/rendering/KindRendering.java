@@ -61,9 +61,7 @@ public final class KindRendering implements BeforeEachCallback, AfterTestExecuti
 
     private static List<KindTable.Row> rowsOf(ExtensionContext test) {
         return KindTable.ROWS.stream()
-                .filter(row -> !IS_SKIPPED
-                        && row.className().equals(test.getRequiredTestClass().getName())
-                        && row.method().equals(test.getRequiredTestMethod().getName()))
+                .filter(row -> !IS_SKIPPED && row.names(test.getRequiredTestClass(), test.getRequiredTestMethod()))
                 .toList();
     }
 }

@@ -3,8 +3,10 @@ package tallygate.gateway.rendering;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.lang.reflect.Method;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import org.junit.platform.commons.support.ReflectionSupport;
 
 /** Names, for each kind of alert and discrepancy, a test in which the product raises it. */
 final class KindTable {
@@ -16,7 +18,15 @@ final class KindTable {
         DISCREPANCY
     }
 
-    record Row(Type type, String kind, String className, String method) {}
+    record Row(Type type, String kind, String className, String method) {
+        Class<?> testClass() {
+            return ReflectionSupport.tryToLoadClass(className).getOrThrow(IllegalStateException::new);
+        }
+
+        boolean names(Class<?> testClass, Method test) {
+            return className.equals(testClass.getName()) && method.equals(test.getName());
+        }
+    }
 
     private KindTable() {}
 

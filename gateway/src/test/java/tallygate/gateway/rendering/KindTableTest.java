@@ -56,12 +56,9 @@ class KindTableTest {
     }
 
     @Test
-    void everyListedTestRunsInCi() throws ClassNotFoundException {
+    void everyListedTestRunsInCi() {
         for (KindTable.Row row : KindTable.ROWS) {
-            Class<?> type = Class.forName(row.className(), false, getClass().getClassLoader());
-            assertThat(type.getProtectionDomain())
-                    .as("%s is in this module, where its kind is rendered", row)
-                    .isEqualTo(getClass().getProtectionDomain());
+            Class<?> type = row.testClass();
             List<Method> tests = Stream.of(type.getDeclaredMethods())
                     .filter(method -> method.getName().equals(row.method())
                             && AnnotationSupport.isAnnotated(method, Testable.class))

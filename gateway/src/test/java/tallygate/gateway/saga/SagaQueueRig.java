@@ -51,7 +51,7 @@ abstract class SagaQueueRig {
     static Optional<RabbitServer> server = Optional.empty();
 
     private final TestDatabases.TestDatabase database = TestDatabases.embedded();
-    private final MySqlStores stores = database.open();
+    private final MySqlStores stores = database.open(MySqlStores::new);
     final List<SagaModule> nodes = new ArrayList<>();
     private final List<Connection> consumers = new ArrayList<>();
     private String prefix;

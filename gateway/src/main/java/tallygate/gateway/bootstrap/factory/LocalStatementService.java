@@ -181,7 +181,7 @@ final class LocalStatementService implements StatementService {
             return;
         }
         for (LocalDate day : upload.period().orElseThrow().days()) {
-            if (stores.statements().files(kind.source(), day).stream()
+            if (stores.reconcile().statements().files(kind.source(), day).stream()
                     .noneMatch(file -> file.hasMovements() && file.format().equals(format))) {
                 importer.importEmptyDay(kind, day, upload.importedBy());
             }
@@ -219,7 +219,7 @@ final class LocalStatementService implements StatementService {
     @Override
     public Optional<StatementJob> fetch(String name, LocalDate day) {
         return accounts.feed(name).filter(feed -> feed.source().isByDay()).map(feed -> {
-            stores.fetches().enqueueNow(new FetchStore.Item(name, day, ""));
+            stores.reconcile().fetches().enqueueNow(new FetchStore.Item(name, day, ""));
             return jobs.start(name, Optional.of(Period.of(day)), _ -> {
                 while (fetcher.fetchDue(List.of(feed))) {
                     // Each download queues the next supplement.
@@ -232,7 +232,7 @@ final class LocalStatementService implements StatementService {
     public Optional<StatementJob> remove(String name, String sha256, String reason, Actor actor) {
         return accounts.account(name)
                 .map(account -> jobs.start(name, Optional.empty(), job -> {
-                    Optional<Period> days = stores.statements().remove(name, sha256, reason, actor);
+                    Optional<Period> days = stores.reconcile().statements().remove(name, sha256, reason, actor);
                     if (days.isPresent()) {
                         job.setReports(reconciliation.run(account, days.get(), false, job));
                     }

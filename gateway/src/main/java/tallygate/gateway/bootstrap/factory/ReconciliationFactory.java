@@ -54,20 +54,20 @@ public final class ReconciliationFactory {
 
     public StatementImport importer() {
         return new StatementImport(
-                stores.reconciliation(),
+                stores.reconcile().reconciliation(),
                 new StatementReader(StatementLimits.standard(), uploadFolder(config.get())),
                 runtime.clock());
     }
 
     public Reconciliation reconciliation() {
         var notifier = new ReconciliationNotifier(
-                stores.inquiries(),
-                stores.reconciliation().reports(),
+                stores.reconcile().inquiries(),
+                stores.reconcile().reconciliation().reports(),
                 runtime.alerts(),
                 this::schedule,
                 () -> config.get().mode() == Mode.PRODUCTION);
         return new Reconciliation(
-                stores.reconciliation(),
+                stores.reconcile().reconciliation(),
                 stores.payments(ConfiguredBookingContext.of(config, bindings), newIds),
                 recovery(),
                 providerClients(),
@@ -76,8 +76,8 @@ public final class ReconciliationFactory {
 
     public StatementFetcher fetcher() {
         return new StatementFetcher(
-                stores.fetches(),
-                stores.statements(),
+                stores.reconcile().fetches(),
+                stores.reconcile().statements(),
                 importer(),
                 reconciliation(),
                 runtime.queryTools(),
@@ -91,7 +91,8 @@ public final class ReconciliationFactory {
     }
 
     public GapCheck gapCheck() {
-        return new GapCheck(stores.gaps(), recovery(), stores.discrepancies(), providerClients(), runtime.clock());
+        return new GapCheck(
+                stores.reconcile().gaps(), recovery(), stores.discrepancies(), providerClients(), runtime.clock());
     }
 
     public StuckEntriesJob stuckEntries() {
@@ -111,7 +112,10 @@ public final class ReconciliationFactory {
     public InquiryProcessor inquiryProcessor() {
         return new InquiryProcessor(
                 new InquiryProcessor.Stores(
-                        stores.inquiries(), stores.statements(), stores.discrepancies(), stores.gaps()),
+                        stores.reconcile().inquiries(),
+                        stores.reconcile().statements(),
+                        stores.discrepancies(),
+                        stores.reconcile().gaps()),
                 recovery(),
                 providerClients(),
                 this::schedule,
@@ -125,7 +129,8 @@ public final class ReconciliationFactory {
                 .filter(feed ->
                         !feed.source().isByDay() && !report.transaction().isEmpty())
                 .filter(feed -> feed.source().isOwnReport(report.eventId()))
-                .forEach(feed -> stores.fetches()
+                .forEach(feed -> stores.reconcile()
+                        .fetches()
                         .enqueue(new FetchStore.Item(
                                 report.source(),
                                 LocalDate.ofInstant(
@@ -140,7 +145,7 @@ public final class ReconciliationFactory {
                 newIds,
                 config.get().dedup().memory(),
                 runtime.clock(),
-                stores.importedTasks());
+                stores.reconcile().importedTasks());
     }
 
     private InquiryProcessor.Schedule schedule() {

@@ -68,7 +68,7 @@ public final class MaintenanceJobs implements AutoCloseable {
         this.jobs = runtime.newScheduler();
         this.gapCheck = new GapCheckJob(
                 factory.gapCheck(),
-                stores.gaps(),
+                stores.reconcile().gaps(),
                 config,
                 accounts::eventLists,
                 new GapAlert(stores.webhookHistory(), stores.lanes(), config, runtime.alerts())::check,
@@ -155,7 +155,8 @@ public final class MaintenanceJobs implements AutoCloseable {
 
     private void startReconciliationJobs(BooleanSupplier isLoadingHistory) {
         scheduledGapCheck.start();
-        var coverage = new CoverageJob(accounts, stores.reconciliation().reports(), runtime);
+        var coverage =
+                new CoverageJob(accounts, stores.reconcile().reconciliation().reports(), runtime);
         startLong(
                 "coverage",
                 CoverageJob.INTERVAL,
@@ -173,12 +174,12 @@ public final class MaintenanceJobs implements AutoCloseable {
         startLong(
                 "payment-inquiry",
                 InquiryJob.INTERVAL,
-                new InquiryJob(factory.inquiryProcessor(), stores.inquiries(), runtime.meters())::run);
+                new InquiryJob(factory.inquiryProcessor(), stores.reconcile().inquiries(), runtime.meters())::run);
         var deliveries = new ApprovedDeliveriesJob(
-                stores.reconciliation().reports(), accounts::account, factory.reconciliation());
+                stores.reconcile().reconciliation().reports(), accounts::account, factory.reconciliation());
         startLong("approved-deliveries", ApprovedDeliveriesJob.INTERVAL, deliveries::run);
         var days = new WaitingDaysJob(
-                stores.reconciliation(), accounts::account, factory.reconciliation(), runtime.clock());
+                stores.reconcile().reconciliation(), accounts::account, factory.reconciliation(), runtime.clock());
         startLong("waiting-days", WaitingDaysJob.INTERVAL, days::run);
         var discrepancies = new OpenDiscrepanciesJob(stores.discrepancies(), runtime.alerts(), runtime.meters());
         jobs.schedule("open-discrepancies", OpenDiscrepanciesJob.INTERVAL, discrepancies::run);

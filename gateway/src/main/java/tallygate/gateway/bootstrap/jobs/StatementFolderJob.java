@@ -211,6 +211,7 @@ public final class StatementFolderJob {
         }
         try {
             return stores
+                    .reconcile()
                     .statements()
                     .files(account.source(), day(refused.getFileName().toString()))
                     .stream()
@@ -258,12 +259,12 @@ public final class StatementFolderJob {
         Instant now = runtime.clock().instant();
         LocalDate due =
                 LocalDate.ofInstant(now.minus(DUE_AFTER), account.zone()).minusDays(1);
-        boolean isThere =
-                stores.statements().files(account.source(), due).stream().anyMatch(StoredFile::isStatementOfDay);
+        boolean isThere = stores.reconcile().statements().files(account.source(), due).stream()
+                .anyMatch(StoredFile::isStatementOfDay);
         if (isThere) {
             runtime.alerts().resolve(AlertKind.STATEMENT_LATE, account.source());
         } else {
-            String last = stores.fetches().ofDay(due).stream()
+            String last = stores.reconcile().fetches().ofDay(due).stream()
                     .filter(view -> view.item().source().equals(account.source()))
                     .findFirst()
                     .map(FetchStore.View::detail)

@@ -61,9 +61,14 @@ sealed interface ReconcileApi {
             ReconciliationFactory factory = database.reconciliation();
             StatementService service = factory.statementService();
             List<AdminRoute> routes = new ArrayList<>(List.of(PaymentsApi.backfillRoute(factory.backfill())));
-            routes.addAll(
-                    new StatementsApi(service, stores.statements(), stores.fetches(), stores.inquiries()).routes());
-            var moves = new DiscrepancyMoves(stores.discrepancies(), stores.statements(), service);
+            routes.addAll(new StatementsApi(
+                            service,
+                            stores.reconcile().statements(),
+                            stores.reconcile().fetches(),
+                            stores.reconcile().inquiries())
+                    .routes());
+            var moves = new DiscrepancyMoves(
+                    stores.discrepancies(), stores.reconcile().statements(), service);
             routes.addAll(new DiscrepanciesApi(moves).routes());
             return new Local(database, new AdminRouter(routes));
         }

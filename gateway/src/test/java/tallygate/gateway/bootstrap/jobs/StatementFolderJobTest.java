@@ -108,7 +108,7 @@ class StatementFolderJobTest {
             statement.execute("REPLACE INTO event_gap_mark (source, confirmed_until, configured_at) VALUES ('shop',"
                     + " '1970-01-01', '2026-01-01')");
         }
-        try (MySqlStores stores = database.open()) {
+        try (MySqlStores stores = database.open(MySqlStores::new)) {
             round(stores);
 
             assertThat(folder.resolve("taken/stripe_2026-05-02.csv")).exists();
@@ -118,7 +118,7 @@ class StatementFolderJobTest {
                     .contains("is not net 19.16");
             assertThat(folder.resolve("refused/nameless.csv.txt")).content().contains("has no statement day in it");
             assertThat(folder.resolve("stripe_2026-05-03.csv")).exists();
-            assertThat(stores.statements().certificates(LocalDate.parse("2026-05-02")))
+            assertThat(stores.reconcile().statements().certificates(LocalDate.parse("2026-05-02")))
                     .singleElement()
                     .satisfies(
                             certificate -> assertThat(certificate.isComplete()).isFalse());
@@ -131,7 +131,7 @@ class StatementFolderJobTest {
 
     @Test
     void alertsWhenAStatementIsLate() throws Exception {
-        try (MySqlStores stores = TestDatabases.embedded().open()) {
+        try (MySqlStores stores = TestDatabases.embedded().open(MySqlStores::new)) {
             now = Instant.parse("2026-05-03T13:59:00Z");
             round(stores);
             assertThat(alerts).containsExactly("statement-late the statement of 2026-05-01 has not arrived");

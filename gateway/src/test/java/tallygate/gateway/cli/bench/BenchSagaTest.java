@@ -8,6 +8,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import tallygate.callback.participant.sample.GuardCost;
 import tallygate.callback.participant.sample.SampleDatabase;
+import tallygate.gateway.mysql.MySqlStores;
 import tallygate.gateway.mysql.TestDatabases;
 
 /** A short run of the saga benchmark produces measurements. Their size is not checked. */
@@ -17,7 +18,7 @@ class BenchSagaTest {
 
     @Test
     void sagasAreCompletedAndCounted() throws Exception {
-        database.open().close();
+        database.open(MySqlStores::new).close();
         var at = new BenchDatabase(
                 database.settings().url(),
                 database.settings().username(),

@@ -9,11 +9,11 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import tallygate.config.GatewayConfig;
 import tallygate.config.Loading;
-import tallygate.gateway.mysql.RealRig;
+import tallygate.gateway.mysql.GatewayStoreRig;
 import tallygate.gateway.mysql.TestDatabases;
 
 class OrphanedAccountsTest {
-    private static OrphanedAccounts with(RealRig rig, String endpoint) {
+    private static OrphanedAccounts with(GatewayStoreRig rig, String endpoint) {
         String yaml =
                 "endpoints: [{ %s, provider: stripe, secrets: [x], route: r }]\nroutes: { r: { handler: { kind: log } } }"
                         .formatted(endpoint);
@@ -23,7 +23,7 @@ class OrphanedAccountsTest {
 
     @Test
     void tellsARenamedAccountFromARemovedOneAndFromAnApplicationsOwnTasks() {
-        try (var rig = new RealRig(TestDatabases.embedded())) {
+        try (var rig = new GatewayStoreRig(TestDatabases.embedded())) {
             rig.execute("INSERT INTO async_task (source, provider, event_id)"
                     + " VALUES ('eu', 'stripe', 'a'), ('cn', 'alipay', 'b'), ('crm', '', 'c')");
 

@@ -31,7 +31,7 @@ class DatabaseChecksTest {
     private final TestDatabases.TestDatabase database = TestDatabases.embedded();
 
     private static List<Finding> check(TestDatabases.TestDatabase database, InstantSource clock) {
-        try (MySqlStores stores = database.open()) {
+        try (MySqlStores stores = database.open(MySqlStores::new)) {
             return stores.check(clock);
         }
     }

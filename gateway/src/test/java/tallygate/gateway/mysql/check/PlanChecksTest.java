@@ -15,8 +15,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import tallygate.config.text.Language;
+import tallygate.gateway.mysql.GatewayStoreRig;
 import tallygate.gateway.mysql.Numbers;
-import tallygate.gateway.mysql.RealRig;
 import tallygate.gateway.mysql.RowFactory;
 import tallygate.gateway.mysql.TestDatabases;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
@@ -27,7 +27,7 @@ import tallygate.gateway.mysql.schema.Finding.Level;
 @Tag("mysql")
 @Tag("ci")
 class PlanChecksTest {
-    private final RealRig rig = new RealRig(TestDatabases.embedded());
+    private final GatewayStoreRig rig = new GatewayStoreRig(TestDatabases.embedded());
 
     @AfterEach
     void close() {

@@ -16,7 +16,7 @@ import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import tallygate.gateway.mysql.RealRig;
+import tallygate.gateway.mysql.GatewayStoreRig;
 import tallygate.gateway.mysql.RowFactory;
 import tallygate.gateway.mysql.ServerCpu;
 import tallygate.gateway.mysql.ServerReads;
@@ -71,7 +71,8 @@ class ConstantReadCostTest {
 
     /** So many finished tasks in a database of their own, and what work beside them has cost. */
     private static final class Table implements AutoCloseable {
-        private final RealRig rig = new RealRig(TestDatabases.named().orElseGet(TestDatabases::embedded));
+        private final GatewayStoreRig rig =
+                new GatewayStoreRig(TestDatabases.named().orElseGet(TestDatabases::embedded));
         private final Map<String, List<Cost>> costs = new LinkedHashMap<>();
         private final SplittableRandom random = new SplittableRandom(1);
         private final int finished;

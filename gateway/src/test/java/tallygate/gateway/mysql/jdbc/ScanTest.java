@@ -12,7 +12,7 @@ import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import tallygate.gateway.mysql.RealRig;
+import tallygate.gateway.mysql.GatewayStoreRig;
 import tallygate.gateway.mysql.TestDatabases;
 import tallygate.gateway.mysql.schema.Finding;
 import tallygate.gateway.mysql.task.WorkSql;
@@ -28,7 +28,7 @@ import tallygate.gateway.task.work.WorkStore;
 /** What a claim reads, and what its low-water mark leaves out. */
 @Tag("ci")
 class ScanTest {
-    private final RealRig rig = new RealRig(TestDatabases.embedded());
+    private final GatewayStoreRig rig = new GatewayStoreRig(TestDatabases.embedded());
 
     @AfterEach
     void close() {

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
-import tallygate.gateway.mysql.RealRig;
+import tallygate.gateway.mysql.GatewayStoreRig;
 import tallygate.gateway.mysql.TestDatabases;
 
 /**
@@ -31,7 +31,7 @@ class MoneySimulationTest {
     private static final int SEEDS =
             Math.max(1, Integer.getInteger("sim.histories", System.getProperty("money.seed") == null ? 300 : 0) / 15);
 
-    private final RealRig rig = new RealRig(TestDatabases.embedded());
+    private final GatewayStoreRig rig = new GatewayStoreRig(TestDatabases.embedded());
 
     private int refusedRebuilds;
 

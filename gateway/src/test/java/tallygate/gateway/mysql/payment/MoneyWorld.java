@@ -37,7 +37,7 @@ import tallygate.gateway.discrepancy.DiscrepancyStatus;
 import tallygate.gateway.discrepancy.Sentence;
 import tallygate.gateway.ledger.EffectKey;
 import tallygate.gateway.ledger.EntryRules;
-import tallygate.gateway.mysql.RealRig;
+import tallygate.gateway.mysql.GatewayStoreRig;
 import tallygate.gateway.mysql.jdbc.Params;
 import tallygate.gateway.mysql.payment.MoneyHistory.Act;
 import tallygate.gateway.mysql.payment.MoneyHistory.Step;
@@ -94,7 +94,7 @@ final class MoneyWorld {
             "UPDATE payment SET state = REPLACE(state, '\"A\"', '\"Z\"')",
             "UPDATE ledger_entry SET delta_minor = delta_minor * 3");
 
-    private final RealRig rig;
+    private final GatewayStoreRig rig;
     private final Statement sql;
     private final SimulatedPayment payment;
     private final BookingContext context;
@@ -120,7 +120,7 @@ final class MoneyWorld {
     private boolean wasAdditionalRemoved;
     private long lastChecked;
 
-    MoneyWorld(RealRig rig, Statement sql, MoneyHistory history) {
+    MoneyWorld(GatewayStoreRig rig, Statement sql, MoneyHistory history) {
         this.rig = rig;
         this.sql = sql;
         this.payment = history.payment();

@@ -23,7 +23,7 @@ import tallygate.gateway.discrepancy.DiscrepancyQuery;
 import tallygate.gateway.discrepancy.DiscrepancyRow;
 import tallygate.gateway.discrepancy.DiscrepancyStore;
 import tallygate.gateway.ledger.EffectKey;
-import tallygate.gateway.mysql.RealRig;
+import tallygate.gateway.mysql.GatewayStoreRig;
 import tallygate.gateway.mysql.payment.SimulatedPayment.RealMovement;
 import tallygate.gateway.operations.ApprovalStore;
 import tallygate.gateway.operations.OperatorAction;
@@ -61,7 +61,7 @@ final class SimulatedBookkeeper {
         }
     }
 
-    private final RealRig rig;
+    private final GatewayStoreRig rig;
     private final ApprovalStore approvals;
     private final SimulatedPayment payment;
     private final List<SimulatedReceiver> receivers;
@@ -80,7 +80,7 @@ final class SimulatedBookkeeper {
     private boolean hasResolvedDelivery;
 
     SimulatedBookkeeper(
-            RealRig rig, ApprovalStore approvals, SimulatedPayment payment, List<SimulatedReceiver> receivers) {
+            GatewayStoreRig rig, ApprovalStore approvals, SimulatedPayment payment, List<SimulatedReceiver> receivers) {
         this.rig = rig;
         this.approvals = approvals;
         this.payment = payment;

@@ -64,7 +64,7 @@ class StatementFetcherTest {
 
     private final ProviderApi stripe = new ProviderApi();
     private final TestDatabases.TestDatabase database = TestDatabases.embedded();
-    private final MySqlStores stores = database.open();
+    private final MySqlStores stores = database.open(MySqlStores::new);
     private final List<String> alerts = new ArrayList<>();
     private String format = "stripe";
     private String watched = "";
@@ -172,7 +172,7 @@ class StatementFetcherTest {
     }
 
     private Optional<FetchStore.View> find(FetchStore.Item item) {
-        return stores.fetches().ofDay(DAY).stream()
+        return stores.reconcile().fetches().ofDay(DAY).stream()
                 .filter(view -> view.item().equals(item))
                 .findFirst();
     }
@@ -201,10 +201,10 @@ class StatementFetcherTest {
                 .filteredOn(RUNS::equals)
                 .as("ordered once a day")
                 .hasSize(2);
-        assertThat(stores.statements().files("shop", DAY))
+        assertThat(stores.reconcile().statements().files("shop", DAY))
                 .singleElement()
                 .satisfies(file -> assertThat(file.isImported()).isTrue());
-        assertThat(stores.statements().certificates(DAY)).hasSize(1);
+        assertThat(stores.reconcile().statements().certificates(DAY)).hasSize(1);
         assertThat(stores.discrepancies().counts())
                 .extracting(count -> count.kind())
                 .containsExactly("callback-missing");
@@ -242,10 +242,10 @@ class StatementFetcherTest {
             due();
         }
 
-        assertThat(stores.fetches().ofDay(DAY))
+        assertThat(stores.reconcile().fetches().ofDay(DAY))
                 .hasSize(4)
                 .allMatch(fetch -> fetch.state().equals("taken"));
-        assertThat(stores.statements().rows("shop", DAY, 0, 0, 10))
+        assertThat(stores.reconcile().statements().rows("shop", DAY, 0, 0, 10))
                 .extracting(stored -> stored.row().ids().order())
                 .containsExactly("A-1", "A-2");
     }
@@ -287,7 +287,7 @@ class StatementFetcherTest {
         }
 
         for (LocalDate day : List.of(DAY.minusDays(1), DAY)) {
-            assertThat(stores.statements().files("shop", day))
+            assertThat(stores.reconcile().statements().files("shop", day))
                     .filteredOn(file -> file.coversDay())
                     .extracting(file -> file.format() + " " + file.rowsNew())
                     .containsExactly("wechat 0", day.equals(DAY) ? "wechat-fund 1" : "wechat-fund 0");
@@ -323,7 +323,7 @@ class StatementFetcherTest {
         assertThat(seen().state()).isEqualTo("wanted");
         assertThat(seen().detail()).contains("is not net 19.16");
         assertThat(alerts).anyMatch(alert -> alert.startsWith("statement-refused"));
-        assertThat(stores.statements().files("shop", DAY)).isEmpty();
+        assertThat(stores.reconcile().statements().files("shop", DAY)).isEmpty();
         due();
         stripe.knows("/v1/files/1/contents", 200, CSV);
         round();
@@ -334,7 +334,7 @@ class StatementFetcherTest {
 
     @Test
     void theAlertOutlastsARestartAndTheDownloadOfAnotherDay() throws Exception {
-        stores.fetches().enqueue(new FetchStore.Item("shop", DAY.minusDays(1), ""));
+        stores.reconcile().fetches().enqueue(new FetchStore.Item("shop", DAY.minusDays(1), ""));
         stripe.knows(RUNS, 401, "{}");
         factory().fetcher().fetchDue(accounts().feeds());
         alerts.clear();
@@ -382,8 +382,8 @@ class StatementFetcherTest {
     void onlyARunOfItsOwnDayEndsTheAlertForTooManyDiscrepancies() {
         var manager = new AlertManager(new LoggedAlerts(), () -> 0, new SimpleMeterRegistry());
         var notifier = new ReconciliationNotifier(
-                stores.inquiries(),
-                stores.reconciliation().reports(),
+                stores.reconcile().inquiries(),
+                stores.reconcile().reconciliation().reports(),
                 manager,
                 () -> {
                     throw new AssertionError("no inquiry is scheduled");
@@ -423,8 +423,9 @@ class StatementFetcherTest {
 
     @Test
     void skipsLeasedAndAlreadyImportedStatements() throws Exception {
-        stores.fetches().enqueue(ITEM);
-        FetchStore.Leased slow = stores.fetches()
+        stores.reconcile().fetches().enqueue(ITEM);
+        FetchStore.Leased slow = stores.reconcile()
+                .fetches()
                 .leaseDue(List.of("shop"), java.time.Duration.ofHours(1))
                 .orElseThrow();
         made("succeeded");
@@ -433,7 +434,7 @@ class StatementFetcherTest {
         due();
         round();
         assertThat(seen().state()).isEqualTo("taken");
-        assertThat(stores.fetches().end(slow, FetchStore.Outcome.GIVEN_UP, "late"))
+        assertThat(stores.reconcile().fetches().end(slow, FetchStore.Outcome.GIVEN_UP, "late"))
                 .isFalse();
         change("DELETE FROM statement_fetch");
         assertThat(round()).isFalse();

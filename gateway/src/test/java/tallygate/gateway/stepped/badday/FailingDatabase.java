@@ -51,7 +51,7 @@ interface FailingDatabase extends AutoCloseable {
                     (_, _) -> {});
             ServerAddress address = server.address();
             database = new TestDatabase(settings(address.user(), address.password()), settings("root", "root"));
-            try (MySqlStores stores = database.open()) {
+            try (MySqlStores stores = database.open(MySqlStores::new)) {
                 stores.migrate();
             }
         }

@@ -9,6 +9,7 @@ import java.util.function.BiConsumer;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
 import tallygate.gateway.mysql.task.LaneIds;
 import tallygate.gateway.mysql.task.TaskEffects;
+import tallygate.gateway.mysql.taskadmin.MySqlAdminStore;
 import tallygate.gateway.operations.OperationsStore;
 import tallygate.gateway.operations.TaskSearch;
 import tallygate.gateway.task.TaskIds;

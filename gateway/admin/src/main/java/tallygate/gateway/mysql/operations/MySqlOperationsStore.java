@@ -25,6 +25,7 @@ import tallygate.gateway.mysql.jdbc.Row;
 import tallygate.gateway.mysql.jdbc.Transactor;
 import tallygate.gateway.mysql.task.AdminSql;
 import tallygate.gateway.mysql.task.TaskRows;
+import tallygate.gateway.mysql.taskadmin.MySqlAdminStore;
 import tallygate.gateway.operations.ConflictRow;
 import tallygate.gateway.operations.FoundTasks;
 import tallygate.gateway.operations.OperationsStore;
@@ -163,7 +164,7 @@ public final class MySqlOperationsStore implements OperationsStore {
             values.add(object.substring(colon + 1));
         });
         values.add(query.limit());
-        String sql = OperationsSql.AUDIT.formatted(String.join("", conditions));
+        String sql = AdminSql.AUDIT.formatted(String.join("", conditions));
         return transactor.list("audit log", MySqlAdminStore::auditRow, sql, values.toArray());
     }
 

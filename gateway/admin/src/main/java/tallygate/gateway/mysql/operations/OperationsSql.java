@@ -13,8 +13,6 @@ public final class OperationsSql {
     /** The minimum per lane. */
     static final int MIN_SCAN_PER_LANE = 1_000;
 
-    static final int MAX_SCAN_BY_ARRIVAL = 5_000;
-
     /** Rows scanned initially per requested row, which keeps a page cheap when most rows match. */
     static final int INITIAL_SCAN_FACTOR = 4;
 
@@ -30,10 +28,6 @@ public final class OperationsSql {
     public static final String BY_STATUS = " WHERE t.status = ? AND t.lane = ? AND t.next_retry_time <= ?"
             + " AND (t.next_retry_time < ? OR t.id < ?) AND t.next_retry_time >= ?%s"
             + " ORDER BY t.next_retry_time DESC, t.id DESC LIMIT ?";
-
-    static final String END_BY_ARRIVAL = """
-        SELECT id FROM async_task WHERE id < ? AND id >= ? ORDER BY id DESC LIMIT 1 OFFSET ?
-        """;
 
     public static final String BY_ARRIVAL = " WHERE t.id < ? AND t.id >= ?%s ORDER BY t.id DESC LIMIT ?";
 
@@ -94,10 +88,6 @@ public final class OperationsSql {
         SELECT first_seen, id FROM callback_conflict WHERE task_id = ? ORDER BY id LIMIT 50
         """;
 
-    static final String DUPLICATES_OF =
-            "SELECT copies, first_seen, last_seen, COALESCE(last_address, '') AS last_address FROM callback_copy WHERE"
-                    + " task_id = ?";
-
     static final String AUDIT_OF = """
         SELECT at, action, actor, reason
           FROM audit_log
@@ -155,15 +145,6 @@ public final class OperationsSql {
         UPDATE callback_conflict
            SET resolved_at = UTC_TIMESTAMP(3), resolved_by = ?, resolution = ?
          WHERE id = ? AND resolved_at IS NULL
-        """;
-
-    static final String AUDIT = """
-        SELECT id, at, actor, origin, action, object_type, object_id, before_state, after_state, reason,
-               row_hash IS NOT NULL AS is_chained
-          FROM audit_log
-         WHERE id < ?%s
-         ORDER BY id DESC
-         LIMIT ?
         """;
 
     static final String TALLY = """

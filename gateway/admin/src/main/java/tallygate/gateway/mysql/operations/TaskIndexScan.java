@@ -118,7 +118,7 @@ final class TaskIndexScan {
         }
         return isByStatus
                 ? byStatus(OperationsSql.MAX_SCAN_BY_STATUS, OperationsSql.MIN_SCAN_PER_LANE)
-                : byArrival(OperationsSql.MAX_SCAN_BY_ARRIVAL);
+                : byArrival(AdminSql.MAX_SCAN_BY_ARRIVAL);
     }
 
     /** A position in a scan by status. */
@@ -219,8 +219,7 @@ final class TaskIndexScan {
         long before = Math.min(search.after().map(TaskIndexScan::number).orElse(Long.MAX_VALUE), to);
         Optional<Long> end = values.isEmpty()
                 ? Optional.empty()
-                : session.prepare(OperationsSql.END_BY_ARRIVAL, before, from, rows)
-                        .first(row -> row.getLong("id"));
+                : session.prepare(AdminSql.END_BY_ARRIVAL, before, from, rows).first(row -> row.getLong("id"));
         return page(read(OperationsSql.BY_ARRIVAL, before, end.orElse(from)), end.map(id -> Long.toString(id)));
     }
 
@@ -238,7 +237,7 @@ final class TaskIndexScan {
                 .orElse(prefix);
         byte[] upper = Arrays.copyOf(prefix, prefix.length + 1);
         upper[prefix.length] = (byte) 0xFF; // never occurs in UTF-8
-        int rows = values.isEmpty() && !hasSpan() ? search.limit() + 1 : OperationsSql.MAX_SCAN_BY_ARRIVAL;
+        int rows = values.isEmpty() && !hasSpan() ? search.limit() + 1 : AdminSql.MAX_SCAN_BY_ARRIVAL;
         Optional<String> end = session.prepare(OperationsSql.END_BY_ORDER, lower, upper, lower, after, rows - 1)
                 .first(row -> row.getString("id"));
         return page(read(OperationsSql.BY_ORDER, lower, upper, lower, after, rows, from, to), end);

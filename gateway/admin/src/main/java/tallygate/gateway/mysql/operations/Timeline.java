@@ -12,12 +12,12 @@ import tallygate.gateway.ledger.Money;
 import tallygate.gateway.mysql.jdbc.Codes;
 import tallygate.gateway.mysql.jdbc.IdColumns;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
+import tallygate.gateway.mysql.taskadmin.MySqlAdminStore;
 import tallygate.gateway.operations.AdjustmentTasks;
 import tallygate.gateway.operations.TimelineEntry;
 import tallygate.gateway.operations.TimelineEntry.Actor;
 import tallygate.gateway.payment.FollowUp;
 import tallygate.gateway.saga.StepStatus;
-import tallygate.gateway.task.TaskId;
 import tallygate.gateway.task.TaskRow;
 import tallygate.gateway.task.TaskStatus;
 import tallygate.gateway.task.admin.DuplicateCount;
@@ -105,7 +105,7 @@ final class Timeline {
 
     /** Only the first and last duplicates have a timestamp. */
     private void duplicates(TaskRow task) throws SQLException {
-        Optional<DuplicateCount> found = duplicates(session, task.id());
+        Optional<DuplicateCount> found = MySqlAdminStore.duplicates(session, task.id());
         if (found.isEmpty()) {
             return;
         }
@@ -115,15 +115,6 @@ final class Timeline {
         }
 
         add(count.lastSeen(), Actor.PROVIDER, "copy", task, detailed(count.copies(), count.lastAddress()));
-    }
-
-    static Optional<DuplicateCount> duplicates(JdbcSession session, TaskId task) throws SQLException {
-        return session.prepare(OperationsSql.DUPLICATES_OF, task)
-                .first(row -> new DuplicateCount(
-                        row.getLong("copies"),
-                        row.instant("first_seen"),
-                        row.instant("last_seen"),
-                        row.text("last_address")));
     }
 
     private void conflicts(TaskRow task) throws SQLException {

@@ -32,6 +32,7 @@ import tallygate.gateway.mysql.jdbc.ShortDeadline;
 import tallygate.gateway.mysql.jdbc.Transactor;
 import tallygate.gateway.mysql.node.MySqlAlertLedger;
 import tallygate.gateway.mysql.node.MySqlNodeStore;
+import tallygate.gateway.mysql.schema.Finding;
 import tallygate.gateway.mysql.schema.Migrations;
 import tallygate.gateway.mysql.task.ClaimOrder;
 import tallygate.gateway.mysql.task.ClaimTransaction;
@@ -43,12 +44,15 @@ import tallygate.gateway.mysql.task.LateResultLease;
 import tallygate.gateway.mysql.task.MySqlArrivalStore;
 import tallygate.gateway.mysql.task.MySqlBackoffStore;
 import tallygate.gateway.mysql.task.MySqlLaneStore;
+import tallygate.gateway.mysql.task.MySqlProbeStore;
 import tallygate.gateway.mysql.task.MySqlShopStore;
 import tallygate.gateway.mysql.task.MySqlWorkStore;
+import tallygate.gateway.mysql.taskadmin.MySqlAdminStore;
 import tallygate.gateway.node.NodeStore;
 import tallygate.gateway.privacy.PayloadVault;
 import tallygate.gateway.publicurl.PublicUrlStore;
 import tallygate.gateway.task.TaskId;
+import tallygate.gateway.task.admin.AdminStore;
 import tallygate.gateway.task.admin.ShopStore;
 import tallygate.gateway.task.intake.DuplicateStore;
 import tallygate.gateway.task.intake.IntakeStore;
@@ -58,6 +62,7 @@ import tallygate.gateway.task.routing.Sandboxes;
 import tallygate.gateway.task.work.ArrivalStore;
 import tallygate.gateway.task.work.BackoffStore;
 import tallygate.gateway.task.work.LaneStore;
+import tallygate.gateway.task.work.ProbeStore;
 import tallygate.gateway.task.work.WorkStore;
 
 /**
@@ -125,6 +130,14 @@ public class CoreStores implements AutoCloseable {
         return keys.check();
     }
 
+    /** Writes a row the way a writer does and reads it from a second connection. Leaves nothing behind. */
+    public Finding probeCommit() {
+        try (var writer = new DedicatedConnection(
+                "commit-probe", connector, settings.timeouts().statement(), nanos, () -> {})) {
+            return new CommitProbe(writer, pool).run();
+        }
+    }
+
     /** Migrates the schema and returns the number of migrations that were pending. */
     public int migrate() {
         return Migrations.apply(connector, settings.timeouts().statement());
@@ -170,6 +183,14 @@ public class CoreStores implements AutoCloseable {
 
     public ShopStore shop() {
         return new MySqlShopStore(pool, new AttemptResponses(cipher));
+    }
+
+    public AdminStore admin() {
+        return new MySqlAdminStore(pool, cipher);
+    }
+
+    public ProbeStore probes() {
+        return new MySqlProbeStore(pool);
     }
 
     public ArrivalStore arrivals() {

@@ -83,6 +83,25 @@ public final class AdminSql {
          LIMIT 1
         """;
 
+    public static final int MAX_SCAN_BY_ARRIVAL = 5_000;
+
+    public static final String END_BY_ARRIVAL = """
+        SELECT id FROM async_task WHERE id < ? AND id >= ? ORDER BY id DESC LIMIT 1 OFFSET ?
+        """;
+
+    public static final String DUPLICATES_OF =
+            "SELECT copies, first_seen, last_seen, COALESCE(last_address, '') AS last_address FROM callback_copy WHERE"
+                    + " task_id = ?";
+
+    public static final String AUDIT = """
+        SELECT id, at, actor, origin, action, object_type, object_id, before_state, after_state, reason,
+               row_hash IS NOT NULL AS is_chained
+          FROM audit_log
+         WHERE id < ?%s
+         ORDER BY id DESC
+         LIMIT ?
+        """;
+
     private AdminSql() {}
 
     /** @param rest conditions and order with parameters, from constants of this package only */

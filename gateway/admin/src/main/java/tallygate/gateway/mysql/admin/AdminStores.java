@@ -1,0 +1,87 @@
+package tallygate.gateway.mysql.admin;
+
+import java.util.function.LongSupplier;
+import tallygate.gateway.identity.IdempotencyStore;
+import tallygate.gateway.identity.IdentityStore;
+import tallygate.gateway.identity.TokenStore;
+import tallygate.gateway.identity.oidc.LoginAttemptStore;
+import tallygate.gateway.mysql.approval.MySqlApprovalStore;
+import tallygate.gateway.mysql.encryption.WrappingKeys;
+import tallygate.gateway.mysql.identity.MySqlIdempotencyStore;
+import tallygate.gateway.mysql.identity.MySqlIdentityStore;
+import tallygate.gateway.mysql.identity.MySqlLoginAttemptStore;
+import tallygate.gateway.mysql.identity.MySqlTokenStore;
+import tallygate.gateway.mysql.jdbc.DatabaseSettings;
+import tallygate.gateway.mysql.operations.MySqlBulkStore;
+import tallygate.gateway.mysql.operations.MySqlOperationsStore;
+import tallygate.gateway.mysql.operations.MySqlRetentionStore;
+import tallygate.gateway.mysql.operations.MySqlRevocationStore;
+import tallygate.gateway.mysql.operations.MySqlTaskImport;
+import tallygate.gateway.mysql.reconcile.ReconcileStores;
+import tallygate.gateway.mysql.saga.SagaStores;
+import tallygate.gateway.operations.AdjustmentTasks;
+import tallygate.gateway.operations.ApprovalStore;
+import tallygate.gateway.operations.BulkStore;
+import tallygate.gateway.operations.OperationsStore;
+import tallygate.gateway.operations.RevocationStore;
+import tallygate.gateway.task.admin.RetentionStore;
+import tallygate.gateway.task.intake.TaskImport;
+
+/** Adds the stores of reconciliation and of operators to those of sagas. */
+public class AdminStores extends SagaStores {
+    public AdminStores(DatabaseSettings settings, WrappingKeys wrapping, LongSupplier nanos) {
+        super(settings, wrapping, nanos);
+    }
+
+    public ReconcileStores reconcile() {
+        return new ReconcileStores(pool, cipher, refusals);
+    }
+
+    public TaskImport taskImport() {
+        return new MySqlTaskImport(pool);
+    }
+
+    public RetentionStore retention() {
+        return new MySqlRetentionStore(pool);
+    }
+
+    public IdentityStore identity() {
+        return new MySqlIdentityStore(pool);
+    }
+
+    public LoginAttemptStore attempts() {
+        return new MySqlLoginAttemptStore(pool);
+    }
+
+    public TokenStore tokens() {
+        return new MySqlTokenStore(pool);
+    }
+
+    public ApprovalStore approvals() {
+        return approvals(true);
+    }
+
+    public ApprovalStore approvals(boolean isRequired) {
+        return approvals(isRequired, AdjustmentTasks.NONE);
+    }
+
+    public ApprovalStore approvals(boolean isRequired, AdjustmentTasks adjustments) {
+        return new MySqlApprovalStore(pool, cipher, lanes, adjustments, isRequired);
+    }
+
+    public BulkStore bulk() {
+        return new MySqlBulkStore(pool);
+    }
+
+    public RevocationStore revocations() {
+        return new MySqlRevocationStore(pool);
+    }
+
+    public OperationsStore operations() {
+        return new MySqlOperationsStore(pool, cipher);
+    }
+
+    public IdempotencyStore idempotency() {
+        return new MySqlIdempotencyStore(pool);
+    }
+}

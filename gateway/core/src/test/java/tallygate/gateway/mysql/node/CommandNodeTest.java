@@ -1,0 +1,30 @@
+package tallygate.gateway.mysql.node;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Duration;
+import org.junit.jupiter.api.Test;
+import tallygate.gateway.mysql.TestDatabases;
+import tallygate.gateway.mysql.core.CoreStores;
+import tallygate.gateway.node.NodeLease;
+import tallygate.gateway.node.NodeStore;
+
+class CommandNodeTest {
+    @Test
+    void aFinishedCommandIsNotListedAsANodeThatIsDown() {
+        try (CoreStores stores = TestDatabases.embedded().open()) {
+            NodeStore nodes = stores.nodes();
+            NodeLease gateway = nodes.join(new NodeStore.Registration("web-7", "1", ""), Duration.ofHours(1));
+            NodeLease command = nodes.join(new NodeStore.Registration("command/7", "1", ""), Duration.ofHours(1));
+            assertThat(nodes.nodes()).map(NodeStore.NodeRow::name).contains("web-7", "command/7");
+
+            nodes.leave(command, 0);
+            nodes.leave(gateway, 0);
+
+            assertThat(nodes.nodes())
+                    .map(NodeStore.NodeRow::name)
+                    .contains("web-7")
+                    .doesNotContain("command/7");
+        }
+    }
+}

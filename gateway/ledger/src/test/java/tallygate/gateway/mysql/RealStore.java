@@ -1,0 +1,68 @@
+package tallygate.gateway.mysql;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import tallygate.gateway.mysql.TestDatabases.TestDatabase;
+import tallygate.gateway.task.StoreRig;
+import tallygate.gateway.task.TaskStoreContract;
+import tallygate.gateway.task.intake.RejectedStore;
+import tallygate.gateway.task.intake.Rejection;
+import tallygate.signature.RawRequest;
+import tallygate.signature.Reason;
+
+/** Runs the contract on one kind of server, or skips it if that is not installed. */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+public abstract class RealStore implements TaskStoreContract {
+    private final Supplier<Optional<TestDatabase>> database;
+    private final String missing;
+    private Optional<LedgerStoreRig> rig = Optional.empty();
+
+    public RealStore(Supplier<Optional<TestDatabase>> database, String missing) {
+        this.database = database;
+        this.missing = missing;
+    }
+
+    @BeforeAll
+    void open() {
+        rig = database.get().map(LedgerStoreRig::new);
+        assumeTrue(rig.isPresent(), missing);
+    }
+
+    @BeforeEach
+    void empty() {
+        rig.orElseThrow().empty();
+    }
+
+    @AfterAll
+    void close() {
+        rig.ifPresent(LedgerStoreRig::close);
+    }
+
+    @Override
+    public StoreRig rig() {
+        return rig.orElseThrow();
+    }
+
+    @Test
+    void countsRejectionsBeyondTheQuota() {
+        var request = new RawRequest("POST", "https", "", "/callbacks/shop", List.of(), new byte[0], "203.0.113.1");
+        var rejection = new Rejection(
+                "shop", "stripe", Reason.SIGNATURE_MISMATCH, "", Instant.now(), Duration.ofDays(1), request);
+        rig().rejected().record(Collections.nCopies(5, rejection), new RejectedStore.Quotas(3, 5));
+        String ofSender = " FROM rejected_tally WHERE endpoint = 'shop' AND remote_address = '203.0.113.1'";
+        assertThat(rig.orElseThrow().number("SELECT kept" + ofSender)).isEqualTo(3);
+        assertThat(rig.orElseThrow().number("SELECT capped" + ofSender)).isEqualTo(2);
+    }
+}

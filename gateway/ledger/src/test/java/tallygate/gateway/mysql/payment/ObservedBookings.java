@@ -1,0 +1,63 @@
+package tallygate.gateway.mysql.payment;
+
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Proxy;
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.SQLException;
+import tallygate.callback.PaymentFacts.Mode;
+import tallygate.gateway.mysql.LedgerStoreRig;
+import tallygate.gateway.mysql.discrepancy.MySqlDiscrepancyStore;
+import tallygate.gateway.mysql.encryption.PayloadCipher;
+import tallygate.gateway.mysql.encryption.PayloadKeys;
+import tallygate.gateway.mysql.encryption.WrappingKeys;
+import tallygate.gateway.mysql.jdbc.JdbcSession;
+import tallygate.gateway.mysql.jdbc.Transactor;
+import tallygate.gateway.mysql.task.LaneIds;
+import tallygate.gateway.payment.BookingContext;
+import tallygate.gateway.payment.PaymentStore;
+
+/** Payment stores whose statements a test can count, or fail one by one. */
+public record ObservedBookings(LedgerStoreRig rig, BookingContext context) {
+    /** A store that calls the observer before each statement and commit. If that throws, the connection is dropped. */
+    PaymentStore store(Runnable observer) {
+        Transactor watched = transactor(observer);
+        Transactor plain = transactor(() -> {});
+        var cipher = new PayloadCipher(new PayloadKeys(WrappingKeys.NONE, plain));
+        return new MySqlPaymentStore(
+                watched, MySqlDiscrepancyStore.WRITER, new LaneIds(plain), cipher, context, rig.ids()::next);
+    }
+
+    private Transactor transactor(Runnable observer) {
+        return new Transactor() {
+            @Override
+            public <T> T run(String what, Mode mode, Work<T> work) {
+                try (Connection connection = rig.database().connect()) {
+                    return Transactor.inside(
+                            new JdbcSession(watch(Connection.class, connection, observer)), what, mode, work);
+                } catch (SQLException e) {
+                    throw new IllegalStateException(e);
+                }
+            }
+        };
+    }
+
+    /** Calls the observer before each statement and commit of a connection. */
+    public static <T> T watch(Class<T> type, T real, Runnable observer) {
+        return type.cast(Proxy.newProxyInstance(
+                type.getClassLoader(), new Class<?>[] {type}, (_, method, arguments) -> {
+                    if (method.getName().startsWith("execute")
+                            || method.getName().equals("commit")) {
+                        observer.run();
+                    }
+                    try {
+                        Object result = method.invoke(real, arguments);
+                        return result instanceof PreparedStatement statement
+                                ? watch(PreparedStatement.class, statement, observer)
+                                : result;
+                    } catch (InvocationTargetException e) {
+                        throw e.getCause();
+                    }
+                }));
+    }
+}

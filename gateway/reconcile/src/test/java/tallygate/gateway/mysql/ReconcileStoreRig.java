@@ -1,0 +1,30 @@
+package tallygate.gateway.mysql;
+
+import java.util.function.LongSupplier;
+import tallygate.gateway.mysql.TestDatabases.TestDatabase;
+import tallygate.gateway.mysql.encryption.WrappingKeys;
+import tallygate.gateway.mysql.jdbc.DatabaseSettings;
+import tallygate.gateway.mysql.ledger.LedgerStores;
+import tallygate.gateway.mysql.reconcile.ReconcileStores;
+
+/** The stores of the ledger and of reconciliation on a real database. */
+public final class ReconcileStoreRig extends LedgerStoreRig {
+    public ReconcileStoreRig(TestDatabase database) {
+        super(database, database.open(Stores::new));
+    }
+
+    @Override
+    public Stores stores() {
+        return (Stores) super.stores();
+    }
+
+    public static final class Stores extends LedgerStores {
+        private Stores(DatabaseSettings settings, WrappingKeys wrapping, LongSupplier nanos) {
+            super(settings, wrapping, nanos);
+        }
+
+        public ReconcileStores reconcile() {
+            return new ReconcileStores(pool, cipher, refusals);
+        }
+    }
+}

@@ -1,0 +1,49 @@
+package tallygate.gateway.mysql.saga;
+
+import java.util.function.LongSupplier;
+import tallygate.gateway.mysql.encryption.WrappingKeys;
+import tallygate.gateway.mysql.jdbc.DatabaseSettings;
+import tallygate.gateway.mysql.ledger.LedgerStores;
+import tallygate.gateway.payment.BookingContext;
+import tallygate.gateway.saga.monitor.MeasuredTimeouts;
+import tallygate.gateway.saga.monitor.SagaMonitorStore;
+import tallygate.gateway.saga.payment.SagaPaymentStore;
+import tallygate.gateway.saga.store.SagaAdminStore;
+import tallygate.gateway.saga.store.SagaDefinitionStore;
+import tallygate.gateway.saga.store.SagaStore;
+
+/** Adds the stores of sagas to those of the ledger. */
+public class SagaStores extends LedgerStores {
+    public SagaStores(DatabaseSettings settings, WrappingKeys wrapping, LongSupplier nanos) {
+        super(settings, wrapping, nanos);
+    }
+
+    public SagaStore sagas() {
+        return new MySqlSagaStore(urgent);
+    }
+
+    public SagaPaymentStore sagaPayments(BookingContext context) {
+        return new MySqlSagaPaymentStore(urgent, DISCREPANCIES, new PendingRefunds(cipher, context));
+    }
+
+    public SagaDefinitionStore definitions() {
+        return new MySqlSagaDefinitionStore(pool);
+    }
+
+    public MeasuredTimeouts.ChangeLog timeoutChanges() {
+        return new MySqlTimeoutChanges(pool);
+    }
+
+    public SagaMonitorStore sagaMonitor() {
+        return new MySqlSagaMonitorStore(pool);
+    }
+
+    public SagaAdminStore sagaAdmin() {
+        return new MySqlSagaAdminStore(pool);
+    }
+
+    /** Keeps the time since the last node ran out of the sagas' time limits. For a start after a restore. */
+    public void recordDowntime() {
+        pool.transaction("record downtime", SagaPauses::recordDowntime);
+    }
+}

@@ -1,0 +1,16 @@
+package tallygate.gateway.mysql;
+
+import tallygate.gateway.mysql.TestDatabases.TestDatabase;
+import tallygate.gateway.mysql.saga.SagaStores;
+
+/** The stores of the ledger and of sagas on a real database. */
+public final class SagaStoreRig extends LedgerStoreRig {
+    public SagaStoreRig(TestDatabase database) {
+        super(database, database.open(SagaStores::new));
+    }
+
+    @Override
+    public SagaStores stores() {
+        return (SagaStores) super.stores();
+    }
+}
