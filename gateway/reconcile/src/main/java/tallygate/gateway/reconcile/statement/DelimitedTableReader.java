@@ -100,17 +100,26 @@ public final class DelimitedTableReader implements TableReader {
         long start = lines.number();
         Optional<List<String>> fields = parse(line, schema);
         StringBuilder text = new StringBuilder(line);
+        boolean hasEnded = false;
         while (fields.isEmpty()) {
             String more = lines.next();
             if (more == null || text.length() + more.length() > maxChars) {
                 throw new BadStatementException(Sentence.of("file.quote", start, maxChars));
             }
             text.append('\n').append(more);
-            if (more.replace("\"\"", "").contains("\"")) {
+            // A record that has ended and still does not parse is damaged, and no further line can mend it.
+            if (!hasEnded && endsRecord(more)) {
+                hasEnded = true;
                 fields = parse(text.toString(), schema);
             }
         }
         return fields.get();
+    }
+
+    /** Whether a line that begins inside a quoted field closes it, and leaves no other field open. */
+    private boolean endsRecord(String line) throws IOException {
+        return line.replace("\"\"", "").contains("\"")
+                && parse('"' + line, schema).isPresent();
     }
 
     private static Optional<List<String>> parse(String text, CsvSchema schema) throws IOException {
