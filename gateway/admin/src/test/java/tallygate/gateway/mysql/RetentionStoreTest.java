@@ -34,7 +34,8 @@ class RetentionStoreTest {
     @BeforeEach
     void empty() {
         rig().empty();
-        rig().execute("UPDATE retention_mark SET last_id = 0, next_step_time = '2020-01-01 00:00:00'");
+        rig().execute("UPDATE retention_mark SET last_id = 0, emptied_id = 0, next_step_time = '2020-01-01 00:00:00'");
+        rig().execute("DELETE FROM retention_skip");
     }
 
     @AfterAll

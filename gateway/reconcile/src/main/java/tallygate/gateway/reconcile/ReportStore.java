@@ -77,8 +77,11 @@ public interface ReportStore {
     /** The time of the account's first entry in this range. */
     Optional<Instant> firstEntry(String source, Instant from, Instant until);
 
-    /** The discrepancies that a user has resolved, oldest first. */
-    List<DiscrepancyRow> accepted(String source);
+    /** The period's discrepancies that a user has resolved, oldest first. */
+    List<DiscrepancyRow> accepted(String source, Period period);
+
+    /** The discrepancies with these references that a user has resolved, on whichever day. */
+    List<DiscrepancyRow> accepted(String source, Collection<String> references);
 
     /** The account's latest certificate of each endpoint and day. */
     List<StoredCertificate> certificates(String source, Period period);

@@ -2,19 +2,34 @@ package tallygate.gateway.mysql.operations;
 
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import tallygate.gateway.mysql.encryption.BatchRequests;
 import tallygate.gateway.mysql.encryption.RequestBytes;
 import tallygate.gateway.mysql.jdbc.IdWindow;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
+import tallygate.gateway.mysql.jdbc.Row;
 import tallygate.gateway.mysql.jdbc.Transactor;
-import tallygate.gateway.saga.Step;
 import tallygate.gateway.task.admin.RetentionStore;
 
-/** Expires old data from a stored cursor. Each step is a short transaction on finished tasks. */
+/**
+ * Expires old data in daily passes. Each step is a short transaction on finished tasks, under the lock of the pass's
+ * row in {@code retention_mark}.
+ *
+ * <p>Emptied tasks and sagas stay in their tables, and a pass must not read them again. So {@code emptied_id} records
+ * how far emptying has come, and {@code retention_skip} lists the rows below it that had to keep their payload, such as
+ * a failed task. A pass goes through that list, and then continues after {@code emptied_id}. Neither depends on the
+ * retention period, which may therefore change at any time.
+ */
 public final class MySqlRetentionStore implements RetentionStore {
     private static final Duration BETWEEN_PASSES = Duration.ofDays(1);
+
+    /** Skipped rows are emptied one by one, so a step takes fewer of them. */
+    private static final int SKIPPED_PER_STEP = 50;
+
+    /** The row of {@code retention_mark} for conflicts. Only the pass over payloads uses it, under its own lock. */
+    private static final String CONFLICTS = "conflicts";
 
     private final Transactor transactor;
 
@@ -31,10 +46,12 @@ public final class MySqlRetentionStore implements RetentionStore {
             if (cursor.isEmpty()) {
                 return new Step.NotNow();
             }
+            var chunk = new Chunk(session, name, cursor.get(), age, rowsMax);
             Optional<Progress> progress = switch (pass) {
-                case PAYLOADS, ROWS -> tasks(session, pass, cursor.get(), age, rowsMax);
-                case SAGAS -> sagas(session, cursor.get(), age, rowsMax);
-                case STATEMENTS -> statements(session, cursor.get(), age, rowsMax);
+                case PAYLOADS -> chunk.payloads();
+                case ROWS -> chunk.rows();
+                case SAGAS -> chunk.sagas();
+                case STATEMENTS -> chunk.statements();
             };
             if (progress.isEmpty()) {
                 session.update(RetentionSql.ADVANCE_CURSOR, 0, BETWEEN_PASSES, name);
@@ -48,65 +65,154 @@ public final class MySqlRetentionStore implements RetentionStore {
     /** What one step did, and where the next one starts. There is none at the end of a pass. */
     private record Progress(long cursor, int seen, int changed) {}
 
-    private static Optional<Progress> tasks(JdbcSession session, Pass pass, long from, Duration age, int rowsMax)
-            throws SQLException {
-        IdWindow window =
-                session.prepare(RetentionSql.WINDOW, from, age, rowsMax).one(IdWindow::read);
-        if (window.isEmpty()) {
-            if (pass == Pass.PAYLOADS) {
-                deleteCopiesWithoutTask(session, from, age);
+    private record Candidate(long id, boolean hasExpired) {
+        static Candidate read(Row row) throws SQLException {
+            return new Candidate(row.getLong("id"), row.getBoolean("has_expired"));
+        }
+    }
+
+    /** Empties the expired rows in a range of ids, records the others as skipped, and returns how many it emptied. */
+    private interface RangeEmptier {
+        int empty(long after, long upTo) throws SQLException;
+    }
+
+    /** The work of one step of the pass {@code name}, which has come to the id {@code cursor} today. */
+    private record Chunk(JdbcSession session, String name, long cursor, Duration age, int rowsMax) {
+        Optional<Progress> payloads() throws SQLException {
+            Optional<Progress> skipped = revisitSkipped(RetentionSql.SKIPPED_TASKS, this::emptyTasks);
+            if (skipped.isPresent()) {
+                return skipped;
             }
-            return Optional.empty();
+            long after = emptiedId(name);
+            IdWindow window = oldTasks(after);
+            if (!window.isEmpty()) {
+                return Optional.of(emptyWindow(after, window, this::emptyTasks));
+            }
+            Optional<Progress> conflicts = emptyLateConflicts();
+            if (conflicts.isEmpty()) {
+                deleteCopiesWithoutTask(after);
+            }
+            return conflicts;
         }
-        long to = window.lastId();
-        int changed;
-        if (pass == Pass.PAYLOADS) {
-            session.update(RetentionSql.EMPTY_RESPONSES, from, to, age);
-            changed = session.update(RetentionSql.EMPTY, from, to, age);
-            session.update(RetentionSql.EMPTY_CONFLICTS, RequestBytes.whole(RequestBytes.NO_REQUEST), from, to, age);
-        } else {
-            session.update(RetentionSql.DELETE_ATTEMPTS, from, to, age);
-            session.update(RetentionSql.DELETE_CONFLICTS, from, to, age);
-            session.update(RetentionSql.DELETE_PROBES, from, to, age);
-            changed = session.update(RetentionSql.DELETE, from, to, age);
-            session.update(RetentionSql.DELETE_DUPLICATES, from, to);
-            session.update(RetentionSql.DELETE_REFERENCES, from, to);
-            session.update(RetentionSql.DELETE_BATCH_DELIVERIES, from, to);
-        }
-        session.update(RetentionSql.DELETE_HISTORY, from, to);
-        session.update(RetentionSql.DELETE_CUSTOMERS, from, to);
-        BatchRequests.deleteUnused(session, from, to);
-        return Optional.of(new Progress(to, window.rows(), changed));
-    }
 
-    /** Once for each pass. These tables hold operators' edits and a capped number of rejections, so they are small. */
-    private static void deleteCopiesWithoutTask(JdbcSession session, long lastTask, Duration age) throws SQLException {
-        session.update(RetentionSql.DELETE_HISTORY, lastTask, Long.MAX_VALUE);
-        session.update(RetentionSql.DELETE_EXPIRED_DRAFTS);
-        session.update(RetentionSql.DELETE_ACCEPTED_REJECTIONS, age);
-    }
-
-    private static Optional<Progress> sagas(JdbcSession session, long from, Duration age, int rowsMax)
-            throws SQLException {
-        IdWindow old =
-                session.prepare(RetentionSql.SAGA_WINDOW, age, from, rowsMax).one(IdWindow::read);
-        if (old.isEmpty()) {
-            return Optional.empty();
+        Optional<Progress> sagas() throws SQLException {
+            Optional<Progress> skipped = revisitSkipped(RetentionSql.SKIPPED_SAGAS, this::emptySagas);
+            if (skipped.isPresent()) {
+                return skipped;
+            }
+            long after = emptiedId(name);
+            IdWindow window = session.prepare(RetentionSql.SAGA_WINDOW, after, rowsMax, age)
+                    .one(IdWindow::read);
+            return window.isEmpty() ? Optional.empty() : Optional.of(emptyWindow(after, window, this::emptySagas));
         }
-        int emptied = session.update(RetentionSql.EMPTY_SAGAS, from, old.lastId(), age);
-        session.update(RetentionSql.EMPTY_SAGA_RESPONSES, from, old.lastId());
-        return Optional.of(new Progress(old.lastId(), old.rows(), emptied));
-    }
 
-    private static Optional<Progress> statements(JdbcSession session, long from, Duration age, int rowsMax)
-            throws SQLException {
-        Optional<Long> file = session.prepare(RetentionSql.OLD_FILE, from, age).first(row -> row.getLong("id"));
-        if (file.isEmpty()) {
-            return Optional.empty();
+        /** Starts from the first task each day, since all that earlier passes have left are the tasks they skipped. */
+        Optional<Progress> rows() throws SQLException {
+            IdWindow window = oldTasks(cursor);
+            if (window.isEmpty()) {
+                return Optional.empty();
+            }
+            int deleted = session.update(RetentionSql.DELETE, cursor, window.lastId(), age);
+            for (String sql : RetentionSql.DELETE_ORPHANS) {
+                session.update(sql, cursor, window.lastId());
+            }
+            deleteCopies(cursor, window.lastId());
+            return Optional.of(new Progress(window.lastId(), window.rows(), deleted));
         }
-        // A file's rows are in one of the two tables.
-        int deleted = session.update(RetentionSql.DELETE_STATEMENT_ROWS, file.get(), rowsMax)
-                + session.update(RetentionSql.DELETE_FUND_ROWS, file.get(), rowsMax);
-        return Optional.of(new Progress(deleted < rowsMax ? file.get() : from, deleted, deleted));
+
+        Optional<Progress> statements() throws SQLException {
+            long next = session.prepare(RetentionSql.NEXT_FILE, cursor, cursor)
+                    .one(row -> row.optionalLong("id").orElse(Long.MAX_VALUE));
+            Optional<Long> file =
+                    session.prepare(RetentionSql.OLD_FILE, next, age).first(row -> row.getLong("id"));
+            if (file.isEmpty()) {
+                return Optional.empty();
+            }
+            // A file's rows are in one of the two tables.
+            int deleted = session.update(RetentionSql.DELETE_STATEMENT_ROWS, file.get(), rowsMax)
+                    + session.update(RetentionSql.DELETE_FUND_ROWS, file.get(), rowsMax);
+            return Optional.of(new Progress(deleted < rowsMax ? file.get() : file.get() - 1, deleted, deleted));
+        }
+
+        private IdWindow oldTasks(long after) throws SQLException {
+            return session.prepare(RetentionSql.WINDOW, after, age, rowsMax).one(IdWindow::read);
+        }
+
+        /** Versions before 0.10.0 move only the cursor, and record nothing of what they skip. */
+        private long emptiedId(String mark) throws SQLException {
+            return session.prepare(RetentionSql.EMPTIED, mark).one(row -> row.getLong("emptied_id"));
+        }
+
+        private Optional<Progress> revisitSkipped(String query, RangeEmptier emptier) throws SQLException {
+            List<Candidate> skipped = session.prepare(query, age, cursor, Math.min(rowsMax, SKIPPED_PER_STEP))
+                    .list(Candidate::read);
+            if (skipped.isEmpty()) {
+                return Optional.empty();
+            }
+            int emptied = 0;
+            for (Candidate candidate : skipped) {
+                if (candidate.hasExpired()) {
+                    session.update(RetentionSql.DELETE_SKIP, name, candidate.id());
+                    emptied += emptier.empty(candidate.id() - 1, candidate.id());
+                }
+            }
+            return Optional.of(new Progress(skipped.getLast().id(), skipped.size(), emptied));
+        }
+
+        private Progress emptyWindow(long after, IdWindow window, RangeEmptier emptier) throws SQLException {
+            int emptied = emptier.empty(after, window.lastId());
+            session.update(RetentionSql.ADVANCE_EMPTIED, window.lastId(), name);
+            return new Progress(window.lastId(), window.rows(), emptied);
+        }
+
+        private int emptyTasks(long after, long upTo) throws SQLException {
+            int emptied = session.update(RetentionSql.EMPTY, after, upTo, age);
+            session.update(RetentionSql.SKIP_TASKS, after, upTo, age);
+            session.update(RetentionSql.EMPTY_RESPONSES, after, upTo, age);
+            session.update(RetentionSql.EMPTY_CONFLICTS_OF_TASKS, noRequest(), after, upTo, age);
+            deleteCopies(after, upTo);
+            session.update(RetentionSql.SKIP_BATCHES, after, upTo);
+            return emptied;
+        }
+
+        private int emptySagas(long after, long upTo) throws SQLException {
+            int emptied = session.update(RetentionSql.EMPTY_SAGAS, after, upTo, age);
+            session.update(RetentionSql.SKIP_SAGAS, after, upTo);
+            session.update(RetentionSql.EMPTY_SAGA_RESPONSES, after, upTo);
+            return emptied;
+        }
+
+        /** A conflict may expire long after its task was emptied, so conflicts are also read in their own order. */
+        private Optional<Progress> emptyLateConflicts() throws SQLException {
+            long after = emptiedId(CONFLICTS);
+            List<Candidate> expired =
+                    session.prepare(RetentionSql.NEXT_CONFLICTS, age, after, rowsMax).list(Candidate::read).stream()
+                            .takeWhile(Candidate::hasExpired)
+                            .toList();
+            if (expired.isEmpty()) {
+                return Optional.empty();
+            }
+            long upTo = expired.getLast().id();
+            session.update(RetentionSql.EMPTY_CONFLICTS, noRequest(), after, upTo, age);
+            session.update(RetentionSql.ADVANCE_EMPTIED, upTo, CONFLICTS);
+            return Optional.of(new Progress(cursor, expired.size(), 0));
+        }
+
+        private void deleteCopies(long after, long upTo) throws SQLException {
+            session.update(RetentionSql.DELETE_HISTORY, after, upTo);
+            session.update(RetentionSql.DELETE_CUSTOMERS, after, upTo);
+            BatchRequests.deleteUnused(session, after, upTo);
+        }
+
+        /** Once for each pass. These tables are small: they hold operators' edits and a capped number of rejections. */
+        private void deleteCopiesWithoutTask(long lastTask) throws SQLException {
+            session.update(RetentionSql.DELETE_HISTORY, lastTask, Long.MAX_VALUE);
+            session.update(RetentionSql.DELETE_EXPIRED_DRAFTS);
+            session.update(RetentionSql.DELETE_ACCEPTED_REJECTIONS, age);
+        }
+
+        private static byte[] noRequest() {
+            return RequestBytes.whole(RequestBytes.NO_REQUEST);
+        }
     }
 }

@@ -1,9 +1,23 @@
 package tallygate.gateway.mysql.operations;
 
+import java.util.List;
 import tallygate.gateway.mysql.task.AdminSql;
 
 /** Retention statements. Each step covers a bounded range of the primary key. */
 public final class RetentionSql {
+    private static final String TASK_HAS_EXPIRED = """
+        t.status IN ({task.success}, {task.compensated})
+        AND t.next_retry_time < UTC_TIMESTAMP(3) - INTERVAL ? MICROSECOND
+        """;
+
+    /** A rollback that awaits review may still be run again from its payload. */
+    private static final String SAGA_HAS_EXPIRED = """
+        s.status IN ({saga.completed}, {saga.compensated})
+        AND COALESCE(s.ended_at, s.updated_at) < UTC_TIMESTAMP(3) - INTERVAL ? MICROSECOND
+        AND NOT EXISTS (SELECT 1 FROM saga_rollback_review r WHERE r.saga_row = s.id)
+        AND NOT EXISTS (SELECT 1 FROM saga_undone u WHERE u.saga_row = s.id)
+        """;
+
     static final String LOCK_CURSOR = """
         SELECT last_id
           FROM retention_mark
@@ -31,20 +45,62 @@ public final class RetentionSql {
            AND next_retry_time < UTC_TIMESTAMP(3) - INTERVAL ? MICROSECOND
         """;
 
-    private static final String ENDED =
-            " FROM async_task t WHERE t.id > ? AND t.id <= ? AND t.status IN ({task.success}, {task.compensated})"
-                    + " AND t.next_retry_time < UTC_TIMESTAMP(3) - INTERVAL ? MICROSECOND";
+    /** Runs after tasks are emptied, so it includes a task that expires between the two statements. */
+    static final String EMPTY_RESPONSES = """
+        UPDATE task_attempt a STRAIGHT_JOIN async_task t FORCE INDEX (PRIMARY) ON t.id = a.task_id
+           SET a.response = NULL, a.payload_key = 0
+         WHERE a.task_id > ? AND a.task_id <= ? AND a.response IS NOT NULL AND %s
+        """.formatted(TASK_HAS_EXPIRED);
 
-    static final String EMPTY_RESPONSES = "UPDATE task_attempt a JOIN (SELECT t.id" + ENDED
-            + ") ended ON ended.id = a.task_id SET a.response = NULL, a.payload_key = 0 WHERE a.response IS NOT NULL";
+    static final String EMPTY_CONFLICTS_OF_TASKS = emptyConflicts("task_id");
 
-    /** A conflict that arrived after its task had ended keeps its request for the same period. */
-    static final String EMPTY_CONFLICTS = """
-        UPDATE callback_conflict c JOIN async_task t ON t.id = c.task_id
-           SET c.request = ?, c.content = NULL, c.payload_key = 0
-         WHERE c.task_id > ? AND c.task_id <= ? AND t.payload IS NULL
-           AND c.first_seen < UTC_TIMESTAMP(3) - INTERVAL ? MICROSECOND
+    static final String EMPTY_CONFLICTS = emptyConflicts("id");
+
+    static final String NEXT_CONFLICTS = """
+        SELECT id, first_seen < UTC_TIMESTAMP(3) - INTERVAL ? MICROSECOND AS has_expired
+          FROM callback_conflict
+         WHERE id > ?
+         ORDER BY id
+         LIMIT ?
         """;
+
+    static final String SKIP_TASKS = """
+        INSERT IGNORE INTO retention_skip (name, id)
+        SELECT 'payloads', t.id
+          FROM async_task t
+         WHERE t.id > ? AND t.id <= ? AND (t.payload IS NOT NULL OR t.customer IS NOT NULL OR NOT (%s))
+        """.formatted(TASK_HAS_EXPIRED);
+
+    /** A shared request is deleted under the id of its last task, but an earlier one may still need it. */
+    static final String SKIP_BATCHES = """
+        INSERT IGNORE INTO retention_skip (name, id)
+        SELECT 'payloads', last_task_id FROM batch_request WHERE last_task_id > ? AND last_task_id <= ?
+        """;
+
+    static final String SKIP_SAGAS = """
+        INSERT IGNORE INTO retention_skip (name, id)
+        SELECT 'sagas', id
+          FROM saga_instance
+         WHERE id > ? AND id <= ? AND (LENGTH(payload) > 0 OR status NOT IN ({saga.completed}, {saga.compensated}))
+        """;
+
+    static final String SKIPPED_TASKS = """
+        SELECT k.id, t.id IS NULL OR (%s) AS has_expired
+          FROM retention_skip k LEFT JOIN async_task t ON t.id = k.id
+         WHERE k.name = 'payloads' AND k.id > ?
+         ORDER BY k.id
+         LIMIT ?
+        """.formatted(TASK_HAS_EXPIRED);
+
+    static final String SKIPPED_SAGAS = """
+        SELECT k.id, s.id IS NULL OR (%s) AS has_expired
+          FROM retention_skip k LEFT JOIN saga_instance s ON s.id = k.id
+         WHERE k.name = 'sagas' AND k.id > ?
+         ORDER BY k.id
+         LIMIT ?
+        """.formatted(SAGA_HAS_EXPIRED);
+
+    static final String DELETE_SKIP = "DELETE FROM retention_skip WHERE name = ? AND id = ?";
 
     /** Runs after tasks are emptied or deleted. */
     static final String DELETE_HISTORY = """
@@ -62,7 +118,7 @@ public final class RetentionSql {
 
     /** Edits that nobody decided on. */
     static final String DELETE_EXPIRED_DRAFTS = """
-        DELETE d FROM payload_draft d JOIN approval a ON a.id = d.approval_id
+        DELETE d FROM payload_draft d STRAIGHT_JOIN approval a ON a.id = d.approval_id
          WHERE a.expires_at < UTC_TIMESTAMP(3)
         """;
 
@@ -72,34 +128,27 @@ public final class RetentionSql {
          WHERE result LIKE 'genuine%' AND verified_at < UTC_TIMESTAMP(3) - INTERVAL ? MICROSECOND
         """;
 
-    /** Saga ids do not encode their time, so the pass ends at the first window without an old saga. */
+    /**
+     * Saga ids do not encode their time, so the pass ends at the first window without an old saga. A window ends at an
+     * old one, since an id below a new saga's may not be committed yet.
+     */
     static final String SAGA_WINDOW = """
-        SELECT COALESCE(MAX(w.id), 0) AS last_id,
-               COALESCE(SUM(w.created_at < UTC_TIMESTAMP(3) - INTERVAL ? MICROSECOND), 0) AS total
+        SELECT COALESCE(MAX(w.id), 0) AS last_id, COUNT(*) AS total
           FROM (SELECT id, created_at FROM saga_instance WHERE id > ? ORDER BY id LIMIT ?) w
+         WHERE w.created_at < UTC_TIMESTAMP(3) - INTERVAL ? MICROSECOND
         """;
 
-    /** A rollback that awaits review may still be run again from its payload. */
     static final String EMPTY_SAGAS = """
-        UPDATE saga_instance
-           SET payload = ''
-         WHERE id > ? AND id <= ? AND status IN ({saga.completed}, {saga.compensated}) AND LENGTH(payload) > 0
-           AND COALESCE(ended_at, updated_at) < UTC_TIMESTAMP(3) - INTERVAL ? MICROSECOND
-           AND NOT EXISTS (SELECT 1 FROM saga_rollback_review r WHERE r.saga_row = saga_instance.id)
-           AND NOT EXISTS (SELECT 1 FROM saga_undone u WHERE u.saga_row = saga_instance.id)
-        """;
+        UPDATE saga_instance s
+           SET s.payload = ''
+         WHERE s.id > ? AND s.id <= ? AND LENGTH(s.payload) > 0 AND %s
+        """.formatted(SAGA_HAS_EXPIRED);
 
     static final String EMPTY_SAGA_RESPONSES = """
-        UPDATE saga_instance s JOIN saga_log l ON l.saga_id = s.saga_id
+        UPDATE saga_instance s STRAIGHT_JOIN saga_log l ON l.saga_id = s.saga_id
            SET l.response = NULL
          WHERE s.id > ? AND s.id <= ? AND LENGTH(s.payload) = 0 AND l.response IS NOT NULL
         """;
-
-    static final String DELETE_ATTEMPTS = "DELETE FROM task_attempt WHERE task_id IN (SELECT t.id" + ENDED + ")";
-
-    static final String DELETE_CONFLICTS = "DELETE FROM callback_conflict WHERE task_id IN (SELECT t.id" + ENDED + ")";
-
-    static final String DELETE_PROBES = "DELETE FROM task_probe WHERE task_id IN (SELECT t.id" + ENDED + ")";
 
     public static final String DELETE = """
         DELETE FROM async_task
@@ -107,18 +156,28 @@ public final class RetentionSql {
            AND next_retry_time < UTC_TIMESTAMP(3) - INTERVAL ? MICROSECOND
         """;
 
-    /** Runs after the tasks are deleted. An entry written concurrently is removed by the next pass. */
-    static final String DELETE_DUPLICATES = deleteOrphans("callback_copy");
+    /** These run after the tasks are deleted. A row written concurrently is removed by the next pass. */
+    static final List<String> DELETE_ORPHANS = List.of(
+            deleteOrphans("task_attempt"),
+            deleteOrphans("callback_conflict"),
+            deleteOrphans("task_probe"),
+            deleteOrphans("callback_copy"),
+            deleteOrphans("payment_reference"),
+            deleteOrphans("batch_delivery"));
 
-    static final String DELETE_REFERENCES = deleteOrphans("payment_reference");
-
-    static final String DELETE_BATCH_DELIVERIES = deleteOrphans("batch_delivery");
+    /** The next file that still has rows. The record of a file is kept for good, so the search starts at the rows. */
+    static final String NEXT_FILE = """
+        SELECT MIN(n.id) AS id
+          FROM (SELECT MIN(file_id) AS id FROM statement_row WHERE file_id > ?
+                UNION ALL
+                SELECT MIN(file_id) FROM fund_row WHERE file_id > ?) n
+        """;
 
     /** File by file: a step deletes a bounded range of one file's rows. */
     static final String OLD_FILE = """
         SELECT id
           FROM statement_file
-         WHERE id > ? AND bill_day < UTC_TIMESTAMP(3) - INTERVAL ? MICROSECOND
+         WHERE id >= ? AND bill_day < UTC_TIMESTAMP(3) - INTERVAL ? MICROSECOND
          ORDER BY id
          LIMIT 1
         """;
@@ -135,7 +194,21 @@ public final class RetentionSql {
          WHERE name = ?
         """.formatted(AdminSql.RETENTION_REACHED);
 
+    static final String EMPTIED = "SELECT emptied_id FROM retention_mark WHERE name = ?";
+
+    static final String ADVANCE_EMPTIED = "UPDATE retention_mark SET emptied_id = ? WHERE name = ?";
+
     private RetentionSql() {}
+
+    /** A conflict that arrived after its task had ended keeps its request for the same period. */
+    private static String emptyConflicts(String rangeColumn) {
+        return """
+            UPDATE callback_conflict c STRAIGHT_JOIN async_task t ON t.id = c.task_id
+               SET c.request = ?, c.content = NULL, c.payload_key = 0
+             WHERE c.%1$s > ? AND c.%1$s <= ? AND t.payload IS NULL
+               AND c.first_seen < UTC_TIMESTAMP(3) - INTERVAL ? MICROSECOND
+            """.formatted(rangeColumn);
+    }
 
     private static String deleteOrphans(String table) {
         return """

@@ -26,14 +26,18 @@ public final class BatchRequests {
                                 last_task_id = GREATEST(last_task_id, VALUES(last_task_id))
         """;
     private static final String FIND = "SELECT payload_key, request FROM batch_request WHERE batch_id = ?";
-    private static final String TASKS = """
-        SELECT 1 FROM async_task t
-         WHERE t.id BETWEEN batch_request.first_task_id AND batch_request.last_task_id
-           AND LOCATE(batch_request.batch_id, t.payment_facts) > 0
+    private static final String ENDING_BETWEEN = """
+        SELECT batch_id, first_task_id, last_task_id FROM batch_request WHERE last_task_id > ? AND last_task_id <= ?
         """;
-    private static final String DELETE_UNUSED =
-            "DELETE FROM batch_request WHERE last_task_id > ? AND last_task_id <= ? AND NOT EXISTS (" + TASKS
-                    + " AND t.payload IS NOT NULL)";
+
+    /** The range of ids is bound, because a subquery that takes it from the request's row reads every task. */
+    private static final String DELETE_UNUSED = """
+        DELETE FROM batch_request
+         WHERE batch_id = ? AND first_task_id = ? AND last_task_id = ?
+           AND NOT EXISTS (SELECT 1 FROM async_task
+                            WHERE LOCATE(?, payment_facts) > 0 AND id BETWEEN ? AND ? AND payload IS NOT NULL)
+        """;
+
     private static final String RANGE = "SELECT first_task_id, last_task_id FROM batch_request WHERE batch_id = ?";
     private static final String OTHER_TASKS = """
         SELECT id FROM async_task
@@ -143,7 +147,18 @@ public final class BatchRequests {
 
     /** Deletes the requests in a range of task ids once retention has emptied all of their tasks. */
     public static void deleteUnused(JdbcSession session, long after, long upTo) throws SQLException {
-        session.update(DELETE_UNUSED, after, upTo);
+        record Batch(String id, long firstTask, long lastTask) {}
+        List<Batch> batches = session.prepare(ENDING_BETWEEN, after, upTo)
+                .list(row ->
+                        new Batch(row.text("batch_id"), row.getLong("first_task_id"), row.getLong("last_task_id")));
+        for (Batch batch : batches) {
+            session.prepare(DELETE_UNUSED)
+                    .addBytes(batch.id())
+                    .addAll(batch.firstTask(), batch.lastTask())
+                    .addBytes(batch.id())
+                    .addAll(batch.firstTask(), batch.lastTask())
+                    .update();
+        }
     }
 
     /** Encrypts the requests in a range of task ids with the current key. */

@@ -4,11 +4,21 @@ import tallygate.gateway.task.InquiryTasks;
 
 /** SQL for the {@code discrepancy} table. */
 public final class DiscrepancySql {
-    public static final String COLUMNS = """
+    private static final String SELECT = """
         SELECT id, version, kind, source, reference, statement, task_id, biz_id, ours_minor, theirs_minor, currency,
                detail, status, owner, note, resolution, resolved_by, opened_at, updated_at, seen_at, resolved_at,
                bill_day, sentence, delivery
-          FROM discrepancy
+        """;
+
+    public static final String COLUMNS = SELECT + "  FROM discrepancy\n";
+
+    /** Also searches by the order's tasks, since a statement's row need not name the order that the ledger knows. */
+    static final String OF_ORDER = SELECT + """
+          FROM (SELECT id AS found_id FROM discrepancy WHERE biz_id = ?
+                UNION
+                SELECT d.id FROM async_task t STRAIGHT_JOIN discrepancy d FORCE INDEX (k_task) ON d.task_id = t.id
+                 WHERE t.biz_id = ?) of_order
+               STRAIGHT_JOIN discrepancy FORCE INDEX (PRIMARY) ON id = found_id
         """;
 
     /** Affects one row if the discrepancy is new, otherwise none. */
@@ -82,7 +92,7 @@ public final class DiscrepancySql {
     private DiscrepancySql() {}
 
     /** @param conditions parameterised SQL from this package, never user input */
-    static String list(Iterable<String> conditions) {
-        return COLUMNS + " WHERE " + String.join(" AND ", conditions) + " ORDER BY id DESC LIMIT ?";
+    static String list(String select, Iterable<String> conditions) {
+        return select + " WHERE " + String.join(" AND ", conditions) + " ORDER BY id DESC LIMIT ?";
     }
 }

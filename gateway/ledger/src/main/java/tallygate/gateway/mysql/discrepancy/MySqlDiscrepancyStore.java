@@ -207,7 +207,9 @@ public final class MySqlDiscrepancyStore implements DiscrepancyStore {
     @Override
     public List<DiscrepancyRow> list(DiscrepancyQuery query) {
         List<String> conditions = new ArrayList<>(List.of("id < ?"));
-        List<Object> values = new ArrayList<>(List.of(query.before()));
+        List<Object> values = new ArrayList<>();
+        query.order().map(IdColumns::column).ifPresent(order -> values.addAll(List.of(order, order)));
+        values.add(query.before());
         BiConsumer<String, Optional<?>> filter = (condition, value) -> value.ifPresent(present -> {
             conditions.add(condition);
             values.add(present);
@@ -216,11 +218,6 @@ public final class MySqlDiscrepancyStore implements DiscrepancyStore {
         query.kind().map(DiscrepancyKind::selectedBy).ifPresent(kinds -> {
             conditions.add("kind IN (" + String.join(", ", Collections.nCopies(kinds.size(), "?")) + ")");
             values.addAll(kinds);
-        });
-        query.order().map(IdColumns::column).ifPresent(order -> {
-            // A statement's row need not name the order that the ledger knows.
-            conditions.add("(biz_id = ? OR task_id IN (SELECT t.id FROM async_task t WHERE t.biz_id = ?))");
-            values.addAll(List.of(order, order));
         });
         filter.accept("task_id = ?", query.task());
         filter.accept("COALESCE(bill_day, DATE(opened_at)) >= ?", query.from());
@@ -233,8 +230,9 @@ public final class MySqlDiscrepancyStore implements DiscrepancyStore {
                     .collect(Collectors.joining(", ", "status IN (", ")")));
         }
         values.add(query.limit());
+        String select = query.order().isPresent() ? DiscrepancySql.OF_ORDER : DiscrepancySql.COLUMNS;
         return transactor.list(
-                "list discrepancies", DiscrepancyRows::row, DiscrepancySql.list(conditions), values.toArray());
+                "list discrepancies", DiscrepancyRows::row, DiscrepancySql.list(select, conditions), values.toArray());
     }
 
     @Override

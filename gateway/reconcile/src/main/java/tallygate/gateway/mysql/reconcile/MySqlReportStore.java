@@ -97,8 +97,13 @@ public final class MySqlReportStore implements ReportStore {
             "SELECT occurred_at, entered_at, order_id, effect_key, overlong, delta_minor, currency" + ENTRIES
                     + " AND entered_at >= ? AND delta_minor <> 0 AND NOT is_test ORDER BY occurred_at LIMIT ?";
     private static final String FIRST_ENTRY = "SELECT occurred_at" + ENTRIES + " ORDER BY occurred_at LIMIT 1";
-    private static final String ACCEPTED = DiscrepancySql.COLUMNS + " FORCE INDEX (k_source)"
-            + " WHERE source = ? AND status = {discrepancy.resolved} AND resolved_by <> ? ORDER BY id";
+    private static final String IS_ACCEPTED =
+            " AND status = {discrepancy.resolved} AND resolved_by <> '" + DiscrepancyStore.RECONCILE.name() + "'";
+    private static final String ACCEPTED_IN_PERIOD = DiscrepancySql.COLUMNS + " FORCE INDEX (k_day)"
+            + " WHERE source = ? AND bill_day BETWEEN ? AND ?" + IS_ACCEPTED + " ORDER BY id";
+    private static final MultiRowSql ACCEPTED_BY_REFERENCE = MultiRowSql.of(
+            DiscrepancySql.COLUMNS + " FORCE INDEX (uk_finding) WHERE source = ? AND reference IN ((…))" + IS_ACCEPTED,
+            "?");
     private static final String CERTIFICATES =
             CertificateSql.LATEST + " AND c.source = ? AND c.bill_day BETWEEN ? AND ? ORDER BY c.bill_day, c.endpoint";
 
@@ -160,10 +165,11 @@ public final class MySqlReportStore implements ReportStore {
                 what, session -> bind(session.prepare(sql), source, period).list(mapper));
     }
 
-    private <T> List<T> byPayouts(MultiRowSql sql, String source, Collection<String> payouts, Row.Mapper<T> mapper) {
-        return transactor.read("payouts", session -> {
+    private <T> List<T> byKeys(
+            String what, MultiRowSql sql, String source, Collection<String> keys, Row.Mapper<T> mapper) {
+        return transactor.read(what, session -> {
             List<T> found = new ArrayList<>();
-            AccountKeys.forEach(session, sql, source, payouts, row -> found.add(mapper.map(row)));
+            AccountKeys.forEach(session, sql, source, keys, row -> found.add(mapper.map(row)));
             return found;
         });
     }
@@ -187,13 +193,13 @@ public final class MySqlReportStore implements ReportStore {
     @Override
     public List<RowGroup> groupsOfPayouts(String source, Collection<String> payouts) {
         return Stream.of(OF_PAYOUTS, WITHDRAWALS)
-                .flatMap(sql -> byPayouts(sql, source, payouts, FileTotals::group).stream())
+                .flatMap(sql -> byKeys("payouts", sql, source, payouts, FileTotals::group).stream())
                 .toList();
     }
 
     @Override
     public List<PayoutFacts> payoutFacts(String source, Collection<String> payouts) {
-        return byPayouts(FACTS, source, payouts, MySqlReportStore::facts);
+        return byKeys("payouts", FACTS, source, payouts, MySqlReportStore::facts);
     }
 
     @Override
@@ -379,13 +385,13 @@ public final class MySqlReportStore implements ReportStore {
     }
 
     @Override
-    public List<DiscrepancyRow> accepted(String source) {
-        return transactor.list(
-                "accepted discrepancies",
-                DiscrepancyRows::row,
-                ACCEPTED,
-                IdColumns.column(source),
-                DiscrepancyStore.RECONCILE.name());
+    public List<DiscrepancyRow> accepted(String source, Period period) {
+        return list("accepted discrepancies", ACCEPTED_IN_PERIOD, source, period, DiscrepancyRows::row);
+    }
+
+    @Override
+    public List<DiscrepancyRow> accepted(String source, Collection<String> references) {
+        return byKeys("accepted discrepancies", ACCEPTED_BY_REFERENCE, source, references, DiscrepancyRows::row);
     }
 
     @Override

@@ -91,10 +91,7 @@ public final class PeriodReports {
                 figures(account, period, groups),
                 ResultSum.of(groups),
                 payouts,
-                stores.reports().accepted(account.source()).stream()
-                        .filter(row ->
-                                row.finding().day().filter(period::contains).isPresent())
-                        .toList(),
+                stores.reports().accepted(account.source(), period),
                 open.values().stream().mapToLong(Long::longValue).sum(),
                 ledger.state() == LedgerState.COMPLETE,
                 closing);

@@ -9,7 +9,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.BiPredicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import tallygate.callback.EffectKind;
@@ -68,7 +67,7 @@ final class BatchMatcher {
 
     private final StatementStore store;
     private final OrderStore shop;
-    private final BiPredicate<String, String> isAccepted;
+    private final DiscrepancyTracker tracker;
     private final Account account;
     private final List<StoredStatementRow> read;
     private final List<StoredStatementRow> repeated;
@@ -81,16 +80,16 @@ final class BatchMatcher {
     /**
      * Loads only what no row's result changes, so it may run while earlier batches are being matched.
      *
-     * @param isAccepted whether a user has accepted the discrepancy with this kind and reference
+     * @param tracker knows which discrepancies users have accepted
      */
     BatchMatcher(
             StatementStore store,
             OrderStore shop,
             Account account,
             List<StoredStatementRow> read,
-            BiPredicate<String, String> isAccepted,
+            DiscrepancyTracker tracker,
             Instant openedAt) {
-        this.isAccepted = isAccepted;
+        this.tracker = tracker;
         this.store = store;
         this.shop = shop;
         this.account = account;
@@ -157,11 +156,14 @@ final class BatchMatcher {
         if (payments.isEmpty()) {
             return;
         }
-        List<StatementRow> refunds = store.rowsNaming(account.source(), payments).stream()
+        List<StatementRow> listed = store.rowsNaming(account.source(), payments).stream()
                 .map(StoredStatementRow::row)
                 .filter(row -> row.kind() == RowKind.REFUND && !row.occurredAt().isBefore(openedAt))
-                .filter(row -> REFUND_DIFFERENCES.stream()
-                        .noneMatch(kind -> isAccepted.test(kind.code(), Findings.reference(row))))
+                .toList();
+        Set<String> accepted = tracker.acceptedAs(
+                REFUND_DIFFERENCES, listed.stream().map(Findings::reference).toList());
+        List<StatementRow> refunds = listed.stream()
+                .filter(row -> !accepted.contains(Findings.reference(row)))
                 .toList();
         Map<String, LocalPayment> booked = bookings(
                 refunds.stream().flatMap(row -> row.ids().effects().stream()).toList());
@@ -177,6 +179,7 @@ final class BatchMatcher {
 
     List<Match> match(Instant now) {
         List<StoredStatementRow> batch = read.stream().map(this::identified).toList();
+        tracker.loadAccepted(batch.stream().map(stored -> Findings.reference(stored.row())));
         Map<String, List<LocalPayment>> byOrder = tasksByOrder(batch);
         List<RelatedMovements> related = store.relatedMovements(account.source(), batch, repeated);
         PaymentLinks links = new PaymentLinks(store, account.source(), batch, byEffect, byOrder, this::paysUnpaidOrder);
@@ -198,7 +201,7 @@ final class BatchMatcher {
                     refunds,
                     sagaTotals.getOrDefault(stored.row().ids().order(), Map.of()),
                     link,
-                    found -> isAccepted.test(found.code(), reference));
+                    found -> tracker.isAccepted(found.code(), reference));
             stored = stored.with(asBooked(stored.row(), known));
             // Batches always settle days later, so their rows are never late.
             Instant from = account.settlesInBatches()

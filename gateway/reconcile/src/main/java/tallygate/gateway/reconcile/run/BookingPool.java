@@ -66,6 +66,7 @@ final class BookingPool {
             if (hasStatement) {
                 rest = notListedElsewhere.apply(rest);
                 store.addToPool(source, day, rest);
+                tracker.loadAccepted(rest.stream().map(LocalPayment::effect));
                 rest = rest.stream()
                         .filter(local -> !tracker.isAccepted(miss(local, 0).code(), local.effect()))
                         .toList();
@@ -90,7 +91,9 @@ final class BookingPool {
 
     /** @param counter receives the day and the result code of each booking that waits or is missing */
     void reportMisses(Period period, Reconciliation.Listener listener, BiConsumer<LocalDate, String> counter) {
-        for (UnlistedPayment one : store.pooled(source, POOL_MAX)) {
+        List<UnlistedPayment> payments = store.pooled(source, POOL_MAX);
+        tracker.loadAccepted(payments.stream().map(one -> one.local().effect()));
+        for (UnlistedPayment one : payments) {
             LocalDate reportDay = period.contains(one.day()) ? one.day() : period.last();
             pooled.merge(reportDay, 1L, Long::sum);
             if (one.statementCount() < account.rules().poolBills()) {

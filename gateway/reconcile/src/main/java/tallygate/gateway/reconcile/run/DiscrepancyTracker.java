@@ -20,6 +20,7 @@ import tallygate.gateway.discrepancy.DiscrepancyRow;
 import tallygate.gateway.discrepancy.DiscrepancyStore;
 import tallygate.gateway.reconcile.Account;
 import tallygate.gateway.reconcile.MatchResult;
+import tallygate.gateway.reconcile.ReportStore;
 import tallygate.gateway.reconcile.StatementStore.StoredFile;
 import tallygate.gateway.reconcile.statement.Period;
 import tallygate.gateway.reconcile.statement.StatementRow;
@@ -32,6 +33,7 @@ final class DiscrepancyTracker {
     private record Unsettled(Optional<LocalDate> day, String order, boolean isOfRow, boolean isApproved) {}
 
     private final DiscrepancyStore store;
+    private final ReportStore reports;
     private final Account account;
 
     /** By reference and kind. */
@@ -41,7 +43,7 @@ final class DiscrepancyTracker {
     private final Map<LocalDate, Long> opened = new HashMap<>();
     private final Map<LocalDate, Long> notOpened = new HashMap<>();
     private final Set<LocalDate> changedDays = new TreeSet<>();
-    /** What users have accepted, by kind and reference. */
+    /** What users have accepted of the references that this run has met, by kind and reference. */
     private final Map<String, DiscrepancyRow> accepted = new HashMap<>();
 
     /**
@@ -52,9 +54,11 @@ final class DiscrepancyTracker {
 
     private long openedTotal;
 
-    DiscrepancyTracker(DiscrepancyStore store, Account account, List<DiscrepancyRow> acceptedRows) {
-        acceptedRows.forEach(
-                row -> accepted.put(row.finding().kind() + " " + row.finding().reference(), row));
+    /** The references of the current batch, for which {@link #accepted} is complete. */
+    private Set<String> loaded = Set.of();
+
+    DiscrepancyTracker(DiscrepancyStore store, ReportStore reports, Account account) {
+        this.reports = reports;
         this.store = store;
         this.account = account;
         store.stream(DiscrepancyQuery.unsettled(PAGE).ofAccount(account.source()))
@@ -173,7 +177,33 @@ final class DiscrepancyTracker {
         }
     }
 
+    /** Reads the acceptances for a batch at once. Any other reference costs a query when it is needed. */
+    void loadAccepted(Stream<String> references) {
+        loaded = references.collect(Collectors.toSet());
+        readAccepted(loaded);
+    }
+
+    /** Those of the references with an accepted discrepancy of one of the kinds. Any thread may call this method. */
+    Set<String> acceptedAs(List<DiscrepancyKind> kinds, List<String> references) {
+        return reports.accepted(account.source(), references).stream()
+                .map(DiscrepancyRow::finding)
+                .filter(finding -> DiscrepancyKind.of(finding.kind())
+                        .filter(kinds::contains)
+                        .isPresent())
+                .map(DiscrepancyFinding::reference)
+                .collect(Collectors.toSet());
+    }
+
+    private void readAccepted(Set<String> references) {
+        for (DiscrepancyRow row : reports.accepted(account.source(), references)) {
+            accepted.putIfAbsent(row.finding().kind() + " " + row.finding().reference(), row);
+        }
+    }
+
     boolean isAccepted(String kind, String reference) {
+        if (!loaded.contains(reference)) {
+            readAccepted(Set.of(reference));
+        }
         return accepted.containsKey(kind + " " + reference);
     }
 
@@ -194,8 +224,8 @@ final class DiscrepancyTracker {
     /** Known discrepancies are always updated. Only new ones count against the limit. */
     void open(DiscrepancyFinding finding) {
         String key = finding.kind() + " " + finding.reference();
-        DiscrepancyRow before = accepted.get(key);
-        if (before != null) {
+        if (isAccepted(finding.kind(), finding.reference())) {
+            DiscrepancyRow before = Objects.requireNonNull(accepted.get(key));
             // Several rows can share a reference, and one of them was the accepted one.
             if (before.finding().oursMinor().equals(finding.oursMinor())
                     && before.finding().theirsMinor().equals(finding.theirsMinor())) {

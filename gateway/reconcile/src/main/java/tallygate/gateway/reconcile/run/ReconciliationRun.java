@@ -93,8 +93,7 @@ final class ReconciliationRun {
         this.recovery = new RowRecovery(account, owner.recovery(), owner.providerClients());
         this.listener = owner.listener();
         this.now = owner.providerClients().tools().clock().instant();
-        this.tracker = new DiscrepancyTracker(
-                stores.discrepancies(), account, stores.reports().accepted(source));
+        this.tracker = new DiscrepancyTracker(stores.discrepancies(), stores.reports(), account);
         this.pool = new BookingPool(store, account, tracker);
         this.openedAt = stores.openings()
                 .openedAt(source, account.endpoints().getFirst().routing());
@@ -238,7 +237,7 @@ final class ReconciliationRun {
     }
 
     private BatchMatcher load(Stream<StoredStatementRow> rows) {
-        return new BatchMatcher(store, stores.orders(), account, rows.toList(), tracker::isAccepted, openedAt);
+        return new BatchMatcher(store, stores.orders(), account, rows.toList(), tracker, openedAt);
     }
 
     /** An unfinished import may still lack the row that reverses a payment, so its rows are left alone. */
