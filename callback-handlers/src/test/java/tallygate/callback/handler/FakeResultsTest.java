@@ -180,4 +180,13 @@ class FakeResultsTest {
         assertThat(results.accept(large)).isTrue();
         assertThat(settled).isEmpty();
     }
+
+    /** A token that one version has issued may come back to another. */
+    @Test
+    void aTokenIsAnHmacOfTheTaskAndTheDelivery() {
+        // printf 'tallygate result\ntask 7\n2' | openssl dgst -sha256 -hmac KEY -binary | basenc --base64url
+        var keyed = new ResultTokens(() -> "0123456789abcdef0123456789abcdef".getBytes(StandardCharsets.UTF_8));
+
+        assertThat(keyed.of(ResultTokens.task(7), 2)).isEqualTo("2.7Ck8NUH4Kr2k2iXIR1Cf9lUOA6EUXczERGop1jmSWks");
+    }
 }

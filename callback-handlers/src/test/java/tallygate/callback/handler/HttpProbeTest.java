@@ -73,7 +73,7 @@ class HttpProbeTest {
         Receiver.Got got = receiver.got().getFirst();
         assertThat(got.method()).isEqualTo("POST");
         assertThat(got.header("webhook-id")).isEqualTo("probe_1");
-        assertThat(got.header("webhook-signature")).startsWith("v1,");
+        assertThat(got.header("webhook-signature")).isEqualTo(ExpectedSignature.of(SECRET, got::header, got.text()));
         JsonNode asked = new ObjectMapper().readTree(got.text()).get("questions");
         assertThat(asked).hasSize(4);
         assertThat(asked.get(3).get("taskId").asText()).isEqualTo("4");

@@ -1,13 +1,18 @@
 package tallygate.gateway.admin;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.contentOf;
 
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -18,8 +23,8 @@ import tallygate.gateway.identity.Permission;
 import tallygate.gateway.identity.Role;
 
 /**
- * Checks every route against every role, with and without a recent password confirmation. New routes are included
- * automatically.
+ * Checks every route against every role, with and without a recent password confirmation. A new route needs a line in
+ * {@code permissions.txt}.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Tag("slow")
@@ -27,6 +32,33 @@ class RoleMatrixTest {
     /** What ends the caller's own session. */
     private static final Set<String> LEAVES = Set.of("/logout");
 
+    private static final Map<Role, Set<String>> PERMISSIONS_OF_ROLE = Map.of(
+            Role.VIEWER, Set.of("read"),
+            Role.FINANCE, Set.of("read", "reconcile", "audit"),
+            Role.OPERATOR, Set.of("read", "payload", "operate", "audit"),
+            Role.ADMIN, Set.of("read", "payload", "operate", "reconcile", "audit", "configure", "users"));
+
+    /** A line of {@code permissions.txt}. */
+    private record Rule(String route, Set<String> permissions, boolean needsConfirmation, boolean isSecret) {
+        static Rule parse(String line) {
+            List<String> words = List.of(line.split(" ", -1));
+            return new Rule(
+                    words.get(0) + " " + words.get(1),
+                    Set.of(words.get(2).split("\\|", -1)),
+                    words.contains("confirm"),
+                    words.contains("secret"));
+        }
+
+        static Rule declaredBy(AdminRoute route) {
+            AdminRoute.Access access = route.access();
+            Set<String> permissions = Stream.concat(access.needs().stream(), access.alternatives().stream())
+                    .map(Permission::word)
+                    .collect(Collectors.toSet());
+            return new Rule(name(route), permissions, access.requiresConfirmation(), access.isShownOnce());
+        }
+    }
+
+    private final Map<String, Rule> rules = readRules();
     private final AdminRig rig = new AdminRig();
     private final List<AdminRoute> routes = rig.routes().stream()
             .filter(route -> route.access().needs().isPresent() && !LEAVES.contains(route.pattern()))
@@ -35,6 +67,22 @@ class RoleMatrixTest {
     @AfterAll
     void close() {
         rig.close();
+    }
+
+    private static Map<String, Rule> readRules() {
+        return contentOf(RoleMatrixTest.class.getResource("permissions.txt"))
+                .lines()
+                .filter(line -> !line.startsWith("#"))
+                .map(Rule::parse)
+                .collect(Collectors.toMap(Rule::route, rule -> rule));
+    }
+
+    private static String name(AdminRoute route) {
+        return route.method() + " " + route.pattern();
+    }
+
+    private Rule rule(AdminRoute route) {
+        return Objects.requireNonNull(rules.get(name(route)), () -> "permissions.txt lacks " + name(route));
     }
 
     private static String target(AdminRoute route) {
@@ -78,11 +126,11 @@ class RoleMatrixTest {
         return wrong;
     }
 
-    private static String expected(AdminRoute route, Role role, boolean isConfirmed) {
-        if (!route.access().admits(role::may)) {
+    private String expected(AdminRoute route, Role role, boolean isConfirmed) {
+        if (Collections.disjoint(rule(route).permissions(), PERMISSIONS_OF_ROLE.get(role))) {
             return "forbidden";
         }
-        return route.access().requiresConfirmation() && !isConfirmed ? "confirm" : "in";
+        return rule(route).needsConfirmation() && !isConfirmed ? "confirm" : "in";
     }
 
     private static String seen(AdminRoute route, HttpReply reply) {
@@ -96,6 +144,14 @@ class RoleMatrixTest {
             return "confirm";
         }
         return reply.status() == 403 && problem(reply).contains("has no permission") ? "forbidden" : "in";
+    }
+
+    @Test
+    void everyRouteDeclaresWhatTheTableSays() {
+        assertThat(rig.routes())
+                .filteredOn(route -> route.access().needs().isPresent())
+                .map(Rule::declaredBy)
+                .containsExactlyInAnyOrderElementsOf(rules.values());
     }
 
     @Test
@@ -129,7 +185,7 @@ class RoleMatrixTest {
                     rig.advanceClock(Duration.ofMillis(100));
                     HttpReply reply = rig.apiAs(token, route.method(), target(route), "{}");
                     boolean isIn = !(reply.status() == 403 && problem(reply).contains("has no permission"));
-                    if (isIn != route.access().admits(permission::equals) || reply.status() >= 500) {
+                    if (isIn != rule(route).permissions().contains(permission.word()) || reply.status() >= 500) {
                         wrong.add(permission + " " + route.method() + " " + target(route) + " -> " + reply.status());
                     }
                 }

@@ -234,7 +234,7 @@ class EventListsTest {
         assertThat(events).extracting(ListedEvent::eventId).containsExactly("WH-1", "WH-2");
         assertThat(read(paypal, events.getFirst()).effect()).contains(new PaymentEvent.Effect("paid", "cap_1"));
         assertThat(api.questions()).extracting(ApiSimulator.Got::path).containsOnlyOnce("/v1/oauth2/token");
-        assertThat(api.questions().getFirst().header("Authorization")).startsWith("Basic ");
+        assertThat(api.questions().getFirst().header("Authorization")).isEqualTo("Basic YXBwOnMzY3JldA==");
         assertThat(api.questions().getLast().header("Authorization")).isEqualTo("Bearer A21");
         assertThat(api.questions()).allMatch(got -> api.url().endsWith(got.header("Host")));
     }

@@ -7,6 +7,7 @@ import java.nio.charset.StandardCharsets;
 import java.security.KeyPair;
 import java.security.KeyPairGenerator;
 import java.security.SecureRandom;
+import java.security.Signature;
 import java.security.spec.ECGenParameterSpec;
 import java.time.Duration;
 import java.util.Arrays;
@@ -14,6 +15,8 @@ import java.util.Base64;
 import java.util.Date;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import javax.security.auth.x500.X500Principal;
 import org.bouncycastle.cert.jcajce.JcaX509v3CertificateBuilder;
 import org.bouncycastle.jce.provider.BouncyCastleProvider;
@@ -115,8 +118,21 @@ class SmCertificatesTest {
         api.answering(_ -> answer(pem, platform));
         assertThat(source.fetch("", ApiSimulator.tools())).isEqualTo(new Fetched.Certificates(List.of(pem)));
         assertThat(api.questions().getFirst().resource()).isEqualTo("/v3/certificates?algorithm_type=SM2");
-        assertThat(api.questions().getFirst().header("Authorization")).startsWith("WECHATPAY2-SM2-WITH-SM3 mchid=");
+        assertSignedBy(merchant, api.questions().getFirst());
         api.answering(_ -> answer(pem, merchant));
         assertThat(source.fetch("", ApiSimulator.tools())).isInstanceOf(Fetched.Failed.class);
+    }
+
+    private static void assertSignedBy(KeyPair merchant, ApiSimulator.Got request) throws Exception {
+        Matcher header = Pattern.compile("WECHATPAY2-SM2-WITH-SM3 mchid=\"1900000109\",nonce_str=\"(?<nonce>.+)\","
+                        + "timestamp=\"(?<time>.+)\",serial_no=\"7132D72A\",signature=\"(?<signature>.+)\"")
+                .matcher(request.header("Authorization"));
+        assertThat(header.matches()).isTrue();
+        Signature verifier = Signature.getInstance("SM3withSM2", new BouncyCastleProvider());
+        verifier.initVerify(merchant.getPublic());
+        verifier.update(utf8(
+                String.join("\n", "GET", request.resource(), header.group("time"), header.group("nonce"), "", "")));
+        assertThat(verifier.verify(Base64.getDecoder().decode(header.group("signature"))))
+                .isTrue();
     }
 }

@@ -36,4 +36,19 @@ class PasswordsTest {
         assertThat(known).isGreaterThan(10_000_000);
         assertThat(unknown).isCloseTo(known, Percentage.withPercentage(5));
     }
+
+    /** The hash is from libargon2, the reference implementation. */
+    @Test
+    void verifiesAStandardArgon2idHash() {
+        String hash = "$argon2id$v=19$m=64,t=2,p=1$c2l4dGVlbiBieXRlIHNsdA$cz94Kc5Z6U6z2jsZG33QW3gDH/jZx2P79RsMXWwMpmY";
+
+        assertThat(passwords.matches("correct horse battery", hash)).isTrue();
+    }
+
+    @Test
+    void aNewHashHasTheFullCostAndItsOwnSalt() {
+        assertThat(passwords.hash("correct horse battery"))
+                .startsWith("$argon2id$v=19$m=19456,t=2,p=1$")
+                .isNotEqualTo(passwords.hash("correct horse battery"));
+    }
 }

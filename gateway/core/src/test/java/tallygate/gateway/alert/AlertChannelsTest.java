@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.icegreen.greenmail.junit5.GreenMailExtension;
 import com.icegreen.greenmail.util.GreenMailUtil;
 import com.icegreen.greenmail.util.ServerSetupTest;
+import com.sun.net.httpserver.Headers;
 import com.sun.net.httpserver.HttpServer;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -42,6 +43,7 @@ import tallygate.callback.outbound.ClientOptions;
 import tallygate.callback.outbound.GuardedOutbound;
 import tallygate.callback.outbound.InsideHosts;
 import tallygate.config.text.Language;
+import tallygate.gateway.http.ExpectedSignature;
 
 /** Each channel's request format and success condition. */
 class AlertChannelsTest {
@@ -133,9 +135,10 @@ class AlertChannelsTest {
         assertThat(channel(Optional.of(ChatKind.DINGTALK), "SEC1").send(MESSAGE))
                 .isInstanceOf(AlertChannel.SendResult.Delivered.class);
         Got message = got.take();
+        // printf '1780000000123\nSEC1' | openssl dgst -sha256 -hmac SEC1 -binary | base64
         assertThat(message.uri().getRawQuery())
-                .startsWith("access_token=t0k&timestamp=1780000000123&sign=")
-                .doesNotContain("+");
+                .isEqualTo(
+                        "access_token=t0k&timestamp=1780000000123&sign=V3kPCXDSGAVF2OBsKDbQLpzUdbIZJL3SS4%2F0BZ5DyPA%3D");
         assertThat(message.json().path("markdown").path("text").asText()).contains("order-7");
     }
 
@@ -145,7 +148,8 @@ class AlertChannelsTest {
                 .isInstanceOf(AlertChannel.SendResult.Delivered.class);
         JsonNode body = got.take().json();
         assertThat(body.path("timestamp").asText()).isEqualTo("1780000000");
-        assertThat(body.path("sign").asText()).hasSize(44);
+        // printf '' | openssl dgst -sha256 -hmac $'1780000000\nSEC1' -binary | base64
+        assertThat(body.path("sign").asText()).isEqualTo("08Wl5Fy0tTB6O+8bcrPBQXV4Wt8XATrpJ1Vs4feDqcs=");
         assertThat(body.path("content").path("text").asText()).contains("order-7");
     }
 
@@ -205,7 +209,10 @@ class AlertChannelsTest {
         assertThat(channel(Optional.empty(), secret).send(MESSAGE))
                 .isInstanceOf(AlertChannel.SendResult.Delivered.class);
         Got message = got.take();
-        assertThat(message.headers().keySet()).contains("Webhook-signature");
+        var headers = new Headers(message.headers());
+        assertThat(headers.getFirst("webhook-timestamp")).isEqualTo("1780000000");
+        assertThat(headers.getFirst("webhook-signature"))
+                .isEqualTo(ExpectedSignature.of(secret, headers::getFirst, message.body()));
         JsonNode alert = message.json().path("alerts").path(0);
         assertThat(alert.path("facts").path("biz_id").asText()).isEqualTo("order-7");
         assertThat(alert.path("link").asText()).isEqualTo("https://console.shop/tasks/915343");

@@ -36,6 +36,7 @@ import tallygate.callback.handler.LateResults;
 import tallygate.callback.handler.ResultTokens;
 import tallygate.config.GatewayConfig;
 import tallygate.config.Loading;
+import tallygate.gateway.http.ExpectedSignature;
 import tallygate.gateway.http.Pem;
 import tallygate.gateway.runtime.RuntimeContext;
 
@@ -48,6 +49,7 @@ class HttpHandlerSettingsTest {
 
     private final List<HttpServer> servers = new ArrayList<>();
     private volatile Headers received = new Headers();
+    private volatile String receivedBody = "";
 
     @AfterEach
     void stop() {
@@ -59,6 +61,7 @@ class HttpHandlerSettingsTest {
         server.createContext("/", exchange -> {
             try (exchange) {
                 received = exchange.getRequestHeaders();
+                receivedBody = new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8);
                 exchange.sendResponseHeaders(status, body.length());
                 exchange.getResponseBody().write(body.getBytes(StandardCharsets.UTF_8));
             }
@@ -150,8 +153,9 @@ class HttpHandlerSettingsTest {
                 "secret: [whsec_MDEyMzQ1Njc4OWFiY2RlZg==, whsec_ZmVkY2JhOTg3NjU0MzIxMA==]",
                 "");
         assertThat(received.getFirst("webhook-signature").split(" ", -1))
-                .hasSize(2)
-                .doesNotHaveDuplicates();
+                .containsExactly(
+                        ExpectedSignature.of("whsec_MDEyMzQ1Njc4OWFiY2RlZg==", received::getFirst, receivedBody),
+                        ExpectedSignature.of("whsec_ZmVkY2JhOTg3NjU0MzIxMA==", received::getFirst, receivedBody));
     }
 
     @Test

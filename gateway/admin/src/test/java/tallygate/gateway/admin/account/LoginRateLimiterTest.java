@@ -13,7 +13,7 @@ class LoginRateLimiterTest {
     private final LoginRateLimiter pace = new LoginRateLimiter();
 
     private void spent(String address) {
-        for (int i = 0; i < LoginRateLimiter.MAX_FAILURES; i++) {
+        for (int i = 0; i < 30; i++) {
             assertThat(pace.acquire(address, NOW)).isEmpty();
         }
     }
