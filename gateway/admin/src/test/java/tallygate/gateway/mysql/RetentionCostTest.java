@@ -26,7 +26,7 @@ class RetentionCostTest {
     private static final int SUCCESS = 2;
     private static final int FAILED = 3;
 
-    private RealRig rig = new RealRig(TestDatabases.embedded());
+    private AdminStoreRig rig = new AdminStoreRig(TestDatabases.embedded());
 
     @AfterEach
     void close() {
@@ -50,7 +50,7 @@ class RetentionCostTest {
         var debian = TestDatabases.debian();
         assumeTrue(debian.isPresent(), "Debian's MariaDB is not installed");
         rig.close();
-        rig = new RealRig(debian.orElseThrow());
+        rig = new AdminStoreRig(debian.orElseThrow());
 
         aPassReadsNoRecentRows(pass);
     }
@@ -65,7 +65,7 @@ class RetentionCostTest {
         assertThat(nextPass(pass, 90)).isEqualTo(HISTORY);
         add(pass, FEW, 100);
         rig.close();
-        rig = new RealRig(rig.database());
+        rig = new AdminStoreRig(rig.database());
 
         assertCheap(pass, FEW);
     }
@@ -151,7 +151,7 @@ class RetentionCostTest {
     @Test
     void twoNodesShareAPass() {
         tasks(10, 200, SUCCESS);
-        try (var other = new RealRig(rig.database())) {
+        try (var other = new AdminStoreRig(rig.database())) {
             assertThat(List.of(rig, other, rig, other))
                     .map(node -> node.stores().retention().step(Pass.PAYLOADS, Duration.ofDays(90), 3, Duration.ZERO))
                     .containsExactly(

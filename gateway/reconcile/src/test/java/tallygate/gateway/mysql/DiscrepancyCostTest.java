@@ -18,7 +18,7 @@ import tallygate.gateway.reconcile.statement.Period;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Tag("mysql")
 class DiscrepancyCostTest {
-    private final RealRig rig = new RealRig(TestDatabases.embedded());
+    private final ReconcileStoreRig rig = new ReconcileStoreRig(TestDatabases.embedded());
 
     /** Number n is of task n, order n and day n. A user has accepted the odd ones, and the even ones are open. */
     @BeforeAll
@@ -64,16 +64,20 @@ class DiscrepancyCostTest {
     void acceptedInAPeriod() {
         var period = new Period(LocalDate.of(2020, 1, 1), LocalDate.of(2020, 1, 9));
 
-        assertFinds(() -> rig.stores().reconciliation().reports().accepted("shop", period), 1L, 5L, 9L);
+        assertFinds(() -> rig.stores().reconcile().reconciliation().reports().accepted("shop", period), 1L, 5L, 9L);
     }
 
     @Test
     void acceptedByReference() {
-        assertFinds(() -> rig.stores().reconciliation().reports().accepted("shop", List.of("2", "3", "5", "7")), 5L);
+        assertFinds(
+                () -> rig.stores().reconcile().reconciliation().reports().accepted("shop", List.of("2", "3", "5", "7")),
+                5L);
     }
 
     private void assertFinds(Supplier<List<DiscrepancyRow>> query, Long... ids) {
-        assertThat(query.get()).map(DiscrepancyRow::id).containsExactly(ids);
-        assertThat(RowsRead.by(rig.database(), query::get)).as("rows read").isLessThan(100);
+        long read = RowsRead.by(
+                rig.database(),
+                () -> assertThat(query.get()).map(DiscrepancyRow::id).containsExactly(ids));
+        assertThat(read).as("rows read").isLessThan(100);
     }
 }
