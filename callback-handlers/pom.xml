@@ -33,11 +33,19 @@
 
   <properties>
     <jmh>.*</jmh>
+    <test-jar.skip>false</test-jar.skip>
   </properties>
 
   <build>
     <plugins>
       <plugin><groupId>org.codehaus.mojo</groupId><artifactId>flatten-maven-plugin</artifactId></plugin>
+      <plugin>
+        <!-- The core's tests use the providers' samples, but have their own settings for JUnit. -->
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-jar-plugin</artifactId>
+        <configuration><excludes><exclude>junit-platform.properties</exclude></excludes></configuration>
+        <executions><execution><id>share-test-classes</id><goals><goal>test-jar</goal></goals><configuration><skip>false</skip></configuration></execution></executions>
+      </plugin>
       <!-- Benchmarks are run by hand: mvn -pl callback-handlers -am test-compile exec:exec@jmh -Djmh=JudgeBenchmark -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>

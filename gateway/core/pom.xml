@@ -57,5 +57,10 @@
     <dependency><groupId>io.prometheus</groupId><artifactId>prometheus-metrics-model</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.flywaydb</groupId><artifactId>flyway-core</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.flywaydb</groupId><artifactId>flyway-mysql</artifactId><scope>test</scope></dependency>
+    <dependency>
+      <groupId>tallygate</groupId><artifactId>tallygate-callback-handlers</artifactId><version>${project.version}</version>
+      <type>test-jar</type><scope>test</scope>
+    </dependency>
+    <dependency><groupId>com.code-intelligence</groupId><artifactId>jazzer-junit</artifactId><scope>test</scope></dependency>
   </dependencies>
 </project>

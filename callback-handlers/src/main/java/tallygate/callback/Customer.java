@@ -1,8 +1,8 @@
 package tallygate.callback;
 
 import java.util.List;
-import java.util.Locale;
 import java.util.stream.Stream;
+import tallygate.signature.LetterCase;
 
 /**
  * What an event says about who paid: the provider's customer ids and e-mail addresses. They are personal data, and
@@ -25,7 +25,7 @@ public record Customer(List<String> terms) {
     }
 
     public static String normalise(String term) {
-        return term.strip().toLowerCase(Locale.ROOT);
+        return LetterCase.lower(term.strip());
     }
 
     public Customer plus(List<String> more) {

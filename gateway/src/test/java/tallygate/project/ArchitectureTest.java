@@ -15,17 +15,20 @@ import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTag;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
+import java.math.BigDecimal;
 import java.nio.file.Path;
 import java.sql.PreparedStatement;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import tallygate.callback.provider.Judgement;
+import tallygate.callback.provider.read.Decimals;
 import tallygate.gateway.alert.Alert;
 import tallygate.gateway.ingest.commit.DedupCache;
 import tallygate.gateway.task.TaskId;
@@ -297,6 +300,20 @@ class ArchitectureTest {
                                                     .contains(call.getTarget().getName())
                                     || call.getTarget().getName().equals("contentEquals"))
                             && !call.getOrigin().getName().equals("equals")));
+
+    /** The JDK's own methods take quadratic time, or worse, on some texts that a request can hold. */
+    @ArchTest
+    static final ArchRule requestsAreReadAtLinearCost = noClasses()
+            .that(resideInAnyPackage("tallygate.callback.provider..", "tallygate.gateway.privacy.."))
+            .and()
+            .doNotBelongToAnyOf(Decimals.class)
+            .should()
+            .callConstructor(BigDecimal.class, String.class)
+            .orShould()
+            .callMethod(String.class, "toUpperCase", Locale.class)
+            .orShould()
+            .callMethod(String.class, "toLowerCase", Locale.class)
+            .because("Decimals and LetterCase bound the work");
 
     /** Java serialization is never used. The launcher's serial filter also rejects it. */
     @ArchTest

@@ -2,6 +2,7 @@ package tallygate.signature;
 
 import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
+import java.util.List;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
@@ -57,6 +58,17 @@ public final class Hmac {
     /** Verifies the HMAC of the parts in constant time. */
     public boolean matches(byte[] signature, byte[]... parts) {
         return MessageDigest.isEqual(of(parts), signature);
+    }
+
+    /** Computes the HMAC once, however many signatures a request offers. */
+    public boolean matchesAny(List<byte[]> signatures, byte[]... parts) {
+        byte[] expected = of(parts);
+        for (byte[] signature : signatures) {
+            if (MessageDigest.isEqual(expected, signature)) {
+                return true;
+            }
+        }
+        return false;
     }
 
     private static Mac mac(Hash hash, SecretKeySpec key) {

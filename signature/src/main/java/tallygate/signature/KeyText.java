@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.bouncycastle.asn1.ASN1BitString;
@@ -26,8 +27,9 @@ import org.bouncycastle.asn1.x509.AlgorithmIdentifier;
  * @param der the bytes
  */
 record KeyText(Kind kind, byte[] der) {
+    private static final Pattern END = Pattern.compile("-----END [A-Z0-9 ]+-----");
     private static final Pattern ARMOUR =
-            Pattern.compile("-----BEGIN ([A-Z0-9 ]+)-----(.*?)-----END [A-Z0-9 ]+-----", Pattern.DOTALL);
+            Pattern.compile("-----BEGIN ([A-Z0-9 ]+)-----(.*?)" + END.pattern(), Pattern.DOTALL);
     private static final Pattern BLANK = Pattern.compile("\\s+");
     private static final int RAW_ED25519_BYTES = 32;
 
@@ -64,7 +66,10 @@ record KeyText(Kind kind, byte[] der) {
             throw new UnusableKeyException("the key text is empty");
         }
         List<KeyText> found = new ArrayList<>();
-        Matcher armour = ARMOUR.matcher(plain);
+        // Each BEGIN line without an END line would scan the rest of the text, which may come from a request.
+        int lastEnd =
+                END.matcher(plain).results().mapToInt(MatchResult::end).max().orElse(0);
+        Matcher armour = ARMOUR.matcher(plain).region(0, lastEnd);
         while (armour.find()) {
             byte[] der = base64(armour.group(2));
             Kind kind = armour.group(1).startsWith("ENCRYPTED") ? Kind.ENCRYPTED : kindOf(der);

@@ -3,7 +3,6 @@ package tallygate.signature;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Locale;
 import javax.security.auth.x500.X500Principal;
 import org.bouncycastle.asn1.ASN1String;
 import org.bouncycastle.asn1.x500.RDN;
@@ -45,7 +44,7 @@ public record ProviderCertificate(byte[] der, String serial, String commonName, 
             Certificate certificate = Certificate.getInstance(text.der());
             return new ProviderCertificate(
                     text.der(),
-                    certificate.getSerialNumber().getValue().toString(16).toUpperCase(Locale.ROOT),
+                    LetterCase.upper(certificate.getSerialNumber().getValue().toString(16)),
                     commonName(certificate.getSubject()),
                     certificate.getStartDate().getDate().toInstant(),
                     certificate.getEndDate().getDate().toInstant());

@@ -10,6 +10,7 @@ import tallygate.callback.Delivery;
 import tallygate.callback.outbound.HttpCall;
 import tallygate.callback.outbound.HttpTarget;
 import tallygate.signature.Header;
+import tallygate.signature.LetterCase;
 import tallygate.signature.RawRequest;
 
 /**
@@ -44,7 +45,7 @@ final class OriginalRequest {
         }
         List<String> connectionHeaders = request.headerValues("Connection").stream()
                 .flatMap(value -> List.of(value.split(",")).stream())
-                .map(name -> name.strip().toLowerCase(Locale.ROOT))
+                .map(name -> LetterCase.lower(name.strip()))
                 .toList();
         var headers = new ArrayList<Header>();
         for (Header header : request.headers()) {
@@ -65,8 +66,7 @@ final class OriginalRequest {
     /** Removes the encodings in which the script's response could not be read. */
     static Header decodable(Header acceptEncoding) {
         String kept = Arrays.stream(acceptEncoding.value().split(",", -1))
-                .filter(entry -> READABLE_ENCODINGS.contains(
-                        entry.split(";", 2)[0].strip().toLowerCase(Locale.ROOT)))
+                .filter(entry -> READABLE_ENCODINGS.contains(LetterCase.lower(entry.split(";", 2)[0].strip())))
                 .collect(Collectors.joining(","))
                 .strip();
         return new Header(acceptEncoding.name(), kept.isEmpty() ? "identity" : kept);

@@ -6,12 +6,12 @@ import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.security.cert.X509Certificate;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
 import tallygate.signature.Header;
+import tallygate.signature.LetterCase;
 
 /**
  * The proxy, TLS and header settings of an HTTP client.
@@ -34,7 +34,7 @@ public record ClientOptions(
     public ClientOptions {
         headers = List.copyOf(headers);
         noProxy = noProxy.stream()
-                .map(host -> host.toLowerCase(Locale.ROOT).replaceFirst("^\\*?\\.", ""))
+                .map(host -> LetterCase.lower(host).replaceFirst("^\\*?\\.", ""))
                 .toList();
         authorities = List.copyOf(authorities);
     }
@@ -51,7 +51,7 @@ public record ClientOptions(
     }
 
     Optional<URI> proxyFor(HttpTarget target) {
-        String host = target.host().toLowerCase(Locale.ROOT);
+        String host = LetterCase.lower(target.host());
         return proxy.filter(_ -> noProxy.stream().noneMatch(entry -> host.equals(entry) || host.endsWith("." + entry)));
     }
 

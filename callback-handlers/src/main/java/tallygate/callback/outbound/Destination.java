@@ -1,8 +1,8 @@
 package tallygate.callback.outbound;
 
 import java.net.URI;
-import java.util.Locale;
 import java.util.Set;
+import tallygate.signature.LetterCase;
 
 /** A URL and its origin, which determines the addresses it may resolve to. */
 public sealed interface Destination {
@@ -37,7 +37,7 @@ public sealed interface Destination {
         public Listed {
             hosts = Set.copyOf(hosts);
             for (String host : hosts) {
-                if (host.isEmpty() || !host.equals(host.toLowerCase(Locale.ROOT))) {
+                if (host.isEmpty() || !host.equals(LetterCase.lower(host))) {
                     throw new IllegalArgumentException("a listed host must be a lower-case name, was '" + host + "'");
                 }
             }

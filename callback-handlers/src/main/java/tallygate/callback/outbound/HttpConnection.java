@@ -14,12 +14,12 @@ import io.netty.handler.codec.http.HttpResponseDecoder;
 import io.netty.util.concurrent.ScheduledFuture;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.Locale;
 import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
+import tallygate.signature.LetterCase;
 
 /** One HTTP/1.1 connection with at most one exchange at a time. Its state is confined to the channel's event loop. */
 final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
@@ -204,7 +204,7 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
 
         @Override
         protected @Nullable EmbeddedChannel newContentDecoder(String encoding) throws Exception {
-            return ENCODINGS.contains(encoding.toLowerCase(Locale.ROOT)) ? super.newContentDecoder(encoding) : null;
+            return ENCODINGS.contains(LetterCase.lower(encoding)) ? super.newContentDecoder(encoding) : null;
         }
     }
 }

@@ -1,7 +1,7 @@
 package tallygate.callback.outbound;
 
 import java.net.URI;
-import java.util.Locale;
+import tallygate.signature.LetterCase;
 
 /**
  * The server and resource of an HTTP call.
@@ -12,7 +12,7 @@ import java.util.Locale;
 public record HttpTarget(boolean isTls, String host, int port, String resource) {
     /** @throws IllegalArgumentException when the URL is not an absolute http or https URL that can be called */
     public static HttpTarget of(URI url) {
-        String scheme = url.getScheme() == null ? "" : url.getScheme().toLowerCase(Locale.ROOT);
+        String scheme = url.getScheme() == null ? "" : LetterCase.lower(url.getScheme());
         if (!scheme.equals("http") && !scheme.equals("https")) {
             throw new IllegalArgumentException("the url begins with http:// or https://");
         }

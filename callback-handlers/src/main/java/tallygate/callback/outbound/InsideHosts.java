@@ -1,8 +1,8 @@
 package tallygate.callback.outbound;
 
-import java.util.Locale;
 import java.util.Set;
 import java.util.stream.Collectors;
+import tallygate.signature.LetterCase;
 
 /**
  * The allow list of internal hosts. A URL from outside may name these, with HTTP or HTTPS, although their addresses are
@@ -14,7 +14,7 @@ public record InsideHosts(Set<String> hosts) {
     public static final InsideHosts NONE = new InsideHosts(Set.of());
 
     public InsideHosts {
-        hosts = hosts.stream().map(host -> host.toLowerCase(Locale.ROOT)).collect(Collectors.toUnmodifiableSet());
+        hosts = hosts.stream().map(host -> LetterCase.lower(host)).collect(Collectors.toUnmodifiableSet());
         for (String host : hosts) {
             if (!host.matches("[^/@\\s]+:[0-9]{1,5}")) {
                 throw new IllegalArgumentException("an internal host must be host:port, was '" + host + "'");
@@ -23,6 +23,6 @@ public record InsideHosts(Set<String> hosts) {
     }
 
     boolean holds(HttpTarget target) {
-        return hosts.contains((target.host() + ":" + target.port()).toLowerCase(Locale.ROOT));
+        return hosts.contains(LetterCase.lower((target.host() + ":" + target.port())));
     }
 }

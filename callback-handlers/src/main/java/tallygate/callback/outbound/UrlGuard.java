@@ -2,8 +2,8 @@ package tallygate.callback.outbound;
 
 import java.net.InetAddress;
 import java.util.List;
-import java.util.Locale;
 import java.util.regex.Pattern;
+import tallygate.signature.LetterCase;
 
 /** The SSRF policy: checks a URL, then its resolved addresses. No I/O. */
 final class UrlGuard {
@@ -29,7 +29,7 @@ final class UrlGuard {
      */
     HttpTarget target(Destination to) throws ForbiddenException {
         HttpTarget target = HttpTarget.of(to.url());
-        String host = target.host().toLowerCase(Locale.ROOT);
+        String host = LetterCase.lower(target.host());
         if (NON_CANONICAL_IPV4.matcher(host).matches()
                 && !DOTTED_DECIMAL.matcher(host).matches()) {
             throw new ForbiddenException("the host is an ambiguous numeric address");

@@ -3,7 +3,6 @@ package tallygate.callback.provider.catalog;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import tallygate.callback.provider.CredentialKey;
@@ -13,6 +12,7 @@ import tallygate.callback.provider.EndpointOptions;
 import tallygate.callback.provider.EndpointOptions.Environment;
 import tallygate.callback.provider.Problem;
 import tallygate.callback.provider.read.Moments;
+import tallygate.signature.LetterCase;
 
 /** The configuration keys that every provider accepts. */
 final class CommonKeys {
@@ -126,7 +126,7 @@ final class CommonKeys {
         if (text.isEmpty()) {
             return Environment.ANY;
         }
-        return switch (text.get().toLowerCase(Locale.ROOT)) {
+        return switch (LetterCase.lower(text.get())) {
             case "live" -> Environment.LIVE;
             case "test" -> Environment.TEST;
             default -> {

@@ -41,13 +41,15 @@ final class SampleMark {
     }
 
     boolean isOn(RawRequest request) {
-        for (String header : request.headerValues(HEADER)) {
-            for (String secret : secrets) {
-                byte[] expected = mac(secret, request).getBytes(StandardCharsets.UTF_8);
-                if (Stream.of(header.split(" "))
-                        .anyMatch(given -> MessageDigest.isEqual(expected, given.getBytes(StandardCharsets.UTF_8)))) {
-                    return true;
-                }
+        List<String> headers = request.headerValues(HEADER);
+        if (headers.isEmpty()) {
+            return false;
+        }
+        for (String secret : secrets) {
+            byte[] expected = mac(secret, request).getBytes(StandardCharsets.UTF_8);
+            if (Stream.of(String.join(" ", headers).split(" "))
+                    .anyMatch(given -> MessageDigest.isEqual(expected, given.getBytes(StandardCharsets.UTF_8)))) {
+                return true;
             }
         }
         return false;

@@ -164,7 +164,9 @@ record AppStore(Map<String, X509Certificate> roots, List<String> bundleIds, Endp
         try {
             List<X509Certificate> chain = new ArrayList<>();
             for (JsonValue certificate : jws.header().member("x5c").elements()) {
-                chain.add(x509(WireText.BASE64.decode(certificate.scalar()).orElse(new byte[0])));
+                chain.add(x509(WireText.BASE64
+                        .decode(Require.certificateText(certificate.scalar()))
+                        .orElse(new byte[0])));
             }
             if (chain.size() != 3
                     || chain.getFirst().getExtensionValue(SIGNER_EXTENSION) == null

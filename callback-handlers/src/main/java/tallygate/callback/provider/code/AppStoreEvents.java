@@ -14,6 +14,7 @@ import tallygate.callback.provider.Judgement;
 import tallygate.callback.provider.SampleEvent;
 import tallygate.callback.provider.read.AmountUnit;
 import tallygate.callback.provider.read.Amounts;
+import tallygate.callback.provider.read.Decimals;
 import tallygate.callback.provider.read.EventDraft;
 import tallygate.callback.provider.read.JsonValue;
 import tallygate.callback.provider.read.JsonWriter;
@@ -111,10 +112,10 @@ final class AppStoreEvents {
         if (!price.matches("[0-9]{1,15}")) {
             return "";
         }
-        BigDecimal amount = new BigDecimal(price).movePointLeft(3);
+        BigDecimal amount = Decimals.parse(price).movePointLeft(3);
         String percentage = transaction.scalarAt("/revocationPercentage");
         if (isRefund && percentage.matches("[0-9]{1,6}")) {
-            amount = amount.multiply(new BigDecimal(percentage).movePointLeft(5))
+            amount = amount.multiply(Decimals.parse(percentage).movePointLeft(5))
                     .setScale(
                             Amounts.isoDecimals(transaction.scalarAt("/currency"))
                                     .orElse(2),
@@ -130,7 +131,7 @@ final class AppStoreEvents {
                 new TestRequests.Raw(TestRequests.fillJson("\"bundleId\":%s,\"environment\":\"Production\"", bundleId));
         String fields = event.contentOr(TestRequests.fillJson(
                 "{\"transactionId\":%s,\"appAccountToken\":%s}", event.transactionId(), event.orderId()));
-        String price = new BigDecimal(AMOUNTS.text(event.amountMinor().orElse(0), currency))
+        String price = Decimals.parse(AMOUNTS.text(event.amountMinor().orElse(0), currency))
                 .movePointRight(3)
                 .toPlainString();
         String transaction = "{" + app + ",\"currency\":" + TestRequests.quoted(currency) + ",\"price\":" + price + ","

@@ -115,8 +115,7 @@ record Braintree(String publicKey, List<HmacKey> keys) implements Scheme {
 
     /** Some web frameworks strip the trailing newline that was signed; the official SDKs try both. */
     private static boolean matches(HmacKey key, byte[] payload, List<byte[]> candidates) {
-        return candidates.stream()
-                .anyMatch(c -> key.hmac().matches(c, payload) || key.hmac().matches(c, payload, LINE_END));
+        return key.hmac().matchesAny(candidates, payload) || key.hmac().matchesAny(candidates, payload, LINE_END);
     }
 
     private RawRequest generate(SampleEvent event, String url, Instant at, Secret secret) {

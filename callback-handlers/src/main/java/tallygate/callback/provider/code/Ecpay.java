@@ -5,10 +5,8 @@ import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.time.Instant;
-import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -28,6 +26,7 @@ import tallygate.callback.provider.read.Times;
 import tallygate.callback.provider.read.UnreadableException;
 import tallygate.signature.BlockCipher;
 import tallygate.signature.HashAlgorithm;
+import tallygate.signature.LetterCase;
 import tallygate.signature.RawRequest;
 import tallygate.signature.Reason;
 import tallygate.signature.WireText;
@@ -84,12 +83,11 @@ record Ecpay(Secret hashKey, Secret hashIv, HashAlgorithm hash, BlockCipher ciph
     byte[] mac(Map<String, String> fields, Secret key) {
         String text = fields.entrySet().stream()
                 .filter(field -> !field.getKey().equals(MAC))
-                .sorted(Comparator.comparing(field -> field.getKey().toLowerCase(Locale.ROOT)))
+                .sorted(LetterCase.comparingLower(Map.Entry::getKey))
                 .map(field -> field.getKey() + "=" + field.getValue())
                 .collect(Collectors.joining("&", "HashKey=" + key.text() + "&", "&HashIV=" + hashIv.text()));
         // URLEncoder matches ECPay's encoding table except for ! ( and ).
-        String encoded = URLEncoder.encode(text, StandardCharsets.UTF_8)
-                .toLowerCase(Locale.ROOT)
+        String encoded = LetterCase.lower(URLEncoder.encode(text, StandardCharsets.UTF_8))
                 .replace("%21", "!")
                 .replace("%28", "(")
                 .replace("%29", ")");
@@ -138,7 +136,7 @@ record Ecpay(Secret hashKey, Secret hashIv, HashAlgorithm hash, BlockCipher ciph
         fields.put("PaymentType", "Credit_CreditCard");
         fields.put("SimulatePaid", "0");
         fields.put("CustomField1", "");
-        fields.put(MAC, WireText.HEX.encode(mac(fields, key)).toUpperCase(Locale.ROOT));
+        fields.put(MAC, LetterCase.upper(WireText.HEX.encode(mac(fields, key))));
         return TestRequests.form(url, fields);
     }
 }

@@ -30,6 +30,7 @@ import tallygate.callback.provider.read.Times;
 import tallygate.callback.provider.read.UnreadableException;
 import tallygate.signature.BlockCipher;
 import tallygate.signature.HashAlgorithm;
+import tallygate.signature.LetterCase;
 import tallygate.signature.RawRequest;
 import tallygate.signature.Reason;
 import tallygate.signature.WireText;
@@ -149,7 +150,7 @@ record NewebPay(Secret hashKey, Secret hashIv, BlockCipher cipher, EndpointOptio
         fields.put("MerchantID", merchant);
         fields.put("Version", "2.0");
         fields.put("TradeInfo", info);
-        fields.put("TradeSha", WireText.HEX.encode(tradeSha(info, key)).toUpperCase(Locale.ROOT));
+        fields.put("TradeSha", LetterCase.upper(WireText.HEX.encode(tradeSha(info, key))));
         return TestRequests.form(url, fields);
     }
 }

@@ -4,7 +4,6 @@ import java.security.MessageDigest;
 import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -22,6 +21,7 @@ import tallygate.callback.provider.read.EventDraft;
 import tallygate.callback.provider.read.FormFields;
 import tallygate.callback.provider.read.UnreadableException;
 import tallygate.signature.HashAlgorithm;
+import tallygate.signature.LetterCase;
 import tallygate.signature.RawRequest;
 import tallygate.signature.WireText;
 
@@ -82,8 +82,7 @@ record Opayo(String vendor, Secret key, Responses responses) implements Scheme {
         String redirect = reader.text("redirect-url");
         Responses responses = Responses.of("text/plain", response("OK", redirect), response("ERROR", redirect))
                 .accepting(body -> body.startsWith("Status=OK"));
-        var scheme =
-                new Opayo(reader.text("vendor").toLowerCase(Locale.ROOT), reader.secret("security-key"), responses);
+        var scheme = new Opayo(LetterCase.lower(reader.text("vendor")), reader.secret("security-key"), responses);
         return () -> CodedProvider.of(scheme, responses, reader)
                 .generating(CallbackGenerator.withSecret(scheme.key, scheme::generate));
     }
@@ -141,9 +140,7 @@ record Opayo(String vendor, Secret key, Responses responses) implements Scheme {
         fields.put("CardType", "VISA");
         fields.put(
                 "VPSSignature",
-                WireText.HEX
-                        .encode(signature(name -> fields.getOrDefault(name, ""), key))
-                        .toUpperCase(Locale.ROOT));
+                LetterCase.upper(WireText.HEX.encode(signature(name -> fields.getOrDefault(name, ""), key))));
         return TestRequests.form(url, fields);
     }
 }

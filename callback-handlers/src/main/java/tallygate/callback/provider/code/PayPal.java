@@ -5,7 +5,6 @@ import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
@@ -25,6 +24,7 @@ import tallygate.callback.provider.read.JsonReader;
 import tallygate.callback.provider.read.Moments;
 import tallygate.callback.provider.read.UnreadableException;
 import tallygate.signature.Header;
+import tallygate.signature.LetterCase;
 import tallygate.signature.ProviderCertificate;
 import tallygate.signature.PublicKeyAlgorithm;
 import tallygate.signature.RawRequest;
@@ -171,7 +171,7 @@ record PayPal(String webhookId, List<Signer> signers, Optional<String> trustErro
             return "https".equalsIgnoreCase(uri.getScheme())
                     && host != null
                     && uri.getRawUserInfo() == null
-                    && CERTIFICATE_HOSTS.contains(host.toLowerCase(Locale.ROOT));
+                    && CERTIFICATE_HOSTS.contains(LetterCase.lower(host));
         } catch (IllegalArgumentException e) {
             return false;
         }

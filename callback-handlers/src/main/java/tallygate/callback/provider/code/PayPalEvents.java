@@ -1,7 +1,6 @@
 package tallygate.callback.provider.code;
 
 import java.time.Instant;
-import java.util.Locale;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -17,6 +16,7 @@ import tallygate.callback.provider.read.EventDraft;
 import tallygate.callback.provider.read.JsonValue;
 import tallygate.callback.provider.read.Moments;
 import tallygate.callback.provider.read.PayPalLinks;
+import tallygate.signature.LetterCase;
 
 /** Parses PayPal's events, including older resource versions. Amounts are in major units. */
 final class PayPalEvents {
@@ -107,7 +107,7 @@ final class PayPalEvents {
     }
 
     private static void effect(EventDraft draft, String type, String id, JsonValue resource) {
-        String status = resource.firstScalar("/status", "/state").toLowerCase(Locale.ROOT);
+        String status = LetterCase.lower(resource.firstScalar("/status", "/state"));
         String ifCompleted = COMPLETED.contains(status) ? id : "";
         draft.movesNoMoneyIf(NOT_EXECUTED.contains(status));
         switch (type) {

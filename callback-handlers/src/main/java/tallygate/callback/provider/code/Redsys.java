@@ -32,6 +32,7 @@ import tallygate.callback.provider.read.Times;
 import tallygate.callback.provider.read.UnreadableException;
 import tallygate.signature.BlockCipher;
 import tallygate.signature.Hmac;
+import tallygate.signature.LetterCase;
 import tallygate.signature.RawRequest;
 import tallygate.signature.Reason;
 import tallygate.signature.UnusableKeyException;
@@ -154,7 +155,7 @@ record Redsys(List<Key> keys, EndpointOptions options) implements Scheme {
 
     private static FormFields withLowerCaseNames(FormFields fields) throws VerificationException {
         return Forms.requireUnique(new FormFields(fields.fields().stream()
-                .map(field -> new FormFields.Field(field.name().toLowerCase(Locale.ROOT), field.value()))
+                .map(field -> new FormFields.Field(LetterCase.lower(field.name()), field.value()))
                 .toList()));
     }
 
@@ -163,7 +164,7 @@ record Redsys(List<Key> keys, EndpointOptions options) implements Scheme {
         Map<String, String> values = new TreeMap<>();
         JsonReader.read(content)
                 .members()
-                .forEach((name, value) -> values.put(name.toLowerCase(Locale.ROOT), decoded(value.scalar())));
+                .forEach((name, value) -> values.put(LetterCase.lower(name), decoded(value.scalar())));
         return values;
     }
 

@@ -15,6 +15,9 @@ import tallygate.signature.WireText;
 final class Require {
     private static final int SHOWN_MAX = 40;
 
+    /** About ten times the length of a provider's certificate. */
+    private static final int CERTIFICATE_CHARACTERS_MAX = 16_384;
+
     private Require() {}
 
     /** Returns a required header. A duplicate is rejected as ambiguous. */
@@ -118,5 +121,15 @@ final class Require {
     static String sanitized(String text) {
         String cut = text.length() > SHOWN_MAX ? text.substring(0, SHOWN_MAX) + "…" : text;
         return cut.replaceAll("\\p{Cntrl}", "?");
+    }
+
+    /** Checks a certificate that a request carries, since parsing its numbers and names takes more than linear time. */
+    static String certificateText(String text) throws VerificationException {
+        if (text.length() > CERTIFICATE_CHARACTERS_MAX) {
+            throw new VerificationException(
+                    Reason.CERTIFICATE_UNTRUSTED,
+                    "the certificate has more than " + CERTIFICATE_CHARACTERS_MAX + " characters");
+        }
+        return text;
     }
 }

@@ -98,8 +98,7 @@ record Toss(List<HmacKey> keys, List<Secret> depositSecrets) implements Scheme {
         byte[] suffix = (":" + time).getBytes(StandardCharsets.UTF_8);
         return Require.signer(
                         keys,
-                        key -> candidates.stream()
-                                .anyMatch(candidate -> key.hmac().matches(candidate, request.body(), suffix)),
+                        key -> key.hmac().matchesAny(candidates, request.body(), suffix),
                         "none of " + keys.size() + " security keys matches any of " + candidates.size() + " signatures")
                 .id();
     }

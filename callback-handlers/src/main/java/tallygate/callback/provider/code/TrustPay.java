@@ -1,11 +1,11 @@
 package tallygate.callback.provider.code;
 
-import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 import tallygate.callback.EffectKind;
@@ -19,10 +19,12 @@ import tallygate.callback.provider.ProviderDefinition;
 import tallygate.callback.provider.SampleEvent;
 import tallygate.callback.provider.read.AmountUnit;
 import tallygate.callback.provider.read.Amounts;
+import tallygate.callback.provider.read.Decimals;
 import tallygate.callback.provider.read.EventDraft;
 import tallygate.callback.provider.read.JsonReader;
 import tallygate.callback.provider.read.JsonValue;
 import tallygate.callback.provider.read.UnreadableException;
+import tallygate.signature.LetterCase;
 import tallygate.signature.RawRequest;
 import tallygate.signature.Reason;
 import tallygate.signature.WireText;
@@ -32,6 +34,7 @@ record TrustPay(List<HmacKey> keys) implements Scheme {
     private static final Responses RESPONSES = Responses.statusOnly();
     private static final Amounts AMOUNTS = Amounts.in(AmountUnit.MAJOR);
     private static final int NUMBER_DECIMALS = 2;
+    private static final int DIGITS_MAX = 64;
 
     static final ProviderDefinition DEFINITION = Definition.signed(
             "trustpay",
@@ -79,20 +82,24 @@ record TrustPay(List<HmacKey> keys) implements Scheme {
 
     private static byte[] signedText(JsonValue notification) {
         List<String> values = new ArrayList<>();
+        Map<String, String> numbers = new HashMap<>();
         notification.members().forEach((name, value) -> {
             if (!name.equals("Signature")) {
-                collect(value, values);
+                collect(value, values, numbers);
             }
         });
         values.sort(String::compareTo);
         return String.join("/", values).getBytes(StandardCharsets.UTF_8);
     }
 
-    private static void collect(JsonValue value, List<String> values) {
+    /** @param numbers those converted so far; a body can hold very many only by repeating short ones */
+    private static void collect(JsonValue value, List<String> values, Map<String, String> numbers) {
         switch (value) {
-            case JsonValue.Fields fields -> fields.values().values().forEach(member -> collect(member, values));
-            case JsonValue.Items items -> items.values().forEach(item -> collect(item, values));
-            case JsonValue.Numeral number -> values.add(twoDecimals(number.literal()));
+            case JsonValue.Fields fields ->
+                fields.values().values().forEach(member -> collect(member, values, numbers));
+            case JsonValue.Items items -> items.values().forEach(item -> collect(item, values, numbers));
+            case JsonValue.Numeral number ->
+                values.add(numbers.computeIfAbsent(number.literal(), TrustPay::twoDecimals));
             case JsonValue.Text text -> values.add(text.value());
             case JsonValue.Truth truth -> values.add(Boolean.toString(truth.value()));
             case JsonValue.Nothing _ -> {}
@@ -101,11 +108,12 @@ record TrustPay(List<HmacKey> keys) implements Scheme {
 
     /** Numbers are signed with two decimals, whatever the JSON writes. */
     private static String twoDecimals(String literal) {
-        BigDecimal number = new BigDecimal(literal);
-        boolean isWithinLimits = Math.abs((long) number.scale()) <= 64 && number.precision() <= 64;
-        return isWithinLimits && number.scale() <= NUMBER_DECIMALS
-                ? number.setScale(NUMBER_DECIMALS).toPlainString()
-                : literal;
+        return Decimals.read(literal)
+                .filter(number -> number.precision() <= DIGITS_MAX
+                        && number.scale() >= -DIGITS_MAX
+                        && number.scale() <= NUMBER_DECIMALS)
+                .map(number -> number.setScale(NUMBER_DECIMALS).toPlainString())
+                .orElse(literal);
     }
 
     static PaymentEvent event(JsonValue notification, byte[] body) {
@@ -154,7 +162,7 @@ record TrustPay(List<HmacKey> keys) implements Scheme {
                 AMOUNTS.text(event.amountMinor().orElse(0), currency),
                 currency);
         byte[] hmac = HmacKey.sha256(secret).hmac().of(signedText(JsonReader.readOrNothing(information)));
-        String signature = WireText.HEX.encode(hmac).toUpperCase(Locale.ROOT);
+        String signature = LetterCase.upper(WireText.HEX.encode(hmac));
         return TestRequests.json(
                 url, List.of(), "{\"PaymentInformation\":" + information + ",\"Signature\":\"" + signature + "\"}");
     }

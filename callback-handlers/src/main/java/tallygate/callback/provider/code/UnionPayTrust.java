@@ -86,7 +86,7 @@ final class UnionPayTrust {
     private static Trusted read(String text) throws VerificationException {
         try {
             // Still decoded as ISO 8859-1, which is fine because PEM is ASCII.
-            ProviderCertificate certificate = ProviderCertificate.read(text);
+            ProviderCertificate certificate = ProviderCertificate.read(Require.certificateText(text));
             PublicKeyAlgorithm algorithm = PublicKeyAlgorithm.RSA_SHA256;
             return new Trusted(
                     certificate, KnownKey.of(certificate.serial(), certificate.key(algorithm.family()), algorithm));

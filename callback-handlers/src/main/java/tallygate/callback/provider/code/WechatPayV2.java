@@ -4,7 +4,6 @@ import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.time.Instant;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -21,6 +20,7 @@ import tallygate.callback.provider.read.XmlReader;
 import tallygate.signature.BlockCipher;
 import tallygate.signature.HashAlgorithm;
 import tallygate.signature.Hmac;
+import tallygate.signature.LetterCase;
 import tallygate.signature.RawRequest;
 import tallygate.signature.Reason;
 import tallygate.signature.WireText;
@@ -142,7 +142,7 @@ record WechatPayV2(List<Key> keys, Optional<String> signType, EndpointOptions op
 
     static String sign(Map<String, String> fields, String signType, Secret secret) {
         byte[] signature = signature(Key.of(secret), Forms.pairs(new TreeMap<>(fields)), signType);
-        return WireText.HEX.encode(signature).toUpperCase(Locale.ROOT);
+        return LetterCase.upper(WireText.HEX.encode(signature));
     }
 
     private Judgement refund(XmlElement notification, String encrypted) throws VerificationException {

@@ -6,18 +6,29 @@ import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashSet;
 import java.util.List;
-import java.util.Locale;
-import java.util.function.UnaryOperator;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import tallygate.callback.provider.read.JsonReader;
 import tallygate.callback.provider.read.JsonValue;
 import tallygate.callback.provider.read.Minifier;
 import tallygate.callback.provider.read.UnreadableException;
+import tallygate.signature.HashAlgorithm;
+import tallygate.signature.LetterCase;
 
 /** Lists what a body may have been before a proxy or framework re-encoded it, so that each variant can be verified. */
 public final class BodyForms {
-    private static final byte[] BOM = {(byte) 0xEF, (byte) 0xBB, (byte) 0xBF};
+    /** A variant is abandoned when it exceeds both this limit and {@link #GROWTH_MAX} times the received body. */
+    private static final int DEFAULT_BODY_LIMIT = 256 << 10;
+
+    private static final int GROWTH_MAX = 3;
+    private static final String BOM =
+            new String("\uFEFF".getBytes(StandardCharsets.UTF_8), StandardCharsets.ISO_8859_1);
     private static final Pattern PERCENT = Pattern.compile("%[0-9a-fA-F]{2}");
 
     private BodyForms() {}
@@ -29,63 +40,67 @@ public final class BodyForms {
      */
     public record Form(String words, byte[] body) {}
 
-    /** All variants that differ from the received body. */
+    /** All variants that differ from the received body. {@link #find} needs less memory. */
     public static List<Form> of(byte[] received) {
-        List<Form> forms = new ArrayList<>();
-        addWhitespaceAndBomVariants(received, forms);
-        addCharsetVariants(received, forms);
-        String text = new String(received, StandardCharsets.UTF_8);
-        addJsonVariants(received, text, forms);
-        addFormVariants(text, forms);
-        return forms.stream()
-                .filter(form -> !Arrays.equals(form.body(), received))
-                .toList();
+        return variants(received).toList();
     }
 
-    private static void addWhitespaceAndBomVariants(byte[] received, List<Form> forms) {
+    /** Builds one variant at a time, and returns the first that passes the test. */
+    public static Optional<Form> find(byte[] received, Predicate<Form> test) {
+        Set<String> tried = new HashSet<>();
+        return variants(received)
+                .filter(form -> tried.add(HashAlgorithm.SHA256.hex(form.body())))
+                .filter(test)
+                .findFirst();
+    }
+
+    /** @param body gives the received body if the variant does not apply */
+    private record Variant(String words, Supplier<byte[]> body) {}
+
+    private static Stream<Form> variants(byte[] received) {
+        List<Variant> variants = new ArrayList<>();
+        String text = new String(received, StandardCharsets.UTF_8);
+        addWhitespaceAndBomVariants(received, variants);
+        addCharsetVariants(received, text, variants);
+        addJsonVariants(received, text, variants);
+        addFormVariants(text, variants);
+        return variants.stream()
+                .map(variant -> new Form(variant.words(), variant.body().get()))
+                .filter(form -> !Arrays.equals(form.body(), received));
+    }
+
+    private static void addWhitespaceAndBomVariants(byte[] received, List<Variant> variants) {
         String latin1 = new String(received, StandardCharsets.ISO_8859_1);
-        UnaryOperator<String> unix = t -> t.replace("\r\n", "\n");
-        add(forms, "the body with a trailing line feed: it was trimmed in transit", latin1 + "\n");
-        add(forms, "the body with a trailing CR LF: it was trimmed in transit", latin1 + "\r\n");
-        add(forms, "the body without surrounding whitespace: a line break was added in transit", latin1.strip());
-        add(forms, "the body with LF line breaks: they were converted to CR LF in transit", unix.apply(latin1));
-        add(
-                forms,
-                "the body with CR LF line breaks: they were converted in transit",
-                unix.apply(latin1).replace("\n", "\r\n"));
-        boolean hasBom = received.length > BOM.length && Arrays.equals(Arrays.copyOf(received, BOM.length), BOM);
-        if (hasBom) {
-            forms.add(new Form(
+        String unix = latin1.replace("\r\n", "\n");
+        variants.add(latin1("the body with a trailing line feed: it was trimmed in transit", () -> latin1 + "\n"));
+        variants.add(latin1("the body with a trailing CR LF: it was trimmed in transit", () -> latin1 + "\r\n"));
+        variants.add(
+                latin1("the body without surrounding whitespace: a line break was added in transit", latin1::strip));
+        variants.add(latin1("the body with LF line breaks: they were converted to CR LF in transit", () -> unix));
+        variants.add(latin1(
+                "the body with CR LF line breaks: they were converted in transit", () -> unix.replace("\n", "\r\n")));
+        if (latin1.length() > BOM.length() && latin1.startsWith(BOM)) {
+            variants.add(latin1(
                     "the body without a byte-order mark: one was added in transit",
-                    Arrays.copyOfRange(received, BOM.length, received.length)));
+                    () -> latin1.substring(BOM.length())));
         } else {
-            add(
-                    forms,
-                    "the body with a byte-order mark: it was removed in transit",
-                    new String(BOM, StandardCharsets.ISO_8859_1) + latin1);
+            variants.add(latin1("the body with a byte-order mark: it was removed in transit", () -> BOM + latin1));
         }
     }
 
-    private static void add(List<Form> forms, String words, String latin1) {
-        forms.add(new Form(words, latin1.getBytes(StandardCharsets.ISO_8859_1)));
-    }
-
-    private static void addCharsetVariants(byte[] received, List<Form> forms) {
+    private static void addCharsetVariants(byte[] received, String text, List<Variant> variants) {
         for (String name : List.of("ISO-8859-1", "windows-1252", "GBK")) {
             Charset charset = Charset.forName(name);
-            forms.add(new Form(
+            variants.add(new Variant(
                     "the body in UTF-8: it was decoded as " + name + " and re-encoded in transit",
-                    new String(received, StandardCharsets.UTF_8).getBytes(charset)));
-            forms.add(new Form(
-                    "the body in UTF-8: it was converted to " + name,
-                    new String(received, charset).getBytes(StandardCharsets.UTF_8)));
-            forms.add(new Form(
-                    "the body in " + name + ": it was converted to UTF-8",
-                    new String(received, StandardCharsets.UTF_8).getBytes(charset)));
+                    () -> text.getBytes(charset)));
+            variants.add(utf8("the body in UTF-8: it was converted to " + name, () -> new String(received, charset)));
+            variants.add(
+                    new Variant("the body in " + name + ": it was converted to UTF-8", () -> text.getBytes(charset)));
         }
     }
 
-    private static void addJsonVariants(byte[] received, String text, List<Form> forms) {
+    private static void addJsonVariants(byte[] received, String text, List<Variant> variants) {
         JsonValue value;
         try {
             value = JsonReader.read(received);
@@ -93,41 +108,40 @@ public final class BodyForms {
             return;
         }
         String words = "the same JSON ";
-        forms.add(new Form(words + "without spaces: it was re-serialised in transit", Minifier.minify(received)));
+        String explanation = ": it was re-serialised in transit";
+        int lengthMax = Math.max(DEFAULT_BODY_LIMIT, GROWTH_MAX * received.length);
+        variants.add(new Variant(words + "without spaces" + explanation, () -> Minifier.minify(received)));
         for (JsonStyle style : JsonStyle.ALL) {
-            forms.add(new Form(
-                    words + style.words() + ": it was re-serialised in transit",
-                    style.write(value).getBytes(StandardCharsets.UTF_8)));
+            variants.add(utf8(
+                    words + style.words() + explanation,
+                    () -> style.write(value, lengthMax).orElse(text)));
         }
-        forms.add(new Form(
-                words + "with its slashes unescaped: it was re-serialised in transit",
-                text.replace("\\/", "/").getBytes(StandardCharsets.UTF_8)));
+        variants.add(utf8(words + "with its slashes unescaped" + explanation, () -> text.replace("\\/", "/")));
     }
 
-    private static void addFormVariants(String text, List<Form> forms) {
+    private static void addFormVariants(String text, List<Variant> variants) {
         if (!text.contains("=") || text.startsWith("{") || text.startsWith("<")) {
             return;
         }
         String words = "the same form ";
         String explanation = ": it was re-encoded in transit";
-        addText(forms, words + "with %20 for spaces" + explanation, text.replace("+", "%20"));
-        addText(forms, words + "with + for spaces" + explanation, text.replace("%20", "+"));
-        addText(forms, words + "with %2B for plus signs" + explanation, text.replace("+", "%2B"));
-        addText(forms, words + "with upper-case escapes" + explanation, escapes(text, true));
-        addText(forms, words + "with lower-case escapes" + explanation, escapes(text, false));
+        variants.add(utf8(words + "with %20 for spaces" + explanation, () -> text.replace("+", "%20")));
+        variants.add(utf8(words + "with + for spaces" + explanation, () -> text.replace("%20", "+")));
+        variants.add(utf8(words + "with %2B for plus signs" + explanation, () -> text.replace("+", "%2B")));
+        variants.add(utf8(words + "with upper-case escapes" + explanation, () -> escapes(text, true)));
+        variants.add(utf8(words + "with lower-case escapes" + explanation, () -> escapes(text, false)));
         try {
-            addText(forms, words + "decoded once more" + explanation, URLDecoder.decode(text, StandardCharsets.UTF_8));
-            addText(forms, words + "re-encoded" + explanation, reencoded(text));
+            String decoded = URLDecoder.decode(text, StandardCharsets.UTF_8);
+            variants.add(utf8(words + "decoded once more" + explanation, () -> decoded));
+            variants.add(utf8(words + "re-encoded" + explanation, () -> reencoded(text)));
         } catch (IllegalArgumentException e) {
-            addText(forms, words + "as it is" + explanation, text);
+            variants.add(utf8(words + "as it is" + explanation, () -> text));
         }
     }
 
     private static String escapes(String text, boolean isUpper) {
         return PERCENT.matcher(text)
-                .replaceAll(match -> isUpper
-                        ? match.group().toUpperCase(Locale.ROOT)
-                        : match.group().toLowerCase(Locale.ROOT));
+                .replaceAll(match -> isUpper ? LetterCase.upper(match.group()) : LetterCase.lower(match.group()));
     }
 
     private static String reencoded(String text) {
@@ -145,7 +159,11 @@ public final class BodyForms {
         return URLEncoder.encode(URLDecoder.decode(text, StandardCharsets.UTF_8), StandardCharsets.UTF_8);
     }
 
-    private static void addText(List<Form> forms, String words, String text) {
-        forms.add(new Form(words, text.getBytes(StandardCharsets.UTF_8)));
+    private static Variant latin1(String words, Supplier<String> text) {
+        return new Variant(words, () -> text.get().getBytes(StandardCharsets.ISO_8859_1));
+    }
+
+    private static Variant utf8(String words, Supplier<String> text) {
+        return new Variant(words, () -> text.get().getBytes(StandardCharsets.UTF_8));
     }
 }

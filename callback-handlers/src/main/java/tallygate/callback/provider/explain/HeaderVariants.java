@@ -77,9 +77,10 @@ record HeaderVariants(Predicate<RawRequest> hasValidSignature) {
     }
 
     private Optional<Finding> withoutDuplicate(RawRequest request) {
+        int attemptsLeft = Attempts.allowedFor(request);
         for (String name : repeated(request)) {
             List<String> values = request.headerValues(name);
-            for (int kept = 0; kept < values.size(); kept++) {
+            for (int kept = 0; kept < values.size() && attemptsLeft > 0; kept++, attemptsLeft--) {
                 if (hasValidSignature.test(request.withHeaders(keepOnly(request.headers(), name, kept)))) {
                     return Optional.of(new Finding(
                             Cause.HEADER_AMBIGUOUS,

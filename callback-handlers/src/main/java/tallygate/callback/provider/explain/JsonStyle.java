@@ -1,10 +1,10 @@
 package tallygate.callback.provider.explain;
 
-import java.math.BigDecimal;
-import java.math.RoundingMode;
-import java.util.ArrayList;
 import java.util.HexFormat;
+import java.util.Iterator;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
 import tallygate.callback.provider.read.JsonValue;
 import tallygate.callback.provider.read.JsonWriter;
 
@@ -44,45 +44,58 @@ record JsonStyle(
             new JsonStyle("indented by four", 4, " ", "", false, false, false),
             new JsonStyle("indented by four, slashes escaped, in ASCII", 4, " ", "", true, true, false));
 
-    String write(JsonValue value) {
-        return text(value, 1);
+    /** Empty if the text would be longer than this, as indentation can make it a hundredfold. */
+    Optional<String> write(JsonValue value, int lengthMax) {
+        var out = new StringBuilder();
+        append(out, value, 0, lengthMax);
+        return out.length() > lengthMax ? Optional.empty() : Optional.of(out.toString());
     }
 
-    private String text(JsonValue value, int level) {
-        return switch (value) {
-            case JsonValue.Text text -> quoted(text.value());
-            case JsonValue.Numeral numeral -> number(numeral.literal());
-            case JsonValue.Truth truth -> Boolean.toString(truth.value());
-            case JsonValue.Nothing _ -> "null";
-            case JsonValue.Items items ->
-                list(items.values().stream().map(v -> text(v, level + 1)).toList(), "[", "]", level);
-            case JsonValue.Fields fields -> {
-                List<String> members = new ArrayList<>();
-                fields.values()
-                        .forEach((name, member) ->
-                                members.add(quoted(name) + ":" + afterColon + text(member, level + 1)));
-                yield list(members, "{", "}", level);
+    private void append(StringBuilder out, JsonValue value, int level, int lengthMax) {
+        switch (value) {
+            case JsonValue.Text text -> out.append(quoted(text.value()));
+            case JsonValue.Numeral numeral -> out.append(number(numeral.literal()));
+            case JsonValue.Truth truth -> out.append(truth.value());
+            case JsonValue.Nothing _ -> out.append("null");
+            case JsonValue.Items items -> {
+                out.append('[');
+                appendEach(out, items.values(), level, lengthMax, item -> append(out, item, level + 1, lengthMax));
+                out.append(']');
             }
-        };
+            case JsonValue.Fields fields -> {
+                out.append('{');
+                appendEach(out, fields.values().entrySet(), level, lengthMax, member -> {
+                    out.append(quoted(member.getKey())).append(':').append(afterColon);
+                    append(out, member.getValue(), level + 1, lengthMax);
+                });
+                out.append('}');
+            }
+        }
     }
 
-    private String list(List<String> parts, String open, String close, int level) {
-        if (parts.isEmpty()) {
-            return open + close;
+    private <T> void appendEach(
+            StringBuilder out, Iterable<T> parts, int level, int lengthMax, Consumer<T> appendPart) {
+        Iterator<T> rest = parts.iterator();
+        while (rest.hasNext() && out.length() <= lengthMax) {
+            startLine(out, level + 1);
+            appendPart.accept(rest.next());
+            if (rest.hasNext()) {
+                out.append(',').append(afterComma);
+            } else {
+                startLine(out, level);
+            }
         }
-        String between = indent == 0 ? "," + afterComma : ",\n" + " ".repeat(indent * level);
-        String joined = String.join(between, parts);
-        return indent == 0
-                ? open + joined + close
-                : open + "\n" + " ".repeat(indent * level) + joined + "\n" + " ".repeat(indent * (level - 1)) + close;
+    }
+
+    private void startLine(StringBuilder out, int level) {
+        if (indent > 0) {
+            out.append('\n').repeat(' ', indent * level);
+        }
     }
 
     private String number(String literal) {
-        if (!padsDecimals || !literal.contains(".") || literal.contains("e") || literal.contains("E")) {
-            return literal;
-        }
-        BigDecimal number = new BigDecimal(literal);
-        return number.scale() < 2 ? number.setScale(2, RoundingMode.UNNECESSARY).toPlainString() : literal;
+        boolean hasOneDecimal = literal.startsWith(".", literal.length() - 2);
+        return padsDecimals && hasOneDecimal ? literal + "0" : literal;
     }
 
     private String quoted(String text) {

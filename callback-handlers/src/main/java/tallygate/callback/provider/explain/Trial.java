@@ -127,9 +127,7 @@ public record Trial(BoundProvider provider, Optional<String> publicUrl) {
     }
 
     private Optional<Finding> alteredBody(RawRequest request) {
-        return BodyForms.of(request.body()).stream()
-                .filter(form -> hasValidSignature(request.withBody(form.body())))
-                .findFirst()
+        return BodyForms.find(request.body(), form -> hasValidSignature(request.withBody(form.body())))
                 .map(form -> new Finding(
                         Cause.BODY_ALTERED,
                         "the signature matches " + form.words() + "; received " + describe(request.body()) + "; signed "

@@ -5,6 +5,8 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import tallygate.signature.RawRequest;
 
 /** Lists what a URL may have been before a proxy rewrote it, so that each variant can be verified. */
@@ -15,16 +17,14 @@ public final class UrlForms {
 
     private UrlForms() {}
 
-    /** Every URL that differs from the one that was tried. */
+    /** The likeliest URLs that differ from the one that was tried; fewer for a large request. */
     public static Set<String> of(RawRequest request, Optional<String> publicUrl) {
-        Set<String> urls = new LinkedHashSet<>();
-        for (String authority : authorities(request)) {
-            for (String scheme : List.of("https", "http")) {
-                for (String target : targets(request)) {
-                    urls.add(scheme + "://" + authority + target);
-                }
-            }
-        }
+        Set<String> targets = targets(request);
+        Set<String> urls = authorities(request).stream()
+                .flatMap(authority -> Stream.of("https://" + authority, "http://" + authority))
+                .flatMap(origin -> targets.stream().map(target -> origin + target))
+                .limit(Attempts.allowedFor(request))
+                .collect(Collectors.toCollection(LinkedHashSet::new));
         publicUrl.ifPresent(url -> {
             urls.add(url.endsWith("/") ? url.substring(0, url.length() - 1) : url + "/");
             urls.add(url.startsWith("https:") ? "http:" + url.substring(6) : "https:" + url.substring(5));

@@ -4,7 +4,6 @@ import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.StringJoiner;
@@ -18,6 +17,7 @@ import tallygate.callback.provider.EndpointOptions.Environment;
 import tallygate.callback.provider.Finding;
 import tallygate.callback.provider.Judgement;
 import tallygate.callback.provider.read.JsonWriter;
+import tallygate.signature.LetterCase;
 import tallygate.signature.RawRequest;
 import tallygate.signature.Reason;
 
@@ -96,7 +96,7 @@ public final class JudgementReport {
                 ? new Finding(
                         Finding.Cause.WRONG_MODE,
                         "it is valid for endpoint " + name + ", which is for "
-                                + other.environment().name().toLowerCase(Locale.ROOT)
+                                + LetterCase.lower(other.environment().name())
                                 + ": the provider's other environment calls this URL")
                 : new Finding(
                         Finding.Cause.WRONG_KEY,
@@ -157,11 +157,12 @@ public final class JudgementReport {
                 .text("effectWithoutAmount", event.amountMinor().isPresent() ? "" : effectKey)
                 .text(
                         "announces",
-                        event.facts().announcement().direction().name().toLowerCase(Locale.ROOT))
+                        LetterCase.lower(
+                                event.facts().announcement().direction().name()))
                 .text("paymentId", event.facts().paymentId())
                 .text(
                         "amountBasis",
-                        event.facts().basis().name().toLowerCase(Locale.ROOT).replace('_', '-'))
+                        LetterCase.lower(event.facts().basis().name()).replace('_', '-'))
                 .raw("test", Boolean.toString(event.facts().mode() == PaymentFacts.Mode.TEST))
                 .text("hold", event.hold())
                 .end();

@@ -5,13 +5,13 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import tallygate.callback.provider.read.JsonReader;
 import tallygate.callback.provider.read.JsonValue;
 import tallygate.callback.provider.read.Moments;
 import tallygate.callback.provider.read.UnreadableException;
 import tallygate.signature.Header;
+import tallygate.signature.LetterCase;
 import tallygate.signature.RawRequest;
 
 /**
@@ -48,7 +48,7 @@ public record RecordedRequest(String endpoint, Optional<Instant> at, RawRequest 
         String method = request.scalarAt("/method");
         String rest = url.substring(target);
         return new RawRequest(
-                method.isEmpty() ? "POST" : method.toUpperCase(Locale.ROOT),
+                method.isEmpty() ? "POST" : LetterCase.upper(method),
                 url.substring(0, slashes),
                 url.substring(slashes + 3, target),
                 rest.startsWith("/") ? rest : "/" + rest,

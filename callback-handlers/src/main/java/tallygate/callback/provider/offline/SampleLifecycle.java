@@ -11,7 +11,6 @@ import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.OptionalLong;
@@ -25,6 +24,7 @@ import org.snakeyaml.engine.v2.api.LoadSettings;
 import tallygate.callback.provider.SampleEvent;
 import tallygate.callback.provider.read.AmountUnit;
 import tallygate.callback.provider.read.Amounts;
+import tallygate.signature.LetterCase;
 
 /** The sample webhooks of one payment with a partial refund and a dispute, from {@code lifecycles.yaml}. */
 public final class SampleLifecycle {
@@ -73,14 +73,12 @@ public final class SampleLifecycle {
 
     /** The currency of the payment's webhooks. */
     public String currency(Payment payment) {
-        return payment.currency().isEmpty()
-                ? text(definition, "currency")
-                : payment.currency().toUpperCase(Locale.ROOT);
+        return payment.currency().isEmpty() ? text(definition, "currency") : LetterCase.upper(payment.currency());
     }
 
     /** What a {@link CallbackMaker} signs; empty if the provider reports no such step. */
     public List<SampleEvent> events(Step step, Payment payment, Instant at) {
-        if (!(definition.get(step.name().toLowerCase(Locale.ROOT)) instanceof List<?> webhooks)) {
+        if (!LetterCase.lower((definition.get(step.name())) instanceof List<?> webhooks)) {
             return List.of();
         }
         List<SampleEvent> events = new ArrayList<>();
@@ -126,7 +124,7 @@ public final class SampleLifecycle {
         values.put(
                 "refund-share", Long.toString(Math.round(WHOLE_SHARE * payment.refundMinor() / payment.amountMinor())));
         values.put("currency", currency);
-        values.put("currency-lower", currency.toLowerCase(Locale.ROOT));
+        values.put("currency-lower", LetterCase.lower(currency));
         values.put("time", at.truncatedTo(ChronoUnit.SECONDS).toString());
         values.put("epoch", Long.toString(at.getEpochSecond()));
         return values;
@@ -138,8 +136,7 @@ public final class SampleLifecycle {
         if (definition.get("decimals") instanceof Map<?, ?> own) {
             own.forEach((currency, digits) -> decimals.put(currency.toString(), (Integer) digits));
         }
-        return new Amounts(
-                unit.isEmpty() ? AmountUnit.MINOR : AmountUnit.valueOf(unit.toUpperCase(Locale.ROOT)), decimals);
+        return new Amounts(unit.isEmpty() ? AmountUnit.MINOR : AmountUnit.valueOf(LetterCase.upper(unit)), decimals);
     }
 
     /** Leaves {@code ${signature}} to the signer. */

@@ -5,7 +5,6 @@ import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import tallygate.callback.outbound.Destination;
@@ -15,6 +14,7 @@ import tallygate.callback.provider.StatementSource;
 import tallygate.callback.provider.read.JsonReader;
 import tallygate.callback.provider.read.JsonValue;
 import tallygate.callback.provider.read.UnreadableException;
+import tallygate.signature.LetterCase;
 
 /**
  * Downloads Alipay's statements ({@code alipay.data.dataservice.bill.downloadurl.query}). The signed response has a URL
@@ -70,10 +70,10 @@ final class AlipayStatements implements StatementSource {
         JsonValue answer = JsonReader.read(node.get());
         String code = answer.scalarAt("/code");
         String detail = answer.scalarAt("/sub_code");
-        if (detail.toUpperCase(Locale.ROOT).endsWith("NO_BILL_DATA")) {
+        if (LetterCase.upper(detail).endsWith("NO_BILL_DATA")) {
             return new Fetched.NothingThatDay("Alipay has no bill data for " + wanted.day());
         }
-        if (NOT_READY_CODES.contains(detail.toLowerCase(Locale.ROOT))) {
+        if (NOT_READY_CODES.contains(LetterCase.lower(detail))) {
             return new Fetched.NotYet("Alipay has no bill for " + wanted.day() + " (yet)", MAY_BE_EMPTY, POLL_INTERVAL);
         }
         if (!code.equals("10000")) {

@@ -4,13 +4,13 @@ import java.net.URI;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import tallygate.callback.outbound.Destination;
 import tallygate.callback.outbound.OutboundRequest;
 import tallygate.signature.Header;
+import tallygate.signature.LetterCase;
 
 /**
  * The address of a provider's API, and the headers that every request to it carries.
@@ -74,7 +74,7 @@ record Api(URI base, boolean isConfigured, List<Header> headers) {
         URI url = URI.create(base + resource);
         return isConfigured
                 ? new Destination.Configured(url)
-                : new Destination.Listed(url, Set.of(base.getHost().toLowerCase(Locale.ROOT)));
+                : new Destination.Listed(url, Set.of(LetterCase.lower(base.getHost())));
     }
 
     /** The full path and query of a resource, which some providers require to be signed. */

@@ -1,6 +1,5 @@
 package tallygate.callback.provider.query;
 
-import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
@@ -16,6 +15,7 @@ import tallygate.callback.PaymentEvent;
 import tallygate.callback.PaymentFacts;
 import tallygate.callback.provider.read.AmountUnit;
 import tallygate.callback.provider.read.Amounts;
+import tallygate.callback.provider.read.Decimals;
 import tallygate.callback.provider.read.EventDraft;
 import tallygate.callback.provider.read.JsonValue;
 import tallygate.callback.provider.read.JsonWriter;
@@ -192,8 +192,8 @@ record GooglePlayOrder(JsonValue order, JsonValue purchase) {
                 || !nanos.matches("[0-9]{0,9}")) {
             return "";
         }
-        return new BigDecimal("0" + units)
-                .add(new BigDecimal("0" + nanos).movePointLeft(NANO_DIGITS))
+        return Decimals.parse("0" + units)
+                .add(Decimals.parse("0" + nanos).movePointLeft(NANO_DIGITS))
                 .stripTrailingZeros()
                 .toPlainString();
     }

@@ -15,6 +15,7 @@ import tallygate.callback.provider.QueryTools;
 import tallygate.callback.provider.StateQuery;
 import tallygate.callback.provider.read.AmountUnit;
 import tallygate.callback.provider.read.Amounts;
+import tallygate.callback.provider.read.Decimals;
 import tallygate.callback.provider.read.EventDraft;
 import tallygate.callback.provider.read.JsonValue;
 import tallygate.callback.provider.read.Moments;
@@ -193,7 +194,7 @@ final class LinePayQuery implements StateQuery {
             if (!amount.matches("[0-9]{1,15}(\\.[0-9]{1,4})?")) {
                 throw ApiJson.missing("amount");
             }
-            sum = sum.add(new BigDecimal(amount));
+            sum = sum.add(Decimals.parse(amount));
         }
         return sum.toPlainString();
     }

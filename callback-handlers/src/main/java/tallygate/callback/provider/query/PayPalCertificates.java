@@ -10,7 +10,6 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import javax.net.ssl.TrustManager;
@@ -21,6 +20,7 @@ import tallygate.callback.outbound.OutboundLimits;
 import tallygate.callback.outbound.OutboundRequest;
 import tallygate.callback.provider.CertificateSource;
 import tallygate.callback.provider.QueryTools;
+import tallygate.signature.LetterCase;
 import tallygate.signature.ProviderCertificate;
 import tallygate.signature.RawRequest;
 import tallygate.signature.TrustedRoots;
@@ -73,7 +73,7 @@ final class PayPalCertificates implements CertificateSource {
             String path = url.getRawPath() == null ? "" : url.getRawPath();
             return "https".equals(url.getScheme())
                     && url.getHost() != null
-                    && hosts.contains(url.getHost().toLowerCase(Locale.ROOT))
+                    && hosts.contains(LetterCase.lower(url.getHost()))
                     && url.getPort() < 0
                     && url.getRawUserInfo() == null
                     && url.getRawQuery() == null

@@ -22,6 +22,7 @@ import java.util.stream.Stream;
 import tallygate.callback.outbound.OutboundRequest;
 import tallygate.callback.provider.QueryTools;
 import tallygate.callback.provider.StatementSource;
+import tallygate.callback.provider.read.Decimals;
 import tallygate.callback.provider.read.JsonValue;
 import tallygate.callback.provider.read.Moments;
 import tallygate.callback.provider.read.UnreadableException;
@@ -228,9 +229,9 @@ final class PayPalTransactions implements StatementSource {
 
     private static void row(StringBuilder text, JsonValue detail) throws UnreadableException {
         String info = "/transaction_info/";
-        BigDecimal gross = new BigDecimal(detail.scalarAt(info + "transaction_amount/value"));
+        BigDecimal gross = Decimals.parse(detail.scalarAt(info + "transaction_amount/value"));
         String feeText = detail.scalarAt(info + "fee_amount/value");
-        BigDecimal fee = feeText.isEmpty() ? BigDecimal.ZERO : new BigDecimal(feeText);
+        BigDecimal fee = feeText.isEmpty() ? BigDecimal.ZERO : Decimals.parse(feeText);
         String at = timestamp(detail.scalarAt(info + "transaction_initiation_date"));
         line(
                 text,

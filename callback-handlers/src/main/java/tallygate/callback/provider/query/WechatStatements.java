@@ -9,7 +9,6 @@ import java.security.MessageDigest;
 import java.time.Duration;
 import java.util.HexFormat;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.zip.GZIPInputStream;
 import tallygate.callback.provider.QueryTools;
@@ -17,6 +16,7 @@ import tallygate.callback.provider.StatementSource;
 import tallygate.callback.provider.read.JsonValue;
 import tallygate.callback.provider.read.UnreadableException;
 import tallygate.signature.HashAlgorithm;
+import tallygate.signature.LetterCase;
 
 /**
  * Downloads WeChat Pay's trade and fund statements (pay.weixin.qq.com, merchant/4012556654, partner/4012760535). The
@@ -78,7 +78,7 @@ final class WechatStatements implements StatementSource {
             return new Fetched.NotYet("WeChat Pay is generating the statement", "", POLL_INTERVAL);
         }
         Optional<String> file = wechat.api().resourceOf(answer.scalarAt("/download_url"));
-        String sha1 = answer.scalarAt("/hash_value").toLowerCase(Locale.ROOT);
+        String sha1 = LetterCase.lower(answer.scalarAt("/hash_value"));
         boolean isKnownHash = answer.scalarAt("/hash_type").equals("SHA1") && sha1.matches("[0-9a-f]{40}");
         if (!response.isSuccess() || file.isEmpty() || !isKnownHash) {
             return Fetched.Failed.later("WeChat Pay returned HTTP " + response.status() + " " + code

@@ -2,11 +2,11 @@ package tallygate.callback.provider.read;
 
 import java.math.BigDecimal;
 import java.util.Currency;
-import java.util.Locale;
 import java.util.Map;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.regex.Pattern;
+import tallygate.signature.LetterCase;
 
 /**
  * Converts provider amounts to ISO 4217 minor units without floating point.
@@ -33,7 +33,7 @@ public record Amounts(AmountUnit unit, Map<String, Integer> decimals) {
 
     /** Normalises a three-letter currency code to upper case; empty for anything else. */
     public static String currency(String written) {
-        String code = written.strip().toUpperCase(Locale.ROOT);
+        String code = LetterCase.upper(written.strip());
         return code.length() == 3 && isLetter(code.charAt(0)) && isLetter(code.charAt(1)) && isLetter(code.charAt(2))
                 ? code
                 : "";
@@ -66,7 +66,7 @@ public record Amounts(AmountUnit unit, Map<String, Integer> decimals) {
         if (!PLAIN.matcher(text).matches()) {
             return OptionalLong.empty();
         }
-        BigDecimal written = new BigDecimal(text);
+        BigDecimal written = Decimals.parse(text);
         OptionalInt iso = isoDecimals(currency);
         if (iso.isEmpty()) {
             return unit == AmountUnit.MINOR && written.scale() == 0 ? exactly(written) : OptionalLong.empty();

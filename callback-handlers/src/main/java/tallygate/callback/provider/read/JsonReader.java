@@ -20,7 +20,6 @@ import java.util.SequencedMap;
  */
 public final class JsonReader {
     static final int DEPTH_MAX = 64;
-    private static final int NUMBER_CHARACTERS_MAX = 400;
     private static final int NAME_CHARACTERS_MAX = 1_000;
     private static final int STRING_CHARACTERS_MAX = 8_000_000;
     private static final int TOKENS_MAX = 500_000;
@@ -29,7 +28,7 @@ public final class JsonReader {
     private static final JsonFactory FACTORY = new JsonFactoryBuilder()
             .streamReadConstraints(StreamReadConstraints.builder()
                     .maxNestingDepth(DEPTH_MAX)
-                    .maxNumberLength(NUMBER_CHARACTERS_MAX)
+                    .maxNumberLength(Decimals.LENGTH_MAX)
                     .maxNameLength(NAME_CHARACTERS_MAX)
                     .maxStringLength(STRING_CHARACTERS_MAX)
                     .maxTokenCount(TOKENS_MAX)

@@ -4,9 +4,9 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.HexFormat;
-import java.util.Locale;
 import tallygate.signature.AeadCipher;
 import tallygate.signature.HashAlgorithm;
+import tallygate.signature.LetterCase;
 import tallygate.signature.Sm4Gcm;
 
 /** The rules of WeChat Pay API v3 that apply to both callbacks and API responses. */
@@ -28,7 +28,7 @@ public final class WechatSigning {
     /** Ignores case and leading zeros in a hexadecimal certificate serial. A public key id is unchanged. */
     public static String normalizeKeyId(String id) {
         boolean isSerial = !id.isEmpty() && id.chars().allMatch(HexFormat::isHexDigit);
-        return isSerial ? id.toUpperCase(Locale.ROOT).replaceFirst("^0+(?=.)", "") : id;
+        return isSerial ? LetterCase.upper(id).replaceFirst("^0+(?=.)", "") : id;
     }
 
     /** The cipher of the SM variant. Its key is the first half of the API key's SM3 digest. */

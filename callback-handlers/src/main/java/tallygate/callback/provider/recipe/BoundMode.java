@@ -110,10 +110,8 @@ record BoundMode(Mode mode, List<KeyVerifier> verifiers) {
                 scope.secret(verifier.secret());
                 parts = content.render(scope);
             }
-            for (byte[] signature : signatures) {
-                if (verifier.check().matches(algorithm, signature, parts)) {
-                    return Optional.of(verifier);
-                }
+            if (verifier.check().matches(algorithm, signatures, parts)) {
+                return Optional.of(verifier);
             }
         }
         return Optional.empty();

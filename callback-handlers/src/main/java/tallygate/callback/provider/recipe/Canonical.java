@@ -5,12 +5,12 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Locale;
 import java.util.Set;
 import java.util.StringJoiner;
 import tallygate.callback.provider.read.FormFields;
 import tallygate.callback.provider.read.JsonValue;
 import tallygate.callback.provider.read.UnreadableException;
+import tallygate.signature.LetterCase;
 
 /**
  * Builds the canonical string of fields that a provider signs.
@@ -58,8 +58,7 @@ record Canonical(Of of, Set<String> except, String prefix, Order order, boolean 
         switch (order) {
             case RECEIVED -> {}
             case NAME -> chosen.sort(Comparator.comparing(FormFields.Field::name));
-            case NAME_NOCASE ->
-                chosen.sort(Comparator.comparing(field -> field.name().toLowerCase(Locale.ROOT)));
+            case NAME_NOCASE -> chosen.sort(LetterCase.comparingLower(FormFields.Field::name));
         }
         StringJoiner out = new StringJoiner(join);
         chosen.forEach(field -> out.add(written(field)));

@@ -1,8 +1,8 @@
 package tallygate.callback.provider.recipe;
 
-import java.math.BigDecimal;
 import java.util.List;
 import java.util.regex.Pattern;
+import tallygate.callback.provider.read.Decimals;
 import tallygate.callback.provider.read.UnreadableException;
 
 /** The condition of a rule. All tests must match; an empty list always matches. */
@@ -100,6 +100,6 @@ record Condition(List<Test> tests) {
     private static boolean exceeds(String value, String other) {
         return NUMBER.matcher(value).matches()
                 && NUMBER.matcher(other).matches()
-                && new BigDecimal(value).compareTo(new BigDecimal(other)) > 0;
+                && Decimals.parse(value).compareTo(Decimals.parse(other)) > 0;
     }
 }

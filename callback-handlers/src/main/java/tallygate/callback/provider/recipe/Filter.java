@@ -6,12 +6,13 @@ import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.HexFormat;
-import java.util.Locale;
 import java.util.Map;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
+import tallygate.callback.provider.read.Decimals;
 import tallygate.callback.provider.read.Minifier;
 import tallygate.signature.HashAlgorithm;
+import tallygate.signature.LetterCase;
 
 /** A transformation of a template value: {@code upper}, {@code sha256}, {@code hex} and so on. */
 @FunctionalInterface
@@ -19,8 +20,8 @@ interface Filter {
     byte[] apply(byte[] value);
 
     Map<String, Filter> PLAIN = Map.ofEntries(
-            Map.entry("upper", text(t -> t.toUpperCase(Locale.ROOT))),
-            Map.entry("lower", text(t -> t.toLowerCase(Locale.ROOT))),
+            Map.entry("upper", text(LetterCase::upper)),
+            Map.entry("lower", text(LetterCase::lower)),
             Map.entry("reverse", text(t -> new StringBuilder(t).reverse().toString())),
             Map.entry("last-slash", text(t -> t.substring(t.lastIndexOf('/') + 1))),
             Map.entry("trim-zero", text(Filter::withoutSecondZero)),
@@ -69,15 +70,14 @@ interface Filter {
 
     /** PayU Latam's rule: two decimals, but one when the second is zero. */
     private static String withoutSecondZero(String amount) {
-        try {
-            BigDecimal value = new BigDecimal(amount);
-            BigDecimal two = value.scale() < 2 ? value.setScale(2) : value;
-            boolean endsInZero =
-                    two.scale() == 2 && two.unscaledValue().mod(BigInteger.TEN).signum() == 0;
-            return endsInZero ? two.setScale(1).toPlainString() : two.toPlainString();
-        } catch (NumberFormatException e) {
-            return amount;
-        }
+        return Decimals.read(amount).map(Filter::withoutSecondZero).orElse(amount);
+    }
+
+    private static String withoutSecondZero(BigDecimal value) {
+        BigDecimal two = value.scale() < 2 ? value.setScale(2) : value;
+        boolean endsInZero =
+                two.scale() == 2 && two.unscaledValue().mod(BigInteger.TEN).signum() == 0;
+        return endsInZero ? two.setScale(1).toPlainString() : two.toPlainString();
     }
 
     /** Escapes a string like PHP's {@code json_encode} with unescaped slashes and Unicode, without the quotes. */

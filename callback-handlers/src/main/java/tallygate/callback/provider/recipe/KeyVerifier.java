@@ -16,21 +16,28 @@ record KeyVerifier(HeldKey key, String secret, Check check) {
     /** The prefix of ids derived from a key that has no provider-assigned id. */
     static final String DERIVED_ID_PREFIX = "key:";
 
-    /** Verifies a signature over the content. */
+    /** Verifies whether any of the signatures is over the content. */
     @FunctionalInterface
     interface Check {
-        boolean matches(Algorithm algorithm, byte[] signature, byte[][] content);
+        boolean matches(Algorithm algorithm, List<byte[]> signatures, byte[][] content);
     }
 
     /** For digests and tokens whose content includes the secret. */
-    static final Check UNKEYED = (algorithm, signature, content) -> switch (algorithm) {
-        case Algorithm.Plain plain -> MessageDigest.isEqual(plain.hash().of(content), signature);
-        case Algorithm.Equal _ -> MessageDigest.isEqual(Template.joined(List.of(content)), signature);
+    static final Check UNKEYED = (algorithm, signatures, content) -> switch (algorithm) {
+        case Algorithm.Plain plain -> isAmong(plain.hash().of(content), signatures);
+        case Algorithm.Equal _ -> isAmong(Template.joined(List.of(content)), signatures);
         case Algorithm.Keyed _, Algorithm.Public _ -> false;
     };
 
     static Check verifying(SignatureVerifier verifier) {
-        return (_, signature, content) -> verifier.verify(Template.joined(List.of(content)), signature);
+        return (_, signatures, content) -> {
+            byte[] signed = Template.joined(List.of(content));
+            return signatures.stream().anyMatch(signature -> verifier.verify(signed, signature));
+        };
+    }
+
+    static boolean isAmong(byte[] expected, List<byte[]> signatures) {
+        return signatures.stream().anyMatch(signature -> MessageDigest.isEqual(expected, signature));
     }
 
     /** Empty if the secret is not valid in this decoding. */
@@ -38,7 +45,8 @@ record KeyVerifier(HeldKey key, String secret, Check check) {
         return decoding.decode(secret)
                 .filter(bytes -> bytes.length > 0)
                 .map(algorithm.hash()::keyed)
-                .map(hmac -> new KeyVerifier(key, secret, (_, signature, content) -> hmac.matches(signature, content)));
+                .map(hmac ->
+                        new KeyVerifier(key, secret, (_, signatures, content) -> hmac.matchesAny(signatures, content)));
     }
 
     /** A copy that matches any key id. */

@@ -11,7 +11,6 @@ import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -25,6 +24,7 @@ import tallygate.callback.provider.read.JsonWriter;
 import tallygate.callback.provider.read.UnreadableException;
 import tallygate.signature.HashAlgorithm;
 import tallygate.signature.Header;
+import tallygate.signature.LetterCase;
 import tallygate.signature.RawRequest;
 
 /**
@@ -129,7 +129,7 @@ final class RecipeCallbackGenerator implements CallbackMaker {
         putUnlessEmpty(values, "currency", event.currency());
         String currency = values.getOrDefault("currency", DEFAULT_CURRENCY);
         values.put("iso-currency", currency);
-        values.put("currency-lower", currency.toLowerCase(Locale.ROOT));
+        values.put("currency-lower", LetterCase.lower(currency));
         values.put("event", event.eventId());
         values.put("order", event.orderId());
         values.put("transaction", transactionId(event));

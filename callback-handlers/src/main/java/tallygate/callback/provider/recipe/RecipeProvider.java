@@ -2,7 +2,6 @@ package tallygate.callback.provider.recipe;
 
 import java.time.Instant;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -17,6 +16,7 @@ import tallygate.callback.provider.HeldKey;
 import tallygate.callback.provider.Judgement;
 import tallygate.callback.provider.Resigner;
 import tallygate.callback.provider.read.UnreadableException;
+import tallygate.signature.LetterCase;
 import tallygate.signature.RawRequest;
 import tallygate.signature.Reason;
 
@@ -160,7 +160,7 @@ final class RecipeProvider implements BoundProvider {
 
     @Override
     public String asWritten(String currency) {
-        return recipe.currencySpelling() == Recipe.Spelling.LOWER ? currency.toLowerCase(Locale.ROOT) : currency;
+        return recipe.currencySpelling() == Recipe.Spelling.LOWER ? LetterCase.lower(currency) : currency;
     }
 
     @Override

@@ -1,7 +1,6 @@
 package tallygate.callback.provider.recipe;
 
 import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -130,12 +129,10 @@ record RecipeResigner(Endpoint endpoint, List<BoundMode> modes, Optional<Callbac
         if (isPublicKey(mode)) {
             byte[][] content = variant.content().render(received);
             return verifiersOf(mode).stream()
-                    .anyMatch(key -> signatures.stream()
-                            .anyMatch(signature ->
-                                    key.check().matches(mode.algorithm().byDefault(), signature, content)));
+                    .anyMatch(key -> key.check().matches(mode.algorithm().byDefault(), signatures, content));
         }
         byte[] expected = Signer.symmetric(valid.secret(), variant.decoding()).sign(mode, variant.content(), received);
-        return signatures.stream().anyMatch(signature -> MessageDigest.isEqual(signature, expected));
+        return KeyVerifier.isAmong(expected, signatures);
     }
 
     /** The key that signed the request comes last, because some libraries read only the last signature. */

@@ -3,10 +3,10 @@ package tallygate.callback.provider.recipe;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import tallygate.callback.provider.EndpointOptions;
 import tallygate.callback.provider.Finding;
@@ -16,6 +16,7 @@ import tallygate.callback.provider.explain.UrlForms;
 import tallygate.callback.provider.read.UnreadableException;
 import tallygate.signature.HashAlgorithm;
 import tallygate.signature.Header;
+import tallygate.signature.LetterCase;
 import tallygate.signature.RawRequest;
 
 /** Diagnoses a rejection by undoing common in-transit changes. Not on the hot path. */
@@ -103,7 +104,7 @@ record RejectionDiagnosis(Recipe recipe, Endpoint endpoint, List<BoundMode> mode
     }
 
     private static String letters(String name) {
-        return name.toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9]", "");
+        return LetterCase.lower(name).replaceAll("[^a-z0-9]", "");
     }
 
     private List<Finding> diagnoseMismatch(RawRequest request) {
@@ -149,17 +150,14 @@ record RejectionDiagnosis(Recipe recipe, Endpoint endpoint, List<BoundMode> mode
     }
 
     private Optional<Finding> alteredBody(RawRequest request) {
-        for (BodyForms.Form form : BodyForms.of(request.body())) {
-            Optional<SignatureResult.Valid> signed = verify(request.withBody(form.body()), endpoint, modes);
-            if (signed.isPresent()) {
-                return Optional.of(new Finding(
+        Function<BodyForms.Form, Optional<SignatureResult.Valid>> signed =
+                form -> verify(request.withBody(form.body()), endpoint, modes);
+        return BodyForms.find(request.body(), form -> signed.apply(form).isPresent())
+                .map(form -> new Finding(
                         Cause.BODY_ALTERED,
-                        "key " + signed.get().keyId() + " matches " + form.words() + "; received "
+                        "key " + signed.apply(form).orElseThrow().keyId() + " matches " + form.words() + "; received "
                                 + request.body().length + " bytes, SHA-256 " + digest(request.body()) + "; signed "
                                 + form.body().length + " bytes, SHA-256 " + digest(form.body())));
-            }
-        }
-        return Optional.empty();
     }
 
     private Optional<Finding> rewrittenUrl(RawRequest request) {

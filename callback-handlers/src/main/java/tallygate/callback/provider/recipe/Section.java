@@ -5,7 +5,6 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -14,6 +13,7 @@ import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import tallygate.callback.provider.read.Moments;
+import tallygate.signature.LetterCase;
 
 /** Reads one mapping of a definition file. Unread keys are errors, and every error has a path and line. */
 final class Section {
@@ -226,7 +226,7 @@ final class Section {
     }
 
     static String yamlName(Enum<?> constant) {
-        return constant.name().toLowerCase(Locale.ROOT).replace('_', '-');
+        return LetterCase.lower(constant.name()).replace('_', '-');
     }
 
     /** Parses a value and records a failure as an error. */

@@ -7,17 +7,13 @@ import java.net.URLEncoder;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.util.stream.Collectors;
-import org.junit.jupiter.api.Tag;
+import tallygate.callback.FuzzTargets;
 
-/**
- * Any bytes at all are read or refused, and never end in another exception. A normal test run tries the recorded inputs;
- * {@code JAZZER_FUZZ=1} with one of these tests searches for new ones.
- */
-@Tag("scales")
-class ParsersFuzzTest {
+/** Any bytes at all are read or refused, and never end in another exception. */
+class ParsersFuzzTest extends FuzzTargets {
     private static final int BYTES_MAX = 20_000;
 
-    @FuzzTest(maxDuration = "60s")
+    @FuzzTest
     void json(byte[] document) {
         if (document.length > BYTES_MAX) {
             return;
@@ -32,7 +28,7 @@ class ParsersFuzzTest {
         }
     }
 
-    @FuzzTest(maxDuration = "60s")
+    @FuzzTest
     void form(byte[] document) {
         for (Charset charset : new Charset[] {StandardCharsets.UTF_8, Charset.forName("GBK")}) {
             try {
@@ -47,7 +43,7 @@ class ParsersFuzzTest {
         }
     }
 
-    @FuzzTest(maxDuration = "60s")
+    @FuzzTest
     void xml(byte[] document) {
         try {
             assertThat(XmlReader.read(document).name()).isNotEmpty();
@@ -57,7 +53,7 @@ class ParsersFuzzTest {
         }
     }
 
-    @FuzzTest(maxDuration = "60s")
+    @FuzzTest
     void amountsAndTimes(byte[] document) {
         String text = new String(document, StandardCharsets.UTF_8);
         for (AmountUnit unit : AmountUnit.values()) {
@@ -65,6 +61,8 @@ class ParsersFuzzTest {
                     .minor(text, "USD")
                     .ifPresent(minor -> assertThat(text).matches("-?[0-9.]+"));
         }
+        Decimals.read(text)
+                .ifPresent(number -> assertThat(number.toPlainString()).hasSizeLessThan(1_000));
         assertThat(Moments.iso(text)).isNotNull();
         assertThat(Moments.epochEither(text)).isNotNull();
         assertThat(Amounts.currency(text)).matches("|[A-Z]{3}");

@@ -5,13 +5,13 @@ import java.security.MessageDigest;
 import java.security.SecureRandom;
 import java.util.Arrays;
 import java.util.Base64;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.Semaphore;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.bouncycastle.crypto.generators.Argon2BytesGenerator;
 import org.bouncycastle.crypto.params.Argon2Parameters;
+import tallygate.signature.LetterCase;
 
 /**
  * Argon2id (RFC 9106) in PHC form, with OWASP's recommended costs: 19 MiB, 2 passes, 1 lane. At most two hashes run at
@@ -52,7 +52,7 @@ public final class Passwords {
         if (length < LENGTH_MIN || length > LENGTH_MAX) {
             return Optional.of("password.length");
         }
-        if (password.toLowerCase(Locale.ROOT).contains(userName)) {
+        if (LetterCase.lower(password).contains(userName)) {
             return Optional.of("password.name");
         }
         return password.codePoints().distinct().count() < 5 ? Optional.of("password.plain") : Optional.empty();

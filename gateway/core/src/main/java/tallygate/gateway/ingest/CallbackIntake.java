@@ -117,7 +117,7 @@ public final class CallbackIntake implements RequestHandler {
         rateLimiter = new RejectionRateLimiter(rejectionLimits.rates(), runtime.nanos());
         monitors = new RejectionMonitors(rejectionLimits.alarm(), runtime.alerts(), runtime.meters());
         verifier = new CallbackVerifier(submitter, unsignedNotifications, rejections, rateLimiter, certificates);
-        verifyPool = new VerifyPool(limits.verifyThreads(), limits.verifyQueue());
+        verifyPool = new VerifyPool(limits.verifyThreads(), limits.verifyQueue(), limits.largeBodyBytes());
         router = router(table);
         this.table = table;
         registerGauges();
@@ -213,7 +213,7 @@ public final class CallbackIntake implements RequestHandler {
         } else if (writers.areOverloaded()) {
             // Shed before verifying, to save CPU for the callbacks that can be stored.
             exchange.retryLater(ShedReason.QUEUE_FULL);
-        } else if (endpoint.bound().isSlow()) {
+        } else if (endpoint.bound().isSlow() || VerifyPool.isLarge(request.body().length)) {
             verifyOnPool(exchange);
         } else {
             verifier.verify(exchange);
@@ -267,7 +267,7 @@ public final class CallbackIntake implements RequestHandler {
      */
     public void drain(Duration timeout) throws InterruptedException {
         TimeLeft left = new TimeLeft(runtime.nanos(), timeout);
-        verifyPool.close(left.remaining());
+        verifyPool.close(left);
         writers.drain(left, LAST_CALL_TIMEOUT);
         rejections.close(left.remaining());
         duplicateCounter.close(left.remaining());
@@ -306,7 +306,7 @@ public final class CallbackIntake implements RequestHandler {
                 verifier.verify(exchange);
             }
         };
-        if (!verifyPool.run(verification)) {
+        if (!verifyPool.run(exchange.request().body().length, verification)) {
             exchange.retryLater(ShedReason.VERIFY_QUEUE_FULL);
         }
     }

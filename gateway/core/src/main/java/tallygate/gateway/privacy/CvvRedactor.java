@@ -6,6 +6,8 @@ import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 import tallygate.callback.PaymentEvent;
 import tallygate.signature.Header;
 import tallygate.signature.RawRequest;
@@ -16,7 +18,7 @@ import tallygate.signature.RawRequest;
  * when nested. A redacted request carries {@link #MARK}, since its signature no longer matches.
  *
  * <p>The scan starts from name-value separators rather than names. Few values match, so a clean body costs one pass and
- * no allocation.
+ * no copy.
  */
 @SuppressWarnings("ReferenceEquality") // the same instance means that nothing was redacted
 public final class CvvRedactor {
@@ -38,7 +40,18 @@ public final class CvvRedactor {
     private static final byte[] CARD = ascii("card");
     private static final byte[] CDATA = ascii("<![CDATA[");
 
-    private CvvRedactor() {}
+    private final byte[] content;
+
+    /** The content itself until the first value is redacted, then a copy. */
+    private byte[] kept;
+
+    /** Null until an ambiguous name needs it. */
+    private @Nullable Boolean mentionsCard;
+
+    private CvvRedactor(byte[] content) {
+        this.content = content;
+        this.kept = content;
+    }
 
     /** @return the same request if it has no CVV */
     public static RawRequest redacted(RawRequest request) {
@@ -81,17 +94,20 @@ public final class CvvRedactor {
 
     /** @return the same array if it has no CVV */
     public static byte[] redacted(byte[] content) {
-        byte[] kept = content;
+        return new CvvRedactor(content).scan();
+    }
+
+    private byte[] scan() {
         int eights = content.length - content.length % Long.BYTES;
         for (int i = 0; i < eights; i += Long.BYTES) {
             for (long separators = separators((long) LONGS.get(content, i));
                     separators != 0;
                     separators &= separators - 1) {
-                kept = redactAfter(content, i + Long.numberOfTrailingZeros(separators) / Byte.SIZE, kept);
+                redactAfter(i + Long.numberOfTrailingZeros(separators) / Byte.SIZE);
             }
         }
         for (int i = eights; i < content.length; i++) {
-            kept = redactAfter(content, i, kept);
+            redactAfter(i);
         }
         return kept;
     }
@@ -104,36 +120,35 @@ public final class CvvRedactor {
         return (between | percent - ONES & ~percent) & HIGHS;
     }
 
-    /** @return the content, with the value after this separator redacted if it is a CVV */
-    private static byte[] redactAfter(byte[] content, int separator, byte[] before) {
+    /** Redacts the value after this separator if it is a CVV. */
+    private void redactAfter(int separator) {
         byte unit = content[separator];
         if (unit != ':' && unit != '=' && unit != '>' && unit != '%') {
-            return before;
+            return;
         }
-        int value = value(content, separator);
-        if (value < 0 || !isNamed(content, separator - 1)) {
-            return before;
+        int value = value(separator);
+        if (value < 0 || !isNamed(separator - 1)) {
+            return;
         }
-        byte[] kept = before == content ? content.clone() : before;
-        byte fill = isNumber(content, separator, value) ? (byte) '9' : (byte) '*';
+        if (kept == content) {
+            kept = content.clone();
+        }
+        byte fill = isNumber(separator, value) ? (byte) '9' : (byte) '*';
         for (int at = value; at < content.length && isDigit(content[at]); at++) {
             kept[at] = fill;
         }
-        return kept;
     }
 
     /** @return the start of the value after this separator if it is three or four digits; otherwise -1 */
-    private static int value(byte[] content, int separator) {
+    private int value(int separator) {
         int at = separator + 1;
         if (content[separator] == '%') {
-            if (!isEncoded(content, separator, 'A')
-                    && !isEncoded(content, separator, 'D')
-                    && !isEncoded(content, separator, 'E')) {
+            if (!isEncoded(separator, 'A') && !isEncoded(separator, 'D') && !isEncoded(separator, 'E')) {
                 return -1;
             }
             at = separator + 3;
         }
-        int begin = afterGap(content, at);
+        int begin = afterGap(at);
         int end = begin;
         while (end < content.length && end - begin <= DIGITS_MAX && isDigit(content[end])) {
             end++;
@@ -144,18 +159,18 @@ public final class CvvRedactor {
     }
 
     /** A percent-encoded separator: {@code %3A}, {@code %3D} or {@code %3E}. */
-    private static boolean isEncoded(byte[] content, int at, char last) {
+    private boolean isEncoded(int at, char last) {
         return at + 2 < content.length && content[at + 1] == '3' && lower(content[at + 2]) == lower((byte) last);
     }
 
-    private static int afterGap(byte[] content, int from) {
+    private int afterGap(int from) {
         int at = from;
         while (at < content.length && at - from < GAP_MAX) {
             if (isGap(content[at]) || content[at] == '+') {
                 at++;
-            } else if (at + 2 < content.length && isEncodedGap(content, at)) {
+            } else if (at + 2 < content.length && isEncodedGap(at)) {
                 at += 3;
-            } else if (content[at] == '<' && startsWith(content, at, CDATA)) {
+            } else if (content[at] == '<' && startsWith(at, CDATA)) {
                 at += CDATA.length;
             } else {
                 return at;
@@ -164,62 +179,58 @@ public final class CvvRedactor {
         return at;
     }
 
-    private static boolean isNamed(byte[] content, int last) {
+    private boolean isNamed(int last) {
         int at = last;
         while (at >= 0 && last - at < GAP_MAX) {
             if (isGap(content[at]) || content[at] == ']') {
                 at--;
-            } else if (at >= 2 && isEncodedGap(content, at - 2)) {
+            } else if (at >= 2 && isEncodedGap(at - 2)) {
                 at -= 3;
             } else {
                 break;
             }
         }
-        return at >= 0 && isName(content, at);
+        return at >= 0 && isName(at);
     }
 
     /** Checks the last letter first, which rules out most names. */
-    private static boolean isName(byte[] content, int end) {
+    private boolean isName(int end) {
         return switch (lower(content[end])) {
-            case 'v' -> ends("cvv", content, end);
-            case 'n' -> ends("cvn", content, end);
-            case '2' ->
-                ends("cvv2", content, end)
-                        || ends("cvc2", content, end)
-                        || ends("cvn2", content, end)
-                        || ends("cav2", content, end);
-            case 'c' -> ends("cvc", content, end) || isOfCard("csc", content, end);
-            case 'd' -> isOfCard("cid", content, end);
+            case 'v' -> ends("cvv", end);
+            case 'n' -> ends("cvn", end);
+            case '2' -> ends("cvv2", end) || ends("cvc2", end) || ends("cvn2", end) || ends("cav2", end);
+            case 'c' -> ends("cvc", end) || isOfCard("csc", end);
+            case 'd' -> isOfCard("cid", end);
             case 'e' ->
-                ends("securitycode", content, end)
-                        || ends("cvvcode", content, end)
-                        || ends("cvccode", content, end)
-                        || ends("verificationvalue", content, end)
-                        || ends("cardverificationcode", content, end);
-            case 'r' -> ends("cardverificationnumber", content, end);
+                ends("securitycode", end)
+                        || ends("cvvcode", end)
+                        || ends("cvccode", end)
+                        || ends("verificationvalue", end)
+                        || ends("cardverificationcode", end);
+            case 'r' -> ends("cardverificationnumber", end);
             default -> false;
         };
     }
 
-    private static boolean ends(String name, byte[] content, int end) {
-        return begin(name, content, end) >= 0;
+    private boolean ends(String name, int end) {
+        return begin(name, end) >= 0;
     }
 
     /** An ambiguous name counts only alone or after {@code card}, and only if the content mentions a card. */
-    private static boolean isOfCard(String name, byte[] content, int end) {
-        int begin = begin(name, content, end);
+    private boolean isOfCard(String name, int end) {
+        int begin = begin(name, end);
         if (begin < 0) {
             return false;
         }
         boolean isAlone = begin == 0 || !isWord(content[begin - 1]);
-        return isAlone && mentionsCard(content) || begin("card" + name, content, end) >= 0;
+        return isAlone && mentionsCard() || begin("card" + name, end) >= 0;
     }
 
     /**
      * @param name lower case, without hyphens or underscores; matched as a suffix
      * @return the start of the match, or -1
      */
-    private static int begin(String name, byte[] content, int end) {
+    private int begin(String name, int end) {
         int at = end;
         for (int i = name.length() - 1; i >= 0; i--) {
             while (i < name.length() - 1 && at >= 0 && (content[at] == '_' || content[at] == '-')) {
@@ -233,24 +244,22 @@ public final class CvvRedactor {
         return at + 1;
     }
 
-    private static boolean mentionsCard(byte[] content) {
-        for (int i = 0; i + CARD.length <= content.length; i++) {
-            if (startsWith(content, i, CARD)) {
-                return true;
-            }
+    private boolean mentionsCard() {
+        if (mentionsCard == null) {
+            mentionsCard = IntStream.range(0, content.length).anyMatch(at -> startsWith(at, CARD));
         }
-        return false;
+        return mentionsCard;
     }
 
     /** An unquoted JSON number must remain a number. */
-    private static boolean isNumber(byte[] content, int separator, int value) {
+    private boolean isNumber(int separator, int value) {
         boolean isJson = content[separator] == ':' || content[separator] == '%' && lower(content[separator + 2]) == 'a';
         byte before = content[value - 1];
         boolean isQuoted = before == '"' || before == '\'' || value >= 3 && content[value - 3] == '%' && before == '2';
         return isJson && !isQuoted;
     }
 
-    private static boolean startsWith(byte[] content, int at, byte[] word) {
+    private boolean startsWith(int at, byte[] word) {
         if (at + word.length > content.length) {
             return false;
         }
@@ -273,7 +282,7 @@ public final class CvvRedactor {
     }
 
     /** A percent-encoded quote, space, apostrophe, backslash or bracket. */
-    private static boolean isEncodedGap(byte[] content, int at) {
+    private boolean isEncodedGap(int at) {
         if (content[at] != '%') {
             return false;
         }

@@ -1,10 +1,14 @@
 package tallygate.gateway.privacy;
 
+import java.util.HexFormat;
+
 /**
  * Makes untrusted text safe to display. Control, bidirectional and invisible characters are shown as code points, such
  * as {@code [U+202E]}. Tabs, line feeds and joiners, which emoji and some scripts need, are kept.
  */
 public final class DisplayText {
+    private static final HexFormat HEX = HexFormat.of().withUpperCase();
+
     private DisplayText() {}
 
     /** Returns the same string if nothing needs escaping. */
@@ -22,7 +26,7 @@ public final class DisplayText {
         for (int i = from; i < text.length(); i++) {
             char c = text.charAt(i);
             if (needsEscaping(c)) {
-                out.append("[U+").append(String.format("%04X", (int) c)).append(']');
+                out.append("[U+").append(HEX.toHexDigits(c)).append(']');
             } else {
                 out.append(c);
             }

@@ -4,8 +4,11 @@ import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Masks the values of sensitive fields in JSON, forms and XML. It scans instead of parsing, because the text may be cut
@@ -19,29 +22,40 @@ final class FieldMasker {
                     + "|<(?<xml>[\\w.:-]{1,100})(?: [^<>]{0,200})?(?<!/)>");
 
     private static final Pattern ENCODED_STRUCTURE = Pattern.compile("(?i)%(?:7B|5B|3C)");
+    private static final Pattern LONE_PERCENT = Pattern.compile("%(?!\\p{XDigit}{2})");
+    private static final Pattern CLOSING_TAG = Pattern.compile("</([\\w.:-]{1,100}+)>");
     private static final Pattern NO_VALUE = Pattern.compile("null|true|false|");
     private static final Pattern XML_TEXT = Pattern.compile("(?<=<!\\[CDATA\\[)[^\\]]+|(?<=^|>)\\s*+[^<>]++");
 
     /** Shorter values, such as most Chinese names, keep no characters. */
     private static final int LENGTH_FOR_HINT = 6;
 
+    /** Each level of percent-encoding costs a pass over the value. A value with more levels is hidden whole. */
+    private static final int ENCODING_LEVELS_MAX = 4;
+
     private final String text;
+    private final int encodingLevel;
+    private final Map<String, SensitiveFields.Kind> kinds;
     private final StringBuilder out;
 
     /** Everything before this position is written. */
     private int at;
 
-    private FieldMasker(String text) {
+    /** The position of each element's last closing tag; null until one is needed. */
+    private @Nullable Map<String, Integer> lastClosingTags;
+
+    private FieldMasker(String text, int encodingLevel, Map<String, SensitiveFields.Kind> kinds) {
         this.text = text;
+        this.encodingLevel = encodingLevel;
+        this.kinds = kinds;
         this.out = new StringBuilder(text.length());
     }
 
     static String mask(String text) {
-        return new FieldMasker(text).run();
+        return new FieldMasker(text, 0, new HashMap<>()).run();
     }
 
     private String run() {
-        Map<String, SensitiveFields.Kind> kinds = new HashMap<>();
         Matcher field = FIELD.matcher(text);
         while (at < text.length() && field.find(at)) {
             copyTo(field.end());
@@ -122,9 +136,12 @@ final class FieldMasker {
     }
 
     /** JSON or XML in a form value is shown decoded if it has anything to mask. */
-    private static String encodedStructure(String value) {
-        String decoded = URLDecoder.decode(value.replaceAll("%(?!\\p{XDigit}{2})", "%25"), StandardCharsets.UTF_8);
-        String masked = mask(decoded);
+    private String encodedStructure(String value) {
+        if (encodingLevel == ENCODING_LEVELS_MAX) {
+            return masked(value, SensitiveFields.Kind.SECRET);
+        }
+        String decoded = URLDecoder.decode(LONE_PERCENT.matcher(value).replaceAll("%25"), StandardCharsets.UTF_8);
+        String masked = new FieldMasker(decoded, encodingLevel + 1, kinds).run();
         return masked.equals(decoded) ? value : masked;
     }
 
@@ -132,12 +149,21 @@ final class FieldMasker {
         if (kind == SensitiveFields.Kind.ORDINARY) {
             return;
         }
-        int close = text.indexOf("</" + name + ">", at);
         // HTML leaves some elements open.
-        int end = close < 0 ? indexOfAny("<") : close;
+        int end = isClosedLater(name) ? text.indexOf("</" + name + ">", at) : indexOfAny("<");
         out.append(XML_TEXT.matcher(text.substring(at, end))
                 .replaceAll(found -> Matcher.quoteReplacement(masked(found.group(), kind))));
         at = end;
+    }
+
+    private boolean isClosedLater(String name) {
+        if (lastClosingTags == null) {
+            lastClosingTags = CLOSING_TAG
+                    .matcher(text)
+                    .results()
+                    .collect(Collectors.toMap(tag -> tag.group(1), MatchResult::start, Math::max));
+        }
+        return lastClosingTags.getOrDefault(name, -1) >= at;
     }
 
     private int indexOfAny(String characters) {

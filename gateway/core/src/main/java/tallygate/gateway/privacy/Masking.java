@@ -1,9 +1,9 @@
 package tallygate.gateway.privacy;
 
-import java.util.Locale;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import tallygate.signature.LetterCase;
 
 /**
  * Masks payloads for display. Card numbers keep their first six and last four digits (PCI DSS 3.4.1), verification
@@ -46,7 +46,7 @@ public final class Masking {
         if (!CREDENTIAL.matcher(name).matches()) {
             return value;
         }
-        int scheme = name.toLowerCase(Locale.ROOT).endsWith("authorization") ? value.indexOf(' ') : -1;
+        int scheme = LetterCase.lower(name).endsWith("authorization") ? value.indexOf(' ') : -1;
         return value.substring(0, scheme + 1) + "•••";
     }
 

@@ -1,7 +1,7 @@
 package tallygate.gateway.privacy;
 
-import java.util.Locale;
 import java.util.regex.Pattern;
+import tallygate.signature.LetterCase;
 
 /** Tells from a field's name whether its value is a secret or a personal detail, in any provider's spelling. */
 final class SensitiveFields {
@@ -34,21 +34,25 @@ final class SensitiveFields {
             ".*(?:event|product|item|variant|plan|price|bank|brand|scheme|network|method|type|file|host|app|store|shop"
                     + "|merchant|issuer|acquirer|currency|status)name|.*(?:capacity|velocity)");
 
+    private static final Pattern ENCODED_SEPARATOR = Pattern.compile("%5[bd]|%2e");
+    private static final Pattern SEPARATORS = Pattern.compile("[.\\[\\]:]+");
+    private static final Pattern PUNCTUATION = Pattern.compile("[^a-z0-9]");
+
     private SensitiveFields() {}
 
     /** @param name as written, such as {@code billingAddress.street} or {@code customer[first_name]} */
     static Kind of(String name) {
-        String plain = name.toLowerCase(Locale.ROOT).replaceAll("%5[bd]|%2e", ".");
+        String plain = ENCODED_SEPARATOR.matcher(LetterCase.lower(name)).replaceAll(".");
         Kind kind = ofPart(plain);
-        for (String part : plain.split("[.\\[\\]:]+")) {
-            Kind other = ofPart(part);
+        for (String part : SEPARATORS.split(plain)) {
+            Kind other = part.equals(plain) ? kind : ofPart(part);
             kind = other.compareTo(kind) > 0 ? other : kind;
         }
         return kind;
     }
 
     private static Kind ofPart(String part) {
-        String letters = part.replaceAll("[^a-z0-9]", "");
+        String letters = PUNCTUATION.matcher(part).replaceAll("");
         if (SECRET.matcher(letters).matches()) {
             return Kind.SECRET;
         }

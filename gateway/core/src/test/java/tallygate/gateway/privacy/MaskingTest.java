@@ -2,6 +2,8 @@ package tallygate.gateway.privacy;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.Random;
 import java.util.Set;
@@ -95,5 +97,23 @@ class MaskingTest {
                         new Credentials(Map.of("secrets", new Credentials.Value.Text("flw-hash"))));
         assertThat(bound.provider().secretHeaders()).containsExactly("verif-hash");
         assertThat(Masking.header("X-Shop-Hash", "f00", Set.of("x-shop-hash"))).isEqualTo("•••");
+    }
+
+    @Test
+    void hidesAValueAtAnyDepthOfPercentEncoding() {
+        String form = "password=hunter2";
+        for (int depth = 1; depth <= 8; depth++) {
+            form = "a=" + URLEncoder.encode("{?" + form, StandardCharsets.UTF_8);
+
+            assertThat(Masking.text(form + "&order=A-1"))
+                    .doesNotContain("hunter2")
+                    .endsWith("&order=A-1");
+        }
+    }
+
+    @Test
+    void masksAnElementThatStaysOpenAfterAClosedOne() {
+        assertThat(Masking.text("<name><b>Li</b></name><id>7</id><name>Wu<id>8</id>"))
+                .isEqualTo("<name><b>••••</b></name><id>7</id><name>••••<id>8</id>");
     }
 }

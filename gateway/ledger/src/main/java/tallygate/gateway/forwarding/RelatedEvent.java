@@ -1,11 +1,11 @@
 package tallygate.gateway.forwarding;
 
 import java.time.Instant;
-import java.util.Locale;
 import tallygate.callback.Announcement.Direction;
 import tallygate.callback.EffectKind;
 import tallygate.callback.PaymentEvent;
 import tallygate.gateway.task.EffectKeys;
+import tallygate.signature.LetterCase;
 
 /**
  * An event that a route gets, as far as it tells which of two events about one object, payment or order is the later
@@ -63,7 +63,7 @@ public record RelatedEvent(
     }
 
     static boolean isCreation(String type) {
-        return type.toLowerCase(Locale.ROOT).endsWith("created");
+        return LetterCase.lower(type).endsWith("created");
     }
 
     /** Whether the event moves or announces money. */

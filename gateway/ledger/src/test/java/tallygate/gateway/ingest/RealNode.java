@@ -58,7 +58,8 @@ final class RealNode implements AutoCloseable {
                         standard.cacheBytes(),
                         standard.dedupMemory(),
                         standard.verifyThreads(),
-                        standard.verifyQueue()),
+                        standard.verifyQueue(),
+                        standard.largeBodyBytes()),
                 RejectionLimits.standard(),
                 new EndpointTable(List.of(IntakeRig.endpoint("shop"))));
         intake.start();

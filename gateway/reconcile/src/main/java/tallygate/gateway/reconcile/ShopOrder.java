@@ -1,10 +1,10 @@
 package tallygate.gateway.reconcile;
 
 import java.time.Instant;
-import java.util.Locale;
 import java.util.Optional;
 import tallygate.gateway.reconcile.statement.Amounts;
 import tallygate.gateway.reconcile.statement.OrderRow;
+import tallygate.signature.LetterCase;
 
 /**
  * An order as reported by the shop. Times are by the shop's clock.
@@ -23,7 +23,7 @@ public record ShopOrder(
 
     public static ShopOrder of(OrderRow row) {
         return new ShopOrder(
-                State.valueOf(row.status().toUpperCase(Locale.ROOT)),
+                State.valueOf(LetterCase.upper(row.status())),
                 Optional.empty(),
                 row.totalMinor() < 1
                         ? Optional.empty()

@@ -171,6 +171,14 @@ public final class EndpointFactory {
                 config.dedup().cacheBytes().bytes(),
                 config.dedup().memory(),
                 config.ingest().verifyThreads(),
-                config.ingest().verifyQueue());
+                config.ingest().verifyQueue(),
+                // The rest stays free for ordinary webhooks.
+                config.server()
+                                .callbacks()
+                                .limits()
+                                .sizes()
+                                .bodyBytesInFlightMax()
+                                .bytes()
+                        / 4);
     }
 }

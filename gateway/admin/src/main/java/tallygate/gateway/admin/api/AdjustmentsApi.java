@@ -8,7 +8,6 @@ import java.time.InstantSource;
 import java.time.ZoneOffset;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -24,6 +23,7 @@ import tallygate.gateway.operations.OperatorAction;
 import tallygate.gateway.payment.Correction;
 import tallygate.gateway.payment.query.LedgerStore;
 import tallygate.gateway.task.TaskId;
+import tallygate.signature.LetterCase;
 
 /** Enters movements by hand, undoes voids, and previews corrections. */
 public final class AdjustmentsApi {
@@ -98,7 +98,7 @@ public final class AdjustmentsApi {
         EffectKind kind = EffectKind.of(LedgerApi.id("kind", wanted.kind()))
                 .filter(known -> known.sign() != 0)
                 .orElseThrow(() -> ProblemException.badRequest("kind", "ledger.invalid-choice", movingKinds()));
-        String currency = LedgerApi.id("currency", wanted.currency()).toUpperCase(Locale.ROOT);
+        String currency = LetterCase.upper(LedgerApi.id("currency", wanted.currency()));
         if (isoDecimals(currency).isEmpty()) {
             throw ProblemException.badRequest("currency", "ledger.invalid-currency");
         }

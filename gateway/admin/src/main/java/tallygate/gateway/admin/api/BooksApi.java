@@ -8,7 +8,6 @@ import java.time.YearMonth;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -46,6 +45,7 @@ import tallygate.gateway.reconcile.statement.PayoutRecord;
 import tallygate.gateway.reconcile.statement.Period;
 import tallygate.gateway.reconcile.statement.StatedBalance;
 import tallygate.gateway.task.admin.AdminStore;
+import tallygate.signature.LetterCase;
 
 /** A period's figures, payouts and workbook, the export of discrepancies, and the delivery of a missing payment. */
 public final class BooksApi {
@@ -388,8 +388,8 @@ public final class BooksApi {
     public void enterBalances(AdminRequest call, EnteredBalances entered) {
         String source = account(call).source();
         Period period = period(call);
-        String currency =
-                Objects.requireNonNullElse(entered.currency(), "").strip().toUpperCase(Locale.ROOT);
+        String currency = LetterCase.upper(
+                Objects.requireNonNullElse(entered.currency(), "").strip());
         if (!Amounts.isCurrency(currency)) {
             throw ProblemException.badRequest("currency", "error.invalid-currency");
         }

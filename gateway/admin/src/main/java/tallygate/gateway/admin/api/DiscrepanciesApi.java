@@ -28,6 +28,7 @@ import tallygate.gateway.reconcile.StatementStore;
 import tallygate.gateway.reconcile.StoredCertificate;
 import tallygate.gateway.saga.SagaId;
 import tallygate.gateway.saga.payment.UndoneSaga;
+import tallygate.signature.LetterCase;
 
 /** Lists, assigns and resolves discrepancies, and lists completeness certificates. */
 public final class DiscrepanciesApi {
@@ -204,7 +205,7 @@ public final class DiscrepanciesApi {
         Set<DiscrepancyStatus> statuses = EnumSet.noneOf(DiscrepancyStatus.class);
         for (String word : words) {
             try {
-                statuses.add(DiscrepancyStatus.valueOf(word.toUpperCase(Locale.ROOT)));
+                statuses.add(DiscrepancyStatus.valueOf(LetterCase.upper(word)));
             } catch (IllegalArgumentException e) {
                 throw ProblemException.badRequest("status", "error.one-of", "open, in_work, resolved");
             }

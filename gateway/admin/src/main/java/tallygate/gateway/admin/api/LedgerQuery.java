@@ -6,13 +6,13 @@ import java.time.LocalDate;
 import java.time.ZoneId;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
-import java.util.Locale;
 import java.util.function.Function;
 import tallygate.gateway.admin.web.AdminRequest;
 import tallygate.gateway.admin.web.LocalUrls;
 import tallygate.gateway.admin.web.ProblemException;
 import tallygate.gateway.payment.query.LedgerStore;
 import tallygate.gateway.payment.query.Period;
+import tallygate.signature.LetterCase;
 
 /**
  * The period and filters of a request for the ledger.
@@ -55,7 +55,7 @@ public record LedgerQuery(
                 through,
                 zone,
                 call.query("account").orElse(""),
-                call.query("currency").orElse("").toUpperCase(Locale.ROOT),
+                LetterCase.upper(call.query("currency").orElse("")),
                 call.query("test").filter("true"::equals).isPresent(),
                 entered);
     }

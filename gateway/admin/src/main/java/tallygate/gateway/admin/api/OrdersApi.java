@@ -3,7 +3,6 @@ package tallygate.gateway.admin.api;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
@@ -15,6 +14,7 @@ import tallygate.gateway.discrepancy.Sentence;
 import tallygate.gateway.identity.Permission;
 import tallygate.gateway.reconcile.OrderStore;
 import tallygate.gateway.reconcile.ShopOrder;
+import tallygate.signature.LetterCase;
 
 /** Receives order states from the shop, against which payments are reconciled. */
 public final class OrdersApi {
@@ -62,7 +62,7 @@ public final class OrdersApi {
         }
         try {
             ShopOrder.State state = ShopOrder.State.valueOf(
-                    Optional.ofNullable(request.status()).orElse("").toUpperCase(Locale.ROOT));
+                    LetterCase.upper(Optional.ofNullable(request.status()).orElse("")));
             var reported = new ShopOrder(state, request.closedAt().map(Instant::parse), due(request));
             orders.save(List.of(new OrderStore.Report(
                     order,

@@ -24,6 +24,7 @@ import tallygate.gateway.saga.SagaStatus;
 import tallygate.gateway.saga.start.SagaStarter;
 import tallygate.gateway.saga.store.SagaAdminStore;
 import tallygate.gateway.saga.store.StartResult;
+import tallygate.signature.LetterCase;
 
 /** Starts and inspects sagas, and takes operators' decisions on them. */
 public final class SagasApi {
@@ -156,7 +157,7 @@ public final class SagasApi {
 
     private static SagaStatus status(String word) {
         try {
-            return SagaStatus.valueOf(word.toUpperCase(Locale.ROOT).replace('-', '_'));
+            return SagaStatus.valueOf(LetterCase.upper(word).replace('-', '_'));
         } catch (IllegalArgumentException e) {
             throw ProblemException.badRequest("status", "error.saga-status", word);
         }

@@ -5,7 +5,6 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.stream.Collectors;
@@ -24,6 +23,7 @@ import tallygate.gateway.task.admin.ShopStore;
 import tallygate.gateway.task.intake.SubmittedTask;
 import tallygate.gateway.task.intake.TaskSubmissionService;
 import tallygate.gateway.task.work.ArrivalStore;
+import tallygate.signature.LetterCase;
 
 /** Calls made by the merchant's services: submitting tasks, reporting results and signalling new orders. */
 public final class ShopApi {
@@ -170,7 +170,7 @@ public final class ShopApi {
         Result reported = call.body(Result.class);
         long id = call.id("id");
         Outcome outcome = outcome(reported);
-        String word = reported.outcome().toLowerCase(Locale.ROOT);
+        String word = LetterCase.lower(reported.outcome());
         Optional<ShopStore.Unfinished> task = store.unfinished(id);
         Taken taken = Taken.NOT_OURS;
         if (task.isPresent()) {
@@ -214,7 +214,7 @@ public final class ShopApi {
         Optional<Duration> after = reported.retryAfterSeconds().isPresent()
                 ? Optional.of(delay(reported.retryAfterSeconds())).filter(Duration::isPositive)
                 : Optional.empty();
-        return switch (Optional.ofNullable(reported.outcome()).orElse("").toLowerCase(Locale.ROOT)) {
+        return switch (LetterCase.lower(Optional.ofNullable(reported.outcome()).orElse(""))) {
             case "done" -> new Outcome.Done("reported by the shop");
             case "failed" -> new Outcome.Permanent(error);
             case "retry" -> new Outcome.Retry(error, after);

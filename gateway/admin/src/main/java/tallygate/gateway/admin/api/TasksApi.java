@@ -3,7 +3,6 @@ package tallygate.gateway.admin.api;
 import java.time.Instant;
 import java.util.EnumSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -32,6 +31,7 @@ import tallygate.gateway.task.admin.AdminStore;
 import tallygate.gateway.task.admin.ChangeResult;
 import tallygate.gateway.task.admin.StateChange;
 import tallygate.gateway.task.admin.TaskQuery;
+import tallygate.signature.LetterCase;
 
 /** Lists tasks and changes their status. Each change commits together with its audit entry. */
 public final class TasksApi {
@@ -168,10 +168,10 @@ public final class TasksApi {
         for (String word : words) {
             try {
                 statuses.add(
-                        switch (word.toLowerCase(Locale.ROOT)) {
+                        switch (LetterCase.lower(word)) {
                             case "delivered" -> TaskStatus.SUCCESS;
                             case "resolved", "ignored" -> TaskStatus.COMPENSATED;
-                            default -> TaskStatus.valueOf(word.toUpperCase(Locale.ROOT));
+                            default -> TaskStatus.valueOf(LetterCase.upper(word));
                         });
             } catch (IllegalArgumentException e) {
                 throw ProblemException.badRequest("status", "error.invalid-status", word);

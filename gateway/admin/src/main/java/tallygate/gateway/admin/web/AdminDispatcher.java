@@ -5,7 +5,6 @@ import java.io.InputStream;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -22,6 +21,7 @@ import tallygate.gateway.identity.Secrets;
 import tallygate.gateway.operations.InvalidArgumentException;
 import tallygate.gateway.task.StoreException;
 import tallygate.signature.Header;
+import tallygate.signature.LetterCase;
 import tallygate.signature.RawRequest;
 
 /**
@@ -347,8 +347,7 @@ public final class AdminDispatcher implements WebServer.Handler {
 
     private AdminResponse problem(ProblemException failure, RawRequest request, Caller caller, List<Header> headers) {
         boolean isPage = !request.path().startsWith("/api/")
-                && String.join(",", request.headerValues("Accept"))
-                        .toLowerCase(Locale.ROOT)
+                && LetterCase.lower(String.join(",", request.headerValues("Accept")))
                         .contains("text/html");
         return isPage
                 ? errorPages.page(failure.problem(), failure.detailOnPage(request.path()), request, caller)

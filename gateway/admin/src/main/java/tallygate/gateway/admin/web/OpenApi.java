@@ -4,13 +4,13 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import tallygate.config.text.Language;
 import tallygate.gateway.identity.Permission;
+import tallygate.signature.LetterCase;
 
 /** Generates the OpenAPI 3.1 document from the routes, so that the two cannot diverge. */
 public final class OpenApi {
@@ -32,7 +32,7 @@ public final class OpenApi {
                 .filter(AdminRoute::isApi)
                 .sorted(Comparator.comparing(AdminRoute::pattern).thenComparing(AdminRoute::method))
                 .forEach(route -> paths.computeIfAbsent(route.pattern(), _ -> new LinkedHashMap<>())
-                        .put(route.method().toLowerCase(Locale.ROOT), operation(route)));
+                        .put(LetterCase.lower(route.method()), operation(route)));
         schemas.of(Problem.class);
         Map<String, Object> document = new LinkedHashMap<>();
         document.put("openapi", "3.1.0");
@@ -137,7 +137,7 @@ public final class OpenApi {
 
     private static String operationId(AdminRoute route) {
         String words = route.pattern().replace("/api/v1/", "").replaceAll("[^A-Za-z0-9]+", "_");
-        return (route.method().toLowerCase(Locale.ROOT) + "_" + words).replaceAll("_+$", "");
+        return (LetterCase.lower(route.method()) + "_" + words).replaceAll("_+$", "");
     }
 
     private static List<Map<String, Object>> parameters(AdminRoute route) {

@@ -7,7 +7,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Date;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -16,6 +15,7 @@ import tallygate.config.OidcConfig;
 import tallygate.gateway.identity.Role;
 import tallygate.gateway.identity.Secrets;
 import tallygate.gateway.identity.User;
+import tallygate.signature.LetterCase;
 
 /** Validates the audience, issuer, times, nonce and identity in a signed ID token. No I/O. */
 final class ClaimChecks {
@@ -118,7 +118,7 @@ final class ClaimChecks {
      */
     private String userName(OidcConfig settings, String subject) {
         String claimed = text(settings.nameClaim());
-        String name = (claimed.isEmpty() && hasVerifiedEmail() ? text("email") : claimed).toLowerCase(Locale.ROOT);
+        String name = LetterCase.lower(claimed.isEmpty() && hasVerifiedEmail() ? text("email") : claimed);
         try {
             return User.requireFree(name);
         } catch (IllegalArgumentException _) {

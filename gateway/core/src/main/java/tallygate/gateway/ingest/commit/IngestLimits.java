@@ -17,6 +17,7 @@ import tallygate.config.value.DurationText;
  * @param dedupMemory how long the table keeps event ids; an older event is held for confirmation, never run
  * @param verifyThreads threads for signature checks that are too slow for an event loop
  * @param verifyQueue maximum requests waiting for those threads
+ * @param largeBodyBytes maximum total size of the large bodies that wait for verification or are in it
  */
 public record IngestLimits(
         int writers,
@@ -29,7 +30,8 @@ public record IngestLimits(
         long cacheBytes,
         Duration dedupMemory,
         int verifyThreads,
-        int verifyQueue) {
+        int verifyQueue,
+        long largeBodyBytes) {
     private static final int BATCH_ROWS_MAX = 256;
 
     public IngestLimits {
@@ -62,7 +64,8 @@ public record IngestLimits(
                 64L << 20,
                 Duration.ofDays(400),
                 2,
-                1_024);
+                1_024,
+                16L << 20);
     }
 
     private static void require(boolean holds, String complaint) {

@@ -26,7 +26,8 @@ class BoundsTest {
                 standard.cacheBytes(),
                 standard.dedupMemory(),
                 1,
-                1);
+                1,
+                standard.largeBodyBytes());
     }
 
     @Test

@@ -7,7 +7,6 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -31,6 +30,7 @@ import tallygate.gateway.payment.query.LedgerRow;
 import tallygate.gateway.payment.query.LedgerStore.Cursor;
 import tallygate.gateway.payment.query.StoredEntry;
 import tallygate.gateway.task.TaskId;
+import tallygate.signature.LetterCase;
 
 /** Searches by customer first, then by payment id, order and amount. */
 public final class MySqlPaymentList implements PaymentList {
@@ -181,8 +181,7 @@ public final class MySqlPaymentList implements PaymentList {
     private static List<Hit> withPrefix(JdbcSession session, String text, boolean isTest, int limit)
             throws SQLException {
         List<Hit> hits = new ArrayList<>();
-        for (String spelling :
-                new LinkedHashSet<>(List.of(text, text.toLowerCase(Locale.ROOT), text.toUpperCase(Locale.ROOT)))) {
+        for (String spelling : new LinkedHashSet<>(List.of(text, LetterCase.lower(text), LetterCase.upper(text)))) {
             byte[] prefix = spelling.getBytes(StandardCharsets.UTF_8);
             session.prepare(BY_PREFIX, prefix, prefix, limit - hits.size()).forEach(row -> {
                 if (row.getBoolean("is_test") == isTest) {

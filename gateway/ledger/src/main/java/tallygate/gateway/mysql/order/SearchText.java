@@ -1,10 +1,10 @@
 package tallygate.gateway.mysql.order;
 
 import java.math.BigDecimal;
-import java.util.Locale;
 import java.util.Optional;
 import tallygate.callback.provider.read.Amounts;
 import tallygate.gateway.ledger.Money;
+import tallygate.signature.LetterCase;
 
 /**
  * What a text matches in an entry. The empty text matches every entry.
@@ -23,7 +23,7 @@ record SearchText(String orderPart, Optional<String> amount) {
     }
 
     static String orderTerm(String order) {
-        return order.toLowerCase(Locale.ROOT);
+        return LetterCase.lower(order);
     }
 
     /** In major units, without sign and trailing zeros. */

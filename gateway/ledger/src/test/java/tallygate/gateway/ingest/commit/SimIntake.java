@@ -111,7 +111,8 @@ public final class SimIntake {
                 usual.cacheBytes(),
                 usual.dedupMemory(),
                 usual.verifyThreads(),
-                usual.verifyQueue());
+                usual.verifyQueue(),
+                usual.largeBodyBytes());
     }
 
     /** A cache that takes every known id for the same content. */

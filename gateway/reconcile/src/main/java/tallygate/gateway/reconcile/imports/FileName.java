@@ -4,7 +4,6 @@ import java.time.DateTimeException;
 import java.time.LocalDate;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
@@ -12,6 +11,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import tallygate.gateway.reconcile.statement.Contents;
 import tallygate.gateway.reconcile.statement.Period;
+import tallygate.signature.LetterCase;
 
 /** What the name of a download says about it. */
 record FileName(String name) {
@@ -54,7 +54,7 @@ record FileName(String name) {
 
     /** Stripe's itemized reports can have the same columns, whatever selects their rows. */
     Set<Contents> contents(Set<Contents> byHeader) {
-        String words = name.toLowerCase(Locale.ROOT).replaceAll("[^a-z]", "");
+        String words = LetterCase.lower(name).replaceAll("[^a-z]", "");
         boolean isOneReport =
                 byHeader.equals(Set.of(Contents.ACTIVITY)) || byHeader.equals(Set.of(Contents.PAYOUT_ROWS));
         if (isOneReport && words.matches(".*(payout|endingbalance)reconciliation.*")) {

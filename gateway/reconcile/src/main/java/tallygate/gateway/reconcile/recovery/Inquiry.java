@@ -8,6 +8,7 @@ import tallygate.callback.PaymentEvent;
 import tallygate.gateway.discrepancy.DiscrepancyKind;
 import tallygate.gateway.reconcile.LocalPayment;
 import tallygate.gateway.task.TaskId;
+import tallygate.signature.LetterCase;
 
 /**
  * A status query about a payment or refund of unknown outcome, identified by account, reason and reference.
@@ -44,7 +45,7 @@ public record Inquiry(
         }
 
         public static Reason of(String code) {
-            return valueOf(code.toUpperCase(Locale.ROOT).replace('-', '_'));
+            return valueOf(LetterCase.upper(code).replace('-', '_'));
         }
     }
 

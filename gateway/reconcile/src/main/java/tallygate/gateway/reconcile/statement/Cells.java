@@ -8,10 +8,10 @@ import java.time.LocalDate;
 import java.time.LocalTime;
 import java.time.ZoneId;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import tallygate.gateway.discrepancy.Sentence;
+import tallygate.signature.LetterCase;
 
 /** The typed values of one row. Every error names the column and the value. */
 public record Cells(Columns columns, TableReader.Row row, ReadContext context) {
@@ -76,7 +76,7 @@ public record Cells(Columns columns, TableReader.Row row, ReadContext context) {
 
     public String currency(String column) throws BadRowException {
         return parse(column, text -> {
-            String code = Columns.keyword(text).toUpperCase(Locale.ROOT);
+            String code = LetterCase.upper(Columns.keyword(text));
             NumberParser.decimals(code);
             return code;
         });

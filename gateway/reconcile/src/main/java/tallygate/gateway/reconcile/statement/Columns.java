@@ -3,11 +3,11 @@ package tallygate.gateway.reconcile.statement;
 import java.text.Normalizer;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import tallygate.gateway.discrepancy.Sentence;
+import tallygate.signature.LetterCase;
 
 /** A header. Providers reorder their columns, so they are found by name, ignoring case, spacing and character width. */
 public final class Columns {
@@ -33,9 +33,8 @@ public final class Columns {
 
     /** For comparing types and statuses, in which underscores are kept. */
     public static String keyword(String text) {
-        return IGNORED.matcher(Normalizer.normalize(text, Normalizer.Form.NFKC))
-                .replaceAll("")
-                .toLowerCase(Locale.ROOT);
+        return LetterCase.lower(IGNORED.matcher(Normalizer.normalize(text, Normalizer.Form.NFKC))
+                .replaceAll(""));
     }
 
     public static String normalize(String text) {

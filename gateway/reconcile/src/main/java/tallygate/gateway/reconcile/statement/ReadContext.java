@@ -9,10 +9,10 @@ import java.time.ZonedDateTime;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import tallygate.gateway.discrepancy.Sentence;
+import tallygate.signature.LetterCase;
 
 /** The state of reading one upload: its notation, the days it covers and the problems found so far. */
 public final class ReadContext {
@@ -114,7 +114,7 @@ public final class ReadContext {
 
     /** The zone of a column's times. */
     public ZoneId zoneOf(String column) {
-        return column.toLowerCase(Locale.ROOT).contains("utc") ? ZoneOffset.UTC : zone;
+        return LetterCase.lower(column).contains("utc") ? ZoneOffset.UTC : zone;
     }
 
     /** Records that the file covers this time's day, both as written and in the account's zone. */

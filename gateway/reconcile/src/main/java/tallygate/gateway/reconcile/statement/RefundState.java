@@ -1,6 +1,6 @@
 package tallygate.gateway.reconcile.statement;
 
-import java.util.Locale;
+import tallygate.signature.LetterCase;
 
 /** The status of a movement when its statement was created. Statements are never updated. */
 public enum RefundState {
@@ -14,7 +14,7 @@ public enum RefundState {
 
     /** Most statements list only completed movements, so any other status counts as completed. */
     public static RefundState of(String code) {
-        return switch (code.toUpperCase(Locale.ROOT)) {
+        return switch (LetterCase.upper(code)) {
             case "PROCESSING", "PENDING" -> PENDING;
             case "CLOSED", "REFUNDCLOSE", "CANCELED", "CANCELLED", "EXPIRED", "VOIDED" -> CLOSED;
             case "ABNORMAL", "CHANGE", "FAIL", "FAILED", "DECLINED", "DENIED" -> FAILED;

@@ -9,11 +9,11 @@ import java.time.LocalTime;
 import java.time.Month;
 import java.time.ZoneId;
 import java.time.ZonedDateTime;
-import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import tallygate.gateway.discrepancy.Sentence;
 import tallygate.gateway.reconcile.statement.Notation.DateOrder;
+import tallygate.signature.LetterCase;
 
 /** Reads the date and time spellings of providers and spreadsheets. It never guesses the order of day and month. */
 public final class TimeParser {
@@ -116,7 +116,7 @@ public final class TimeParser {
         if (date.usePattern(DAY_MONTH_NAME).matches()
                 || date.usePattern(MONTH_NAME_DAY).matches()) {
             for (Month month : Month.values()) {
-                if (month.name().startsWith(date.group("month").toUpperCase(Locale.ROOT))) {
+                if (month.name().startsWith(LetterCase.upper(date.group("month")))) {
                     return LocalDate.of(year(date.group("year")), month, Integer.parseInt(date.group("day")));
                 }
             }

@@ -8,6 +8,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.TimeZone;
 import tallygate.gateway.discrepancy.Sentence;
+import tallygate.signature.LetterCase;
 
 /** Resolves zone ids, offsets and abbreviations. Java's own short ids are unsuitable: its BST is Bangladesh. */
 public final class TimeZones {
@@ -32,7 +33,7 @@ public final class TimeZones {
         if (text.isEmpty()) {
             return accountZone;
         }
-        String name = text.toUpperCase(Locale.ROOT);
+        String name = LetterCase.upper(text);
         TimeZone account = TimeZone.getTimeZone(accountZone);
         for (boolean summer : new boolean[] {false, true}) {
             if (account.getDisplayName(summer, TimeZone.SHORT, Locale.US).equals(name)) {

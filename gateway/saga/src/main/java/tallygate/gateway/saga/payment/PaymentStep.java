@@ -1,7 +1,6 @@
 package tallygate.gateway.saga.payment;
 
 import java.time.Duration;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
@@ -27,6 +26,7 @@ import tallygate.gateway.saga.StepStatus;
 import tallygate.gateway.saga.plan.PlannedCall;
 import tallygate.gateway.saga.plan.SendDelay;
 import tallygate.gateway.task.EffectKeys;
+import tallygate.signature.LetterCase;
 
 /**
  * The step {@code await-payment}. The planner sees a participant that is still working and wants to be asked again at
@@ -143,8 +143,7 @@ public final class PaymentStep {
 
     private static Money price(Step step, JsonValue context) {
         return new Money(
-                Long.parseLong(input(step, "amount", context)),
-                input(step, "currency", context).toUpperCase(Locale.ROOT));
+                Long.parseLong(input(step, "amount", context)), LetterCase.upper(input(step, "currency", context)));
     }
 
     private static Reply reply(SagaPaymentStore.Wait wait, Step step, Money price) {

@@ -2,7 +2,6 @@ package tallygate.gateway.admin.console.view;
 
 import java.time.Instant;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -17,6 +16,7 @@ import tallygate.gateway.node.NodeStore;
 import tallygate.gateway.task.TaskStatus;
 import tallygate.gateway.task.admin.TaskCounts;
 import tallygate.gateway.task.work.LaneStore;
+import tallygate.signature.LetterCase;
 
 /**
  * The status of one route across all nodes.
@@ -176,7 +176,7 @@ public record LaneView(
                                 ? ""
                                 : context.text(
                                         "route.handler-concurrency-per-node",
-                                        handler.toLowerCase(Locale.ROOT),
+                                        LetterCase.lower(handler),
                                         concurrencyMax),
                         isOrdered ? context.text("route.tasks-same-order-run") : "",
                         context.text("route.counts", pending(), processing(), failed(), oldest(context)))

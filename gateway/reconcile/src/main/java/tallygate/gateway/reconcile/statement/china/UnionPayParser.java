@@ -12,7 +12,6 @@ import java.time.MonthDay;
 import java.time.ZonedDateTime;
 import java.time.format.DateTimeFormatter;
 import java.time.temporal.TemporalAccessor;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import tallygate.gateway.discrepancy.Sentence;
@@ -27,6 +26,7 @@ import tallygate.gateway.reconcile.statement.Settlement;
 import tallygate.gateway.reconcile.statement.StatementRow;
 import tallygate.gateway.reconcile.statement.TextLines;
 import tallygate.gateway.reconcile.statement.TimeZones;
+import tallygate.signature.LetterCase;
 
 /**
  * UnionPay's ZM file: fixed-width records of 607 GBK bytes without header or totals. Amounts are fen, and times have no
@@ -70,7 +70,7 @@ public final class UnionPayParser {
         content.mark(4096);
         byte[] start = content.readNBytes(4096);
         content.reset();
-        String upper = name.toUpperCase(Locale.ROOT);
+        String upper = LetterCase.upper(name);
         // A day without transactions is an empty file with the usual name. ZME files hold adjustments in another
         // layout.
         String ascii = new String(start, StandardCharsets.ISO_8859_1).replaceAll("[^\\r\\n -~]", "");

@@ -3,7 +3,6 @@ package tallygate.gateway.reconcile.statement.china;
 import java.math.BigDecimal;
 import java.time.Instant;
 import java.util.List;
-import java.util.Locale;
 import tallygate.gateway.discrepancy.Sentence;
 import tallygate.gateway.reconcile.statement.BadRowException;
 import tallygate.gateway.reconcile.statement.BadStatementException;
@@ -16,6 +15,7 @@ import tallygate.gateway.reconcile.statement.RowIds;
 import tallygate.gateway.reconcile.statement.RowKind;
 import tallygate.gateway.reconcile.statement.Settlement;
 import tallygate.gateway.reconcile.statement.StatementRow;
+import tallygate.signature.LetterCase;
 
 /**
  * WeChat Pay's trade bill. Amounts are yuan, and refunds are positive in their own columns. Old bills use other names.
@@ -49,7 +49,7 @@ public final class WechatTradeParser extends WechatParser {
         String currency = cells.currencyOr("货币种类", CNY);
         Fee fee = cells.has("手续费") ? Fee.charged(charged, CNY) : Fee.NOT_STATED;
         Settlement net = Settlement.of(BigDecimal.valueOf(settled, 2).subtract(charged), CNY, "");
-        String state = cells.text("交易状态").toUpperCase(Locale.ROOT);
+        String state = LetterCase.upper(cells.text("交易状态"));
         StatementRow row = switch (state) {
             case "SUCCESS" -> {
                 RowIds ids = RowIds.of(payment, "", order, "paid:" + payment);

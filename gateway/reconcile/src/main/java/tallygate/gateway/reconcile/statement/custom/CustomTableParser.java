@@ -35,6 +35,7 @@ import tallygate.gateway.reconcile.statement.RowKind;
 import tallygate.gateway.reconcile.statement.Settlement;
 import tallygate.gateway.reconcile.statement.StatementFormat;
 import tallygate.gateway.reconcile.statement.StatementRow;
+import tallygate.signature.LetterCase;
 
 /** A table whose columns the operator has mapped. */
 public final class CustomTableParser extends FlatReportParser {
@@ -72,7 +73,7 @@ public final class CustomTableParser extends FlatReportParser {
         String currency =
                 cells.has(mapping.column("currency")) || mapping.currency().isEmpty()
                         ? cells.currency(mapping.column("currency"))
-                        : mapping.currency().toUpperCase(Locale.ROOT);
+                        : LetterCase.upper(mapping.currency());
         long amount = cells.toMinor(amountColumn, major(cells, "amount", currency), currency);
         boolean isUndated = !cells.has(timeColumn);
         // Providers list withheld fees without an id or a date.

@@ -5,7 +5,6 @@ import java.math.BigDecimal;
 import java.time.LocalDate;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -26,6 +25,7 @@ import tallygate.gateway.reconcile.statement.RowKind;
 import tallygate.gateway.reconcile.statement.Settlement;
 import tallygate.gateway.reconcile.statement.StatementRow;
 import tallygate.gateway.reconcile.statement.TableReader;
+import tallygate.signature.LetterCase;
 
 /**
  * PayPal's settlement (STL) and transaction detail (TRR) reports. The first field is the record type. Amounts are
@@ -120,7 +120,7 @@ public final class PayPalSettlementParser implements ReportParser {
         for (Totals totals : List.of(section, report)) {
             (isCredit ? totals.credits : totals.debits).merge(currency, hundredths, BigDecimal::add);
         }
-        String code = cells.requiredKey(CODE).toUpperCase(Locale.ROOT);
+        String code = LetterCase.upper(cells.requiredKey(CODE));
         RowKind kind = switch (cells.keyword(STATUS)) {
             case "", "s", "v", "f" -> PayPalRows.kind(code, isCredit);
             case "p", "d" -> RowKind.OTHER; // pending or denied

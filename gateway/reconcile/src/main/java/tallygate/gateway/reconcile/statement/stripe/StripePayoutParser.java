@@ -2,7 +2,6 @@ package tallygate.gateway.reconcile.statement.stripe;
 
 import java.math.BigDecimal;
 import java.time.Instant;
-import java.util.Locale;
 import tallygate.gateway.discrepancy.Sentence;
 import tallygate.gateway.reconcile.statement.BadRowException;
 import tallygate.gateway.reconcile.statement.BadStatementException;
@@ -15,6 +14,7 @@ import tallygate.gateway.reconcile.statement.RowIds;
 import tallygate.gateway.reconcile.statement.RowKind;
 import tallygate.gateway.reconcile.statement.Settlement;
 import tallygate.gateway.reconcile.statement.StatementRow;
+import tallygate.signature.LetterCase;
 
 /** The export on a payout's page in Stripe's dashboard. It names neither the payout nor its amount. */
 public final class StripePayoutParser extends StripeParser {
@@ -42,7 +42,7 @@ public final class StripePayoutParser extends StripeParser {
         }
         String id = cells.key("ID");
         RowKind kind = StripeBalanceParser.kind(
-                cells.text("Type").toLowerCase(Locale.ROOT).replace(' ', '_'), id, Long.signum(amount));
+                LetterCase.lower(cells.text("Type")).replace(' ', '_'), id, Long.signum(amount));
         Instant time = time(cells);
         String order = order(cells);
         RowIds ids;

@@ -1,0 +1,145 @@
+package tallygate.gateway.ingest.cost;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Random;
+import java.util.Set;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
+import tallygate.callback.provider.Judgement;
+import tallygate.callback.provider.catalog.ProviderSample;
+import tallygate.signature.RawRequest;
+
+/** At every provider, the cost of each {@link Step} is linear in a request's bytes, whichever part of it grows. */
+class RequestCostTest {
+    private static final int SMALL = 4_000;
+    private static final int LARGE = 64_000;
+    private static final long SEED = Long.getLong("cost.seed", 1);
+    private static final int DRAWS = 4;
+    private static final List<Step> ON_ARRIVAL = List.of(Step.VERIFY, Step.REDACT);
+    private static final List<Step> ALL_STEPS = List.of(Step.values());
+    private static final List<ProviderSample> SAMPLES = ProviderSample.all();
+
+    static List<ProviderSample> samples() {
+        String wanted = System.getProperty("cost.providers", ".*");
+        return SAMPLES.stream().filter(sample -> sample.name().matches(wanted)).toList();
+    }
+
+    @ParameterizedTest
+    @MethodSource("samples")
+    void costIsLinearInSomeParts(ProviderSample sample) {
+        List<RequestGrowth> drawn = shuffled(sample).subList(0, DRAWS);
+
+        assertThat(faults(sample, drawn.getFirst(), ALL_STEPS)).isEmpty();
+        assertThat(drawn.subList(1, DRAWS))
+                .flatMap(growth -> faults(sample, growth, ON_ARRIVAL))
+                .isEmpty();
+    }
+
+    /** A diagnosis repeats the verification many times, so it and the masking get one place per part and filler. */
+    @Tag("full")
+    @ParameterizedTest
+    @MethodSource("samples")
+    void costIsLinearInEveryPart(ProviderSample sample) {
+        Set<String> diagnosed = new HashSet<>();
+
+        assertThat(shuffled(sample))
+                .flatMap(growth ->
+                        faults(sample, growth, diagnosed.add(growth.part() + growth.how()) ? ALL_STEPS : ON_ARRIVAL))
+                .isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        payu-latam    | value=«            | EXPONENT              | VERIFY
+        payu-latam    | value=«            | NEGATIVE_EXPONENT     | VERIFY
+        payu-latam    | value=«            | DIGITS                | VERIFY
+        trustpay      | {«                 | OVERFLOWING_EXPONENTS | VERIFY
+        paypal-ipn    | mc_currency=«      | LONGER_IN_UPPER_CASE  | VERIFY
+        zen           | status":"«         | LONGER_IN_UPPER_CASE  | VERIFY
+        ecpay         | «RtnMsg            | LONGER_IN_LOWER_CASE  | VERIFY
+        redsys        | «Ds_               | SIGMA                 | VERIFY
+        lakala        | «LKLAPI            | LETTERS               | VERIFY
+        toss          | v1:«               | COMMA_LIST            | VERIFY
+        braintree     | bt_signature=«     | AMPERSAND_LIST        | VERIFY
+        unionpay      | signPubKeyCert=«   | REPEATED_START        | VERIFY
+        mollie-legacy | note=«             | CARD_FIELDS           | REDACT
+        mollie-legacy | note=«             | UNCLOSED_ELEMENTS     | MASK
+        mollie-legacy | note=«             | NESTED_ENCODING       | MASK
+        stripe        | {«                 | NESTING               | DIAGNOSE
+        stripe        | X-Forwarded-Host   | REPEATED              | DIAGNOSE
+        """)
+    void costIsLinearWhereTheObviousCodeIsNot(String provider, String place, String how, Step step) {
+        ProviderSample sample = SAMPLES.stream()
+                .filter(each -> each.name().equals(provider))
+                .findFirst()
+                .orElseThrow();
+        RequestGrowth growth = RequestGrowth.of(sample).stream()
+                .filter(each -> each.how().equals(how) && each.place().contains(place))
+                .findFirst()
+                .orElseThrow();
+
+        assertThat(faults(sample, growth, List.of(step))).isEmpty();
+    }
+
+    /** Otherwise the code behind the signature check would go unmeasured. */
+    @Test
+    void everyProviderAcceptsSomeGrownRequest() {
+        assertThat(SAMPLES)
+                .allMatch(sample -> RequestGrowth.of(sample).reversed().stream()
+                        .filter(growth -> growth.how().equals("DIGITS"))
+                        .flatMap(growth -> growth.request().apply(SMALL).stream())
+                        .filter(request -> size(request) >= size(sample.request()) + SMALL / 2)
+                        .anyMatch(request ->
+                                !(sample.provider().judge(request, ProviderSample.NOW) instanceof Judgement.Refused)));
+    }
+
+    private static List<RequestGrowth> shuffled(ProviderSample sample) {
+        List<RequestGrowth> growths = RequestGrowth.of(sample);
+        Collections.shuffle(growths, new Random(SEED * 1_000 + SAMPLES.indexOf(sample)));
+        return growths;
+    }
+
+    private static List<String> faults(ProviderSample sample, RequestGrowth growth, List<Step> steps) {
+        List<String> faults = new ArrayList<>();
+        growth.request().apply(LARGE).ifPresent(large -> {
+            for (Step step : steps) {
+                fault(sample, growth, step, large)
+                        .ifPresent(fault -> faults.add(sample + ", " + growth + ", " + step + ": " + fault));
+            }
+        });
+        return faults;
+    }
+
+    private static Optional<String> fault(ProviderSample sample, RequestGrowth growth, Step step, RawRequest large) {
+        Runnable onLarge = () -> step.run(sample.provider(), large);
+        try {
+            if (Cost.of(onLarge).isNegligible()) {
+                return Optional.empty();
+            }
+            return growth.request()
+                    .apply(SMALL)
+                    .flatMap(small -> Cost.excess(
+                            () -> step.run(sample.provider(), small), onLarge, (double) size(large) / size(small)));
+        } catch (RuntimeException | StackOverflowError e) {
+            return Optional.of(e.getClass().getName() + " at "
+                    + List.of(e.getStackTrace()).stream().limit(6).toList());
+        }
+    }
+
+    private static int size(RawRequest request) {
+        return request.body().length
+                + request.target().length()
+                + request.headers().stream()
+                        .mapToInt(header -> header.value().length())
+                        .sum();
+    }
+}
