@@ -78,7 +78,7 @@ public final class SampleLifecycle {
 
     /** What a {@link CallbackMaker} signs; empty if the provider reports no such step. */
     public List<SampleEvent> events(Step step, Payment payment, Instant at) {
-        if (!LetterCase.lower((definition.get(step.name())) instanceof List<?> webhooks)) {
+        if (!(definition.get(LetterCase.lower(step.name())) instanceof List<?> webhooks)) {
             return List.of();
         }
         List<SampleEvent> events = new ArrayList<>();
