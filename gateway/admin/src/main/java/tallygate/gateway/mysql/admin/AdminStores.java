@@ -1,11 +1,14 @@
 package tallygate.gateway.mysql.admin;
 
+import java.util.List;
 import java.util.function.LongSupplier;
+import java.util.stream.Stream;
 import tallygate.gateway.identity.IdempotencyStore;
 import tallygate.gateway.identity.IdentityStore;
 import tallygate.gateway.identity.TokenStore;
 import tallygate.gateway.identity.oidc.LoginAttemptStore;
 import tallygate.gateway.mysql.approval.MySqlApprovalStore;
+import tallygate.gateway.mysql.encryption.AttemptResponses;
 import tallygate.gateway.mysql.encryption.WrappingKeys;
 import tallygate.gateway.mysql.identity.MySqlIdempotencyStore;
 import tallygate.gateway.mysql.identity.MySqlIdentityStore;
@@ -16,6 +19,7 @@ import tallygate.gateway.mysql.operations.MySqlBulkStore;
 import tallygate.gateway.mysql.operations.MySqlOperationsStore;
 import tallygate.gateway.mysql.operations.MySqlRetentionStore;
 import tallygate.gateway.mysql.operations.MySqlRevocationStore;
+import tallygate.gateway.mysql.operations.MySqlShopStore;
 import tallygate.gateway.mysql.operations.MySqlTaskImport;
 import tallygate.gateway.mysql.reconcile.ReconcileStores;
 import tallygate.gateway.mysql.saga.SagaStores;
@@ -25,6 +29,7 @@ import tallygate.gateway.operations.BulkStore;
 import tallygate.gateway.operations.OperationsStore;
 import tallygate.gateway.operations.RevocationStore;
 import tallygate.gateway.task.admin.RetentionStore;
+import tallygate.gateway.task.admin.ShopStore;
 import tallygate.gateway.task.intake.TaskImport;
 
 /** Adds the stores of reconciliation and of operators to those of sagas. */
@@ -33,8 +38,18 @@ public class AdminStores extends SagaStores {
         super(settings, wrapping, nanos);
     }
 
+    @Override
+    protected List<String> otherWork() {
+        return Stream.concat(super.otherWork().stream(), Stream.of(MySqlBulkStore.ANY_RUNNING))
+                .toList();
+    }
+
     public ReconcileStores reconcile() {
         return new ReconcileStores(pool, cipher, refusals);
+    }
+
+    public ShopStore shop() {
+        return new MySqlShopStore(pool, new AttemptResponses(cipher));
     }
 
     public TaskImport taskImport() {

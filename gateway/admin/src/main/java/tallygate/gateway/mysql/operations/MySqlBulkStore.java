@@ -8,7 +8,6 @@ import java.util.OptionalLong;
 import tallygate.gateway.audit.Actor;
 import tallygate.gateway.discrepancy.Sentence;
 import tallygate.gateway.mysql.audit.AuditSql;
-import tallygate.gateway.mysql.jdbc.Codes;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
 import tallygate.gateway.mysql.jdbc.Params;
 import tallygate.gateway.mysql.jdbc.TextColumns;
@@ -22,6 +21,8 @@ import tallygate.gateway.task.TaskStatus;
 
 /** Stores bulk jobs and requeues their tasks. */
 public final class MySqlBulkStore implements BulkStore {
+    public static final String ANY_RUNNING = "SELECT 1 FROM bulk_job WHERE status = {job.runs}";
+
     private static final String PLAN =
             "INSERT INTO bulk_job (action, selection, cause, requested_by, origin, total) VALUES (?, ?, ?, ?, ?, ?)";
     private static final String ITEM = "INSERT INTO bulk_item (job_id, seq, task_id, lease_epoch) VALUES (?, ?, ?, ?)";
@@ -236,7 +237,7 @@ public final class MySqlBulkStore implements BulkStore {
                                 item.task(),
                                 before.get().code())
                         == 1;
-        Codes.BulkItem state = isSent ? Codes.BulkItem.SENT : Codes.BulkItem.SKIPPED;
+        AdminCodes.BulkItem state = isSent ? AdminCodes.BulkItem.SENT : AdminCodes.BulkItem.SKIPPED;
         session.update(SET_ITEM_STATE, state.ordinal(), job, item.seq());
         if (isSent) {
             String action = before.get() == TaskStatus.SUCCESS ? "task-force" : "task-reopen";

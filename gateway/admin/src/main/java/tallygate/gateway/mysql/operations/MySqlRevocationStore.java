@@ -5,7 +5,6 @@ import java.util.List;
 import java.util.Optional;
 import tallygate.gateway.audit.Actor;
 import tallygate.gateway.mysql.audit.AuditSql;
-import tallygate.gateway.mysql.jdbc.Codes;
 import tallygate.gateway.mysql.jdbc.IdWindow;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
 import tallygate.gateway.mysql.jdbc.TextColumns;
@@ -65,7 +64,7 @@ public final class MySqlRevocationStore implements RevocationStore {
                                 row.instant("from_at"),
                                 row.getLong("seen"),
                                 row.getLong("held"),
-                                row.getInt("status") == Codes.Revocation.DONE.ordinal(),
+                                row.getInt("status") == AdminCodes.Revocation.DONE.ordinal(),
                                 row.getString("asked_by"),
                                 row.instant("created_at"))));
     }

@@ -9,9 +9,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import tallygate.gateway.ledger.Money;
-import tallygate.gateway.mysql.jdbc.Codes;
 import tallygate.gateway.mysql.jdbc.IdColumns;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
+import tallygate.gateway.mysql.reconcile.ReconcileCodes;
 import tallygate.gateway.mysql.taskadmin.MySqlAdminStore;
 import tallygate.gateway.operations.AdjustmentTasks;
 import tallygate.gateway.operations.TimelineEntry;
@@ -33,7 +33,10 @@ final class Timeline {
             ProbeStore.Answer.NOT_APPLIED.code(),
             "probe-not-applied");
     private static final Map<Integer, String> INQUIRY_KINDS = Map.of(
-            Codes.Inquiry.OPEN.ordinal(), "question-open", Codes.Inquiry.ANSWERED.ordinal(), "question-answered");
+            ReconcileCodes.Inquiry.OPEN.ordinal(),
+            "question-open",
+            ReconcileCodes.Inquiry.ANSWERED.ordinal(),
+            "question-answered");
     private static final Map<Integer, String> STEP_KINDS = Map.of(
             StepStatus.SENT.code(),
             "saga-sent",

@@ -11,7 +11,6 @@ import tallygate.gateway.alert.AlertLedger;
 import tallygate.gateway.audit.AuditChainStore;
 import tallygate.gateway.mysql.audit.MySqlAuditChainStore;
 import tallygate.gateway.mysql.encryption.AttemptResponses;
-import tallygate.gateway.mysql.encryption.MySqlPayloadVault;
 import tallygate.gateway.mysql.encryption.PayloadCipher;
 import tallygate.gateway.mysql.encryption.PayloadKeys;
 import tallygate.gateway.mysql.encryption.ResultKey;
@@ -45,20 +44,16 @@ import tallygate.gateway.mysql.task.MySqlArrivalStore;
 import tallygate.gateway.mysql.task.MySqlBackoffStore;
 import tallygate.gateway.mysql.task.MySqlLaneStore;
 import tallygate.gateway.mysql.task.MySqlProbeStore;
-import tallygate.gateway.mysql.task.MySqlShopStore;
 import tallygate.gateway.mysql.task.MySqlWorkStore;
 import tallygate.gateway.mysql.taskadmin.MySqlAdminStore;
 import tallygate.gateway.node.NodeStore;
-import tallygate.gateway.privacy.PayloadVault;
 import tallygate.gateway.publicurl.PublicUrlStore;
 import tallygate.gateway.task.TaskId;
 import tallygate.gateway.task.admin.AdminStore;
-import tallygate.gateway.task.admin.ShopStore;
 import tallygate.gateway.task.intake.DuplicateStore;
 import tallygate.gateway.task.intake.IntakeStore;
 import tallygate.gateway.task.intake.RejectedStore;
 import tallygate.gateway.task.intake.WebhookHistory;
-import tallygate.gateway.task.routing.Sandboxes;
 import tallygate.gateway.task.work.ArrivalStore;
 import tallygate.gateway.task.work.BackoffStore;
 import tallygate.gateway.task.work.LaneStore;
@@ -84,7 +79,7 @@ public class CoreStores implements AutoCloseable {
     protected final LaneIds lanes;
     protected final PayloadKeys keys;
     protected final PayloadCipher cipher;
-    private final LiveAccounts liveAccounts;
+    protected final LiveAccounts liveAccounts;
     private final List<DedicatedConnection> dedicated = new CopyOnWriteArrayList<>();
     private final List<Runnable> connectionLossListeners = new CopyOnWriteArrayList<>();
 
@@ -112,6 +107,19 @@ public class CoreStores implements AutoCloseable {
     /** See {@link MySqlNodeStore.BeforeJoin}. */
     protected void beforeJoin(JdbcSession session) throws SQLException {}
 
+    /** See {@link MySqlLaneStore.BeforeResume}. */
+    protected void beforeResume(JdbcSession session, int lane) throws SQLException {}
+
+    /** See {@link MySqlAdminStore.ReleaseCheck}. */
+    protected boolean releaseNeedsApproval(JdbcSession session, TaskId task) throws SQLException {
+        return false;
+    }
+
+    /** Queries that find a row while a later module has work, which keeps the nodes from going idle. */
+    protected List<String> otherWork() {
+        return List.of();
+    }
+
     /** See {@link ConnectionFactory#usePassword}. */
     public void usePassword(String configured, Supplier<Optional<String>> reread) {
         connector.usePassword(configured, reread);
@@ -119,10 +127,6 @@ public class CoreStores implements AutoCloseable {
 
     public DatabaseSettings settings() {
         return settings;
-    }
-
-    public PayloadVault vault() {
-        return new MySqlPayloadVault(pool, keys, cipher);
     }
 
     /** Why the configured keys cannot be used on this database; empty if they can. Writes nothing. */
@@ -169,7 +173,7 @@ public class CoreStores implements AutoCloseable {
     }
 
     public LaneStore lanes() {
-        return new MySqlLaneStore(urgent, lanes);
+        return new MySqlLaneStore(urgent, lanes, this::beforeResume);
     }
 
     /** A thread-safe intake store for tasks that the merchant submits. */
@@ -177,16 +181,8 @@ public class CoreStores implements AutoCloseable {
         return new MySqlIntakeStore(pool, lanes, newIds, cipher, liveAccounts);
     }
 
-    public Sandboxes sandboxes() {
-        return liveAccounts.sandboxes(pool);
-    }
-
-    public ShopStore shop() {
-        return new MySqlShopStore(pool, new AttemptResponses(cipher));
-    }
-
     public AdminStore admin() {
-        return new MySqlAdminStore(pool, cipher);
+        return new MySqlAdminStore(pool, cipher, this::releaseNeedsApproval);
     }
 
     public ProbeStore probes() {
@@ -210,7 +206,7 @@ public class CoreStores implements AutoCloseable {
     }
 
     public NodeStore nodes() {
-        return new MySqlNodeStore(urgent, this::beforeJoin);
+        return new MySqlNodeStore(urgent, this::beforeJoin, otherWork());
     }
 
     public BackoffStore backoff() {

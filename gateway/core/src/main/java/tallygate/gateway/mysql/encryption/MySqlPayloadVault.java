@@ -30,17 +30,23 @@ public final class MySqlPayloadVault implements PayloadVault {
             "SELECT id, customer FROM async_task WHERE id > ? AND id <= ? AND LEFT(customer, 4) = X'00000000' FOR"
                     + " UPDATE";
     private static final String SET_CUSTOMER = "UPDATE async_task SET customer = ? WHERE id = ?";
-    private static final String SET_DIGEST =
-            "UPDATE payment_customer SET digest = ?, hash_key = ? WHERE task_id = ? AND digest = ?";
+
+    /** The copies of a task's customer digests, which change in the same transaction as the task. */
+    @FunctionalInterface
+    public interface DigestCopies {
+        void replace(JdbcSession session, long task, Digests before, Digests after) throws SQLException;
+    }
 
     private final Transactor transactor;
     private final PayloadKeys keys;
     private final PayloadCipher cipher;
+    private final DigestCopies digestCopies;
 
-    public MySqlPayloadVault(Transactor transactor, PayloadKeys keys, PayloadCipher cipher) {
+    public MySqlPayloadVault(Transactor transactor, PayloadKeys keys, PayloadCipher cipher, DigestCopies digestCopies) {
         this.transactor = transactor;
         this.keys = keys;
         this.cipher = cipher;
+        this.digestCopies = digestCopies;
     }
 
     @Override
@@ -90,15 +96,12 @@ public final class MySqlPayloadVault implements PayloadVault {
         Map<Long, Digests> tasks = session.prepare(CUSTOMERS, after, last)
                 .map(row -> row.getLong("id"), row -> Digests.of(row.getBytes("customer")));
         for (Map.Entry<Long, Digests> task : tasks.entrySet()) {
-            List<Long> before = task.getValue().values();
             Digests encrypted = keys.customers().encrypted(task.getValue());
             session.prepare(SET_CUSTOMER)
                     .addBlob(encrypted.column())
                     .add(task.getKey())
                     .update();
-            for (int i = 0; i < before.size(); i++) {
-                session.update(SET_DIGEST, encrypted.values().get(i), encrypted.key(), task.getKey(), before.get(i));
-            }
+            digestCopies.replace(session, task.getKey(), task.getValue(), encrypted);
         }
     }
 

@@ -26,8 +26,6 @@ public final class LiveAccounts {
          WHERE payment_flags & {flag.test} = 0 LIMIT 1
         """;
 
-    private static final String LIVE_ENTRY =
-            "SELECT 1 FROM ledger_entry WHERE account = ? AND NOT is_test ORDER BY occurred_at DESC LIMIT 1";
     private static final long RECHECK_NANOS = Duration.ofSeconds(1).toNanos();
     private static final long RESAMPLE_NANOS = Duration.ofMinutes(1).toNanos();
 
@@ -78,16 +76,13 @@ public final class LiveAccounts {
         }
     }
 
-    public Sandboxes sandboxes(Transactor database) {
+    /** @param hasLiveEntry whether the ledger has live money under an account's stored name */
+    public Sandboxes sandboxes(Transactor database, Predicate<byte[]> hasLiveEntry) {
         return new Sandboxes() {
             @Override
             public boolean hasLiveEntries(String account, List<String> formerNames) {
                 if (!isLive(database, account)) {
-                    markIfAny(
-                            database,
-                            account,
-                            formerNames,
-                            name -> database.exists("find live entry", LIVE_ENTRY, name));
+                    markIfAny(database, account, formerNames, hasLiveEntry);
                 }
                 return live.contains(account);
             }

@@ -25,8 +25,11 @@ public final class MySqlNodeStore implements NodeStore {
 
     private final Transactor transactor;
     private final BeforeJoin beforeJoin;
+    private final String activitySql;
 
-    public MySqlNodeStore(Transactor transactor, BeforeJoin beforeJoin) {
+    /** @param otherWork queries that find a row while there is work besides tasks; all run within one statement */
+    public MySqlNodeStore(Transactor transactor, BeforeJoin beforeJoin, List<String> otherWork) {
+        this.activitySql = NodeSql.activity(otherWork);
         this.beforeJoin = beforeJoin;
         this.transactor = transactor;
     }
@@ -49,7 +52,7 @@ public final class MySqlNodeStore implements NodeStore {
                 .first(
                         "activity",
                         row -> new Activity(row.getBoolean("has_work"), row.getLong("last_audit_id")),
-                        NodeSql.ACTIVITY)
+                        activitySql)
                 .orElseThrow();
     }
 

@@ -2,6 +2,8 @@ package tallygate.gateway.mysql.node;
 
 import java.sql.SQLException;
 import java.time.Instant;
+import java.util.List;
+import java.util.stream.Collectors;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
 
 /** SQL for {@code node}. Leases use the database's clock. */
@@ -25,10 +27,7 @@ public final class NodeSql {
                   FROM (SELECT next_retry_time FROM async_task WHERE status = {task.pending} LIMIT 100) pending)
                OR EXISTS (SELECT 1 FROM async_task WHERE status = {task.processing})
                OR EXISTS (SELECT 1 FROM async_task WHERE link_due < UTC_TIMESTAMP(3) + INTERVAL 1 DAY)
-               OR EXISTS (SELECT 1 FROM saga_instance FORCE INDEX (k_active)
-                           WHERE status IN ({saga.created}, {saga.running}, {saga.compensating}) AND held IN (0, 1) AND waits_until IS NULL)
-               OR EXISTS (SELECT 1 FROM saga_instance FORCE INDEX (k_due) WHERE status = {saga.running} AND next_retry_time <= UTC_TIMESTAMP(3))
-               OR EXISTS (SELECT 1 FROM bulk_job WHERE status = {job.runs}) AS has_work,
+               %s AS has_work,
                (SELECT COALESCE(MAX(id), 0) FROM audit_log) AS last_audit_id
         """;
 
@@ -93,6 +92,11 @@ public final class NodeSql {
         """;
 
     private NodeSql() {}
+
+    static String activity(List<String> otherWork) {
+        return ACTIVITY.formatted(
+                otherWork.stream().map(query -> "OR EXISTS (" + query + ")").collect(Collectors.joining(" ")));
+    }
 
     /** The database's clock. */
     public static Instant now(JdbcSession session) throws SQLException {

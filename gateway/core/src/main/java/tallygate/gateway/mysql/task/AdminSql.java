@@ -59,16 +59,6 @@ public final class AdminSql {
          WHERE id = ? AND status = {task.pending} AND wait_reason = {wait.held}
         """.formatted(WorkSql.RECHECK);
 
-    /** Whether the task arrived between the compromise of an endpoint's key and the end of the hold. */
-    public static final String SUSPECT = """
-        SELECT 1
-          FROM async_task t
-          JOIN key_revocation r ON r.endpoint = t.endpoint
-         WHERE t.id = ? AND t.id <= r.last_id
-           AND t.id >= GREATEST(0, TIMESTAMPDIFF(MICROSECOND, '2020-01-01 00:00:00', r.from_at) DIV 1000) << 22
-         LIMIT 1
-        """;
-
     /** Whether a lane has more than n tasks in a status, using the index without materialising rows. */
     public static final String BEYOND = "SELECT 1 FROM async_task WHERE status = ? AND lane = ? LIMIT 1 OFFSET ?";
 

@@ -57,24 +57,26 @@ public final class MySqlLaneStore implements LaneStore {
          WHERE lane = ? AND paused_at IS NOT NULL
         """;
 
-    /** The time limit of the route's sagas has not run meanwhile. */
-    private static final String RECORD_PAUSE = """
-        INSERT INTO saga_pause (route, began_at, ended_at)
-        SELECT route, paused_at, UTC_TIMESTAMP(3) FROM lane WHERE lane = ? AND paused_at IS NOT NULL
-        """;
-
     private static final String ORDER = """
         UPDATE lane
            SET ordered = ?
          WHERE lane = ? AND ordered <> ?
         """;
 
+    /** Runs in the transaction that resumes a route, while its locked row still shows any pause. */
+    @FunctionalInterface
+    public interface BeforeResume {
+        void run(JdbcSession session, int lane) throws SQLException;
+    }
+
     private final Transactor transactor;
     private final LaneIds lanes;
+    private final BeforeResume beforeResume;
 
-    public MySqlLaneStore(Transactor transactor, LaneIds lanes) {
+    public MySqlLaneStore(Transactor transactor, LaneIds lanes, BeforeResume beforeResume) {
         this.transactor = transactor;
         this.lanes = lanes;
+        this.beforeResume = beforeResume;
     }
 
     @Override
@@ -136,7 +138,7 @@ public final class MySqlLaneStore implements LaneStore {
     @Override
     public boolean resume(String route, Actor actor, String why) {
         return change(route, actor, "lane-resume", why, (session, lane) -> {
-            session.update(RECORD_PAUSE, lane);
+            beforeResume.run(session, lane);
             return Math.min(1, session.update(RESUME, lane) + session.update(RESUME_VERSIONS, lane));
         });
     }

@@ -10,8 +10,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BiPredicate;
 import java.util.function.Function;
-import tallygate.gateway.mysql.jdbc.IdColumns;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
 import tallygate.gateway.mysql.jdbc.Transactor;
 import tallygate.gateway.task.ErrorCause;
@@ -91,10 +91,6 @@ public final class MySqlTaskHealthStore implements TaskHealthStore {
     private static final String OPEN_CONFLICTS =
             "SELECT endpoint, task_id FROM callback_conflict WHERE resolved_at IS NULL ORDER BY id DESC LIMIT 1000";
 
-    private static final String RESOLVED_DISCREPANCY =
-            "SELECT 1 FROM discrepancy WHERE source = ? AND reference = ? AND kind = ? AND status ="
-                    + " {discrepancy.resolved}";
-
     private record Retried(long id, Instant failingSince, boolean isOld) {}
 
     private record FailureSpan(Instant first, Instant last) {}
@@ -110,13 +106,19 @@ public final class MySqlTaskHealthStore implements TaskHealthStore {
     private final Transactor transactor;
     private final KnownRefusals known;
     private final Function<JdbcSession, DispensableTasks> dispensable;
+    private final BiPredicate<TaskRow, String> isResolved;
     private final Map<String, RouteRefusals> refusals = new ConcurrentHashMap<>();
 
     /** Where inquiries have failed, for as long as some are refused. */
     private final Set<LaneIds.Lane> troubledInquiryLanes = ConcurrentHashMap.newKeySet();
 
+    /** @param isResolved answers {@link #hasResolvedDiscrepancy} */
     public MySqlTaskHealthStore(
-            Transactor transactor, KnownRefusals known, Function<JdbcSession, DispensableTasks> dispensable) {
+            Transactor transactor,
+            KnownRefusals known,
+            Function<JdbcSession, DispensableTasks> dispensable,
+            BiPredicate<TaskRow, String> isResolved) {
+        this.isResolved = isResolved;
         this.dispensable = dispensable;
         this.known = known;
         this.transactor = transactor;
@@ -334,12 +336,7 @@ public final class MySqlTaskHealthStore implements TaskHealthStore {
 
     @Override
     public boolean hasResolvedDiscrepancy(TaskRow task, String kind) {
-        return transactor.exists(
-                "resolved discrepancy",
-                RESOLVED_DISCREPANCY,
-                IdColumns.text(task.source()),
-                task.id().toString(),
-                kind);
+        return isResolved.test(task, kind);
     }
 
     private static boolean succeededSince(JdbcSession session, String route, Instant since) throws SQLException {

@@ -36,10 +36,18 @@ public final class MySqlAdminStore implements AdminStore {
     private static final List<TaskStatus> COUNTED =
             List.of(TaskStatus.PENDING, TaskStatus.PROCESSING, TaskStatus.FAILED);
 
+    /** Runs under the lock of a held task that an operator wants to release. */
+    @FunctionalInterface
+    public interface ReleaseCheck {
+        boolean needsApproval(JdbcSession session, TaskId task) throws SQLException;
+    }
+
     private final Transactor transactor;
     private final PayloadCipher cipher;
+    private final ReleaseCheck releaseCheck;
 
-    public MySqlAdminStore(Transactor transactor, PayloadCipher cipher) {
+    public MySqlAdminStore(Transactor transactor, PayloadCipher cipher, ReleaseCheck releaseCheck) {
+        this.releaseCheck = releaseCheck;
         this.cipher = cipher;
         this.transactor = transactor;
     }
@@ -144,7 +152,7 @@ public final class MySqlAdminStore implements AdminStore {
             if (seen.get().status() != TaskStatus.PENDING || seen.get().waitReason() != WaitReason.HELD) {
                 return new ChangeResult.Stale(find(session, id).orElseThrow());
             }
-            if (session.prepare(AdminSql.SUSPECT, id).exists()) {
+            if (releaseCheck.needsApproval(session, id)) {
                 return new ChangeResult.NeedsApproval(find(session, id).orElseThrow());
             }
             int changed = session.update(AdminSql.RELEASE, id);
@@ -160,8 +168,7 @@ public final class MySqlAdminStore implements AdminStore {
                 return new ChangeResult.Missing();
             }
             TaskRow task = find(session, id).orElseThrow();
-            if (!task.isCopyHeldForShop()
-                    || session.prepare(AdminSql.SUSPECT, id).exists()) {
+            if (!task.isCopyHeldForShop() || releaseCheck.needsApproval(session, id)) {
                 return new ChangeResult.Stale(task);
             }
             int changed = session.update(AdminSql.IGNORE_HELD, id) * session.update(AdminSql.RELEASE, id);

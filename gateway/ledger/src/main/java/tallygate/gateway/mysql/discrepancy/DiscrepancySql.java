@@ -89,6 +89,10 @@ public final class DiscrepancySql {
                 WHERE g.discrepancy_id = d.id AND g.exact_cause = 'THIN_EVENT' AND i.status <> {task.failed})
         """.formatted(InquiryTasks.ID_PREFIX);
 
+    static final String IS_RESOLVED =
+            "SELECT 1 FROM discrepancy WHERE source = ? AND reference = ? AND kind = ? AND status ="
+                    + " {discrepancy.resolved}";
+
     private DiscrepancySql() {}
 
     /** @param conditions parameterised SQL from this package, never user input */

@@ -25,6 +25,7 @@ import tallygate.gateway.mysql.jdbc.Transactor;
 import tallygate.gateway.mysql.payment.DiscrepancyWriter;
 import tallygate.gateway.mysql.payment.HandBookings;
 import tallygate.gateway.payment.hand.AdjustmentPlanner;
+import tallygate.gateway.task.TaskRow;
 
 /** Stores discrepancies. Each transition commits together with its audit entry. */
 public final class MySqlDiscrepancyStore implements DiscrepancyStore {
@@ -249,5 +250,15 @@ public final class MySqlDiscrepancyStore implements DiscrepancyStore {
         return transactor.read(
                 "count unfetched events",
                 session -> session.prepare(DiscrepancySql.UNFETCHED_EVENTS).number());
+    }
+
+    /** Whether a discrepancy of the kind about this task is resolved. */
+    public boolean isResolved(TaskRow task, String kind) {
+        return transactor.exists(
+                "resolved discrepancy",
+                DiscrepancySql.IS_RESOLVED,
+                IdColumns.text(task.source()),
+                task.id().toString(),
+                kind);
     }
 }

@@ -9,12 +9,14 @@ import tallygate.gateway.discrepancy.DiscrepancyStore;
 import tallygate.gateway.forwarding.LateState;
 import tallygate.gateway.mysql.core.CoreStores;
 import tallygate.gateway.mysql.discrepancy.MySqlDiscrepancyStore;
+import tallygate.gateway.mysql.encryption.MySqlPayloadVault;
 import tallygate.gateway.mysql.encryption.WrappingKeys;
 import tallygate.gateway.mysql.forwarding.PaymentOrder;
 import tallygate.gateway.mysql.jdbc.DatabaseSettings;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
 import tallygate.gateway.mysql.order.MySqlPaymentList;
 import tallygate.gateway.mysql.payment.BookingIntakeStore;
+import tallygate.gateway.mysql.payment.CustomerIndex;
 import tallygate.gateway.mysql.payment.DiscrepancyWriter;
 import tallygate.gateway.mysql.payment.LateStates;
 import tallygate.gateway.mysql.payment.LedgerHistory;
@@ -25,6 +27,7 @@ import tallygate.gateway.mysql.payment.MySqlLedgerStore;
 import tallygate.gateway.mysql.payment.MySqlPaymentStore;
 import tallygate.gateway.mysql.payment.MySqlSelectionStore;
 import tallygate.gateway.mysql.payment.MySqlStuckEntries;
+import tallygate.gateway.mysql.payment.RevokedKeys;
 import tallygate.gateway.mysql.probe.MySqlOrderProbeStore;
 import tallygate.gateway.mysql.task.ClaimOrder;
 import tallygate.gateway.order.PaymentList;
@@ -33,12 +36,14 @@ import tallygate.gateway.payment.GapReports;
 import tallygate.gateway.payment.PaymentStore;
 import tallygate.gateway.payment.query.LedgerCheckStore;
 import tallygate.gateway.payment.query.LedgerStore;
+import tallygate.gateway.privacy.PayloadVault;
 import tallygate.gateway.probe.OrderProbeStore;
 import tallygate.gateway.selection.SelectionStore;
 import tallygate.gateway.selection.StuckEntryStore;
 import tallygate.gateway.task.LeasedTask;
 import tallygate.gateway.task.TaskId;
 import tallygate.gateway.task.intake.IntakeStore;
+import tallygate.gateway.task.routing.Sandboxes;
 
 /** Adds the ledger's stores to those of the core. */
 public class LedgerStores extends CoreStores {
@@ -57,6 +62,19 @@ public class LedgerStores extends CoreStores {
     protected void beforeJoin(JdbcSession session) throws SQLException {
         LedgerHistory.reopenAfterOlderNodes(session);
         LedgerHours.restartAfterOlderNodes(session);
+    }
+
+    @Override
+    protected boolean releaseNeedsApproval(JdbcSession session, TaskId task) throws SQLException {
+        return RevokedKeys.isSuspect(session, task);
+    }
+
+    public PayloadVault vault() {
+        return new MySqlPayloadVault(pool, keys, cipher, CustomerIndex::replace);
+    }
+
+    public Sandboxes sandboxes() {
+        return liveAccounts.sandboxes(pool, new MySqlLedgerStore(pool)::hasLiveEntry);
     }
 
     /** Like {@link #webhookIntake}, but it also books those events before it returns, for routes with default settings. */

@@ -36,6 +36,8 @@ public final class CustomerIndex {
     private static final MultiRowSql CLEAR =
             MultiRowSql.of("UPDATE async_task FORCE INDEX (PRIMARY) SET customer = NULL WHERE id IN ((…))", "?");
 
+    private static final String SET_DIGEST =
+            "UPDATE payment_customer SET digest = ?, hash_key = ? WHERE task_id = ? AND digest = ?";
     private static final String BY_PAYMENT_ID = """
         SELECT id, source FROM async_task FORCE INDEX (k_txn) WHERE provider_txn_id = ?
         UNION SELECT id, source FROM async_task FORCE INDEX (k_payment) WHERE payment_ref = ?
@@ -145,5 +147,17 @@ public final class CustomerIndex {
             }
         }
         return MySqlLedgerStore.intactPayments(session, keys);
+    }
+
+    /** Follows the re-encryption of a task. */
+    public static void replace(JdbcSession session, long task, Digests before, Digests after) throws SQLException {
+        for (int i = 0; i < before.values().size(); i++) {
+            session.update(
+                    SET_DIGEST,
+                    after.values().get(i),
+                    after.key(),
+                    task,
+                    before.values().get(i));
+        }
     }
 }

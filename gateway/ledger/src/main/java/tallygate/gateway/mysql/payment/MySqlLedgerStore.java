@@ -76,6 +76,9 @@ public final class MySqlLedgerStore implements LedgerStore {
          LIMIT 1
         """;
 
+    private static final String LIVE_ENTRY =
+            "SELECT 1 FROM ledger_entry WHERE account = ? AND NOT is_test ORDER BY occurred_at DESC LIMIT 1";
+
     private final Transactor database;
 
     public MySqlLedgerStore(Transactor database) {
@@ -257,5 +260,9 @@ public final class MySqlLedgerStore implements LedgerStore {
             case FAILED -> LedgerRow.Delivery.FAILED;
             case COMPENSATED -> LedgerRow.Delivery.RESOLVED;
         };
+    }
+
+    public boolean hasLiveEntry(byte[] account) {
+        return database.exists("find live entry", LIVE_ENTRY, account);
     }
 }

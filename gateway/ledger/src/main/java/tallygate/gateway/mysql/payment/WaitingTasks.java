@@ -4,7 +4,6 @@ import java.sql.SQLException;
 import tallygate.gateway.audit.Actor;
 import tallygate.gateway.mysql.audit.AuditSql;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
-import tallygate.gateway.mysql.task.AdminSql;
 import tallygate.gateway.payment.PaymentTask;
 import tallygate.gateway.payment.hand.HandActions;
 import tallygate.gateway.task.NewTask;
@@ -67,7 +66,7 @@ final class WaitingTasks {
 
     /** A task that a key revocation passed over, because it was held already, still needs its own approval. */
     private void release(PaymentTask task) throws SQLException {
-        if (task.isHeld() && session.prepare(AdminSql.SUSPECT, task.id()).exists()) {
+        if (task.isHeld() && RevokedKeys.isSuspect(session, task.id())) {
             changed(
                     task.id(),
                     session.update(HOLD, "received under a revoked key", NewTask.Start.Held.WAIT, task.id()));

@@ -6,7 +6,6 @@ import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
 import tallygate.gateway.mysql.jdbc.Batches;
-import tallygate.gateway.mysql.jdbc.Codes;
 import tallygate.gateway.mysql.jdbc.IdColumns;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
 import tallygate.gateway.mysql.jdbc.MultiRowSql;
@@ -122,7 +121,11 @@ public final class MySqlFetchStore implements FetchStore {
     @Override
     public boolean end(Leased leased, Outcome end, String detail) {
         return updateLeased(
-                "end fetch", END, leased, Codes.Fetch.valueOf(end.name()).ordinal(), TextColumns.error(detail));
+                "end fetch",
+                END,
+                leased,
+                ReconcileCodes.Fetch.valueOf(end.name()).ordinal(),
+                TextColumns.error(detail));
     }
 
     /** Returns false if the download has been leased again meanwhile. */

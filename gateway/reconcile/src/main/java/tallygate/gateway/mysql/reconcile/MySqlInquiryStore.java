@@ -10,7 +10,6 @@ import java.util.Optional;
 import tallygate.gateway.mysql.encryption.PayloadCipher;
 import tallygate.gateway.mysql.encryption.PaymentColumns;
 import tallygate.gateway.mysql.jdbc.Batches;
-import tallygate.gateway.mysql.jdbc.Codes;
 import tallygate.gateway.mysql.jdbc.IdColumns;
 import tallygate.gateway.mysql.jdbc.IdWindow;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
@@ -184,7 +183,7 @@ public final class MySqlInquiryStore implements InquiryStore {
 
     @Override
     public boolean end(Leased leased, Outcome end, String answer, String detail) {
-        int status = Codes.Inquiry.valueOf(end.name()).ordinal();
+        int status = ReconcileCodes.Inquiry.valueOf(end.name()).ordinal();
         return updateLeased("end inquiry", END, leased, status, answer, detail);
     }
 

@@ -28,7 +28,8 @@ public final class ReconcileStores {
     }
 
     public TaskHealthStore taskHealth() {
-        return new MySqlTaskHealthStore(pool, refusals, UnwantedEvents::new);
+        return new MySqlTaskHealthStore(
+                pool, refusals, UnwantedEvents::new, new MySqlDiscrepancyStore(pool)::isResolved);
     }
 
     public GapStore gaps() {

@@ -11,7 +11,6 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import tallygate.gateway.ledger.Money;
-import tallygate.gateway.mysql.jdbc.Codes;
 import tallygate.gateway.mysql.jdbc.IdColumns;
 import tallygate.gateway.mysql.jdbc.Params;
 import tallygate.gateway.mysql.jdbc.Row;
@@ -157,7 +156,7 @@ final class StatementRows {
                 row.getString("format"),
                 row.getString("file_name"),
                 row.date("bill_day"),
-                row.getInt("status") == Codes.StatementFile.IMPORTED.ordinal(),
+                row.getInt("status") == ReconcileCodes.StatementFile.IMPORTED.ordinal(),
                 row.getLong("rows_new"),
                 row.getLong("rows_known"),
                 row.getBoolean("covers_day"),

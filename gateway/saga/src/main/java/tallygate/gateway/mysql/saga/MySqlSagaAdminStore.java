@@ -10,7 +10,6 @@ import tallygate.callback.provider.read.JsonValue;
 import tallygate.gateway.audit.Actor;
 import tallygate.gateway.ledger.Money;
 import tallygate.gateway.mysql.audit.AuditSql;
-import tallygate.gateway.mysql.jdbc.Codes;
 import tallygate.gateway.mysql.jdbc.IdColumns;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
 import tallygate.gateway.mysql.jdbc.Params;
@@ -161,7 +160,7 @@ public final class MySqlSagaAdminStore implements SagaAdminStore {
                 row.getString("step_name"),
                 row.getInt("tries"),
                 row.getString("last_error"),
-                row.getInt("status") == Codes.DeadLetter.OPEN.ordinal(),
+                row.getInt("status") == SagaCodes.DeadLetter.OPEN.ordinal(),
                 row.getString("owner"),
                 row.getString("resolution"),
                 row.instant("created_at"),

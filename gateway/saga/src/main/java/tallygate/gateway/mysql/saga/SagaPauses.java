@@ -16,6 +16,12 @@ import tallygate.gateway.saga.store.TimeSpan;
  * {@code serve --paused}. After a restore, that downtime is the time which the database lacks.
  */
 public final class SagaPauses {
+    /** The time limit of the route's sagas has not run meanwhile. */
+    private static final String RECORD_PAUSE = """
+        INSERT INTO saga_pause (route, began_at, ended_at)
+        SELECT route, paused_at, UTC_TIMESTAMP(3) FROM lane WHERE lane = ? AND paused_at IS NOT NULL
+        """;
+
     /** The heartbeat of a node that still runs is younger. A command is no node. */
     private static final String RECORD_DOWNTIME = """
         INSERT INTO saga_pause (began_at, ended_at)
@@ -71,6 +77,10 @@ public final class SagaPauses {
     private record Times(TimeSpan life, Optional<Instant> waitsSince) {}
 
     private SagaPauses() {}
+
+    static void recordPause(JdbcSession session, int lane) throws SQLException {
+        session.update(RECORD_PAUSE, lane);
+    }
 
     /** Call before this node joins the cluster. */
     public static int recordDowntime(JdbcSession session) throws SQLException {

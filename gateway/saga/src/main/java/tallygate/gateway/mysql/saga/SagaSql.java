@@ -207,5 +207,15 @@ public final class SagaSql {
 
     static final String OPEN_REVIEW = "INSERT INTO saga_rollback_review (saga_row) VALUES (?)";
 
+    /** Finds a saga that is neither finished nor waiting. */
+    static final String ANY_ACTIVE = """
+        SELECT 1 FROM saga_instance FORCE INDEX (k_active)
+         WHERE status IN ({saga.created}, {saga.running}, {saga.compensating}) AND held IN (0, 1) AND waits_until IS NULL
+        """;
+
+    static final String ANY_RUNNING_DUE = """
+        SELECT 1 FROM saga_instance FORCE INDEX (k_due) WHERE status = {saga.running} AND next_retry_time <= UTC_TIMESTAMP(3)
+        """;
+
     private SagaSql() {}
 }

@@ -1,8 +1,11 @@
 package tallygate.gateway.mysql.saga;
 
+import java.sql.SQLException;
+import java.util.List;
 import java.util.function.LongSupplier;
 import tallygate.gateway.mysql.encryption.WrappingKeys;
 import tallygate.gateway.mysql.jdbc.DatabaseSettings;
+import tallygate.gateway.mysql.jdbc.JdbcSession;
 import tallygate.gateway.mysql.ledger.LedgerStores;
 import tallygate.gateway.payment.BookingContext;
 import tallygate.gateway.saga.monitor.MeasuredTimeouts;
@@ -16,6 +19,16 @@ import tallygate.gateway.saga.store.SagaStore;
 public class SagaStores extends LedgerStores {
     public SagaStores(DatabaseSettings settings, WrappingKeys wrapping, LongSupplier nanos) {
         super(settings, wrapping, nanos);
+    }
+
+    @Override
+    protected List<String> otherWork() {
+        return List.of(SagaSql.ANY_ACTIVE, SagaSql.ANY_RUNNING_DUE);
+    }
+
+    @Override
+    protected void beforeResume(JdbcSession session, int lane) throws SQLException {
+        SagaPauses.recordPause(session, lane);
     }
 
     public SagaStore sagas() {

@@ -1,4 +1,4 @@
-package tallygate.gateway.mysql.task;
+package tallygate.gateway.mysql.operations;
 
 import java.sql.SQLException;
 import java.util.Optional;
@@ -8,6 +8,7 @@ import tallygate.gateway.mysql.encryption.AttemptResponses;
 import tallygate.gateway.mysql.jdbc.IdColumns;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
 import tallygate.gateway.mysql.jdbc.Transactor;
+import tallygate.gateway.mysql.task.ErrorSql;
 import tallygate.gateway.task.DedupKey;
 import tallygate.gateway.task.ErrorCause;
 import tallygate.gateway.task.TaskId;

@@ -1,0 +1,15 @@
+package tallygate.gateway.mysql.ledger;
+
+import tallygate.gateway.discrepancy.DiscrepancyFinding;
+import tallygate.gateway.discrepancy.DiscrepancyStatus;
+import tallygate.gateway.mysql.jdbc.Codes;
+import tallygate.gateway.mysql.jdbc.ModuleCodes;
+
+/** Names the numbers in this module's tables. */
+public final class LedgerCodes implements ModuleCodes {
+    @Override
+    public void addTo(Codes codes) {
+        codes.add("discrepancy", DiscrepancyStatus.values(), DiscrepancyStatus::code);
+        codes.add("delivery", DiscrepancyFinding.Delivery.values(), Enum::ordinal);
+    }
+}
