@@ -12,6 +12,8 @@
   <description>The management API and console, operators' actions, users and tokens.</description>
 
   <properties>
+    <!-- All remaining modules wait for this one, so its tests have both cores. -->
+    <forkCount>2</forkCount>
     <mutation.skip>false</mutation.skip>
     <mutation.targets>*.account.LoginRateLimiter,*.web.ShopCallLimiter</mutation.targets>
     <mutation.tests>*.LoginRateLimiterTest,*.ShopCallLimiterTest</mutation.tests>

@@ -12,6 +12,8 @@
   <description>Books each movement of money once, tracks discrepancies, and forwards to unchanged shops.</description>
 
   <properties>
+    <!-- All remaining modules wait for this one, so its tests have both cores. -->
+    <forkCount>2</forkCount>
     <mutation.skip>false</mutation.skip>
     <mutation.planners>*.payment.*Planner,*.hand.HandSettlement,*.check.PaymentRebuilder</mutation.planners>
     <mutation.planner-parts>*.plan.TaskScheduler,*.plan.FactSet,*.plan.RouteTasks,*.plan.TaskDraft</mutation.planner-parts>
