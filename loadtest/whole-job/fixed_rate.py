@@ -6,6 +6,7 @@ import os
 import re
 import statistics
 import subprocess
+from collections.abc import Sequence
 from pathlib import Path
 from typing import NamedTuple
 from urllib.request import Request, urlopen
@@ -22,14 +23,15 @@ class Latency(NamedTuple):
 class Driver:
     """A gateway between the load driver and a receiver that adds up what it gets."""
 
-    def __init__(self, servers: Servers, seconds: int, **route: object) -> None:
+    def __init__(self, servers: Servers, seconds: int, other_endpoints: Sequence[dict[str, object]] = (), **route: object) -> None:
+        self.unacknowledged = 0
         self.servers, self.seconds, self.seeds = servers, seconds, itertools.count(1)
         # The options keep the tools' own compilers and collectors from adding to the latency.
         self.tools = [java(), '-XX:TieredStopAtLevel=1', '-XX:+UseSerialGC', '-Xmn400m', '-cp', f'{servers.home}/lib/loadtest/*', 'tallygate.loadtest.Main']
         port = unused_port()
         servers.receiver = servers.start(Service('downstream', port, [*self.tools, 'downstream', '--port', port]))
         servers.empty_schema('tallygate')
-        self.gateway = servers.gateway('tallygate', webhooks.STRIPE_ENDPOINT, servers.default_route('tallygate', **route))
+        self.gateway = servers.gateway('tallygate', webhooks.STRIPE_ENDPOINT, servers.default_route('tallygate', **route), other_endpoints)
 
     def set_behaviour(self, behaviour: str) -> None:
         urlopen(Request(self.servers.receiver_url(f'behaviour?answer={behaviour}'), method='PUT')).close()
@@ -48,6 +50,7 @@ class Driver:
                             ' AND updated_at + INTERVAL 1 SECOND BETWEEN UTC_TIMESTAMP(3) - INTERVAL %s SECOND AND UTC_TIMESTAMP(3)', self.seconds)
         done, micros = servers.sql.fetchone()[0], report['window']['latencyMicros']
         gateway.amount_sent += report['amountMinor']
+        self.unacknowledged += report['whole']['unsent'] + sum(count for status, count in report['whole']['statuses'].items() if status != '200')
         wait_until(lambda: not servers.is_busy(gateway), lambda: 'the gateway did not finish its tasks')
         if (received := self.amount_received()) != gateway.amount_sent:
             raise SystemExit(f"the amount acknowledged is {gateway.amount_sent}, but the receiver has {received}: {report['whole']}")
@@ -61,7 +64,7 @@ class HandlerDriver(Driver):
 
     def __init__(self, servers: Servers, seconds: int, **route: object) -> None:
         servers.install_handlers()
-        super().__init__(servers, seconds, handler={'kind': 'local', 'class': 'SleepingHandler', 'settings': {'millis': '0'}}, **route)
+        super().__init__(servers, seconds, (), handler={'kind': 'local', 'class': 'SleepingHandler', 'settings': {'millis': '0'}}, **route)
 
     def set_behaviour(self, behaviour: str) -> None:
         """The reload also ends the previous handler's threads, so that they do not slow the next round."""

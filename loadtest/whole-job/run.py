@@ -16,6 +16,7 @@ from secrets import token_hex
 import aging
 import carts
 import checkouts
+import costly
 import fixed_rate
 import guarantees
 import products
@@ -24,7 +25,8 @@ import webhooks
 from load import Round, measure, request_count, warm_up, write_requests
 from servers import DRAIN_TIMEOUT_SECONDS, HERE, Servers, Service
 
-FIXED_RATE = {'latency': fixed_rate.latency, 'slow-receiver': fixed_rate.slow_receiver, 'slow-handler': fixed_rate.slow_handler}
+FIXED_RATE = {'latency': fixed_rate.latency, 'slow-receiver': fixed_rate.slow_receiver, 'slow-handler': fixed_rate.slow_handler,
+              'costly-requests': costly.beside_payments}
 SAGAS = {'paid-sagas': sagas.from_webhooks, 'api-sagas': sagas.from_api}
 CHECKOUTS = {'paid-carts': checkouts.paid, 'expired-carts': checkouts.expired}
 RIVALS = {'node': 'Node', 'spring': 'Spring with db-scheduler', 'init': 'the route that init writes', 'aged': 'the aged database',

@@ -9,7 +9,7 @@ import socket
 import subprocess
 import sys
 import time
-from collections.abc import Callable
+from collections.abc import Callable, Sequence
 from contextlib import ExitStack
 from dataclasses import dataclass
 from pathlib import Path
@@ -182,7 +182,7 @@ class Servers:
                                  '--config', 'written.yaml'], stdin=subprocess.DEVNULL)
         return next(section for section in Path('written.yaml').read_text().split('\n\n') if section.startswith('routes:'))
 
-    def gateway(self, name: str, endpoint: dict[str, object], routes: str) -> Service:
+    def gateway(self, name: str, endpoint: dict[str, object], routes: str, others: Sequence[dict[str, object]] = ()) -> Service:
         """Starts a gateway on the schema of that name. Its route is called stripe, as `init` calls it."""
         port, management = unused_port(), unused_port()
         self.sql.execute(f"GRANT ALL ON *.* TO {name} IDENTIFIED BY 'bench'")
@@ -190,7 +190,7 @@ class Servers:
             'server': {'callbacks': {'bind': f'127.0.0.1:{port}'}, 'management': {'bind': f'127.0.0.1:{management}'}, 'drain': {'delay': '0s'}},
             'data-dir': name + '-data',
             'database': {'url': f'jdbc:mysql://127.0.0.1:{self.database.port}/{name}', 'username': name, 'password': 'bench'},
-            'endpoints': [{'name': 'shop', 'route': 'stripe', **endpoint}]}
+            'endpoints': [{'name': 'shop', 'route': 'stripe', **each} for each in (endpoint, *others)]}
         Path(name + '.yaml').write_text(''.join(f'{key}: {json.dumps(value)}\n' for key, value in sections.items()) + routes)
         return self.start(Service(name, port, [self.home / 'bin/tallygate', 'serve', '--config', name + '.yaml'],
                                   f'http://127.0.0.1:{management}/readyz',
