@@ -1,5 +1,6 @@
 package tallygate.gateway.mysql;
 
+import java.util.Map;
 import java.util.function.LongSupplier;
 import tallygate.gateway.mysql.TestDatabases.TestDatabase;
 import tallygate.gateway.mysql.encryption.WrappingKeys;
@@ -7,7 +8,7 @@ import tallygate.gateway.mysql.jdbc.DatabaseSettings;
 import tallygate.gateway.mysql.ledger.LedgerStores;
 import tallygate.gateway.mysql.reconcile.ReconcileStores;
 
-/** The stores of the ledger and of reconciliation on a real database. */
+/** The stores of the ledger and of reconciliation on a real database. No order has a saga. */
 public final class ReconcileStoreRig extends LedgerStoreRig {
     public ReconcileStoreRig(TestDatabase database) {
         super(database, database.open(Stores::new));
@@ -24,7 +25,7 @@ public final class ReconcileStoreRig extends LedgerStoreRig {
         }
 
         public ReconcileStores reconcile() {
-            return new ReconcileStores(pool, cipher, refusals);
+            return new ReconcileStores(pool, cipher, refusals, _ -> Map.of());
         }
     }
 }

@@ -22,6 +22,7 @@ import tallygate.gateway.mysql.operations.MySqlRevocationStore;
 import tallygate.gateway.mysql.operations.MySqlShopStore;
 import tallygate.gateway.mysql.operations.MySqlTaskImport;
 import tallygate.gateway.mysql.reconcile.ReconcileStores;
+import tallygate.gateway.mysql.saga.SagaClaims;
 import tallygate.gateway.mysql.saga.SagaStores;
 import tallygate.gateway.operations.AdjustmentTasks;
 import tallygate.gateway.operations.ApprovalStore;
@@ -45,7 +46,7 @@ public class AdminStores extends SagaStores {
     }
 
     public ReconcileStores reconcile() {
-        return new ReconcileStores(pool, cipher, refusals);
+        return new ReconcileStores(pool, cipher, refusals, orders -> SagaClaims.totals(pool, orders));
     }
 
     public ShopStore shop() {

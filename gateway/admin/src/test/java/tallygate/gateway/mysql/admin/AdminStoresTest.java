@@ -2,6 +2,8 @@ package tallygate.gateway.mysql.admin;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
@@ -18,7 +20,7 @@ import tallygate.gateway.task.Samples;
 import tallygate.gateway.task.TaskId;
 import tallygate.gateway.task.admin.ChangeResult;
 
-/** The core's stores see the tables of later modules through what those pass in. */
+/** Stores see the tables of other modules through what the wiring passes in. */
 @Tag("mysql")
 class AdminStoresTest {
     private static final Actor OPERATOR = new Actor("operator", "test");
@@ -28,14 +30,7 @@ class AdminStoresTest {
 
     @Test
     void aSagaIsWorkUnlessItWaits() {
-        var saga = new NewSaga(
-                SagaId.derived("checkout", "A"),
-                new NewSaga.Kind("checkout", 1),
-                "A",
-                SagaDefinition.Lock.WAIT,
-                new byte[] {'{', '}'},
-                Optional.empty());
-        rig.stores().sagas().start(saga, Optional.empty());
+        startSaga();
         assertThat(hasWork()).isTrue();
 
         rig.execute(Codes.expand("""
@@ -78,6 +73,28 @@ class AdminStoresTest {
 
         assertThat(rig.admin().release(suspect, OPERATOR, "checked")).isInstanceOf(ChangeResult.NeedsApproval.class);
         assertThat(rig.admin().release(later, OPERATOR, "checked")).isInstanceOf(ChangeResult.Made.class);
+    }
+
+    @Test
+    void reconciliationSeesWhatSagasHaveClaimed() {
+        startSaga();
+        rig.execute(Codes.expand("UPDATE saga_instance SET status = {saga.completed}"));
+        rig.execute("INSERT INTO saga_claim (saga_row, last_payment, currency, amount_minor) SELECT id, 0, 'EUR', 1200"
+                + " FROM saga_instance");
+
+        assertThat(rig.stores().reconcile().orders().sagaTotals(List.of("A", "B")))
+                .isEqualTo(Map.of("A", Map.of("EUR", 1200L)));
+    }
+
+    private void startSaga() {
+        var saga = new NewSaga(
+                SagaId.derived("checkout", "A"),
+                new NewSaga.Kind("checkout", 1),
+                "A",
+                SagaDefinition.Lock.WAIT,
+                new byte[] {'{', '}'},
+                Optional.empty());
+        rig.stores().sagas().start(saga, Optional.empty());
     }
 
     private TaskId held(String event) {

@@ -75,12 +75,6 @@ public final class MySqlOrderStore implements OrderStore {
     private static final String UNVERIFIED = "SELECT order_no, source, paid_at FROM unverified_order"
             + " WHERE source IN ('', ?) AND order_no > ? ORDER BY order_no LIMIT ?";
     private static final String CLAIM = "UPDATE unverified_order SET source = ? WHERE order_no = ? AND source = ''";
-    private static final MultiRowSql SAGA_TOTALS = MultiRowSql.of("""
-        SELECT s.biz_id, c.currency, SUM(c.amount_minor) AS total
-          FROM saga_instance s FORCE INDEX (k_biz) STRAIGHT_JOIN saga_claim c ON c.saga_row = s.id
-         WHERE s.biz_id IN ((…)) AND s.status IN ({saga.running}, {saga.completed})
-         GROUP BY s.biz_id, c.currency
-        """, "?");
     private static final MultiRowSql COLLECTED = MultiRowSql.of("""
         SELECT order_id, currency, SUM(delta_minor) AS collected
           FROM ledger_entry FORCE INDEX (k_order)
@@ -89,10 +83,18 @@ public final class MySqlOrderStore implements OrderStore {
         HAVING collected > 0
         """, "?");
 
-    private final Transactor transactor;
+    /** Answers {@link #sagaTotals}, since this module does not know the tables of sagas. */
+    @FunctionalInterface
+    public interface SagaTotals {
+        Map<String, Map<String, Long>> of(Collection<String> orders);
+    }
 
-    public MySqlOrderStore(Transactor transactor) {
+    private final Transactor transactor;
+    private final SagaTotals sagaTotals;
+
+    public MySqlOrderStore(Transactor transactor, SagaTotals sagaTotals) {
         this.transactor = transactor;
+        this.sagaTotals = sagaTotals;
     }
 
     @Override
@@ -226,15 +228,6 @@ public final class MySqlOrderStore implements OrderStore {
 
     @Override
     public Map<String, Map<String, Long>> sagaTotals(Collection<String> orders) {
-        return transactor.read("totals of sagas", session -> {
-            Map<String, Map<String, Long>> totals = new HashMap<>();
-            Batches.forEach(
-                    session,
-                    SAGA_TOTALS,
-                    IdColumns.columns(orders),
-                    row -> totals.computeIfAbsent(row.text("biz_id"), _ -> new HashMap<>())
-                            .put(row.getString("currency"), row.getLong("total")));
-            return totals;
-        });
+        return sagaTotals.of(orders);
     }
 }

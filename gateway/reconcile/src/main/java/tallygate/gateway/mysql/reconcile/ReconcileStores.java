@@ -20,11 +20,14 @@ public final class ReconcileStores {
     private final Transactor pool;
     private final PayloadCipher cipher;
     private final KnownRefusals refusals;
+    private final MySqlOrderStore.SagaTotals sagaTotals;
 
-    public ReconcileStores(Transactor pool, PayloadCipher cipher, KnownRefusals refusals) {
+    public ReconcileStores(
+            Transactor pool, PayloadCipher cipher, KnownRefusals refusals, MySqlOrderStore.SagaTotals sagaTotals) {
         this.pool = pool;
         this.cipher = cipher;
         this.refusals = refusals;
+        this.sagaTotals = sagaTotals;
     }
 
     public TaskHealthStore taskHealth() {
@@ -41,7 +44,7 @@ public final class ReconcileStores {
     }
 
     public OrderStore orders() {
-        return new MySqlOrderStore(pool);
+        return new MySqlOrderStore(pool, sagaTotals);
     }
 
     public FetchStore fetches() {
