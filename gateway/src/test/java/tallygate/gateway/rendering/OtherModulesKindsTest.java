@@ -20,7 +20,13 @@ class OtherModulesKindsTest {
         return KindTable.ROWS.stream()
                 .<Class<?>>map(KindTable.Row::testClass)
                 .distinct()
-                .filter(type -> !type.getProtectionDomain().equals(KindTable.class.getProtectionDomain()));
+                .filter(type -> !type.getProtectionDomain().equals(KindTable.class.getProtectionDomain()))
+                .filter(type -> !Boolean.getBoolean("tallygate.test.on-mysql") || runsOnMySql(type));
+    }
+
+    private static boolean runsOnMySql(Class<?> type) {
+        return Stream.of(type.getAnnotationsByType(Tag.class))
+                .anyMatch(tag -> tag.value().equals("mysql"));
     }
 
     @ParameterizedTest
