@@ -154,6 +154,19 @@ class CheckoutSagaFlowTest {
     }
 
     @Test
+    void aReportsStoredReferenceBeginsWithItsSagasId() throws Exception {
+        checkOut("once", "twice");
+        pay("once", 1000);
+        pay("twice", 1000);
+        pay("twice", 1000);
+        gateway.advance(PAST_DEADLINE).advance(MINUTE);
+
+        List<String> ids = gateway.column("SELECT saga_id FROM saga_instance ORDER BY biz_id");
+        assertThat(gateway.column("SELECT reference FROM discrepancy WHERE kind = 'paid-but-undone' ORDER BY biz_id"))
+                .containsExactly(ids.getFirst(), ids.getLast() + " #2");
+    }
+
+    @Test
     void aPaymentAcknowledgedInTimeCountsHoweverLateItIsDelivered() throws Exception {
         checkOut("A", "abandoned");
         assertThat(gateway.command("routes", "pause", "checkout", "--reason", "deploy")

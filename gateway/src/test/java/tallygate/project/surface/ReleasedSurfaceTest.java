@@ -105,6 +105,16 @@ class ReleasedSurfaceTest {
     }
 
     @Test
+    void aNewCauseIsStoredAsACode() throws Exception {
+        List<String> withSentences = new ArrayList<>(Files.readAllLines(SNAPSHOTS.resolve("0.9.0.txt")));
+        withSentences.addAll(Files.readAllLines(SNAPSHOTS.resolve("0.9.0-addendum.txt")));
+
+        assertThat(StoredSurface.causes())
+                .filteredOn(line -> !withSentences.contains(line))
+                .allMatch(line -> line.matches("text \\S+ '[a-z0-9-]+(: )?%?'"), "a code such as 'paid-twice'");
+    }
+
+    @Test
     void aNewSnapshotLeavesOutOnlyUnsupportedJavaTypes() throws Exception {
         List<String> all = Files.readAllLines(SNAPSHOTS.resolve("0.6.0.txt"));
 

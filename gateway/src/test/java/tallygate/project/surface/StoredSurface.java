@@ -4,8 +4,10 @@ import java.lang.classfile.Attributes;
 import java.lang.classfile.ClassModel;
 import java.lang.classfile.MethodModel;
 import java.lang.reflect.AccessFlag;
+import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 import java.sql.SQLException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -13,8 +15,10 @@ import java.util.Objects;
 import java.util.ResourceBundle;
 import java.util.Set;
 import java.util.regex.Pattern;
+import tallygate.gateway.discrepancy.DiscrepancyFinding;
 import tallygate.gateway.discrepancy.DiscrepancyStore;
 import tallygate.gateway.mysql.schema.ReleasedSchema;
+import tallygate.gateway.saga.payment.UndoneSaga;
 import tallygate.gateway.stepped.SteppedGateway;
 import tallygate.gateway.task.ErrorCause;
 
@@ -63,6 +67,8 @@ final class StoredSurface {
             "callback.Outcome$Park.FORMER_EARLY",
             "callback.PaymentFacts.SUBSCRIPTION",
             "callback.provider.recipe.KeyVerifier.DERIVED_ID_PREFIX",
+            "callback.saga.Reply$Unknown.UNAVAILABLE",
+            "gateway.ingest.Reverification.TAKEN",
             "gateway.ingest.UnsignedNotifications.PREFIX",
             "gateway.ledger.Fact.ADJUSTMENT_PREFIX",
             "gateway.ledger.Fact.BY_HAND_PREFIX",
@@ -71,13 +77,36 @@ final class StoredSurface {
             "gateway.mysql.approval.RevokeKeyHandler.SEPARATOR",
             "gateway.mysql.jdbc.IdColumns.PREFIX",
             "gateway.mysql.payment.BookingTransaction.DEFERRED",
+            "gateway.mysql.probe.MySqlOrderProbeStore.UNPAID",
+            "gateway.mysql.probe.MySqlOrderProbeStore.UNPAID_AFTER",
             "gateway.operations.AdjustmentTasks.EVENT_TYPE",
             "gateway.payment.FollowUp.CORRECTION_TYPE",
             "gateway.payment.FollowUp.EVENT_ID_PREFIX",
+            "gateway.payment.plan.LedgerFindings.FOUND_BY",
+            "gateway.payment.plan.LedgerFindings.FOUND_BY_GAP",
+            "gateway.privacy.CvvRedactor.MARK",
+            "gateway.privacy.CvvRedactor.MARKED",
             "gateway.reconcile.recovery.SkippedMoney.REFERENCE",
+            "gateway.reconcile.run.Findings.OF_STATEMENT",
+            "gateway.task.RecoveredRequests.FROM_EVENT_LIST",
+            "gateway.task.RecoveredRequests.MARK",
             "gateway.task.routing.EventRouting.TRIAL_PREFIX",
-            "gateway.task.routing.OpeningFacts.ID_PREFIX",
-            "gateway.task.RecoveredRequests.MARK");
+            "gateway.task.routing.OpeningFacts.ID_PREFIX");
+
+    /** A stored text that has no constant, and a class that writes or reads it. */
+    private record Literal(String type, String text) {}
+
+    private static final List<Literal> LITERALS = List.of(
+            new Literal("mysql.ingest.MySqlIntakeStore", "quarantined: "),
+            new Literal("mysql.audit.MySqlAuditChainStore", "'quarantined: %'"),
+            new Literal("saga.payment.PaymentStep", "waitedMillis"),
+            new Literal("saga.SagaLogEntry", "/waitedMillis"),
+            new Literal("ingest.Reverification", " task="),
+            new Literal("mysql.approval.ErasePayloadHandler", "task="),
+            new Literal("reconcile.run.FundCheck", "fund:"),
+            new Literal("reconcile.run.DiscrepancyTracker", "fund:"),
+            new Literal("cli.support.OfflineDatabase", "command/"),
+            new Literal("mysql.node.NodeSql", "'command/%'"));
 
     private static final String COLUMNS = """
          FROM information_schema.columns
@@ -154,10 +183,19 @@ final class StoredSurface {
             Object value = CompiledClasses.constant(type, shortName(constant));
             surface.add("text", shortName(type) + "." + shortName(constant), "'" + value + "'");
         }
-        surface.add("text DiscrepancyStore.RECONCILE", DiscrepancyStore.RECONCILE.name());
-        for (ErrorCause cause : ErrorCause.values()) {
-            cause.prefixes().forEach(prefix -> surface.add("text last_error", "'" + prefix + "%'"));
+        for (Literal literal : LITERALS) {
+            Pattern asWord = Pattern.compile("(?<!\\w)" + Pattern.quote(literal.text()) + "(?!\\w)");
+            if (classes.literals(GATEWAY + literal.type()).stream().anyMatch(asWord.asPredicate())) {
+                surface.add("text", shortName(literal.type()), "has \"" + literal.text() + "\"");
+            }
         }
+        causes().forEach(surface::add);
+        var undone = DiscrepancyFinding.of("paid-but-undone", "shop", "SAGA #2", "saga", "");
+        surface.add(
+                "text paid-but-undone",
+                "'" + undone.reference() + "' is of",
+                UndoneSaga.sagaOf(undone).value());
+        surface.add("text DiscrepancyStore.RECONCILE", DiscrepancyStore.RECONCILE.name());
         Pattern.compile(" (\\w+\\.)")
                 .matcher(String.join("\n", classes.literals(GATEWAY + "reconcile.books.PeriodReport")))
                 .results()
@@ -166,9 +204,12 @@ final class StoredSurface {
         // A stored sentence names its message. The console has a label for each approved action and each audit or
         // timeline event.
         messageKeys("findings").forEach(key -> surface.add("message", key));
-        messageKeys("outcomes").stream()
-                .filter(key -> key.startsWith("saga-error."))
-                .forEach(key -> surface.add("message", key));
+        for (String key : messageKeys("outcomes")) {
+            if (key.startsWith("saga-error.")) {
+                surface.add("message", key);
+                surface.add("text", key, "'" + english("outcomes").getString(key) + "'");
+            }
+        }
         Set<String> ofApprovals = classes.literals(GATEWAY + "mysql.approval.");
         Set<String> ofGateway = classes.literals(GATEWAY);
         for (String key : messageKeys("console")) {
@@ -182,9 +223,32 @@ final class StoredSurface {
         }
     }
 
+    /** The lines for the stored errors on which a decision depends. Each ends with its text in quotes. */
+    static List<String> causes() throws ReflectiveOperationException {
+        List<String> lines = new ArrayList<>();
+        for (ErrorCause cause : ErrorCause.values()) {
+            cause.prefixes().forEach(prefix -> lines.add("text last_error '" + prefix + "%'"));
+        }
+        addCauses(lines, "saga.RestoreDoubt", "error");
+        addCauses(lines, "saga.plan.SendDelay", "error");
+        addCauses(lines, "reconcile.imports.DownloadAlerts$Failure", "prefix");
+        return lines;
+    }
+
+    private static void addCauses(List<String> lines, String type, String field) throws ReflectiveOperationException {
+        Field text = Class.forName(GATEWAY + type).getDeclaredField(field);
+        text.setAccessible(true);
+        for (Enum<?> cause : constants(GATEWAY + type)) {
+            lines.add("text " + shortName(type) + "." + cause.name() + " '" + text.get(cause) + "'");
+        }
+    }
+
     private static Set<String> messageKeys(String bundle) {
-        return ResourceBundle.getBundle("tallygate.messages." + bundle, Locale.ENGLISH)
-                .keySet();
+        return english(bundle).keySet();
+    }
+
+    private static ResourceBundle english(String bundle) {
+        return ResourceBundle.getBundle("tallygate.messages." + bundle, Locale.ENGLISH);
     }
 
     private static List<Enum<?>> constants(String type) throws ClassNotFoundException {

@@ -6,6 +6,9 @@ import tallygate.callback.saga.Reply;
 /**
  * Why a restored saga is held. The database lacks the last minutes before the restore, so only the shop knows how the
  * saga ended in them.
+ *
+ * <p>The stored error is all that forbids a rollback, so these texts never change. A new doubt stores a code, such as
+ * {@code paid-twice}.
  */
 public enum RestoreDoubt {
     /** Rolling back could cancel an order that has left. */

@@ -14,7 +14,10 @@ import tallygate.gateway.alert.Alerts;
 final class DownloadAlerts {
     private static final String NOT_FETCHED = "A statement download failed and will be retried.";
 
-    /** A failure that is worth an alert, the most severe first. The download's stored detail begins with its prefix. */
+    /**
+     * A failure that is worth an alert, the most severe first. The download's stored detail begins with its prefix,
+     * which therefore never changes. A new failure's prefix is a code.
+     */
     enum Failure {
         MISCONFIGURED("misconfigured: ", AlertKind.STATEMENT_NOT_FETCHED, Alert.Severity.CRITICAL, NOT_FETCHED),
         REPEATED("failed repeatedly: ", AlertKind.STATEMENT_NOT_FETCHED, Alert.Severity.WARNING, NOT_FETCHED),

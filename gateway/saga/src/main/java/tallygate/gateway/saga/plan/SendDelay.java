@@ -4,7 +4,10 @@ import java.time.Duration;
 import java.util.stream.Stream;
 import tallygate.callback.saga.Reply;
 
-/** Why the gateway itself puts off a send. The participant was not called, so no attempt is used. */
+/**
+ * Why the gateway itself puts off a send. The participant was not called, so no attempt is used. The texts are stored
+ * and compared, so they never change; a new cause stores a code.
+ */
 public enum SendDelay {
     BEING_BOOKED("a refund or dispute is being booked", 1),
     UNCHECKED("its payment could not be checked", 1),
