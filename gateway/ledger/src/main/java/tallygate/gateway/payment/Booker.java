@@ -1,5 +1,7 @@
 package tallygate.gateway.payment;
 
+import static tallygate.gateway.payment.BookingPace.BATCH_SIZE;
+
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -7,6 +9,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -26,18 +29,6 @@ import tallygate.gateway.task.intake.HandOver;
  */
 public final class Booker {
     private static final Logger log = LoggerFactory.getLogger(Booker.class);
-    private static final int BATCH_SIZE = 256;
-
-    /** Under load, a pause makes batches larger and so each event cheaper. */
-    private static final Duration BUSY_PAUSE = Duration.ofMillis(15);
-
-    private static final int BUSY_FROM = 4;
-    /** A busy node waits a moment until its worker can take this many, because a hand-over costs less than a claim. */
-    private static final int HAND_OVER_MIN = 64;
-
-    private static final Duration CAPACITY_PAUSE = Duration.ofMillis(4);
-    private static final int CAPACITY_PAUSES_MAX = 8;
-    private static final Duration IDLE_INTERVAL = Duration.ofSeconds(1);
     private static final Duration POLL_INTERVAL = Duration.ofMillis(250);
     private static final Duration SHORT_LOOK_BACK = Duration.ofSeconds(2);
     private static final Duration FULL_LOOK_BACK = Duration.ofDays(36_500);
@@ -51,14 +42,9 @@ public final class Booker {
     private final Delivery delivery;
     private final RuntimeContext runtime;
     private final BookingQueue queue;
+    private final BookingPace pace = new BookingPace();
     private long fullScanDueNanos;
-    private int capacityPauses;
     private volatile @Nullable String lastError;
-
-    /**
-     * In the last batch. Several events often report one movement, and only its delivery needs the worker's capacity.
-     */
-    private double eventsPerDelivery = 1;
 
     /** @param dedicated has a connection of its own, for {@link #bookNew} */
     public Booker(BookingStore dedicated, BookingStore shared, Delivery delivery, RuntimeContext runtime) {
@@ -81,26 +67,22 @@ public final class Booker {
 
     /** Books one batch of the added tasks. */
     public NextRun bookNew() {
-        int capacity =
-                queue.nextRoute(HAND_OVER_MIN).map(delivery.worker()::capacity).orElse(BATCH_SIZE);
-        if (capacity < HAND_OVER_MIN && capacityPauses < CAPACITY_PAUSES_MAX) {
-            capacityPauses++;
-            return NextRun.notBefore(CAPACITY_PAUSE);
+        OptionalInt limit = pace.nextBatchLimit(workerCapacity());
+        if (limit.isEmpty()) {
+            return NextRun.notBefore(BookingPace.CAPACITY_PAUSE);
         }
-        // A route that stays full, as during its receiver's outage, is not waited for again.
-        capacityPauses = capacity < HAND_OVER_MIN ? capacityPauses : 0;
-        int limit = capacity < HAND_OVER_MIN ? BATCH_SIZE : (int) Math.min(capacity * eventsPerDelivery, BATCH_SIZE);
-        List<NewTask> batch = queue.take(limit, false);
+        List<NewTask> batch = queue.take(limit.getAsInt(), false);
         if (!batch.isEmpty()) {
             book(batch);
         }
-        if (batch.size() >= limit) {
-            return NextRun.NOW;
-        }
-        if (batch.size() >= BUSY_FROM) {
-            return NextRun.notBefore(BUSY_PAUSE);
-        }
-        return NextRun.after(queue.isEmpty() ? IDLE_INTERVAL : BookingQueue.GATHER_TIME.dividedBy(4));
+        return BookingPace.afterBatch(batch.size(), limit.getAsInt(), queue);
+    }
+
+    /** The worker's room for the next task's route. A short queue is booked at once, as if there were enough. */
+    private int workerCapacity() {
+        return queue.nextRoute(BookingPace.HAND_OVER_MIN)
+                .map(delivery.worker()::capacity)
+                .orElse(BATCH_SIZE);
     }
 
     /** Books what is left, at shutdown. */
@@ -144,9 +126,7 @@ public final class Booker {
         long deliveries = booked.changes().stream()
                 .filter(change -> change.action() == Action.DELIVER)
                 .count();
-        if (deliveries > 0) {
-            eventsPerDelivery = Math.max(1, (double) batch.size() / deliveries);
-        }
+        pace.recordBatch(batch.size(), deliveries);
         committed(booked, leased.size());
     }
 
