@@ -1,5 +1,7 @@
 package tallygate.gateway.admin.api;
 
+import static java.util.Map.entry;
+
 import java.math.BigDecimal;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -7,7 +9,6 @@ import java.time.LocalDateTime;
 import java.time.ZoneOffset;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
@@ -16,8 +17,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
-import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -60,204 +61,418 @@ public final class ReportSheets {
     }
 
     public List<Sheet> of(PeriodReport report, Instant now) {
-        Account account = report.account();
-        Period period = report.period();
-        Messages text = text();
+        DiscrepancyQuery open = DiscrepancyQuery.unsettled(1)
+                .ofAccount(report.account().source())
+                .ofDays(report.period().first(), report.period().last());
         return List.of(
-                sheet(
-                        "summary",
-                        "currency:10 figure:26 ledger:16 statement:16 difference:16 note:90",
-                        () -> summary(report, now).iterator(),
-                        row -> row),
-                sheet(
-                        "journal",
-                        "day:12 journal-account:28 debit:14 credit:14 currency:10 note:80 payout:28 bank-reference:24",
-                        () -> report.settled().stream()
-                                .flatMap(settled -> journal(report, settled))
-                                .iterator(),
-                        row -> row),
-                sheet(
-                        "payouts",
-                        "payout:28 day:12 currency:10 collected:14 refunded:14 disputed:14 fees:12 other:12 carried:26"
-                                + " expected:14 paid-out:14 difference:12 status:12 note:90 bank-reference:24",
-                        () -> report.payouts().iterator(),
-                        this::payout),
-                sheet(
-                        "in-transit",
-                        "day:12 order:24 figure:14 difference:14 currency:10 transaction:32 note:80",
-                        () -> reports.inTransit(report, IN_TRANSIT_MAX).iterator(),
-                        item -> List.of(
-                                orEmpty(item.day()),
-                                item.order(),
-                                text.get("figure." + item.figure().code()),
-                                item.amount(),
-                                item.currency(),
-                                item.transaction(),
-                                item.reason().in(language))),
-                sheet(
-                        "accepted",
-                        "day:12 order:24 ledger:14 statement:14 currency:10 accepted-by:16 time:20 reason:50 note:110"
-                                + " group:24",
-                        () -> report.accepted().iterator(),
-                        row -> List.of(
-                                orEmpty(row.finding().day()),
-                                row.finding().bizId(),
-                                signed(row.finding().oursMinor(), row.finding()),
-                                theirs(row.finding()),
-                                row.finding().currency(),
-                                row.resolvedBy(),
-                                orEmpty(row.resolvedAt().map(time -> local(time, account))),
-                                row.resolution(),
-                                row.finding().sentence().in(language),
-                                group(row.finding()))),
-                sheet(
-                        "statement",
-                        "day:12 time:20 order:24 figure:14 amount:14 currency:10 fees:12 net:14 settled-currency:12"
-                                + " transaction:32 payout:28 result:32 settled-amount:16 provider-type:28",
-                        () -> Stream.concat(
-                                        reports.rows(account, period, _ -> true).map(row -> statementRow(row, account)),
-                                        reports.payouts(account)
-                                                .transfers(period)
-                                                .map(row -> fundRow(row, account)))
-                                .iterator(),
-                        row -> row),
-                sheet(
-                        "entries",
-                        "time:20 order:24 figure:14 amount:14 currency:10 payment:32 effect:48 delivery:14",
-                        () -> reports.entries(account, period, "", Optional.empty()),
-                        entry -> List.of(
-                                local(entry.time(), account),
-                                entry.order(),
-                                text.get("figure." + Category.of(entry.kind()).code()),
-                                Amounts.major(
-                                        entry.amount().minor(), entry.amount().currency()),
-                                entry.amount().currency(),
-                                entry.paymentId(),
-                                entry.effectKey(),
-                                text.get("delivery." + entry.delivery().code()))),
-                sheet(
-                        "later",
-                        "time:20 order:24 amount:14 currency:10 closed:14 now:14 note:70",
-                        () -> later(report).iterator(),
-                        row -> row),
-                sheet(
-                        "sources",
-                        "file:70 from:12 through:12 imported-by:16 time:20 sha256:68",
-                        () -> reports.store()
-                                .sourceFiles(account.source(), period)
-                                .iterator(),
-                        file -> List.of(
-                                file.name(),
-                                file.days().first(),
-                                file.days().last(),
-                                file.importedBy(),
-                                local(file.importedAt(), account),
-                                file.sha256())),
-                sheet(
-                        "fees",
-                        "day:12 order:24 figure:14 fees:12 currency:10 transaction:32 payout:28 result:32",
-                        () -> reports.rows(
-                                account, period, group -> group.fees().signum() != 0, Optional.empty()),
-                        stored -> {
-                            RowGroup row = RowGroup.of(stored);
-                            return List.of(
-                                    stored.day(),
-                                    stored.row().ids().order(),
-                                    text.get("figure." + row.category().code()),
-                                    settled(row.fees().negate(), row),
-                                    row.settledCurrency(),
-                                    stored.row().ids().transaction(),
-                                    row.settlement().payout(),
-                                    MatchResult.label(stored.result()).in(language));
-                        }),
-                sheet(
-                        "days",
-                        "day:12 status:16 note:100",
-                        () -> report.days().iterator(),
-                        day -> List.of(
-                                day.day(),
-                                text.get("day." + day.status().code()),
-                                day.reasons().stream()
-                                        .map(reason -> reason.in(language))
-                                        .collect(Collectors.joining(" ")))),
-                discrepancies(DiscrepancyQuery.unsettled(1)
-                        .ofAccount(account.source())
-                        .ofDays(period.first(), period.last())));
+                summarySheet(report, now),
+                journalSheet(report),
+                payoutsSheet(report),
+                inTransitSheet(report),
+                acceptedSheet(report),
+                statementSheet(report),
+                entriesSheet(report),
+                laterSheet(report),
+                sourcesSheet(report),
+                feesSheet(report),
+                daysSheet(report),
+                discrepancies(open));
     }
 
-    private Stream<List<Object>> journal(PeriodReport report, Settled settled) {
-        Account account = report.account();
-        String caveat = !report.isComplete()
-                ? text().get("journal.provisional")
-                : settled.reachesClosingBalance() ? "" : text().get("journal.unchecked");
-        Map<String, String> references = new HashMap<>();
+    /** An amount is a number, or a text if it is unknown or left blank. */
+    private record SummaryRow(
+            String currency, String figure, Object ledger, Object statement, Object difference, String note) {
+        static final SummaryRow BLANK = ofNote("");
+
+        static SummaryRow ofNote(String note) {
+            return ofStatement("", "", "", note);
+        }
+
+        static SummaryRow ofStatement(String currency, String figure, Object amount, String note) {
+            return new SummaryRow(currency, figure, "", amount, "", note);
+        }
+    }
+
+    private Sheet summarySheet(PeriodReport report, Instant now) {
+        return sheet("summary", () -> summary(report, now).iterator())
+                .column("currency", 10, SummaryRow::currency)
+                .column("figure", 26, SummaryRow::figure)
+                .column("ledger", 16, SummaryRow::ledger)
+                .column("statement", 16, SummaryRow::statement)
+                .column("difference", 16, SummaryRow::difference)
+                .column("note", 90, SummaryRow::note)
+                .build();
+    }
+
+    private List<SummaryRow> summary(PeriodReport report, Instant now) {
+        List<SummaryRow> rows = new ArrayList<>();
+        introduction(report, now).forEach(note -> rows.add(SummaryRow.ofNote(note)));
+        rows.add(SummaryRow.BLANK);
+        for (Settled settled : report.settled()) {
+            settled.lines().forEach((code, amount) -> rows.add(balanceRow(settled, code, amount)));
+            rows.add(SummaryRow.BLANK);
+        }
+        rows.add(SummaryRow.ofNote(text().get("comparison")));
+        for (PeriodReport.Figures figures : report.currencies()) {
+            Category.booked().forEach(category -> rows.add(comparisonRow(figures, category, report.hasStatement())));
+        }
+        rows.add(SummaryRow.BLANK);
+        rows.add(SummaryRow.ofNote(text().get("results")));
+        report.results().forEach(sum -> rows.add(resultRow(sum)));
+        return rows;
+    }
+
+    private List<String> introduction(PeriodReport report, Instant now) {
+        Messages text = text();
+        List<String> notes = new ArrayList<>();
+        notes.add(text.get(
+                "lead",
+                report.account().source(),
+                report.period().sentence().in(language),
+                report.account().zoneName()));
+        notes.add(text.get("verdict", report.completeDays(), report.days().size(), report.openDiscrepancies()) + " "
+                + text.get("accepted-count", report.accepted().size()));
+        report.closing()
+                .ifPresent(closing -> notes.add(text.get(
+                        report.changes().isEmpty() ? "closed" : "closed-changed",
+                        closing.closedBy(),
+                        minute(closing.closedAt(), report.account()))));
+        if (!report.isLedgerComplete()) {
+            notes.add(text.get("ledger-incomplete"));
+        }
+        notes.add(text.get("made", minute(now, report.account())));
+        return notes;
+    }
+
+    private SummaryRow balanceRow(Settled settled, String code, Optional<BigDecimal> amount) {
+        String note = code.equals("closing") ? settled.balance().sentence().in(language) : "";
+        return SummaryRow.ofStatement(settled.currency(), text().get("settled." + code), orUnknown(amount), note);
+    }
+
+    private SummaryRow comparisonRow(PeriodReport.Figures figures, Category category, boolean hasStatement) {
+        Object statement = hasStatement ? figures.statement(category) : text().get("unknown");
+        Object difference = hasStatement ? figures.difference(category) : text().get("unknown");
+        return new SummaryRow(figures.currency(), label(category), figures.ledger(category), statement, difference, "");
+    }
+
+    private SummaryRow resultRow(ResultSum sum) {
+        String result = MatchResult.label(sum.result()).in(language);
+        return SummaryRow.ofStatement(
+                sum.currency(), "", sum.amount(), text().get("results.row", label(sum.figure()), result));
+    }
+
+    private record JournalRow(Journal.Line line, Settled settled) {
+        /** Negative for a credit. */
+        BigDecimal debit() {
+            return Amounts.scaled(line.debit(), settled.currency());
+        }
+    }
+
+    private Sheet journalSheet(PeriodReport report) {
+        Map<String, String> bankReferences = new HashMap<>();
         report.payouts()
-                .forEach(payout -> references.put(payout.id(), payout.record().bankReference()));
+                .forEach(payout ->
+                        bankReferences.put(payout.id(), payout.record().bankReference()));
+        return sheet(
+                        "journal",
+                        () -> report.settled().stream()
+                                .flatMap(settled -> journal(report, settled))
+                                .iterator())
+                .column("day", 12, row -> row.line().day())
+                .column("journal-account", 28, row -> journalAccount(report.account(), row.line()))
+                .column("debit", 14, row -> ifPositive(row.debit()))
+                .column("credit", 14, row -> ifPositive(row.debit().negate()))
+                .column("currency", 10, row -> row.settled().currency())
+                .column("note", 80, row -> journalNote(report, row))
+                .column("payout", 28, row -> row.line().payout())
+                .column(
+                        "bank-reference",
+                        24,
+                        row -> bankReferences.getOrDefault(row.line().payout(), ""))
+                .build();
+    }
+
+    private static Stream<JournalRow> journal(PeriodReport report, Settled settled) {
         Stream<Journal.Line> differences = report.payouts().stream()
                 .filter(payout -> payout.currency().equals(settled.currency())
                         && settled.figure(Category.PAYOUTS).isPresent())
                 .flatMap(Journal::bankDifference);
         return Stream.concat(Journal.of(settled, report.period().last()).stream(), differences)
-                .map(line -> {
-                    String entry = Settled.FundLine.isCode(line.figure())
-                                    || Set.of("payouts", "unexplained", "bank-difference")
-                                            .contains(line.figure())
-                            ? line.figure()
-                            : "activity";
-                    String note = text().get(
-                                    "journal." + entry,
-                                    account.source(),
-                                    report.period().sentence().in(language));
-                    BigDecimal debit = Amounts.scaled(line.debit(), settled.currency());
-                    return List.of(
-                            line.day(),
-                            account.journal()
-                                    .getOrDefault(line.role(), text().get("journal." + line.role(), account.source())),
-                            debit.signum() > 0 ? debit : "",
-                            debit.signum() < 0 ? debit.negate() : "",
-                            settled.currency(),
-                            (note + " " + caveat).strip(),
-                            line.payout(),
-                            references.getOrDefault(line.payout(), ""));
-                });
+                .map(line -> new JournalRow(line, settled));
     }
 
-    private List<Object> statementRow(StoredStatementRow stored, Account account) {
+    private String journalAccount(Account account, Journal.Line line) {
+        return account.journal().getOrDefault(line.role(), text().get("journal." + line.role(), account.source()));
+    }
+
+    private String journalNote(PeriodReport report, JournalRow row) {
+        String figure = row.line().figure();
+        boolean hasOwnNote = Settled.FundLine.isCode(figure)
+                || Set.of("payouts", "unexplained", "bank-difference").contains(figure);
+        String key = "journal." + (hasOwnNote ? figure : "activity");
+        String note = text().get(
+                        key,
+                        report.account().source(),
+                        report.period().sentence().in(language));
+        if (!report.isComplete()) {
+            note += " " + text().get("journal.provisional");
+        } else if (!row.settled().reachesClosingBalance()) {
+            note += " " + text().get("journal.unchecked");
+        }
+        return note.strip();
+    }
+
+    private Sheet payoutsSheet(PeriodReport report) {
+        return sheet("payouts", () -> report.payouts().iterator())
+                .column("payout", 28, Payout::id)
+                .column("day", 12, Payout::day)
+                .column("currency", 10, Payout::currency)
+                .column("collected", 14, payout -> scaled(payout.part(Category.COLLECTED), payout))
+                .column("refunded", 14, payout -> scaled(payout.part(Category.REFUNDED), payout))
+                .column("disputed", 14, payout -> scaled(payout.part(Category.DISPUTED), payout))
+                .column("fees", 12, payout -> scaled(payout.part(Category.FEES), payout))
+                .column("other", 12, payout -> scaled(payout.part(Category.OTHER), payout))
+                .column("carried", 26, payout -> scaled(payout.carried(), payout))
+                .column("expected", 14, payout -> isCheckable(payout) ? scaled(payout.expected(), payout) : "")
+                .column("paid-out", 14, payout -> scaledOrEmpty(payout.amount(), payout))
+                .column(
+                        "difference",
+                        12,
+                        payout -> isCheckable(payout) ? scaledOrEmpty(payout.difference(), payout) : "")
+                .column(
+                        "status",
+                        12,
+                        payout -> text().get("payout." + payout.status().code()))
+                .column("note", 90, payout -> payout.sentence().in(language))
+                .column("bank-reference", 24, payout -> payout.record().bankReference())
+                .build();
+    }
+
+    private static boolean isCheckable(Payout payout) {
+        return payout.hasRows() || payout.isWithdrawal();
+    }
+
+    private static BigDecimal scaled(BigDecimal amount, Payout payout) {
+        return Amounts.scaled(amount, payout.currency());
+    }
+
+    private static Object scaledOrEmpty(Optional<BigDecimal> amount, Payout payout) {
+        return amount.isPresent() ? scaled(amount.get(), payout) : "";
+    }
+
+    private Sheet inTransitSheet(PeriodReport report) {
+        return sheet(
+                        "in-transit",
+                        () -> reports.inTransit(report, IN_TRANSIT_MAX).iterator())
+                .column("day", 12, item -> orEmpty(item.day()))
+                .column("order", 24, item -> item.order())
+                .column("figure", 14, item -> label(item.figure()))
+                .column("difference", 14, item -> item.amount())
+                .column("currency", 10, item -> item.currency())
+                .column("transaction", 32, item -> item.transaction())
+                .column("note", 80, item -> item.reason().in(language))
+                .build();
+    }
+
+    private Sheet acceptedSheet(PeriodReport report) {
+        return sheet("accepted", () -> report.accepted().iterator())
+                .column("day", 12, row -> orEmpty(row.finding().day()))
+                .column("order", 24, row -> row.finding().bizId())
+                .column("ledger", 14, row -> signed(row.finding().oursMinor(), row.finding()))
+                .column("statement", 14, row -> theirs(row.finding()))
+                .column("currency", 10, row -> row.finding().currency())
+                .column("accepted-by", 16, row -> row.resolvedBy())
+                .column("time", 20, row -> orEmpty(row.resolvedAt().map(time -> local(time, report.account()))))
+                .column("reason", 50, row -> row.resolution())
+                .column("note", 110, row -> row.finding().sentence().in(language))
+                .column("group", 24, row -> group(row.finding()))
+                .build();
+    }
+
+    private Sheet statementSheet(PeriodReport report) {
+        return sheet(
+                        "statement",
+                        () -> statement(report.account(), report.period()).iterator())
+                .column("day", 12, cell("day"))
+                .column("time", 20, cell("time"))
+                .column("order", 24, cell("order"))
+                .column("figure", 14, cell("figure"))
+                .column("amount", 14, cell("amount"))
+                .column("currency", 10, cell("currency"))
+                .column("fees", 12, cell("fees"))
+                .column("net", 14, cell("net"))
+                .column("settled-currency", 12, cell("settled-currency"))
+                .column("transaction", 32, cell("transaction"))
+                .column("payout", 28, cell("payout"))
+                .column("result", 32, cell("result"))
+                .column("settled-amount", 16, cell("settled-amount"))
+                .column("provider-type", 28, cell("provider-type"))
+                .build();
+    }
+
+    /** The statements' rows, and then the transfers that only a fund statement lists. */
+    private Stream<Map<String, Object>> statement(Account account, Period period) {
+        return Stream.concat(
+                reports.rows(account, period, _ -> true).map(row -> statementRow(row, account)),
+                reports.payouts(account).transfers(period).map(row -> fundRow(row, account)));
+    }
+
+    private Map<String, Object> statementRow(StoredStatementRow stored, Account account) {
         RowGroup row = RowGroup.of(stored);
-        return List.of(
-                stored.day(),
-                local(stored.row().occurredAt(), account),
-                stored.row().ids().order(),
-                text().get("figure." + row.category().code()),
-                Amounts.scaled(row.amount(), row.currency()),
-                row.currency(),
-                settled(row.fees().negate(), row),
-                settled(row.net(), row),
-                row.settledCurrency(),
-                stored.row().ids().transaction(),
-                row.settlement().payout(),
-                MatchResult.label(stored.result()).in(language),
-                settled(row.settled(), row),
-                stored.row().status());
+        return Map.ofEntries(
+                entry("day", stored.day()),
+                entry("time", local(stored.row().occurredAt(), account)),
+                entry("order", stored.row().ids().order()),
+                entry("figure", label(row.category())),
+                entry("amount", Amounts.scaled(row.amount(), row.currency())),
+                entry("currency", row.currency()),
+                entry("fees", fees(row)),
+                entry("net", settled(row.net(), row)),
+                entry("settled-currency", row.settledCurrency()),
+                entry("transaction", stored.row().ids().transaction()),
+                entry("payout", row.settlement().payout()),
+                entry("result", MatchResult.label(stored.result()).in(language)),
+                entry("settled-amount", settled(row.settled(), row)),
+                entry("provider-type", stored.row().status()));
     }
 
-    private List<Object> fundRow(FundStore.Movement row, Account account) {
+    private Map<String, Object> fundRow(FundStore.Movement row, Account account) {
         BigDecimal amount = Amounts.major(row.amountMinor(), row.currency());
-        return List.of(
-                account.dayOf(row.occurredAt()),
-                local(row.occurredAt(), account),
-                "",
-                text().get("figure." + Category.of(row.kind()).code()),
-                amount,
-                row.currency(),
-                Amounts.major(0, row.currency()),
-                amount,
-                row.currency(),
-                row.flow(),
-                "",
-                text().get("settled.fund-only"),
-                amount,
-                "");
+        return Map.ofEntries(
+                entry("day", account.dayOf(row.occurredAt())),
+                entry("time", local(row.occurredAt(), account)),
+                entry("figure", label(Category.of(row.kind()))),
+                entry("amount", amount),
+                entry("currency", row.currency()),
+                entry("fees", Amounts.major(0, row.currency())),
+                entry("net", amount),
+                entry("settled-currency", row.currency()),
+                entry("transaction", row.flow()),
+                entry("result", text().get("settled.fund-only")),
+                entry("settled-amount", amount));
+    }
+
+    private Sheet entriesSheet(PeriodReport report) {
+        return sheet("entries", () -> reports.entries(report.account(), report.period(), "", Optional.empty()))
+                .column("time", 20, entry -> local(entry.time(), report.account()))
+                .column("order", 24, entry -> entry.order())
+                .column("figure", 14, entry -> label(Category.of(entry.kind())))
+                .column(
+                        "amount",
+                        14,
+                        entry -> Amounts.major(
+                                entry.amount().minor(), entry.amount().currency()))
+                .column("currency", 10, entry -> entry.amount().currency())
+                .column("payment", 32, entry -> entry.paymentId())
+                .column("effect", 48, entry -> entry.effectKey())
+                .column(
+                        "delivery",
+                        14,
+                        entry -> text().get("delivery." + entry.delivery().code()))
+                .build();
+    }
+
+    private Sheet laterSheet(PeriodReport report) {
+        return sheet("later", () -> later(report).iterator())
+                .column("time", 20, cell("time"))
+                .column("order", 24, cell("order"))
+                .column("amount", 14, cell("amount"))
+                .column("currency", 10, cell("currency"))
+                .column("closed", 14, cell("closed"))
+                .column("now", 14, cell("now"))
+                .column("note", 70, cell("note"))
+                .build();
+    }
+
+    /** What has come since the period was closed. */
+    private Stream<Map<String, Object>> later(PeriodReport report) {
+        Account account = report.account();
+        Stream<Map<String, Object>> totals = report.changes().stream()
+                .map(change -> Map.ofEntries(
+                        entry("currency", change.currency()),
+                        entry("closed", orUnknown(change.closed())),
+                        entry("now", orUnknown(change.now())),
+                        entry("note", text().get(change.figure()))));
+        Stream<Map<String, Object>> entries = reports.laterEntries(report).stream()
+                .map(booked -> Map.ofEntries(
+                        entry("time", local(booked.enteredAt(), account)),
+                        entry("order", booked.order()),
+                        entry("amount", Amounts.major(booked.minor(), booked.currency())),
+                        entry("currency", booked.currency()),
+                        entry("note", booked.effect())));
+        Stream<Map<String, Object>> files = reports.laterFiles(report).stream()
+                .map(file ->
+                        Map.ofEntries(entry("time", local(file.importedAt(), account)), entry("note", file.name())));
+        return Stream.of(totals, entries, files).flatMap(Function.identity());
+    }
+
+    private Sheet sourcesSheet(PeriodReport report) {
+        return sheet(
+                        "sources",
+                        () -> reports.store()
+                                .sourceFiles(report.account().source(), report.period())
+                                .iterator())
+                .column("file", 70, file -> file.name())
+                .column("from", 12, file -> file.days().first())
+                .column("through", 12, file -> file.days().last())
+                .column("imported-by", 16, file -> file.importedBy())
+                .column("time", 20, file -> local(file.importedAt(), report.account()))
+                .column("sha256", 68, file -> file.sha256())
+                .build();
+    }
+
+    private Sheet feesSheet(PeriodReport report) {
+        Predicate<RowGroup> hasFees = group -> group.fees().signum() != 0;
+        return sheet("fees", () -> reports.rows(report.account(), report.period(), hasFees, Optional.empty()))
+                .column("day", 12, stored -> stored.day())
+                .column("order", 24, stored -> stored.row().ids().order())
+                .column("figure", 14, stored -> label(RowGroup.of(stored).category()))
+                .column("fees", 12, stored -> fees(RowGroup.of(stored)))
+                .column("currency", 10, stored -> RowGroup.of(stored).settledCurrency())
+                .column("transaction", 32, stored -> stored.row().ids().transaction())
+                .column("payout", 28, stored -> RowGroup.of(stored).settlement().payout())
+                .column(
+                        "result",
+                        32,
+                        stored -> MatchResult.label(stored.result()).in(language))
+                .build();
+    }
+
+    private Sheet daysSheet(PeriodReport report) {
+        return sheet("days", () -> report.days().iterator())
+                .column("day", 12, day -> day.day())
+                .column("status", 16, day -> text().get("day." + day.status().code()))
+                .column(
+                        "note",
+                        100,
+                        day -> day.reasons().stream()
+                                .map(reason -> reason.in(language))
+                                .collect(Collectors.joining(" ")))
+                .build();
+    }
+
+    public Sheet discrepancies(DiscrepancyQuery query) {
+        return sheet("discrepancies", () -> reports.discrepancies(query))
+                .column(
+                        "day",
+                        12,
+                        row -> row.finding().day().orElse(LocalDate.ofInstant(row.openedAt(), ZoneOffset.UTC)))
+                .column("account", 14, row -> row.finding().source())
+                .column("order", 24, row -> row.finding().bizId())
+                .column("kind", 22, row -> row.finding().kind())
+                .column("ledger", 14, row -> signed(row.finding().oursMinor(), row.finding()))
+                .column("statement", 14, row -> theirs(row.finding()))
+                .column("currency", 10, row -> row.finding().currency())
+                .column("note", 110, row -> row.finding().sentence().in(language))
+                .column("reference", 32, row -> row.finding().reference())
+                .column(
+                        "status",
+                        10,
+                        row -> text().get("discrepancy." + row.status().name().toLowerCase(Locale.ROOT)))
+                .column("owner", 14, row -> row.owner())
+                .column("id", 8, row -> row.id())
+                .column("group", 24, row -> group(row.finding()))
+                .build();
     }
 
     private String group(DiscrepancyFinding finding) {
@@ -266,30 +481,27 @@ public final class ReportSheets {
         return labels.has(key) ? labels.get(key) : finding.kind();
     }
 
-    /** What has come since the period was closed. */
-    private Stream<List<Object>> later(PeriodReport report) {
-        Account account = report.account();
-        Stream<List<Object>> totals = report.changes().stream()
-                .map(change -> List.of(
-                        "",
-                        "",
-                        "",
-                        change.currency(),
-                        orUnknown(change.closed()),
-                        orUnknown(change.now()),
-                        text().get(change.figure())));
-        Stream<List<Object>> entries = reports.laterEntries(report).stream()
-                .map(entry -> List.of(
-                        local(entry.enteredAt(), account),
-                        entry.order(),
-                        Amounts.major(entry.minor(), entry.currency()),
-                        entry.currency(),
-                        "",
-                        "",
-                        entry.effect()));
-        Stream<List<Object>> files = reports.laterFiles(report).stream()
-                .map(file -> List.of(local(file.importedAt(), account), "", "", "", "", "", file.name()));
-        return Stream.of(totals, entries, files).flatMap(Function.identity());
+    private Object theirs(DiscrepancyFinding finding) {
+        return finding.totalWithoutCurrency()
+                .<Object>map(total -> total.in(language))
+                .orElseGet(() -> signed(finding.theirsMinor(), finding));
+    }
+
+    /** A discrepancy's amount, which is shown as negative if the money went back to the customer. */
+    private static Object signed(OptionalLong minor, DiscrepancyFinding finding) {
+        if (minor.isEmpty()) {
+            return "";
+        }
+        boolean isOutgoing = EffectKey.parse(finding.reference()).sign() < 0;
+        return Amounts.major(isOutgoing ? -Math.abs(minor.getAsLong()) : minor.getAsLong(), finding.currency());
+    }
+
+    private String label(Category figure) {
+        return text().get("figure." + figure.code());
+    }
+
+    private static Object ifPositive(BigDecimal amount) {
+        return amount.signum() > 0 ? amount : "";
     }
 
     private static Object orEmpty(Optional<?> value) {
@@ -300,121 +512,12 @@ public final class ReportSheets {
         return amount.isPresent() ? amount.get() : text().get("unknown");
     }
 
-    public Sheet discrepancies(DiscrepancyQuery query) {
-        return sheet(
-                "discrepancies",
-                "day:12 account:14 order:24 kind:22 ledger:14 statement:14 currency:10 note:110 reference:32 status:10"
-                        + " owner:14 id:8 group:24",
-                () -> reports.discrepancies(query),
-                row -> {
-                    DiscrepancyFinding finding = row.finding();
-                    return List.of(
-                            finding.day().orElse(LocalDate.ofInstant(row.openedAt(), ZoneOffset.UTC)),
-                            finding.source(),
-                            finding.bizId(),
-                            finding.kind(),
-                            signed(finding.oursMinor(), finding),
-                            theirs(finding),
-                            finding.currency(),
-                            finding.sentence().in(language),
-                            finding.reference(),
-                            text().get("discrepancy." + row.status().name().toLowerCase(Locale.ROOT)),
-                            row.owner(),
-                            row.id(),
-                            group(finding));
-                });
-    }
-
-    private Object theirs(DiscrepancyFinding finding) {
-        return finding.totalWithoutCurrency()
-                .<Object>map(total -> total.in(language))
-                .orElseGet(() -> signed(finding.theirsMinor(), finding));
-    }
-
-    private static Object signed(OptionalLong minor, DiscrepancyFinding finding) {
-        int sign = EffectKey.parse(finding.reference()).sign() < 0 ? -1 : 1;
-        return minor.isEmpty()
-                ? ""
-                : Amounts.major(sign < 0 ? -Math.abs(minor.getAsLong()) : minor.getAsLong(), finding.currency());
-    }
-
-    private List<List<Object>> summary(PeriodReport report, Instant now) {
-        Messages text = text();
-        List<List<Object>> rows = new ArrayList<>();
-        Consumer<String> note = sentence -> rows.add(List.of("", "", "", "", "", sentence));
-        note.accept(text.get(
-                "lead",
-                report.account().source(),
-                report.period().sentence().in(language),
-                report.account().zoneName()));
-        note.accept(text.get("verdict", report.completeDays(), report.days().size(), report.openDiscrepancies()) + " "
-                + text.get("accepted-count", report.accepted().size()));
-        report.closing()
-                .ifPresent(closing -> note.accept(text.get(
-                        report.changes().isEmpty() ? "closed" : "closed-changed",
-                        closing.closedBy(),
-                        minute(closing.closedAt(), report.account()))));
-        if (!report.isLedgerComplete()) {
-            note.accept(text.get("ledger-incomplete"));
-        }
-        note.accept(text.get("made", minute(now, report.account())));
-        note.accept("");
-        for (Settled settled : report.settled()) {
-            settled.lines()
-                    .forEach((code, amount) -> rows.add(List.of(
-                            settled.currency(),
-                            text.get("settled." + code),
-                            "",
-                            orUnknown(amount),
-                            "",
-                            code.equals("closing")
-                                    ? settled.balance().sentence().in(language)
-                                    : "")));
-            note.accept("");
-        }
-        note.accept(text.get("comparison"));
-        for (PeriodReport.Figures figures : report.currencies()) {
-            for (Category category : Category.booked()) {
-                rows.add(List.of(
-                        figures.currency(),
-                        text.get("figure." + category.code()),
-                        figures.ledger(category),
-                        orUnknown(Optional.of(figures.statement(category)).filter(_ -> report.hasStatement())),
-                        orUnknown(Optional.of(figures.difference(category)).filter(_ -> report.hasStatement())),
-                        ""));
-            }
-        }
-        note.accept("");
-        note.accept(text.get("results"));
-        for (ResultSum sum : report.results()) {
-            String result = text.get(
-                    "results.row",
-                    text.get("figure." + sum.figure().code()),
-                    MatchResult.label(sum.result()).in(language));
-            rows.add(List.of(sum.currency(), "", "", sum.amount(), "", result));
-        }
-        return rows;
-    }
-
     private static String minute(Instant time, Account account) {
         return local(time, account).truncatedTo(ChronoUnit.MINUTES).toString().replace('T', ' ');
     }
 
-    private List<Object> payout(Payout payout) {
-        List<Object> cells = new ArrayList<>(List.of(payout.id(), payout.day(), payout.currency()));
-        Settled.PARTS.forEach(category -> cells.add(Amounts.scaled(payout.part(category), payout.currency())));
-        Stream.of(
-                        Optional.of(payout.carried()),
-                        Optional.of(payout.expected()).filter(_ -> payout.hasRows() || payout.isWithdrawal()),
-                        payout.amount(),
-                        payout.difference().filter(_ -> payout.hasRows() || payout.isWithdrawal()))
-                .forEach(amount -> cells.add(amount.isEmpty() ? "" : Amounts.scaled(amount.get(), payout.currency())));
-        Collections.addAll(
-                cells,
-                text().get("payout." + payout.status().code()),
-                payout.sentence().in(language),
-                payout.record().bankReference());
-        return cells;
+    private static BigDecimal fees(RowGroup row) {
+        return settled(row.fees().negate(), row);
     }
 
     private static BigDecimal settled(BigDecimal amount, RowGroup row) {
@@ -425,29 +528,12 @@ public final class ReportSheets {
         return LocalDateTime.ofInstant(time, account.zone());
     }
 
-    /** @param columns each column's message key and width */
-    private <T> Sheet sheet(String code, String columns, Supplier<Iterator<T>> items, Function<T, List<Object>> cells) {
-        List<String[]> parsed = Stream.of(columns.split(" ", -1))
-                .map(column -> column.split(":", -1))
-                .toList();
-        return new Sheet(
-                code,
-                text().get("sheet." + code),
-                parsed.stream().map(column -> text().get("column." + column[0])).toList(),
-                parsed.stream().map(column -> Integer.valueOf(column[1])).toList(),
-                () -> {
-                    Iterator<T> source = items.get();
-                    return new Iterator<>() {
-                        @Override
-                        public boolean hasNext() {
-                            return source.hasNext();
-                        }
+    /** For a sheet with several kinds of row. Each row names the columns that it fills, and the others stay blank. */
+    private static Function<Map<String, Object>, Object> cell(String column) {
+        return row -> row.getOrDefault(column, "");
+    }
 
-                        @Override
-                        public List<Object> next() {
-                            return cells.apply(source.next());
-                        }
-                    };
-                });
+    private <T> SheetBuilder<T> sheet(String code, Supplier<Iterator<T>> items) {
+        return new SheetBuilder<>(code, text(), items);
     }
 }
