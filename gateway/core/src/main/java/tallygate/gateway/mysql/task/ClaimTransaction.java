@@ -34,6 +34,17 @@ import tallygate.gateway.task.work.WorkStore;
 /**
  * Leases tasks lane by lane on a dedicated connection. Only requested lanes with due tasks get a locking scan, so the
  * backlog of any other lane costs nothing.
+ *
+ * <p>A claim takes one or more <em>passes</em>, each a transaction of three steps:
+ *
+ * <ol>
+ *   <li>Find the lanes with due tasks, without locking. This is left out while all are known to have a backlog.
+ *   <li>Lock due tasks, dividing the limit among those lanes.
+ *   <li>Lease the locked tasks, except those that must wait for an earlier one.
+ * </ol>
+ *
+ * <p>Example: of a limit of 100, two lanes get 50 each. If the second has only 10 tasks, another pass takes 40 more
+ * from the first. {@link LowWaterMarks} remember where in the index each lane's scan may start.
  */
 public final class ClaimTransaction {
     private static final Logger log = LoggerFactory.getLogger(ClaimTransaction.class);
@@ -59,16 +70,18 @@ public final class ClaimTransaction {
 
     /** The parameters of a claim. */
     record Request(WorkStore.Scan scan, long owner, Duration lease, Optional<Ordering> ordering) {
+        /** The status of the tasks to claim. */
         int status() {
             return (scan == WorkStore.Scan.DUE ? TaskStatus.PENDING : TaskStatus.PROCESSING).code();
         }
 
-        int crash() {
+        /** An expired lease counts as a crash of its task. */
+        int addedCrashes() {
             return scan == WorkStore.Scan.EXPIRED ? 1 : 0;
         }
     }
 
-    synchronized List<LeasedTask> claim(Set<String> routes, int limit, boolean fullScan, Request claimRequest) {
+    synchronized List<LeasedTask> claim(Set<String> routes, int limit, boolean fullScan, Request request) {
         if (limit < 1 || limit > CLAIM_MAX) {
             throw new IllegalArgumentException("a claim takes 1..500 tasks, asked for " + limit);
         }
@@ -82,19 +95,24 @@ public final class ClaimTransaction {
         for (String route : routes) {
             requested.add(new LaneIds.Lane(lanes.of(route), route));
         }
-        LowWaterMarks.Marks marks = lowWater.of(claimRequest.scan(), connection.generation(), fullScan);
+        return claimInPasses(request, requested, limit, lowWater.of(request.scan(), connection.generation(), fullScan));
+    }
+
+    private List<LeasedTask> claimInPasses(
+            Request request, List<LaneIds.Lane> requested, int limit, LowWaterMarks.Marks marks) {
+        List<LaneIds.Lane> remaining = requested;
         List<LeasedTask> claimed = new ArrayList<>();
         try {
-            boolean mayNeedLanes = claimRequest.scan() == WorkStore.Scan.DUE;
-            for (int passes = 0; !requested.isEmpty() && claimed.size() < limit && passes < PASSES_MAX; passes++) {
-                var step =
-                        new Step(claimRequest, requested, marks, limit - claimed.size(), mayNeedLanes, isIndexMissing);
-                Pass pass = connection.transaction("claim", session -> pass(session, step));
+            boolean mayAssignLanes = request.scan() == WorkStore.Scan.DUE;
+            for (int passes = 0; !remaining.isEmpty() && claimed.size() < limit && passes < PASSES_MAX; passes++) {
+                var scope =
+                        new Scope(request, remaining, marks, limit - claimed.size(), mayAssignLanes, isIndexMissing);
+                PassResult pass = connection.transaction("claim", session -> runPass(session, scope));
                 claimed.addAll(pass.claimed());
-                requested = pass.full();
+                remaining = pass.lanesWithMore();
                 if (pass.needsLanes()) {
                     assignLanes();
-                    mayNeedLanes = false;
+                    mayAssignLanes = false;
                 }
             }
         } catch (StoreException e) {
@@ -111,26 +129,30 @@ public final class ClaimTransaction {
         return List.copyOf(claimed);
     }
 
-    /** The scope of one transaction. */
-    private record Step(
+    /**
+     * What one pass may claim.
+     *
+     * @param mayAssignLanes whether to stop for tasks that a shop has inserted directly, which have no lane yet
+     */
+    private record Scope(
             Request request,
             List<LaneIds.Lane> requested,
             LowWaterMarks.Marks marks,
             int limit,
-            boolean mayNeedLanes,
+            boolean mayAssignLanes,
             boolean isIndexMissing) {
-        String text(String sql) {
+        String withUsableHint(String sql) {
             return isIndexMissing ? sql.replace(WorkSql.DUE_INDEX_HINT, "") : sql;
         }
     }
 
     /**
-     * The result of one transaction.
+     * The result of one pass.
      *
-     * @param full the lanes that may have more
+     * @param lanesWithMore the lanes that the next pass should scan
      * @param needsLanes nothing was claimed, because directly inserted tasks need a lane first
      */
-    private record Pass(List<LeasedTask> claimed, List<LaneIds.Lane> full, boolean needsLanes) {}
+    private record PassResult(List<LeasedTask> claimed, List<LaneIds.Lane> lanesWithMore, boolean needsLanes) {}
 
     /** Per lane, the earliest due time and a capped count. Lane 0 holds tasks not yet assigned to a lane. */
     private record Due(Map<Integer, Instant> since, Map<Integer, Integer> tasks) {
@@ -141,19 +163,20 @@ public final class ClaimTransaction {
         }
     }
 
-    private static Due findDue(JdbcSession session, Step step) throws SQLException {
-        List<LaneIds.Lane> open = step.requested();
-        Params params = session.prepare(step.text(WorkSql.READY.atLeast(open.size() + 1)));
-        for (int i = 0; i < MultiRowSql.roundUp(open.size() + 1); i++) {
-            int lane = i < open.size() ? open.get(i).number() : LowWaterMarks.UNASSIGNED;
-            params.add(step.request().status()).add(lane).add(step.marks().of(lane));
+    private static Due findDue(JdbcSession session, Scope scope) throws SQLException {
+        List<LaneIds.Lane> requested = scope.requested();
+        Params params = session.prepare(scope.withUsableHint(WorkSql.READY.atLeast(requested.size() + 1)));
+        // The statement comes in a few sizes. Its spare places, at least one, look for tasks without a lane.
+        for (int i = 0; i < MultiRowSql.roundUp(requested.size() + 1); i++) {
+            int lane = i < requested.size() ? requested.get(i).number() : LowWaterMarks.UNASSIGNED;
+            params.add(scope.request().status()).add(lane).add(scope.marks().of(lane));
         }
         var due = new Due(new HashMap<>(), new HashMap<>());
         Instant now = Instant.EPOCH;
         try (Row row = params.rows()) {
             while (row.next()) {
                 int lane = row.getInt("lane");
-                if (lane < 0) {
+                if (lane < 0) { // This extra row carries the database's time.
                     now = row.instant("since");
                 } else {
                     due.since().merge(lane, row.instant("since"), (a, b) -> a.isBefore(b) ? a : b);
@@ -161,67 +184,85 @@ public final class ClaimTransaction {
                 }
             }
         }
-        step.marks().advance(open, due.since(), now);
+        scope.marks().advance(requested, due.since(), now);
         return due;
     }
 
-    /** Lanes with due tasks, longest waiting first. */
-    private static List<LaneIds.Lane> ready(List<LaneIds.Lane> open, Map<Integer, Instant> first) {
-        return open.stream()
-                .filter(lane -> first.containsKey(lane.number()))
-                .sorted(Comparator.comparing((LaneIds.Lane lane) -> first.getOrDefault(lane.number(), Instant.MAX))
+    /** Leaves out the lanes without due tasks. */
+    private static List<LaneIds.Lane> longestWaitingFirst(
+            List<LaneIds.Lane> requested, Map<Integer, Instant> dueSince) {
+        return requested.stream()
+                .filter(lane -> dueSince.containsKey(lane.number()))
+                .sorted(Comparator.comparing((LaneIds.Lane lane) -> dueSince.getOrDefault(lane.number(), Instant.MAX))
                         .thenComparing(LaneIds.Lane::route))
                 .toList();
     }
 
-    /** Scans each lane once, dividing the limit among them. */
-    private Pass pass(JdbcSession session, Step step) throws SQLException {
-        List<LaneIds.Lane> ready = step.requested();
+    private PassResult runPass(JdbcSession session, Scope scope) throws SQLException {
+        List<LaneIds.Lane> ready = scope.requested();
         var due = new Due(Map.of(), Map.of());
-        if (!step.marks().hasMore(ready)) {
-            due = findDue(session, step);
-            if (step.mayNeedLanes() && due.since().containsKey(LowWaterMarks.UNASSIGNED)) {
-                return new Pass(List.of(), step.requested(), true);
+        if (!scope.marks().hasMore(ready)) {
+            due = findDue(session, scope);
+            if (scope.mayAssignLanes() && due.since().containsKey(LowWaterMarks.UNASSIGNED)) {
+                return new PassResult(List.of(), scope.requested(), true);
             }
-            ready = ready(step.requested(), due.since());
-            step.marks().begin(ready, due.since());
+            ready = longestWaitingFirst(scope.requested(), due.since());
+            scope.marks().begin(ready, due.since());
         }
-        List<LaneIds.Lane> full = new ArrayList<>();
-        List<LeasedRows.Claimed> taken = new ArrayList<>();
-        for (int i = 0; i < ready.size() && taken.size() < step.limit(); i++) {
-            int left = step.limit() - taken.size();
-            int share = (left + ready.size() - i - 1) / (ready.size() - i);
-            LaneIds.Lane lane = ready.get(i);
-            int before = taken.size();
-            if (scan(session, step, lane, due.atMost(lane, share), taken) == share) {
-                full.add(lane);
-                if (taken.size() > before) {
-                    step.marks().markBacklog(lane.number(), taken.getLast().due());
-                }
-            } else {
-                step.marks().markDrained(lane.number());
-            }
-        }
-        Request claimRequest = step.request();
-        List<LeasedRows.Claimed> eligible = claimRequest.ordering().isPresent()
-                ? order.heads(session, claimRequest.ordering().get(), taken)
-                : taken;
-        lease(session, claimRequest, eligible);
-        List<LeasedTask> claimed = new ArrayList<>(eligible.size());
-        for (LeasedRows.Claimed row : eligible) {
-            claimed.add(row.effectOf() == 0 ? row.task() : withEffectKey(session, row));
-        }
-        return new Pass(claimed, full, false);
+        Locked locked = lockFairly(session, scope, ready, due);
+        return new PassResult(leaseEligible(session, scope.request(), locked.rows()), locked.lanesWithMore(), false);
     }
 
-    private int scan(JdbcSession session, Step step, LaneIds.Lane lane, int limit, List<LeasedRows.Claimed> to)
+    private record Locked(List<LeasedRows.Claimed> rows, List<LaneIds.Lane> lanesWithMore) {}
+
+    /** Gives each lane an equal share of what the lanes before it have left of the limit. */
+    private Locked lockFairly(JdbcSession session, Scope scope, List<LaneIds.Lane> ready, Due due) throws SQLException {
+        List<LeasedRows.Claimed> rows = new ArrayList<>();
+        List<LaneIds.Lane> lanesWithMore = new ArrayList<>();
+        for (int i = 0; i < ready.size() && rows.size() < scope.limit(); i++) {
+            LaneIds.Lane lane = ready.get(i);
+            int share = Math.ceilDiv(scope.limit() - rows.size(), ready.size() - i);
+            LaneScan scan = lockLane(session, scope, lane, due.atMost(lane, share));
+            rows.addAll(scan.runnable());
+            if (scan.seen() < share) {
+                scope.marks().markDrained(lane.number());
+                continue;
+            }
+            lanesWithMore.add(lane);
+            if (!scan.runnable().isEmpty()) {
+                scope.marks()
+                        .markBacklog(lane.number(), scan.runnable().getLast().due());
+            }
+        }
+        return new Locked(rows, lanesWithMore);
+    }
+
+    private List<LeasedTask> leaseEligible(JdbcSession session, Request request, List<LeasedRows.Claimed> locked)
             throws SQLException {
-        Params params = session.prepare(step.text(WorkSql.CLAIM))
-                .add(step.request().status())
+        List<LeasedRows.Claimed> eligible = request.ordering().isPresent()
+                ? order.heads(session, request.ordering().get(), locked)
+                : locked;
+        lease(session, request, eligible);
+        List<LeasedTask> claimed = new ArrayList<>(eligible.size());
+        for (LeasedRows.Claimed row : eligible) {
+            boolean isSibling = row.effectOf() != 0;
+            claimed.add(isSibling ? withEffectKey(session, row) : row.task());
+        }
+        return claimed;
+    }
+
+    /** @param seen also counts the rows that cannot run */
+    private record LaneScan(List<LeasedRows.Claimed> runnable, int seen) {}
+
+    /** Locks a lane's due tasks. It parks those that cannot be read, and moves unbooked ones to the booking lane. */
+    private LaneScan lockLane(JdbcSession session, Scope scope, LaneIds.Lane lane, int limit) throws SQLException {
+        Params params = session.prepare(scope.withUsableHint(WorkSql.CLAIM))
+                .add(scope.request().status())
                 .add(lane.number())
-                .add(step.marks().of(lane.number()))
+                .add(scope.marks().of(lane.number()))
                 .add(limit);
         int seen = 0;
+        List<LeasedRows.Claimed> runnable = new ArrayList<>();
         Map<Long, String> unreadable = new HashMap<>();
         List<Long> unbooked = new ArrayList<>();
         try (ResultSet rows = params.query()) {
@@ -229,48 +270,47 @@ public final class ClaimTransaction {
                 seen++;
                 try {
                     LeasedRows.Claimed row =
-                            LeasedRows.read(rows, step.request().crash(), cipher);
+                            LeasedRows.read(rows, scope.request().addedCrashes(), cipher);
                     if (row.needsBooking()) {
                         unbooked.add(row.task().lease().id().value());
                     } else {
-                        to.add(row);
+                        runnable.add(row);
                     }
                 } catch (UnreadableException e) {
                     unreadable.put(rows.getLong("id"), String.valueOf(e.getMessage()));
                 }
             }
         }
-        park(session, step.request(), unreadable);
-        leaveToLedger(session, step.request(), unbooked);
-        return seen;
+        park(session, scope.request(), unreadable);
+        leaveToLedger(session, scope.request(), unbooked);
+        return new LaneScan(runnable, seen);
     }
 
-    private static void leaveToLedger(JdbcSession session, Request claimRequest, List<Long> tasks) throws SQLException {
-        if (Batches.updateAll(session, WorkSql.TO_BOOKING, tasks, claimRequest.status()) != tasks.size()) {
+    private static void leaveToLedger(JdbcSession session, Request request, List<Long> tasks) throws SQLException {
+        if (Batches.updateAll(session, WorkSql.TO_BOOKING, tasks, request.status()) != tasks.size()) {
             throw new IllegalStateException("tasks for the booking lane changed under their lock");
         }
     }
 
-    private static void park(JdbcSession session, Request claimRequest, Map<Long, String> unreadable)
-            throws SQLException {
+    private static void park(JdbcSession session, Request request, Map<Long, String> unreadable) throws SQLException {
         for (Map.Entry<Long, String> row : unreadable.entrySet()) {
             String why = row.getValue() + "; parked for 60 s";
-            session.update(WorkSql.PARK_UNREADABLE, TextColumns.error(why), row.getKey(), claimRequest.status());
+            session.update(WorkSql.PARK_UNREADABLE, TextColumns.error(why), row.getKey(), request.status());
             log.error("task={} {}", row.getKey(), why);
         }
     }
 
-    private static void lease(JdbcSession session, Request claimRequest, List<LeasedRows.Claimed> taken)
+    private static void lease(JdbcSession session, Request request, List<LeasedRows.Claimed> taken)
             throws SQLException {
         List<TaskId> ids = taken.stream().map(row -> row.task().lease().id()).toList();
         int leased = Batches.updateAll(
                 session,
                 WorkSql.LEASE,
                 ids,
-                claimRequest.crash(),
-                claimRequest.owner(),
-                claimRequest.lease(),
-                claimRequest.status());
+                request.addedCrashes(),
+                request.owner(),
+                request.lease(),
+                request.status());
         if (leased != ids.size()) {
             throw new IllegalStateException(
                     leased + " of " + ids.size() + " locked rows were leased: their state changed under the lock");
