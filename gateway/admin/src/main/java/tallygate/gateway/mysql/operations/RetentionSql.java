@@ -65,23 +65,26 @@ public final class RetentionSql {
         """;
 
     static final String SKIP_TASKS = """
-        INSERT IGNORE INTO retention_skip (name, id)
+        INSERT INTO retention_skip (name, id)
         SELECT 'payloads', t.id
           FROM async_task t
          WHERE t.id > ? AND t.id <= ? AND (t.payload IS NOT NULL OR t.customer IS NOT NULL OR NOT (%s))
+        ON DUPLICATE KEY UPDATE name = name
         """.formatted(TASK_HAS_EXPIRED);
 
     /** A shared request is deleted under the id of its last task, but an earlier one may still need it. */
     static final String SKIP_BATCHES = """
-        INSERT IGNORE INTO retention_skip (name, id)
+        INSERT INTO retention_skip (name, id)
         SELECT 'payloads', last_task_id FROM batch_request WHERE last_task_id > ? AND last_task_id <= ?
+        ON DUPLICATE KEY UPDATE name = name
         """;
 
     static final String SKIP_SAGAS = """
-        INSERT IGNORE INTO retention_skip (name, id)
+        INSERT INTO retention_skip (name, id)
         SELECT 'sagas', id
           FROM saga_instance
          WHERE id > ? AND id <= ? AND (LENGTH(payload) > 0 OR status NOT IN ({saga.completed}, {saga.compensated}))
+        ON DUPLICATE KEY UPDATE name = name
         """;
 
     static final String SKIPPED_TASKS = """
