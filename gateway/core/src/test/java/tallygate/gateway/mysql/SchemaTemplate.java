@@ -65,6 +65,9 @@ final class SchemaTemplate {
                 Statement sql = connection.createStatement()) {
             for (String table : tables) {
                 sql.execute(definitions.get(table));
+                // MySQL prints a copy with character sets that it leaves out of the original. Unless that text is kept,
+                // reset takes every table for changed.
+                definitions.put(table, definition(sql, table));
             }
             addViewsAndSeeds(sql);
         }
@@ -88,9 +91,11 @@ final class SchemaTemplate {
                 sql.execute("DROP TRIGGER " + trigger);
             }
             List<String> missing = new ArrayList<>(tables);
-            for (String table : names(sql, "BASE TABLE")) {
+            List<String> present = names(sql, "BASE TABLE");
+            List<String> inUse = tablesInUse(sql, present);
+            for (String table : present) {
                 // The definition includes the next AUTO_INCREMENT value.
-                if (isUnused(sql, table) && definition(sql, table).equals(definitions.get(table))) {
+                if (!inUse.contains(table) && definition(sql, table).equals(definitions.get(table))) {
                     missing.remove(table);
                 } else {
                     sql.execute("DROP TABLE " + table);
@@ -104,9 +109,10 @@ final class SchemaTemplate {
     }
 
     /** Tests of lock waits use {@code async_task}, so it is replaced even if a test has emptied it. */
-    private static boolean isUnused(Statement sql, String table) throws SQLException {
-        return !table.equals("async_task")
-                && column(sql, "SELECT 1 FROM " + table + " LIMIT 1").isEmpty();
+    private static List<String> tablesInUse(Statement sql, List<String> tables) throws SQLException {
+        var query = new StringBuilder("SELECT 'async_task'");
+        tables.forEach(table -> query.append(" UNION ALL (SELECT '%1$s' FROM %1$s LIMIT 1)".formatted(table)));
+        return column(sql, query.toString());
     }
 
     private void addViewsAndSeeds(Statement sql) throws SQLException {
