@@ -100,8 +100,9 @@ public final class DatabaseGate implements AutoCloseable {
             if (state == State.CLOSED) {
                 close(client);
             }
-            Thread.ofVirtual().start(() -> pump(client, server));
-            Thread.ofVirtual().start(() -> pump(server, client));
+            // Waking a virtual thread for each packet costs several times the CPU.
+            Thread.ofPlatform().daemon().start(() -> pump(client, server));
+            Thread.ofPlatform().daemon().start(() -> pump(server, client));
         } catch (IOException e) {
             // The database refused this one: the client sees its connection end.
             close(client);

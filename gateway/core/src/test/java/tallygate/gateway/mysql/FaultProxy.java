@@ -102,8 +102,9 @@ public final class FaultProxy implements AutoCloseable {
             Socket server = new Socket(InetAddress.getLoopbackAddress(), serverPort);
             open.addAll(List.of(client, server));
             AtomicReference<Cut> broken = new AtomicReference<>(Cut.NOWHERE);
-            Thread.ofVirtual().start(() -> toServer(client, server, broken));
-            Thread.ofVirtual().start(() -> toClient(server, client, broken));
+            // Waking a virtual thread for each packet costs several times the CPU.
+            Thread.ofPlatform().daemon().start(() -> toServer(client, server, broken));
+            Thread.ofPlatform().daemon().start(() -> toClient(server, client, broken));
         } catch (IOException _) {
             // The server is down: the client is told as it would be without a proxy.
             close(client);
