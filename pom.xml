@@ -35,6 +35,7 @@
     <module>gateway/saga</module>
     <module>gateway/admin</module>
     <module>gateway</module>
+    <module>gateway/test-summary</module>
   </modules>
 
   <properties>
@@ -56,8 +57,9 @@
     <lint.plugin>${lint.common} ${lint.nullness} -XepOpt:NullAway:ExcludedFieldAnnotations=picocli.CommandLine</lint.plugin>
     <!-- Tests may get a null from a map and fail by it. -->
     <lint.plugin.test>${lint.common} -Xep:NullAway:OFF -Xep:AnnotateFormatMethod:OFF -Xep:ReferenceEquality:OFF</lint.plugin.test>
+    <lint.skip>true</lint.skip>
     <argLine/>
-    <!-- Test tiers, as JUnit tag expressions: see CONTRIBUTING.md. -->
+    <!-- Test tiers, as JUnit tag expressions: see docs/contributing/testing.md. -->
     <tests.selected>!slow &amp; !ci &amp; !full</tests.selected>
     <packaged.selected>smoke &amp; !slow</packaged.selected>
     <mysql.selected>mysql &amp; !full</mysql.selected>
@@ -65,12 +67,11 @@
     <mutation.phase>none</mutation.phase>
     <aot.phase>none</aot.phase>
     <demo-archive.phase>none</demo-archive.phase>
-    <!-- Less inlining cuts the work of the JIT compiler. Only Linux knows the flag for huge pages. Bytecode is verified only in
-         the programs that tests start. -->
+    <!-- Less inlining cuts the work of the JIT compiler. Only Linux knows the flag for huge pages. Jazzer's hooks would
+         instrument every class; without them, fuzz tests still replay their recorded inputs. -->
     <test.jvm>
       -XX:TieredStopAtLevel=${test.jit} -XX:+UseSerialGC -XX:FreqInlineSize=50 -XX:InlineSmallCode=500 -XX:MetaspaceSize=256m
-      -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages -Djazzer.hooks=${fuzz.hooks}
-      -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote
+      -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages -Djazzer.hooks=false
       --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -Dfile.encoding=UTF-8
     </test.jvm>
     <!-- Libraries to preload into the tests and their servers, such as libfaketime. -->
@@ -79,12 +80,14 @@
     <!-- 1 is the quick JIT compiler alone, and 4 adds the optimizing one, without which RSA is several times slower. -->
     <test.jit>4</test.jit>
     <javac.jit>1</javac.jit>
-    <lint.phase>none</lint.phase>
+    <!-- Test JVMs for each module of the gateway. Each starts its own database, which pays off only in the longer tiers. -->
+    <test.forks>1</test.forks>
+    <!-- A module whose test classes later modules use sets this to false. -->
+    <test-jar.skip>true</test-jar.skip>
+    <late-test-jar.phase>none</late-test-jar.phase>
     <licences.phase>none</licences.phase>
     <!-- The SBOM takes a minute and a half, so only releases and the full tier build it. -->
     <sbom.phase>none</sbom.phase>
-    <!-- Jazzer's bug detectors instrument every class of the test JVM. Without them, fuzz tests still replay their recorded inputs. -->
-    <fuzz.hooks>false</fuzz.hooks>
 
     <amqp.version>5.39.0</amqp.version>
     <armeria.version>1.40.0</armeria.version>
@@ -442,7 +445,17 @@
           </configuration>
         </plugin>
         <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-clean-plugin</artifactId><version>3.5.0</version></plugin>
-        <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-compiler-plugin</artifactId><version>3.16.0</version></plugin>
+        <plugin>
+          <groupId>org.apache.maven.plugins</groupId><artifactId>maven-compiler-plugin</artifactId><version>3.16.0</version>
+          <executions>
+            <execution>
+              <id>late-test-jar</id>
+              <phase>${late-test-jar.phase}</phase>
+              <goals><goal>testCompile</goal></goals>
+              <configuration><skip>${test-jar.skip}</skip></configuration>
+            </execution>
+          </executions>
+        </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId><artifactId>maven-dependency-plugin</artifactId><version>3.11.0</version>
         </plugin>
@@ -455,12 +468,37 @@
           <version>3.5.1</version>
           <!-- the default entries name the Java that ran Maven: a jar would differ by it -->
           <configuration><archive><manifest><addDefaultEntries>false</addDefaultEntries></manifest></archive></configuration>
+          <executions>
+            <execution>
+              <!-- Also when tests are skipped, because Maven resolves it for the later modules. -->
+              <id>share-test-classes</id>
+              <goals><goal>test-jar</goal></goals>
+              <configuration><skip>${test-jar.skip}</skip></configuration>
+            </execution>
+            <execution>
+              <id>late-test-jar</id>
+              <phase>${late-test-jar.phase}</phase>
+              <goals><goal>test-jar</goal></goals>
+              <configuration><skip>${test-jar.skip}</skip></configuration>
+            </execution>
+          </executions>
         </plugin>
-        <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-resources-plugin</artifactId><version>3.5.0</version></plugin>
+        <plugin>
+          <groupId>org.apache.maven.plugins</groupId><artifactId>maven-resources-plugin</artifactId><version>3.5.0</version>
+          <executions>
+            <execution>
+              <id>late-test-jar</id>
+              <phase>${late-test-jar.phase}</phase>
+              <goals><goal>testResources</goal></goals>
+              <configuration><skip>${test-jar.skip}</skip></configuration>
+            </execution>
+          </executions>
+        </plugin>
         <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-site-plugin</artifactId><version>3.21.0</version></plugin>
         <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-surefire-plugin</artifactId><version>3.6.1</version></plugin>
         <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-failsafe-plugin</artifactId><version>3.6.1</version></plugin>
         <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-toolchains-plugin</artifactId><version>3.3.0</version></plugin>
+        <plugin><groupId>org.codehaus.mojo</groupId><artifactId>build-helper-maven-plugin</artifactId><version>3.6.1</version></plugin>
         <plugin><groupId>io.gatling</groupId><artifactId>gatling-maven-plugin</artifactId><version>4.21.12</version></plugin>
         <plugin><groupId>gg.jte</groupId><artifactId>jte-maven-plugin</artifactId><version>${jte.version}</version></plugin>
         <plugin>
@@ -531,26 +569,6 @@
 
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-enforcer-plugin</artifactId>
-        <executions>
-          <execution>
-            <phase>${lint.phase}</phase>
-            <goals><goal>enforce</goal></goals>
-            <configuration>
-              <rules>
-                <requireMavenVersion><version>[3.8.7,)</version></requireMavenVersion>
-                <requireJavaVersion><version>[17,)</version></requireJavaVersion>
-                <dependencyConvergence/>
-                <banDuplicatePomDependencyVersions/>
-                <requirePluginVersions/>
-              </rules>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
-
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-compiler-plugin</artifactId>
         <configuration>
           <fork>true</fork>
@@ -567,58 +585,8 @@
             <arg>-J-XX:+UseTransparentHugePages</arg>
             <arg>-J-XX:+UnlockDiagnosticVMOptions</arg>
             <arg>-J-XX:-BytecodeVerificationRemote</arg>
-            <arg>-XDcompilePolicy=simple</arg>
-            <arg>--should-stop=ifError=FLOW</arg>
-            <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
-            <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED</arg>
-            <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED</arg>
-            <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.main=ALL-UNNAMED</arg>
-            <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.model=ALL-UNNAMED</arg>
-            <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.parser=ALL-UNNAMED</arg>
-            <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.processing=ALL-UNNAMED</arg>
-            <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.tree=ALL-UNNAMED</arg>
-            <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.util=ALL-UNNAMED</arg>
-            <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.code=ALL-UNNAMED</arg>
-            <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.comp=ALL-UNNAMED</arg>
           </compilerArgs>
         </configuration>
-        <executions>
-          <!-- Error Prone and NullAway compile into folders of their own, so that classes left by a quick build cannot hide a finding. -->
-          <execution>
-            <id>lint</id>
-            <phase>${lint.phase}</phase>
-            <goals><goal>compile</goal></goals>
-            <configuration>
-              <outputDirectory>${project.build.directory}/lint</outputDirectory>
-              <failOnWarning>${lint.fail}</failOnWarning>
-              <compilerArgs combine.children="append"><arg>-Xlint:all,-processing,-path</arg><arg>${lint.plugin}</arg></compilerArgs>
-              <annotationProcessorPaths>
-                <path>
-                  <groupId>com.google.errorprone</groupId><artifactId>error_prone_core</artifactId><version>${errorprone.version}</version>
-                </path>
-                <path><groupId>com.uber.nullaway</groupId><artifactId>nullaway</artifactId><version>${nullaway.version}</version></path>
-              </annotationProcessorPaths>
-            </configuration>
-          </execution>
-          <execution>
-            <id>lint-tests</id>
-            <phase>${lint.phase}</phase>
-            <goals><goal>testCompile</goal></goals>
-            <configuration>
-              <outputDirectory>${project.build.directory}/lint-tests</outputDirectory>
-              <failOnWarning>${lint.fail}</failOnWarning>
-              <compilerArgs combine.children="append">
-                <arg>-Xlint:all,-processing,-path,-try</arg><arg>${lint.plugin.test}</arg>
-              </compilerArgs>
-              <annotationProcessorPaths>
-                <path>
-                  <groupId>com.google.errorprone</groupId><artifactId>error_prone_core</artifactId><version>${errorprone.version}</version>
-                </path>
-                <path><groupId>com.uber.nullaway</groupId><artifactId>nullaway</artifactId><version>${nullaway.version}</version></path>
-              </annotationProcessorPaths>
-            </configuration>
-          </execution>
-        </executions>
       </plugin>
 
       <plugin>
@@ -636,63 +604,19 @@
           </environmentVariables>
         </configuration>
       </plugin>
-
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-dependency-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>declared-is-used-and-used-is-declared</id>
-            <phase>${lint.phase}</phase>
-            <goals><goal>analyze-only</goal></goals>
-            <configuration>
-              <failOnWarning>true</failOnWarning>
-              <ignoreNonCompile>true</ignoreNonCompile>
-              <ignoredUnusedDeclaredDependencies>
-                <ignoredUnusedDeclaredDependency>io.netty:netty-all</ignoredUnusedDeclaredDependency>
-                <ignoredUnusedDeclaredDependency>org.junit.jupiter:junit-jupiter</ignoredUnusedDeclaredDependency>
-                <ignoredUnusedDeclaredDependency>org.assertj:assertj-core</ignoredUnusedDeclaredDependency>
-                <ignoredUnusedDeclaredDependency>org.jspecify:jspecify</ignoredUnusedDeclaredDependency>
-              </ignoredUnusedDeclaredDependencies>
-              <ignoredUsedUndeclaredDependencies>
-                <ignoredUsedUndeclaredDependency>io.netty:*</ignoredUsedUndeclaredDependency>
-                <!-- the other half of logback-classic: a test reads log lines through its types -->
-                <ignoredUsedUndeclaredDependency>ch.qos.logback:logback-core</ignoredUsedUndeclaredDependency>
-                <!-- The gateway ships it through callback-handlers, and only its tests name it. -->
-                <ignoredUsedUndeclaredDependency>org.apache.kafka:kafka-clients</ignoredUsedUndeclaredDependency>
-                <ignoredUsedUndeclaredDependency>org.junit.*:*</ignoredUsedUndeclaredDependency>
-                <ignoredUsedUndeclaredDependency>com.tngtech.archunit:*</ignoredUsedUndeclaredDependency>
-                <ignoredUsedUndeclaredDependency>com.palantir.javaformat:*</ignoredUsedUndeclaredDependency>
-              </ignoredUsedUndeclaredDependencies>
-              <!-- netty-all is declared once; which of its parts only tests use is not a question of ours -->
-              <ignoredNonTestScopedDependencies>
-                <ignoredNonTestScopedDependency>io.netty:*</ignoredNonTestScopedDependency>
-                <ignoredNonTestScopedDependency>ch.qos.logback:logback-core</ignoredNonTestScopedDependency>
-                <ignoredNonTestScopedDependency>org.apache.kafka:kafka-clients</ignoredNonTestScopedDependency>
-              </ignoredNonTestScopedDependencies>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
     </plugins>
   </build>
 
   <profiles>
-    <!-- -DskipTests builds only what ships: no tests are compiled. -->
+    <!-- With -DskipTests, package compiles no tests. The test jars are filled after that phase, for install. -->
     <profile>
-      <id>quick</id>
-      <activation><property><name>skipTests</name></property></activation>
+      <id>skip-tests</id>
+      <activation><property><name>skipTests</name><value>true</value></property></activation>
       <properties>
         <maven.test.skip>true</maven.test.skip>
+        <late-test-jar.phase>verify</late-test-jar.phase>
         <demo-archive.phase>package</demo-archive.phase>
       </properties>
-    </profile>
-    <profile>
-      <id>test-modules</id>
-      <activation><property><name>!skipTests</name></property></activation>
-      <modules>
-        <module>gateway/test-summary</module>
-      </modules>
     </profile>
     <!-- *Test classes create hundreds of schemas and need no fsync. *IT classes, which test durability, keep it. -->
     <profile>
@@ -705,12 +629,157 @@
       <activation><property><name>env.LD_PRELOAD</name></property></activation>
       <properties><test.preload>${env.LD_PRELOAD}</test.preload></properties>
     </profile>
+    <!-- Compiles with Error Prone and NullAway, and checks the declared dependencies. -->
+    <profile>
+      <id>lint</id>
+      <properties><lint.skip>false</lint.skip></properties>
+      <build>
+        <plugins>
+          <plugin>
+            <!-- Classes left by another build would not be compiled again, and so hide their findings. -->
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-clean-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>clear-classes</id>
+                <phase>initialize</phase>
+                <goals><goal>clean</goal></goals>
+                <configuration>
+                  <excludeDefaultDirectories>true</excludeDefaultDirectories>
+                  <filesets>
+                    <fileset>
+                      <directory>${project.build.directory}</directory>
+                      <includes><include>*classes/**</include><include>generated-test-sources/**</include></includes>
+                    </fileset>
+                  </filesets>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-enforcer-plugin</artifactId>
+            <executions>
+              <execution>
+                <goals><goal>enforce</goal></goals>
+                <configuration>
+                  <rules>
+                    <requireMavenVersion><version>[3.8.7,)</version></requireMavenVersion>
+                    <requireJavaVersion><version>[17,)</version></requireJavaVersion>
+                    <dependencyConvergence/>
+                    <banDuplicatePomDependencyVersions/>
+                    <requirePluginVersions/>
+                  </rules>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-dependency-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>declared-is-used-and-used-is-declared</id>
+                <phase>process-test-classes</phase>
+                <goals><goal>analyze-only</goal></goals>
+                <configuration>
+                  <failOnWarning>true</failOnWarning>
+                  <ignoreNonCompile>true</ignoreNonCompile>
+                  <ignoredUnusedDeclaredDependencies>
+                    <ignoredUnusedDeclaredDependency>io.netty:netty-all</ignoredUnusedDeclaredDependency>
+                    <ignoredUnusedDeclaredDependency>org.junit.jupiter:junit-jupiter</ignoredUnusedDeclaredDependency>
+                    <ignoredUnusedDeclaredDependency>org.assertj:assertj-core</ignoredUnusedDeclaredDependency>
+                    <ignoredUnusedDeclaredDependency>org.jspecify:jspecify</ignoredUnusedDeclaredDependency>
+                  </ignoredUnusedDeclaredDependencies>
+                  <ignoredUsedUndeclaredDependencies>
+                    <ignoredUsedUndeclaredDependency>io.netty:*</ignoredUsedUndeclaredDependency>
+                    <!-- the other half of logback-classic: a test reads log lines through its types -->
+                    <ignoredUsedUndeclaredDependency>ch.qos.logback:logback-core</ignoredUsedUndeclaredDependency>
+                    <!-- The gateway ships it through callback-handlers, and only its tests name it. -->
+                    <ignoredUsedUndeclaredDependency>org.apache.kafka:kafka-clients</ignoredUsedUndeclaredDependency>
+                    <ignoredUsedUndeclaredDependency>org.junit.*:*</ignoredUsedUndeclaredDependency>
+                    <ignoredUsedUndeclaredDependency>com.tngtech.archunit:*</ignoredUsedUndeclaredDependency>
+                    <ignoredUsedUndeclaredDependency>com.palantir.javaformat:*</ignoredUsedUndeclaredDependency>
+                  </ignoredUsedUndeclaredDependencies>
+                  <!-- netty-all is declared once; which of its parts only tests use is not a question of ours -->
+                  <ignoredNonTestScopedDependencies>
+                    <ignoredNonTestScopedDependency>io.netty:*</ignoredNonTestScopedDependency>
+                    <ignoredNonTestScopedDependency>ch.qos.logback:logback-core</ignoredNonTestScopedDependency>
+                    <ignoredNonTestScopedDependency>org.apache.kafka:kafka-clients</ignoredNonTestScopedDependency>
+                  </ignoredNonTestScopedDependencies>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-compiler-plugin</artifactId>
+            <configuration>
+              <compilerArgs combine.children="append">
+                <arg>-XDcompilePolicy=simple</arg>
+                <arg>--should-stop=ifError=FLOW</arg>
+                <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
+                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED</arg>
+                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED</arg>
+                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.main=ALL-UNNAMED</arg>
+                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.model=ALL-UNNAMED</arg>
+                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.parser=ALL-UNNAMED</arg>
+                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.processing=ALL-UNNAMED</arg>
+                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.tree=ALL-UNNAMED</arg>
+                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.util=ALL-UNNAMED</arg>
+                <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.code=ALL-UNNAMED</arg>
+                <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.comp=ALL-UNNAMED</arg>
+              </compilerArgs>
+            </configuration>
+            <executions>
+              <execution>
+                <id>default-compile</id>
+                <configuration>
+                  <failOnWarning>${lint.fail}</failOnWarning>
+                  <compilerArgs combine.children="append">
+                    <arg>-Xlint:all,-processing,-path</arg><arg>${lint.plugin}</arg>
+                  </compilerArgs>
+                  <annotationProcessorPaths>
+                    <path>
+                      <groupId>com.google.errorprone</groupId><artifactId>error_prone_core</artifactId>
+                      <version>${errorprone.version}</version>
+                    </path>
+                    <path>
+                      <groupId>com.uber.nullaway</groupId><artifactId>nullaway</artifactId><version>${nullaway.version}</version>
+                    </path>
+                  </annotationProcessorPaths>
+                </configuration>
+              </execution>
+              <execution>
+                <id>default-testCompile</id>
+                <configuration>
+                  <failOnWarning>${lint.fail}</failOnWarning>
+                  <compilerArgs combine.children="append">
+                    <arg>-Xlint:all,-processing,-path,-try</arg><arg>${lint.plugin.test}</arg>
+                  </compilerArgs>
+                  <annotationProcessorPaths>
+                    <path>
+                      <groupId>com.google.errorprone</groupId><artifactId>error_prone_core</artifactId>
+                      <version>${errorprone.version}</version>
+                    </path>
+                    <path>
+                      <groupId>com.uber.nullaway</groupId><artifactId>nullaway</artifactId><version>${nullaway.version}</version>
+                    </path>
+                  </annotationProcessorPaths>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
     <!-- The default tier with its slow tests. -->
     <profile>
       <id>slow</id>
       <properties>
         <tests.selected>!ci &amp; !full</tests.selected>
         <packaged.selected>smoke</packaged.selected>
+        <test.forks>2</test.forks>
       </properties>
     </profile>
     <!-- Each tier runs only its own tests. -->
@@ -719,9 +788,9 @@
       <properties>
         <tests.selected>ci &amp; !full</tests.selected>
         <packaged.selected>!smoke &amp; !full</packaged.selected>
+        <test.forks>2</test.forks>
         <mysql.phase>integration-test</mysql.phase>
         <aot.phase>pre-integration-test</aot.phase>
-        <lint.phase>process-test-classes</lint.phase>
         <licences.phase>prepare-package</licences.phase>
       </properties>
       <modules>
@@ -736,11 +805,11 @@
       <properties>
         <tests.selected>full | scales</tests.selected>
         <packaged.selected>full | scales</packaged.selected>
+        <test.forks>2</test.forks>
         <mutation.phase>verify</mutation.phase>
         <aot.phase>pre-integration-test</aot.phase>
         <licences.phase>prepare-package</licences.phase>
         <sbom.phase>prepare-package</sbom.phase>
-        <fuzz.hooks>true</fuzz.hooks>
         <argLine>-Dsim.histories=30000 -Dtallygate.crash.rounds=3 -Dtallygate.screenshots=true</argLine>
       </properties>
     </profile>
@@ -751,9 +820,42 @@
       <properties>
         <tests.selected>any() | none()</tests.selected>
         <mutation.phase>none</mutation.phase>
-        <fuzz.hooks>true</fuzz.hooks>
         <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
       </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <!-- Surefire's own check fails in each module that lacks the test. This one fails in the last module, if none ran a test. -->
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>build-helper-maven-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>a-named-test-ran</id>
+                <phase>test</phase>
+                <goals><goal>bsh-property</goal></goals>
+                <configuration>
+                  <source><![CDATA[
+                    ran = "true".equals("${maven.test.skip}");
+                    reports = new File(project.build.directory, "surefire-reports");
+                    if (reports.exists()) {
+                      for (report : reports.listFiles()) {
+                        if (report.lastModified() >= session.startTime.time) ran = true;
+                      }
+                    }
+                    project.setContextValue("named-test", ran ? "ran" : "missing");
+                    for (module : session.projects) {
+                      if (!"missing".equals(module.getContextValue("named-test"))) return;
+                    }
+                    message = "No test matches -Dtest=" + session.userProperties.getProperty("test");
+                    log.error(message);
+                    throw new IllegalArgumentException(message);
+                  ]]></source>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
     </profile>
     <profile>
       <id>named-packaged-test</id>
@@ -763,27 +865,6 @@
         <packaged.selected>any() | none()</packaged.selected>
         <mutation.phase>none</mutation.phase>
       </properties>
-    </profile>
-    <!-- Classes and methods in the random order of a seed. -->
-    <profile>
-      <id>random-order</id>
-      <activation><property><name>tallygate.test.order-seed</name></property></activation>
-      <build>
-        <plugins>
-          <plugin>
-            <groupId>org.apache.maven.plugins</groupId>
-            <artifactId>maven-surefire-plugin</artifactId>
-            <configuration>
-              <runOrder>random</runOrder>
-              <runOrderRandomSeed>${tallygate.test.order-seed}</runOrderRandomSeed>
-              <systemPropertyVariables>
-                <junit.jupiter.testmethod.order.default>org.junit.jupiter.api.MethodOrderer$Random</junit.jupiter.testmethod.order.default>
-                <junit.jupiter.execution.order.random.seed>${tallygate.test.order-seed}</junit.jupiter.execution.order.random.seed>
-              </systemPropertyVariables>
-            </configuration>
-          </plugin>
-        </plugins>
-      </build>
     </profile>
     <profile>
       <id>release</id>
@@ -795,6 +876,7 @@
     </profile>
     <profile>
       <id>load</id>
+      <properties><late-test-jar.phase>none</late-test-jar.phase></properties>
       <modules><module>loadtest/simulations</module></modules>
     </profile>
     <profile>

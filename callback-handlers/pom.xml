@@ -44,7 +44,6 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-jar-plugin</artifactId>
         <configuration><excludes><exclude>junit-platform.properties</exclude></excludes></configuration>
-        <executions><execution><id>share-test-classes</id><goals><goal>test-jar</goal></goals><configuration><skip>false</skip></configuration></execution></executions>
       </plugin>
       <!-- Benchmarks are run by hand: mvn -pl callback-handlers -am test-compile exec:exec@jmh -Djmh=JudgeBenchmark -->
       <plugin>

@@ -14,8 +14,11 @@
   <properties>
     <!-- Each fork starts its own servers, on its own ports. -->
     <forkCount>2</forkCount>
+    <!-- The longest classes are in the package stepped. One that came last would run alone. -->
+    <surefire.runOrder>reversealphabetical</surefire.runOrder>
     <!-- Compiling this module takes long enough for the optimizing JIT compiler to pay off, on an otherwise idle core. -->
     <javac.jit>4</javac.jit>
+    <test-jar.skip>true</test-jar.skip>
   </properties>
 
   <dependencies>
@@ -70,8 +73,6 @@
     <dependency><groupId>tallygate</groupId><artifactId>tallygate-saga</artifactId><type>test-jar</type><scope>test</scope></dependency>
     <dependency><groupId>tallygate</groupId><artifactId>tallygate-admin</artifactId><type>test-jar</type><scope>test</scope></dependency>
     <dependency><groupId>com.google.code.findbugs</groupId><artifactId>jsr305</artifactId><scope>test</scope></dependency>
-    <dependency><groupId>org.flywaydb</groupId><artifactId>flyway-core</artifactId><scope>test</scope></dependency>
-    <dependency><groupId>org.flywaydb</groupId><artifactId>flyway-mysql</artifactId><scope>test</scope></dependency>
     <dependency><groupId>com.marcnuri.helm-java</groupId><artifactId>helm-java</artifactId><scope>test</scope></dependency>
     <dependency><groupId>com.marcnuri.helm-java</groupId><artifactId>linux-amd64</artifactId><scope>test</scope></dependency>
     <dependency><groupId>io.kubernetes</groupId><artifactId>client-java-api</artifactId><scope>test</scope></dependency>
@@ -94,9 +95,6 @@
             <manifest><mainClass>tallygate.gateway.cli.Main</mainClass></manifest>
           </archive>
         </configuration>
-        <executions>
-          <execution><id>share-test-classes</id><phase>none</phase></execution>
-        </executions>
       </plugin>
       <plugin>
         <!-- the assembly only adds: a jar of yesterday's version would stay in the archive -->
@@ -108,6 +106,7 @@
             <phase>prepare-package</phase>
             <goals><goal>run</goal></goals>
             <configuration>
+              <skip>${assembly.skipAssembly}</skip>
               <target>
                 <property name="home" value="${project.build.directory}/tallygate"/>
                 <delete dir="${home}"/>
@@ -240,26 +239,6 @@
           </execution>
         </executions>
       </plugin>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-surefire-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>on-mysql</id>
-            <phase>${mysql.phase}</phase>
-            <goals><goal>test</goal></goals>
-            <configuration>
-              <groups>${mysql.selected}</groups>
-              <forkCount>2</forkCount>
-              <reportsDirectory>${project.build.directory}/surefire-reports-on-mysql</reportsDirectory>
-              <systemPropertyVariables>
-                <tallygate.test.on-mysql>true</tallygate.test.on-mysql>
-                <tallygate.test.shuffles>1</tallygate.test.shuffles>
-              </systemPropertyVariables>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
     </plugins>
   </build>
 
@@ -269,6 +248,8 @@
       <properties>
         <!-- These tests spend a third of their time waiting for brokers, processes and real timeouts. -->
         <forkCount>3</forkCount>
+        <!-- Each JVM runs for minutes, so the optimizing JIT compiler pays off. -->
+        <test.jit>4</test.jit>
       </properties>
       <!-- Has the example shop built before the test that runs it. -->
       <dependencies>
@@ -285,48 +266,8 @@
     </profile>
     <profile>
       <id>full</id>
-      <properties>
-        <!-- Keep both versions equal to those in .ci/install-test-dependencies. -->
-        <mysql.oldest>8.0.19</mysql.oldest>
-        <mysql.newest>9.6.0</mysql.newest>
-        <main.flows>
-          UpgradeTest,PaymentFlowTest,DeliveryFlowTest,CheckoutSagaFlowTest,ReconciliationTest,MonthCloseFlowTest,RetentionStoreTest
-        </main.flows>
-      </properties>
       <build>
         <plugins>
-          <plugin>
-            <groupId>org.apache.maven.plugins</groupId>
-            <artifactId>maven-surefire-plugin</artifactId>
-            <executions>
-              <execution>
-                <id>on-oldest-mysql</id>
-                <goals><goal>test</goal></goals>
-                <configuration>
-                  <test>${main.flows}</test>
-                  <groups>!full</groups>
-                  <reportsDirectory>${project.build.directory}/surefire-reports-on-oldest-mysql</reportsDirectory>
-                  <systemPropertyVariables>
-                    <tallygate.test.on-mysql>true</tallygate.test.on-mysql>
-                    <tallygate.test.mysql-version>${mysql.oldest}</tallygate.test.mysql-version>
-                  </systemPropertyVariables>
-                </configuration>
-              </execution>
-              <execution>
-                <id>on-newest-mysql</id>
-                <goals><goal>test</goal></goals>
-                <configuration>
-                  <test>${main.flows}</test>
-                  <groups>!full</groups>
-                  <reportsDirectory>${project.build.directory}/surefire-reports-on-newest-mysql</reportsDirectory>
-                  <systemPropertyVariables>
-                    <tallygate.test.on-mysql>true</tallygate.test.on-mysql>
-                    <tallygate.test.mysql-version>${mysql.newest}</tallygate.test.mysql-version>
-                  </systemPropertyVariables>
-                </configuration>
-              </execution>
-            </executions>
-          </plugin>
           <plugin>
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-failsafe-plugin</artifactId>

@@ -30,7 +30,16 @@
         <artifactId>maven-compiler-plugin</artifactId>
         <executions>
           <execution>
+            <!-- Only for lint: on Java 8, the nullness annotations cause warnings that cannot be turned off singly. -->
             <id>default-compile</id>
+            <configuration>
+              <skipMain>${lint.skip}</skipMain>
+              <outputDirectory>${project.build.directory}/lint-classes</outputDirectory>
+            </configuration>
+          </execution>
+          <execution>
+            <id>java-8</id>
+            <goals><goal>compile</goal></goals>
             <configuration><release>8</release><showWarnings>false</showWarnings></configuration>
           </execution>
         </executions>

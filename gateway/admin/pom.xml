@@ -54,56 +54,49 @@
     <dependency><groupId>org.snakeyaml</groupId><artifactId>snakeyaml-engine</artifactId><scope>test</scope></dependency>
   </dependencies>
 
-  <profiles>
-    <profile>
-      <!-- the generator fails on a tree without templates, for example one of poms only -->
-      <id>console-templates</id>
-      <activation><file><exists>${basedir}/src/main/jte</exists></file></activation>
-      <build>
-        <plugins>
-          <plugin>
-            <!-- the console's templates as classes: no template is read, parsed or compiled at run time -->
-            <groupId>gg.jte</groupId>
-            <artifactId>jte-maven-plugin</artifactId>
-            <executions>
-              <execution>
-                <phase>generate-sources</phase>
-                <goals><goal>generate</goal></goals>
-                <configuration>
-                  <sourceDirectory>${project.basedir}/src/main/jte</sourceDirectory>
-                  <contentType>Html</contentType>
-                  <trimControlStructures>true</trimControlStructures>
-                </configuration>
-              </execution>
-            </executions>
-          </plugin>
-          <plugin>
-            <!-- The generator rewrites every file. Unchanged ones get their date back, or every build would compile the whole module. -->
-            <groupId>org.apache.maven.plugins</groupId>
-            <artifactId>maven-antrun-plugin</artifactId>
-            <executions>
-              <execution>
-                <id>keep-template-dates</id>
-                <phase>process-sources</phase>
-                <goals><goal>run</goal></goals>
-                <configuration>
-                  <target>
-                    <property name="generated" value="${project.build.directory}/generated-sources/jte"/>
-                    <property name="kept" value="${project.build.directory}/jte-kept"/>
-                    <mkdir dir="${kept}"/>
-                    <copy todir="${kept}" overwrite="true" preservelastmodified="true">
-                      <fileset dir="${generated}"><different targetdir="${kept}" ignoreFileTimes="true"/></fileset>
-                    </copy>
-                    <copy todir="${generated}" overwrite="true" preservelastmodified="true">
-                      <fileset dir="${kept}"><present targetdir="${generated}"/></fileset>
-                    </copy>
-                  </target>
-                </configuration>
-              </execution>
-            </executions>
-          </plugin>
-        </plugins>
-      </build>
-    </profile>
-  </profiles>
+  <build>
+    <plugins>
+      <plugin>
+        <!-- the console's templates as classes: no template is read, parsed or compiled at run time -->
+        <groupId>gg.jte</groupId>
+        <artifactId>jte-maven-plugin</artifactId>
+        <executions>
+          <execution>
+            <phase>generate-sources</phase>
+            <goals><goal>generate</goal></goals>
+            <configuration>
+              <sourceDirectory>${project.basedir}/src/main/jte</sourceDirectory>
+              <contentType>Html</contentType>
+              <trimControlStructures>true</trimControlStructures>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <!-- The generator rewrites every file. They get the newest template's date, or every build would compile the whole module.
+             The Ant plugin would ask for the test jars, which mvn compile does not build. -->
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>build-helper-maven-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>keep-template-dates</id>
+            <phase>process-sources</phase>
+            <goals><goal>bsh-property</goal></goals>
+            <configuration>
+              <source>
+                import org.codehaus.plexus.util.FileUtils;
+                long newest = project.file.lastModified();
+                for (template : FileUtils.getFiles(new File(project.basedir, "src/main/jte"), "**", null)) {
+                  newest = Math.max(newest, template.lastModified());
+                }
+                for (generated : FileUtils.getFiles(new File(project.build.directory, "generated-sources/jte"), "**", null)) {
+                  generated.setLastModified(newest);
+                }
+              </source>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+    </plugins>
+  </build>
 </project>

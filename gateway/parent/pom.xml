@@ -13,6 +13,8 @@
 
   <properties>
     <test.jit>1</test.jit>
+    <forkCount>${test.forks}</forkCount>
+    <test-jar.skip>false</test-jar.skip>
     <!-- A module with rules to mutate sets this to false, and names its targets, tests and threshold. -->
     <mutation.skip>true</mutation.skip>
   </properties>
@@ -59,14 +61,6 @@
           <configuration>
             <archive><manifestEntries><Implementation-Version>${project.version}</Implementation-Version></manifestEntries></archive>
           </configuration>
-          <executions>
-            <execution>
-              <id>share-test-classes</id>
-              <goals><goal>test-jar</goal></goals>
-              <!-- Also when tests are skipped, because the later modules depend on it. -->
-              <configuration><skip>false</skip></configuration>
-            </execution>
-          </executions>
         </plugin>
       </plugins>
     </pluginManagement>
@@ -82,6 +76,19 @@
               <systemPropertyVariables>
                 <io.netty.customResourceLeakDetector>tallygate.gateway.http.RecordedLeaks</io.netty.customResourceLeakDetector>
                 <tallygate.test.tags>${tests.selected}</tallygate.test.tags>
+              </systemPropertyVariables>
+            </configuration>
+          </execution>
+          <execution>
+            <id>on-mysql</id>
+            <phase>${mysql.phase}</phase>
+            <goals><goal>test</goal></goals>
+            <configuration>
+              <groups>${mysql.selected}</groups>
+              <reportsDirectory>${project.build.directory}/surefire-reports-on-mysql</reportsDirectory>
+              <systemPropertyVariables>
+                <tallygate.test.on-mysql>true</tallygate.test.on-mysql>
+                <tallygate.test.shuffles>1</tallygate.test.shuffles>
               </systemPropertyVariables>
             </configuration>
           </execution>
@@ -115,8 +122,43 @@
   <profiles>
     <profile>
       <id>full</id>
+      <properties>
+        <!-- Keep both versions equal to those in .ci/install-test-dependencies. -->
+        <mysql.oldest>8.0.19</mysql.oldest>
+        <mysql.newest>9.6.0</mysql.newest>
+      </properties>
       <build>
         <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-surefire-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>on-oldest-mysql</id>
+                <goals><goal>test</goal></goals>
+                <configuration>
+                  <groups>mysql &amp; gate &amp; !full</groups>
+                  <reportsDirectory>${project.build.directory}/surefire-reports-on-oldest-mysql</reportsDirectory>
+                  <systemPropertyVariables>
+                    <tallygate.test.on-mysql>true</tallygate.test.on-mysql>
+                    <tallygate.test.mysql-version>${mysql.oldest}</tallygate.test.mysql-version>
+                  </systemPropertyVariables>
+                </configuration>
+              </execution>
+              <execution>
+                <id>on-newest-mysql</id>
+                <goals><goal>test</goal></goals>
+                <configuration>
+                  <groups>mysql &amp; gate &amp; !full</groups>
+                  <reportsDirectory>${project.build.directory}/surefire-reports-on-newest-mysql</reportsDirectory>
+                  <systemPropertyVariables>
+                    <tallygate.test.on-mysql>true</tallygate.test.on-mysql>
+                    <tallygate.test.mysql-version>${mysql.newest}</tallygate.test.mysql-version>
+                  </systemPropertyVariables>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
           <plugin>
             <!-- Mutation testing. PIT's own plugin ignores the toolchain, and Maven may run on an older JDK. -->
             <groupId>org.codehaus.mojo</groupId>

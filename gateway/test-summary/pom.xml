@@ -11,10 +11,6 @@
   <name>Tallygate test summary</name>
   <description>The last module of the build: lists the tests that were skipped for a missing prerequisite.</description>
 
-  <properties>
-    <lint.phase>none</lint.phase>
-  </properties>
-
   <dependencies>
     <!-- Only orders the parallel build. -->
     <dependency>
@@ -35,6 +31,7 @@
             <phase>verify</phase>
             <goals><goal>run</goal></goals>
             <configuration>
+              <skip>${maven.test.skip}</skip>
               <target xmlns:if="ant:if" xmlns:unless="ant:unless">
                 <loadresource property="skipped" quiet="true">
                   <concat><fileset dir="${project.basedir}/.." includes="target/skipped-tests.txt,*/target/skipped-tests.txt"/></concat>

@@ -37,6 +37,7 @@ import java.util.stream.Collectors;
 import java.util.zip.CRC32;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tallygate.gateway.mysql.TestDatabases;
@@ -45,6 +46,7 @@ import tallygate.project.InstalledPrograms;
 import tallygate.project.TestPorts;
 
 /** Webhooks in the providers' shapes, signed by their documented schemes, through to the PHP receiver of the guide. */
+@Tag("gate")
 class PaymentsIT {
     private static final String STRIPE_SECRET = "whsec_payments0123456789";
     private static final String WEBHOOK_ID = "1AB23456CD789012E";

@@ -42,6 +42,7 @@ import tallygate.project.TestPorts;
 
 /** The AMQP handler's outcome for each behaviour of a real RabbitMQ and its consumers. */
 @Tag("ci")
+@Tag("gate")
 class RabbitMqTest {
     private static final Duration SOON = Duration.ofSeconds(20);
 

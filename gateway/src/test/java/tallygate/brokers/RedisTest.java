@@ -35,6 +35,7 @@ import tallygate.project.TestPorts;
 
 /** The Redis handler's outcome for each behaviour of a real Redis and its consumers. */
 @Tag("ci")
+@Tag("gate")
 class RedisTest {
     private static final Duration SOON = Duration.ofSeconds(20);
 

@@ -13,6 +13,7 @@ import tallygate.chaos.Defence;
 
 /** The full tier removes defences by patching source text. This reports at once when a change has outdated a patch. */
 @Tag("ci")
+@Tag("gate")
 class PatchesApplyTest {
     @ParameterizedTest
     @EnumSource

@@ -39,6 +39,7 @@ import tallygate.gateway.task.intake.Insertion;
         packages = "tallygate",
         importOptions = {ImportOption.DoNotIncludeTests.class, ArchitectureTest.WithoutTestJars.class})
 @ArchTag("ci")
+@ArchTag("gate")
 class ArchitectureTest {
     static final class WithoutTestJars implements ImportOption {
         @Override

@@ -20,6 +20,7 @@ import org.junit.jupiter.api.Test;
  * these sources.
  */
 @Tag("ci")
+@Tag("gate")
 class FormatTest {
     private static final Formatter FORMATTER = Formatter.createFormatter(JavaFormatterOptions.builder()
             .style(JavaFormatterOptions.Style.PALANTIR)

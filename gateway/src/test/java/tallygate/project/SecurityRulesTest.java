@@ -13,6 +13,7 @@ import tallygate.defences.SourcePatch;
 
 /** Checks that each security rule fails on code that violates it. */
 @Tag("ci")
+@Tag("gate")
 class SecurityRulesTest {
     private static final String COMPARISON = "return MessageDigest.isEqual(of(parts), signature);";
 

@@ -31,6 +31,7 @@ import tallygate.gateway.mysql.payment.LedgerDifferences;
  * {@code -Dtallygate.crash.seed=N} the same ones again, from round {@code -Dtallygate.crash.first=N} on.
  */
 @Tag("scales")
+@Tag("gate")
 class CrashIT {
     private static final Logger log = LoggerFactory.getLogger(CrashIT.class);
     private static final String SECRET = "whsec_crash0123456789abcdef";

@@ -50,6 +50,7 @@ import tallygate.signature.Reason;
 @Tag("mysql")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Tag("slow")
+@Tag("gate")
 class PaymentFlowTest {
     private static final long SEED = Long.getLong("tallygate.test.seed", 17);
     private static final int SHUFFLES = Integer.getInteger("tallygate.test.shuffles", 4);

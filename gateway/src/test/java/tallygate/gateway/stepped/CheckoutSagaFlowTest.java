@@ -31,6 +31,7 @@ import tallygate.gateway.task.TaskId;
 /** The ordinary checkout: reserve stock, wait for the customer's payment, ship. */
 @Tag("mysql")
 @Tag("slow")
+@Tag("gate")
 class CheckoutSagaFlowTest {
     private static final String CONFIG = """
         endpoints: [{ name: shop, provider: stripe, secrets: [SECRET], route: checkout },

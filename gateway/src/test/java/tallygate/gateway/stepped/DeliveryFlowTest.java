@@ -19,6 +19,7 @@ import tallygate.gateway.stepped.StubReceiver.Request;
 
 /** From the webhook to the receiver's books, over hours of outage and through crashes. */
 @Tag("mysql")
+@Tag("gate")
 class DeliveryFlowTest {
     private static final String CONFIG = """
         endpoints: [{ name: shop, provider: stripe, secrets: [SECRET], route: orders }]

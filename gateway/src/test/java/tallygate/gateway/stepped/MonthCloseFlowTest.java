@@ -25,6 +25,7 @@ import tallygate.signature.HashAlgorithm;
 /** A month from its webhooks and files to its closing, through the API. */
 @Tag("mysql")
 @Tag("slow")
+@Tag("gate")
 class MonthCloseFlowTest {
     private static final String CONFIG = """
         endpoints: [{ name: shop, provider: stripe, secrets: [SECRET], route: orders %s }]

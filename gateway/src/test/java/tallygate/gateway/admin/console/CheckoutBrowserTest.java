@@ -20,6 +20,7 @@ import tallygate.project.Repository;
 
 /** Follows a paid, an abandoned and a late order of the manual's checkout in Chromium. */
 @Tag("ci")
+@Tag("gate")
 class CheckoutBrowserTest {
     private final ScreenCheck check = new ScreenCheck();
     private SteppedGateway gateway;

@@ -159,6 +159,7 @@ class ConsoleBrowserTest {
 
     /** Covers the actions that the other tests do not. */
     @Test
+    @Tag("gate")
     void performsEveryActionByClicking() {
         Page page = signedIn(new ScreenCheck.Variant("en", "light", 1280, 900));
         page.navigate("/jobs/" + planned(page));

@@ -12,6 +12,7 @@ import tallygate.gateway.reconcile.statement.StatementFixtures;
 
 /** Statements against tasks on a real database, up to the certificate. */
 @Tag("mysql")
+@Tag("gate")
 class ReconciliationTest extends ReconcileRig {
     @Test
     void certifiesADayOnWhichEverythingMatches() throws Exception {
