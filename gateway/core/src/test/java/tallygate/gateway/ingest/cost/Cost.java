@@ -5,7 +5,7 @@ import java.lang.management.ManagementFactory;
 import java.util.Optional;
 
 /** The CPU time and the allocated bytes of the calling thread. Neither includes waiting for a busy machine. */
-public record Cost(long cpuNanos, long bytes) {
+record Cost(long cpuNanos, long bytes) {
     private static final ThreadMXBean THREADS = (ThreadMXBean) ManagementFactory.getThreadMXBean();
 
     /** A cost below this is not compared. */
@@ -17,7 +17,7 @@ public record Cost(long cpuNanos, long bytes) {
     /** Class loading and the JIT compiler disturb single measurements, but a real fault shows in each. */
     private static final int MEASUREMENTS = 5;
 
-    public static Cost of(Runnable work) {
+    static Cost of(Runnable work) {
         long cpu = THREADS.getCurrentThreadCpuTime();
         long bytes = THREADS.getCurrentThreadAllocatedBytes();
         work.run();
@@ -25,7 +25,7 @@ public record Cost(long cpuNanos, long bytes) {
     }
 
     /** Describes both costs if the cost grows faster than the input. */
-    public static Optional<String> excess(Runnable small, Runnable large, double sizeRatio) {
+    static Optional<String> excess(Runnable small, Runnable large, double sizeRatio) {
         String seen = "";
         for (int i = 0; i < MEASUREMENTS; i++) {
             Cost ofLarge = of(large);

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -98,8 +99,7 @@ class RequestCostTest {
                         .filter(growth -> growth.how().equals("DIGITS"))
                         .flatMap(growth -> growth.request().apply(SMALL).stream())
                         .filter(request -> size(request) >= size(sample.request()) + SMALL / 2)
-                        .anyMatch(request ->
-                                !(sample.provider().judge(request, ProviderSample.NOW) instanceof Judgement.Refused)));
+                        .anyMatch(request -> isAccepted(sample, request)));
     }
 
     private static List<RequestGrowth> shuffled(ProviderSample sample) {
@@ -120,19 +120,36 @@ class RequestCostTest {
     }
 
     private static Optional<String> fault(ProviderSample sample, RequestGrowth growth, Step step, RawRequest large) {
-        Runnable onLarge = () -> step.run(sample.provider(), large);
         try {
-            if (Cost.of(onLarge).isNegligible()) {
+            if (Cost.of(() -> step.run(sample.provider(), large)).isNegligible()) {
                 return Optional.empty();
             }
-            return growth.request()
-                    .apply(SMALL)
-                    .flatMap(small -> Cost.excess(
-                            () -> step.run(sample.provider(), small), onLarge, (double) size(large) / size(small)));
+            Optional<RawRequest> small = growth.request().apply(SMALL);
+            if (step == Step.DIAGNOSE
+                    && small.isPresent()
+                    && isAccepted(sample, small.get())
+                    && !isAccepted(sample, large)) {
+                // A limit lies between the sizes, and only a rejected request is diagnosed.
+                return growth.request()
+                        .apply(LARGE / SMALL * LARGE)
+                        .flatMap(larger -> excess(sample, step, large, larger));
+            }
+            return small.flatMap(request -> excess(sample, step, request, large));
         } catch (RuntimeException | StackOverflowError e) {
             return Optional.of(e.getClass().getName() + " at "
-                    + List.of(e.getStackTrace()).stream().limit(6).toList());
+                    + Stream.of(e.getStackTrace()).limit(6).toList());
         }
+    }
+
+    private static Optional<String> excess(ProviderSample sample, Step step, RawRequest small, RawRequest large) {
+        return Cost.excess(
+                () -> step.run(sample.provider(), small),
+                () -> step.run(sample.provider(), large),
+                (double) size(large) / size(small));
+    }
+
+    private static boolean isAccepted(ProviderSample sample, RawRequest request) {
+        return !(sample.provider().judge(request, ProviderSample.NOW) instanceof Judgement.Refused);
     }
 
     private static int size(RawRequest request) {
