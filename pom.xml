@@ -84,6 +84,7 @@
     <test.forks>1</test.forks>
     <!-- A module whose test classes later modules use sets this to false. -->
     <test-jar.skip>true</test-jar.skip>
+    <late-test-classes.phase>none</late-test-classes.phase>
     <late-test-jar.phase>none</late-test-jar.phase>
     <licences.phase>none</licences.phase>
     <!-- The SBOM takes a minute and a half, so only releases and the full tier build it. -->
@@ -449,8 +450,8 @@
           <groupId>org.apache.maven.plugins</groupId><artifactId>maven-compiler-plugin</artifactId><version>3.16.0</version>
           <executions>
             <execution>
-              <id>late-test-jar</id>
-              <phase>${late-test-jar.phase}</phase>
+              <id>late-test-classes</id>
+              <phase>${late-test-classes.phase}</phase>
               <goals><goal>testCompile</goal></goals>
               <configuration><skip>${test-jar.skip}</skip></configuration>
             </execution>
@@ -487,8 +488,8 @@
           <groupId>org.apache.maven.plugins</groupId><artifactId>maven-resources-plugin</artifactId><version>3.5.0</version>
           <executions>
             <execution>
-              <id>late-test-jar</id>
-              <phase>${late-test-jar.phase}</phase>
+              <id>late-test-classes</id>
+              <phase>${late-test-classes.phase}</phase>
               <goals><goal>testResources</goal></goals>
               <configuration><skip>${test-jar.skip}</skip></configuration>
             </execution>
@@ -614,6 +615,7 @@
       <activation><property><name>skipTests</name><value>true</value></property></activation>
       <properties>
         <maven.test.skip>true</maven.test.skip>
+        <late-test-classes.phase>post-integration-test</late-test-classes.phase>
         <late-test-jar.phase>verify</late-test-jar.phase>
         <demo-archive.phase>package</demo-archive.phase>
       </properties>
@@ -876,7 +878,7 @@
     </profile>
     <profile>
       <id>load</id>
-      <properties><late-test-jar.phase>none</late-test-jar.phase></properties>
+      <properties><late-test-classes.phase>none</late-test-classes.phase><late-test-jar.phase>none</late-test-jar.phase></properties>
       <modules><module>loadtest/simulations</module></modules>
     </profile>
     <profile>
