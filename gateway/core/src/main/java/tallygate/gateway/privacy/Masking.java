@@ -13,8 +13,9 @@ public final class Masking {
     private static final Pattern DIGITS = Pattern.compile("(?<![0-9])[0-9](?:[ -]?[0-9]){12,18}(?![0-9])");
     private static final Pattern EMAIL =
             Pattern.compile("(?<![\\w.+-])[\\w.+-]{1,64}(?:@|%40)[A-Za-z0-9-]{1,63}\\.[A-Za-z0-9.-]{2,190}");
+    /** The letter is tested first, because each test for a word boundary scans back over all combining marks. */
     private static final Pattern AUTHORIZATION =
-            Pattern.compile("\\b(Bearer|Basic) (?=[\\w.~+/-]{0,200}[0-9=_])[\\w.~+/=-]{8,}");
+            Pattern.compile("(?=B)\\b(Bearer|Basic) (?=[\\w.~+/-]{0,200}[0-9=_])[\\w.~+/=-]{8,}");
 
     /**
      * A JSON or XML document in base64, as Braintree, PhonePe and Redsys send it. The content view shows it decoded.

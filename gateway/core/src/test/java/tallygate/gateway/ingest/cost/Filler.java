@@ -15,6 +15,8 @@ enum Filler {
     LONGER_IN_LOWER_CASE,
     /** Its lower case depends on the rest of the word. */
     SIGMA,
+    /** A word boundary depends on the letter before them all. */
+    COMBINING_MARKS,
     CARD_FIELDS,
     UNCLOSED_ELEMENTS,
     DISTINCT_UNCLOSED_ELEMENTS,
@@ -37,6 +39,7 @@ enum Filler {
             case LONGER_IN_UPPER_CASE -> "ßﬁ".repeat(size / 5);
             case LONGER_IN_LOWER_CASE -> "İ".repeat(size / 4);
             case SIGMA -> "Σ".repeat(size / 16);
+            case COMBINING_MARKS -> "a" + "\u0301".repeat(size / 16);
             case CARD_FIELDS -> fill(size / 2, _ -> "cid:123,");
             case UNCLOSED_ELEMENTS -> fill(size, _ -> "<name></name");
             case DISTINCT_UNCLOSED_ELEMENTS -> fill(size, i -> "<a" + i + "name></a</a</a</a");

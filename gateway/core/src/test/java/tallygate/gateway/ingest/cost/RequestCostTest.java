@@ -74,6 +74,7 @@ class RequestCostTest {
         unionpay      | signPubKeyCert=«   | REPEATED_START        | VERIFY
         mollie-legacy | note=«             | CARD_FIELDS           | REDACT
         mollie-legacy | note=«             | UNCLOSED_ELEMENTS     | MASK
+        mollie-legacy | note=«             | COMBINING_MARKS       | MASK
         mollie-legacy | note=«             | NESTED_ENCODING       | MASK
         stripe        | {«                 | NESTING               | DIAGNOSE
         stripe        | X-Forwarded-Host   | REPEATED              | DIAGNOSE
