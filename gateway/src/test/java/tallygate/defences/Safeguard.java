@@ -24,7 +24,7 @@ public enum Safeguard {
             "callback.provider.catalog.ConformanceSampleMarkTest#anEmptySecretMakesNoMark"),
     CERTIFICATE_HOST_CHECK(
             "callback-handlers:callback/provider/query/PayPalCertificates",
-            "                    && hosts.contains(url.getHost().toLowerCase(Locale.ROOT))\n",
+            "                    && hosts.contains(LetterCase.lower(url.getHost()))\n",
             "",
             "callback.provider.query.CertificatesTest#aCertificateUrlThatIsNotPayPalsIsNeitherNamedNorFetched"),
     ADDRESS_ALLOWLIST(
