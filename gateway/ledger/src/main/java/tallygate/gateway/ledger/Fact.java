@@ -203,4 +203,8 @@ public record Fact(
         return new Fact(
                 eventId, account, ids, Optional.of(other), reference, time, mode, source, admission, announcement);
     }
+
+    Fact withIds(List<String> others) {
+        return new Fact(eventId, account, others, report, reference, time, mode, source, admission, announcement);
+    }
 }

@@ -1,5 +1,6 @@
 package tallygate.gateway.ledger;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -22,10 +23,7 @@ public final class FullRefunds {
         if (!isCopy(copy)) {
             return false;
         }
-        List<Position> positions = Balance.of(facts.stream()
-                        .map(fact -> isCopy(fact) && !fact.isVoided() ? fact.with(Fact.Admission.ADMITTED) : fact)
-                        .toList())
-                .counted();
+        List<Position> positions = withCopies(facts).counted();
         List<String> payment = positions.stream()
                 .filter(position -> copy.reports(position.effect()))
                 .map(Position::paymentKey)
@@ -54,5 +52,67 @@ public final class FullRefunds {
                                 && !other.isAdjustment()
                                 && balance.admits(other.eventId())
                                 && copy.isSameMovement(other));
+    }
+
+    /** Whether these are the facts of a refund that has no id but its own, so that only its order leads to its payment. */
+    public static boolean nameOnlyAnOrder(List<Fact> facts) {
+        List<String> refunds = facts.stream()
+                .flatMap(fact -> fact.report().stream())
+                .map(Report::effect)
+                .filter(effect -> effect.is(EffectKind.REFUNDED))
+                .map(EffectKey::reference)
+                .toList();
+        return !refunds.isEmpty()
+                && facts.stream().allMatch(fact -> !fact.collects() && refunds.containsAll(fact.ids()));
+    }
+
+    /** The orders that the facts name, those of held copies included. */
+    public static List<String> orders(List<Fact> facts) {
+        return withCopies(facts).orders().values().stream()
+                .filter(order -> !order.isEmpty())
+                .distinct()
+                .toList();
+    }
+
+    /**
+     * The payment's facts, with each refund that names only an order which had no other payment by then.
+     *
+     * @param others the facts of the order's other payments and refunds
+     */
+    public static List<Fact> withRefundsOfOrder(List<Fact> payment, List<List<Fact>> others) {
+        List<Fact> facts = new ArrayList<>(payment);
+        for (List<Fact> refund : others) {
+            if (!nameOnlyAnOrder(refund)) {
+                continue;
+            }
+            List<String> own = paidBefore(refund, payment);
+            if (own.size() == 1
+                    && others.stream()
+                            .allMatch(other -> paidBefore(refund, other).isEmpty())) {
+                refund.forEach(fact -> facts.add(fact.withIds(own)));
+            }
+        }
+        return facts;
+    }
+
+    /** The keys of the payments that the refund's order had when the refund was made. */
+    private static List<String> paidBefore(List<Fact> refund, List<Fact> facts) {
+        List<String> orders = orders(refund);
+        Map<String, String> orderByEvent = withCopies(facts).orders();
+        return facts.stream()
+                .filter(fact -> fact.collects() && !fact.isVoided())
+                .filter(fact -> orders.contains(orderByEvent.getOrDefault(
+                        fact.eventId(), fact.reference().order())))
+                .filter(fact ->
+                        refund.stream().noneMatch(refunded -> refunded.time().isBefore(fact.time())))
+                .map(Fact::paymentKey)
+                .distinct()
+                .toList();
+    }
+
+    private static Balance withCopies(List<Fact> facts) {
+        return Balance.of(facts.stream()
+                .map(fact -> isCopy(fact) && !fact.isVoided() ? fact.with(Fact.Admission.ADMITTED) : fact)
+                .toList());
     }
 }

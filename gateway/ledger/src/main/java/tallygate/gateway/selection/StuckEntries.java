@@ -232,8 +232,9 @@ public final class StuckEntries {
 
     private boolean isRefundedInFull(TaskRow copy) {
         Payment payment = payments.find(copy.payment().account(copy.source()), copy.payment());
+        List<Fact> facts = FullRefunds.withRefundsOfOrder(payment.facts(), store.othersOfOrder(payment));
         return payment.factOf(copy.id().value())
-                .filter(fact -> FullRefunds.cover(fact, payment.facts()))
+                .filter(fact -> FullRefunds.cover(fact, facts))
                 .isPresent();
     }
 

@@ -4,7 +4,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import tallygate.gateway.forwarding.StaleSignatures;
+import tallygate.gateway.ledger.Fact;
 import tallygate.gateway.ledger.Money;
+import tallygate.gateway.payment.Payment;
 import tallygate.gateway.task.TaskId;
 
 /**
@@ -73,4 +75,7 @@ public interface StuckEntryStore extends StaleSignatures {
 
     /** Books a held copy without forwarding it, with an audit entry. Returns whether it did. */
     boolean releaseUnsent(TaskId task);
+
+    /** The facts of the other payments and refunds of this payment's order. */
+    List<List<Fact>> othersOfOrder(Payment payment);
 }

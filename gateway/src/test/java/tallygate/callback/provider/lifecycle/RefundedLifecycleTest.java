@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -27,10 +28,6 @@ import tallygate.signature.RawRequest;
 /** Every provider's refunds, in whatever form it reports them, are counted against a held copy of their payment. */
 class RefundedLifecycleTest {
     private static final Set<String> KINDS = Set.of("authorised", "paid", "captured", "refunded", "refund-reversed");
-
-    /** Their refund webhooks name no payment, and an order can be paid twice. So their copies stay reported. */
-    private static final Set<String> NAME_ONLY_THE_ORDER =
-            Set.of("antom", "authorizenet", "nmi", "trustpay", "worldline-connect");
 
     /** Those of one payment that has refunds and no dispute. */
     static Stream<Lifecycle> refunded() {
@@ -57,8 +54,8 @@ class RefundedLifecycleTest {
                 lifecycle.events().stream().map(RefundedLifecycleTest::fact).toList());
         Fact copy = facts.stream().filter(FullRefunds::isCopy).findFirst().orElseThrow();
         long rest = lifecycle.net().values().iterator().next();
-        boolean isLinked = !NAME_ONLY_THE_ORDER.contains(lifecycle.provider());
-        assertThat(FullRefunds.cover(copy, facts)).isEqualTo(rest == 0 && isLinked);
+
+        assertThat(isCovered(copy, facts)).isEqualTo(rest == 0);
 
         var amount = new Money(
                 rest, copy.report().flatMap(Report::amount).orElseThrow().currency());
@@ -81,7 +78,27 @@ class RefundedLifecycleTest {
                 Fact.Source.WEBHOOK,
                 Fact.Admission.ADMITTED,
                 Announcement.NOTHING));
-        assertThat(FullRefunds.cover(copy, facts)).isEqualTo(isLinked);
+        assertThat(isCovered(copy, facts)).isTrue();
+    }
+
+    /** Facts that share no key with the payment are stored apart from it. */
+    private static boolean isCovered(Fact copy, List<Fact> facts) {
+        List<List<Fact>> records = new ArrayList<>();
+        for (Fact fact : facts) {
+            List<List<Fact>> linked = records.stream()
+                    .filter(stored ->
+                            stored.stream().anyMatch(other -> !Collections.disjoint(other.keys(), fact.keys())))
+                    .toList();
+            records.removeAll(linked);
+            records.add(Stream.concat(linked.stream().flatMap(List::stream), Stream.of(fact))
+                    .toList());
+        }
+        List<Fact> own = records.stream()
+                .filter(stored -> stored.contains(copy))
+                .findFirst()
+                .orElseThrow();
+        records.remove(own);
+        return FullRefunds.cover(copy, FullRefunds.withRefundsOfOrder(own, records));
     }
 
     private static Fact fact(PaymentEvent event) {

@@ -39,6 +39,7 @@ final class EntryRows {
 
     private static final MultiRowSql OF_PAYMENT =
             MultiRowSql.of(SELECT.formatted("k_order") + " WHERE order_id = ? AND payment_id IN ((…))", "?");
+    private static final String OF_ORDER = SELECT.formatted("k_order") + " WHERE order_id = ? LIMIT ?";
     private static final MultiRowSql SEARCH =
             MultiRowSql.of(SELECT.formatted("PRIMARY") + " WHERE payment_id IN ((…))", "?");
     private static final String PAGE = SELECT.formatted("PRIMARY") + """
@@ -67,6 +68,10 @@ final class EntryRows {
             throws SQLException {
         return Batches.list(
                 session, OF_PAYMENT, IdColumns.columns(paymentIds), EntryRows::read, IdColumns.column(order));
+    }
+
+    static List<StoredEntry> firstOfOrder(JdbcSession session, String order, int limit) throws SQLException {
+        return session.prepare(OF_ORDER, IdColumns.column(order), limit).list(EntryRows::read);
     }
 
     static List<StoredEntry> search(JdbcSession session, Collection<String> paymentIds) throws SQLException {

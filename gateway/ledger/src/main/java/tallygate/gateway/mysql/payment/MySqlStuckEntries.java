@@ -9,6 +9,8 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import tallygate.gateway.discrepancy.DiscrepancyKind;
 import tallygate.gateway.discrepancy.DiscrepancyStore;
+import tallygate.gateway.ledger.Fact;
+import tallygate.gateway.ledger.FullRefunds;
 import tallygate.gateway.ledger.Money;
 import tallygate.gateway.mysql.audit.AuditSql;
 import tallygate.gateway.mysql.jdbc.IdColumns;
@@ -16,6 +18,7 @@ import tallygate.gateway.mysql.jdbc.Transactor;
 import tallygate.gateway.mysql.task.LaneIds;
 import tallygate.gateway.payment.Correction;
 import tallygate.gateway.payment.GapReports;
+import tallygate.gateway.payment.Payment;
 import tallygate.gateway.selection.StuckEntryStore;
 import tallygate.gateway.task.TaskId;
 import tallygate.gateway.task.TaskIds;
@@ -239,5 +242,13 @@ public final class MySqlStuckEntries implements StuckEntryStore {
             }
             return isRecorded;
         });
+    }
+
+    @Override
+    public List<List<Fact>> othersOfOrder(Payment payment) {
+        List<String> orders = FullRefunds.orders(payment.facts());
+        List<Payment> others =
+                database.read("read payments of order", session -> OrderPayments.beside(session, payment, orders));
+        return others.stream().map(Payment::facts).toList();
     }
 }

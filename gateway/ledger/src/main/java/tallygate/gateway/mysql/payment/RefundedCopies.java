@@ -3,6 +3,9 @@ package tallygate.gateway.mysql.payment;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.OptionalLong;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Stream;
 import tallygate.callback.EffectKind;
 import tallygate.gateway.discrepancy.DiscrepancyFinding;
 import tallygate.gateway.discrepancy.DiscrepancyKind;
@@ -21,7 +24,7 @@ import tallygate.gateway.task.TaskId;
 /**
  * Applies {@link FullRefunds} inside a booking's transaction. A copy that is held for lack of its webhook is booked,
  * unsent, once it is refunded in full: the shop has nothing to deliver. If a refund is then reversed or voided, the
- * shop lacks a payment again, and that is reported. Other payments cost no statement.
+ * shop lacks a payment again, and that is reported. Only copies, and refunds that name no payment, cost statements.
  */
 final class RefundedCopies {
     private final JdbcSession session;
@@ -33,38 +36,70 @@ final class RefundedCopies {
     }
 
     /** Call it after the payment's tasks are written. */
-    void review(PlannedPayment payment) throws SQLException {
-        for (Fact fact : payment.after().facts()) {
-            if (FullRefunds.isCopy(fact) && hasRefund(payment.after())) {
-                review(fact, payment.before(), payment.after());
+    void review(PlannedPayment planned) throws SQLException {
+        List<Fact> before = planned.before().facts();
+        List<Fact> after = planned.after().facts();
+        boolean hasCopy = after.stream().anyMatch(FullRefunds::isCopy);
+        if (!hasCopy && !FullRefunds.nameOnlyAnOrder(after)) {
+            return;
+        }
+        Set<String> orders = new TreeSet<>(FullRefunds.orders(before));
+        orders.addAll(FullRefunds.orders(after));
+        List<Payment> others = OrderPayments.beside(session, planned.after(), orders);
+        if (hasCopy) {
+            List<List<Fact>> rest = others.stream().map(Payment::facts).toList();
+            review(
+                    planned.after(),
+                    FullRefunds.withRefundsOfOrder(before, rest),
+                    FullRefunds.withRefundsOfOrder(after, rest));
+            return;
+        }
+        for (Payment payment : others) {
+            review(payment, withRefund(payment, others, before), withRefund(payment, others, after));
+        }
+    }
+
+    private static List<Fact> withRefund(Payment payment, List<Payment> ofOrder, List<Fact> refund) {
+        Stream<List<Fact>> rest =
+                ofOrder.stream().filter(other -> !other.equals(payment)).map(Payment::facts);
+        return FullRefunds.withRefundsOfOrder(
+                payment.facts(), Stream.concat(rest, Stream.of(refund)).toList());
+    }
+
+    private void review(Payment payment, List<Fact> before, List<Fact> after) throws SQLException {
+        for (Fact fact : payment.facts()) {
+            if (FullRefunds.isCopy(fact) && (hasRefund(before) || hasRefund(after))) {
+                review(fact, payment, before, after);
             }
         }
     }
 
-    private static boolean hasRefund(Payment payment) {
-        return payment.entries().stream().anyMatch(entry -> entry.effect().is(EffectKind.REFUNDED));
+    private static boolean hasRefund(List<Fact> facts) {
+        return facts.stream()
+                .flatMap(fact -> fact.report().stream())
+                .anyMatch(report -> report.effect().is(EffectKind.REFUNDED));
     }
 
-    private void review(Fact copy, Payment before, Payment after) throws SQLException {
-        List<TaskId> tasks = after.members().stream()
+    private void review(Fact copy, Payment payment, List<Fact> before, List<Fact> after) throws SQLException {
+        List<TaskId> tasks = payment.members().stream()
                 .filter(member -> member.eventId().equals(copy.eventId()))
                 .map(Payment.Member::task)
                 .toList();
-        if (FullRefunds.cover(copy, after.facts())) {
+        if (FullRefunds.cover(copy, after)) {
             for (TaskId task : tasks) {
                 MySqlAdminStore.releaseUnsent(
                         session, RevokedKeys::isSuspect, task, TaskUpdates.LEDGER, "it was refunded in full");
             }
         }
-        boolean wasKept = FullRefunds.isKeptWithoutWebhook(copy, before.facts());
-        boolean isKept = FullRefunds.isKeptWithoutWebhook(copy, after.facts());
+        boolean wasKept = FullRefunds.isKeptWithoutWebhook(copy, before);
+        boolean isKept = FullRefunds.isKeptWithoutWebhook(copy, after);
         if (wasKept == isKept) {
             return;
         }
         for (TaskId task : tasks) {
             // If an operator or the probe has released it, the shop has the payment.
             if (MySqlAdminStore.wasReleasedUnsentBy(session, task, TaskUpdates.LEDGER)) {
-                report(finding(copy, task, after), isKept);
+                report(finding(copy, task, payment), isKept);
             }
         }
     }
