@@ -65,7 +65,7 @@ class FetchedStatementFlowTest {
 
     private static final Row WITHDRAWAL = new Row("BANK", "T0400", "General Withdrawal", true, -10, "Debit");
 
-    /** They add 65.00 to the balance. */
+    /** Their net is 75.00, of which 10.00 is withdrawn. */
     private static final List<Row> HISTORY = List.of(
             new Row("SALE", "T0006", "Express Checkout Payment", false, 100, "Credit"),
             new Row("HOLD", "T1501", "Account Hold for Open Authorization", true, -40, "Debit"),
@@ -127,12 +127,14 @@ class FetchedStatementFlowTest {
     }
 
     private void searchFinds(List<Row> rows) {
+        searchFinds(rows.stream().map(Row::searched).collect(Collectors.joining(",")));
+    }
+
+    private void searchFinds(String details) {
         api.respond("/v1/oauth2/token", _ -> Reply.json("{\"access_token\":\"t\",\"expires_in\":3600}"));
-        api.respond(
-                "/v1/reporting/transactions",
-                _ -> Reply.json("""
-                    {"last_refreshed_datetime":"2026-05-03T23:00:00+0000","total_pages":1,"transaction_details":[%s]}
-                    """.formatted(rows.stream().map(Row::searched).collect(Collectors.joining(",")))));
+        api.respond("/v1/reporting/transactions", _ -> Reply.json("""
+            {"last_refreshed_datetime":"2026-05-03T23:00:00+0000","total_pages":1,"transaction_details":[%s]}
+            """.formatted(details)));
     }
 
     private static String activity(List<Row> rows) {
@@ -166,6 +168,34 @@ class FetchedStatementFlowTest {
         assertThat(totals("uploaded").path("payouts").asText()).isEqualTo("-10.00");
         assertSameTotals(file.apply(completed), "84.00");
         assertThat(gateway.receiver().orders("/orders")).isEqualTo(Map.of("SALE", 10_000L, "ECHECK", 900L));
+    }
+
+    /** PayPal's statements keep a failed withdrawal, and return its money in a second row with the same id. */
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aDeniedWithdrawalAndItsReversalCancelOutWheneverTheyAreFetched(boolean wasFetchedPending) throws Exception {
+        String pending = WITHDRAWAL.searched() + "," + HISTORY.getLast().searched();
+        var reversal = new Row("BANK", "T1101", "Reversal of ACH Withdrawal Transaction", false, 10, "Credit");
+        String denied = pending.replace("\"P\"", "\"D\"") + "," + reversal.searched();
+        searchFinds(wasFetchedPending ? pending : denied);
+        start("paypal", PAYPAL_KEYS, "paypal");
+
+        searchFinds(denied);
+        fetch("");
+
+        assertSameTotals(
+                activity(List.of(WITHDRAWAL, HISTORY.getLast(), reversal)).replace("Pending", "Denied"), "10.00");
+        assertThat(totals("fetched").path("payouts").asText()).isEqualTo("-10.00");
+        assertThat(gateway.receiver().orders("/orders")).isEmpty();
+    }
+
+    @Test
+    void aFetchedRowCountsOnceIfAnUploadNamesItsTypeInUnknownWords() throws Exception {
+        List<Row> rows = List.of(new Row("BONUS", "T0800", "Unheard Of", false, 10, "Credit"));
+        searchFinds(rows);
+        start("paypal", PAYPAL_KEYS, "paypal");
+
+        assertSameTotals(activity(rows), "10.00");
     }
 
     @Test

@@ -14,7 +14,6 @@ import java.time.format.DateTimeFormatter;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -37,9 +36,6 @@ import tallygate.callback.provider.read.UnreadableException;
  * written.
  */
 final class PayPalTransactions implements StatementSource {
-    /** Pending and denied. The importer decides whether such a row has moved money. Other rows get no status. */
-    private static final Set<String> NOT_COMPLETED = Set.of("P", "D");
-
     private static final int PAGE = 500;
     private static final Duration REFRESH = Duration.ofMinutes(30);
     private static final Pattern POSITION = Pattern.compile(
@@ -231,6 +227,7 @@ final class PayPalTransactions implements StatementSource {
         BigDecimal gross = Decimals.parse(detail.scalarAt(info + "transaction_amount/value"));
         String feeText = detail.scalarAt(info + "fee_amount/value");
         BigDecimal fee = feeText.isEmpty() ? BigDecimal.ZERO : Decimals.parse(feeText);
+        String code = detail.scalarAt(info + "transaction_event_code");
         String status = detail.scalarAt(info + "transaction_status");
         String at = timestamp(detail.scalarAt(info + "transaction_initiation_date"));
         line(
@@ -241,7 +238,7 @@ final class PayPalTransactions implements StatementSource {
                         detail.scalarAt(info + "invoice_id"),
                         detail.scalarAt(info + "paypal_reference_id"),
                         detail.scalarAt(info + "paypal_reference_id_type"),
-                        detail.scalarAt(info + "transaction_event_code"),
+                        code,
                         at,
                         at,
                         gross.signum() < 0 ? "DR" : "CR",
@@ -251,7 +248,19 @@ final class PayPalTransactions implements StatementSource {
                         feeText.isEmpty() ? "" : hundredths(fee),
                         detail.scalarAt(info + "fee_amount/currency_code"),
                         detail.scalarAt(info + "custom_field"),
-                        NOT_COMPLETED.contains(status) ? status : ""));
+                        reportStatus(status, code)));
+    }
+
+    /**
+     * The importer decides whether a pending (P) or denied (D) row has moved money. The search returns only rows that
+     * affect the balance, so a denied withdrawal has left it like a pending one. It returns in a row of its own, T1101.
+     */
+    private static String reportStatus(String status, String code) {
+        return switch (status) {
+            case "P" -> "P";
+            case "D" -> code.startsWith("T04") ? "P" : "D";
+            default -> "";
+        };
     }
 
     private static String hundredths(BigDecimal major) {

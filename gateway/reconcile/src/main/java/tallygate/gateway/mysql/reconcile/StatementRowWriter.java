@@ -154,7 +154,9 @@ final class StatementRowWriter {
     /** Keeps what is stored and adds what only the new row knows, such as its PaymentIntent or its payout. */
     private static StatementRow merge(StatementRow stored, StatementRow row) {
         if (stored.kind() != row.kind()) {
-            return SameMovement.isPendingFormOf(row, stored) ? stored : row.at(stored.line(), stored.occurredAt());
+            return SameMovement.isPendingFormOf(row, stored) || SameMovement.isUnknownFormOf(row, stored)
+                    ? stored
+                    : row.at(stored.line(), stored.occurredAt());
         }
         RowIds old = stored.ids();
         boolean hasBetterIds = (old.effects().isEmpty() && !row.ids().effects().isEmpty())

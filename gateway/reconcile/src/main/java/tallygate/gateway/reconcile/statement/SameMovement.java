@@ -19,15 +19,17 @@ public final class SameMovement {
         boolean hasCompleted = format.equals(ProviderFormat.PAYPAL.code())
                 && !inSameTable
                 && (isPendingFormOf(one, other) || isPendingFormOf(other, one));
-        // An earlier import may not have understood the row.
+        // One of the imports may not have understood the row.
         boolean isReread = hasOwnIds
                 && !inSameTable
-                && one.kind() == RowKind.UNKNOWN
+                && (one.kind() == RowKind.UNKNOWN || isUnknownFormOf(other, one))
                 && one.occurredAt().equals(other.occurredAt());
         if ((one.kind() != other.kind() && !isReread && !hasCompleted)
                 || one.grossMinor() != other.grossMinor()
                 || !one.currency().equals(other.currency())
-                || (other.kind() == RowKind.UNKNOWN && !one.status().equals(other.status()))
+                || (one.kind() == RowKind.UNKNOWN
+                        && other.kind() == RowKind.UNKNOWN
+                        && !one.status().equals(other.status()))
                 || differ(one.details().movement(), other.details().movement())
                 || (one.kind() != RowKind.PAY
                         && differ(one.ids().refund(), other.ids().refund()))
@@ -51,6 +53,13 @@ public final class SameMovement {
         return pending.kind() == RowKind.OTHER
                 && pending.settlement().net().isPresent()
                 && completed.kind().sign() != 0;
+    }
+
+    /** One report may give an unknown name to a type that another has explained by its code. */
+    public static boolean isUnknownFormOf(StatementRow unknown, StatementRow understood) {
+        return unknown.kind() == RowKind.UNKNOWN
+                && unknown.settlement().net().isPresent()
+                && understood.settlement().net().isPresent();
     }
 
     private static boolean differ(String one, String other) {

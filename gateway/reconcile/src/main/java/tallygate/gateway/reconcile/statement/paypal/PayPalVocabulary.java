@@ -93,6 +93,7 @@ final class PayPalVocabulary {
                     "trasferimentoavviato.*",
                     "algemeneopname",
                     "retir(adainiciada|ogeneralacuenta).*"),
+            new Type("T1101", "reversalofach(withdrawal|deposit).*"),
             new Type("T1106", "paymentreversal", "stornopagamento", "terugboekingbetaling"),
             new Type(
                     "T1107",
