@@ -134,6 +134,19 @@ class ExampleConsumersTest {
         assertThat(gateway.number("SELECT attempts FROM async_task")).isOne();
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"php", "js"})
+    void anEarlierSagaExampleStillCompletesItsStep(String language) throws Exception {
+        Path earlier = Files.createDirectory(folder.resolve("0.9.0"));
+        String example = "saga-consumer." + language;
+        Files.copy(EXAMPLES.resolve("saga-guard." + language), earlier.resolve("saga-guard." + language));
+        start(Files.copy(Path.of("src/test/resources/consumers-0.9.0", example), earlier.resolve(example)), "A-1");
+
+        until(Duration.ofMillis(10), this::isAllDone);
+
+        assertThat(gateway.number("SELECT COUNT(*) FROM booked")).isOne();
+    }
+
     private boolean isAllDone() throws SQLException {
         return gateway.number("SELECT COUNT(*) FROM async_task WHERE status <> " + TaskStatus.SUCCESS.code())
                         + gateway.number(

@@ -8,7 +8,6 @@ import com.rabbitmq.client.ShutdownSignalException;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.BitSet;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -21,7 +20,8 @@ final class AmqpResults extends DefaultConsumer {
     private static final Logger log = LoggerFactory.getLogger(AmqpResults.class);
     private static final Duration PAUSE = Duration.ofSeconds(1);
 
-    private record Message(long tag, byte[] body) {}
+    /** @param isAccepted it only has to be acknowledged */
+    private record Message(long tag, byte[] body, boolean isAccepted) {}
 
     private final AmqpLink link;
     private final String queue;
@@ -41,7 +41,7 @@ final class AmqpResults extends DefaultConsumer {
         var consumer = new AmqpResults(channel, link, queue, results);
         channel.basicQos(ResultSink.BATCH_MAX);
         channel.basicConsume(queue, false, consumer);
-        Thread.ofVirtual().name("amqp-results").start(consumer::run);
+        Thread.ofPlatform().daemon().name("amqp-results").start(consumer::run);
     }
 
     /** The broker cancels a consumer when its queue is deleted or the queue's node fails. */
@@ -59,7 +59,8 @@ final class AmqpResults extends DefaultConsumer {
 
     @Override
     public void handleDelivery(String tag, Envelope envelope, AMQP.BasicProperties properties, byte[] body) {
-        arrived.add(new Message(envelope.getDeliveryTag(), body));
+        // This node's own results free their slots at once, also while a batch of another node's is being stored.
+        arrived.add(new Message(envelope.getDeliveryTag(), body, results.acceptIfAwaited(body)));
     }
 
     private void run() {
@@ -82,16 +83,22 @@ final class AmqpResults extends DefaultConsumer {
     }
 
     private void settle(List<Message> batch) throws IOException, InterruptedException {
-        BitSet again = results.acceptAll(batch.stream().map(Message::body).toList());
+        List<Message> open =
+                batch.stream().filter(message -> !message.isAccepted()).toList();
+        List<Message> again = results.acceptAll(open.stream().map(Message::body).toList()).stream()
+                .mapToObj(open::get)
+                .toList();
         if (!again.isEmpty()) {
             Thread.sleep(PAUSE);
         }
-        for (int position : again.stream().toArray()) {
-            getChannel().basicNack(batch.get(position).tag(), false, true);
+        for (Message message : again) {
+            getChannel().basicNack(message.tag(), false, true);
         }
-        int lastSettled = again.previousClearBit(batch.size() - 1);
-        if (lastSettled >= 0) {
-            getChannel().basicAck(batch.get(lastSettled).tag(), true);
+        for (Message message : batch.reversed()) {
+            if (!again.contains(message)) {
+                getChannel().basicAck(message.tag(), true);
+                return;
+            }
         }
     }
 }

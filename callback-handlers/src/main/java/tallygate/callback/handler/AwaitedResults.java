@@ -35,6 +35,14 @@ final class AwaitedResults implements ResultSink {
     private static final Duration POLL_MIN = Duration.ofMillis(3);
     private static final Duration POLL_MAX = Duration.ofMillis(250);
 
+    /** Storing another node's results takes two commits. Under load, a pause yields fewer and larger ones. */
+    private static final Duration LINGER = Duration.ofMillis(8);
+
+    /** Smaller batches indicate light load, or a route with few slots, which a pause would throttle. */
+    private static final int LINGER_BATCH_MIN = 12;
+
+    private static final int LINGER_BATCH_MAX = 64;
+
     private final AtomicBoolean isPolling = new AtomicBoolean();
     private final Map<Long, PendingResult> waiting = new ConcurrentHashMap<>();
     private final LateResults late;
@@ -142,7 +150,11 @@ final class AwaitedResults implements ResultSink {
                 attempt.result.complete(outcome);
             }
         }
-        pollDelay = settled.isEmpty() ? Collections.min(List.of(POLL_MAX, delay.plus(delay.dividedBy(4)))) : POLL_MIN;
+        if (settled.isEmpty()) {
+            pollDelay = Collections.min(List.of(POLL_MAX, delay.plus(delay.dividedBy(4))));
+        } else {
+            pollDelay = settled.size() < LINGER_BATCH_MIN ? POLL_MIN : LINGER;
+        }
     }
 
     @Override
@@ -158,8 +170,21 @@ final class AwaitedResults implements ResultSink {
             Iterator<LateResults.Taken> taken =
                     late.settleAll(List.copyOf(unawaited.values())).iterator();
             unawaited.forEach((position, result) -> again.set(position, !isFinal(result.taskId(), taken.next())));
+            if (unawaited.size() >= LINGER_BATCH_MIN && unawaited.size() < LINGER_BATCH_MAX) {
+                LockSupport.parkNanos(LINGER.toNanos());
+            }
         }
         return again;
+    }
+
+    @Override
+    public boolean acceptIfAwaited(byte[] message) {
+        lastMessageNanos.set(nanos.getAsLong());
+        List<LateResults.Result> unawaited = new ArrayList<>();
+        return ConsumerResult.of(message) instanceof ConsumerResult.Ended ended
+                && waiting.containsKey(ended.taskId())
+                && acceptVerified(ended, unawaited::add)
+                && unawaited.isEmpty();
     }
 
     /** @return false when the message must be delivered again later */

@@ -24,4 +24,9 @@ interface ResultSink {
             return again;
         };
     }
+
+    /** Takes a result for which an attempt on this node waits. If it returns false, pass the message to {@link #acceptAll}. */
+    default boolean acceptIfAwaited(byte[] message) {
+        return false;
+    }
 }

@@ -96,6 +96,27 @@ class FakeResultsTest {
     }
 
     @Test
+    void takesAtOnceOnlyTheGenuineResultOfAWaitingAttempt() throws InterruptedException {
+        byte[] own = result(TASK, token(TASK, DELIVERY.handOut()), "done");
+        try (AwaitedResults.PendingResult waiting = results.await(DELIVERY)) {
+            assertThat(results.acceptIfAwaited(result(2, token(2, 7), "done")))
+                    .as("another node's")
+                    .isFalse();
+            assertThat(results.acceptIfAwaited(result(TASK, token(TASK, 0), "done")))
+                    .as("an earlier attempt's")
+                    .isFalse();
+            assertThat(results.acceptIfAwaited(result(TASK, "forged", "permanent")))
+                    .as("dropped")
+                    .isTrue();
+            assertThat(results.acceptIfAwaited(own)).isTrue();
+            assertThat(results.acceptIfAwaited(own)).as("repeated").isFalse();
+
+            assertThat(waiting.orUnknown(Duration.ZERO, Duration.ofSeconds(1))).isInstanceOf(Outcome.Done.class);
+        }
+        assertThat(settled).isEmpty();
+    }
+
+    @Test
     void completesAttemptWithValidToken() throws InterruptedException {
         try (AwaitedResults.PendingResult waiting = results.await(DELIVERY)) {
             assertThat(accepts(results, result(TASK, token(TASK, DELIVERY.handOut()), "done")))
