@@ -13,8 +13,9 @@ import webhooks
 from servers import DRAIN_TIMEOUT_SECONDS, HERE, Servers, Service, wait_until
 
 RESENDS_MAX = 3
-WARM_UP_ROUNDS_MAX = 15
-WARM_GAIN = 0.95  # a round that costs less CPU than this share of the best one before it shows that a JVM is still compiling
+WARM_UP_ROUNDS_MAX = 40
+WARM_GAIN = 0.95  # a round that costs less CPU than this share of the best one before it shows that a service is still warming up
+WARM_COMPILER_SHARE = 0.1  # of its CPU time; a JVM that compiles more is not warm, even if a round brings no gain
 FIRST_SENDING_SHARE = 0.1
 SENDING_SECONDS_MIN = 0.5
 QUIET_SECONDS = 0.2  # twice the delay of nginx's log
@@ -31,6 +32,7 @@ class Round(NamedTuple):
     acks_per_second: float
     requests: int
     cpu_per_event: float
+    compiler_share: float
 
 
 def write_requests(lifecycles: Iterable[webhooks.Lifecycle], count: int) -> dict[int, int]:
@@ -82,6 +84,7 @@ def measure(servers: Servers, service: Service, label: str, amounts: dict[int, i
     """Sends the requests, or repeats the first so many, and waits until all is done. Exits unless the receiver has the amount sent."""
     if service.sending_share:
         seconds = max(SENDING_SECONDS_MIN, seconds * service.sending_share)
+    compiled = service.compiler_seconds()
     start = usage(servers, service)
     sent, acknowledged, p99 = send(service, servers.connections, seconds, repeat or max(amounts))
     sending = time.monotonic() - start.time
@@ -95,22 +98,23 @@ def measure(servers: Servers, service: Service, label: str, amounts: dict[int, i
     service.amount_sent += 0 if repeat else amounts[sent]
     elapsed, cpu, database_cpu = (after - before for before, after in zip(start, drain(servers, service)))
     elapsed = max(elapsed, sending)
+    compiler_share = (service.compiler_seconds() - compiled) / cpu if cpu else 0
     if service.sending_share:
         service.sending_share = sending / elapsed
     # nginx writes its log with a delay.
     wait_until(lambda: servers.amount_booked(service) == service.amount_sent,
                lambda: f'{service.name}: the amount sent is {service.amount_sent}, but the receiver has {servers.amount_booked(service)}')
     print(f'{label:11}{service.name:10}{sent / elapsed:7.0f} done/s {sent / sending:7.0f} ACK/s  ACK p99 {p99:4.0f} ms  '
-          f'CPU per event {cpu / sent * 1e6:.0f} µs + database {database_cpu / sent * 1e6:.0f} µs  sum {service.amount_sent} ok', flush=True)
-    return Round(sent / elapsed, sent / sending, sent, cpu / sent)
+          f'CPU per event {cpu / sent * 1e6:.0f} µs ({compiler_share:.0%} JIT) + database {database_cpu / sent * 1e6:.0f} µs  sum {service.amount_sent} ok', flush=True)
+    return Round(sent / elapsed, sent / sending, sent, cpu / sent, compiler_share)
 
 
 def warm_up(service: Service, cold: Round, next_round: Callable[[int], Round], options: argparse.Namespace) -> Round:
-    """Runs rounds until --warm-up of them in a row bring no gain in CPU time per event. Returns the last one. next_round takes a number of requests."""
+    """Runs rounds until --warm-up of them in a row compile little and save no CPU time. Returns the last one. next_round takes a number of requests."""
     last, best, steady = cold, cold.cpu_per_event, 0
     for _ in range(WARM_UP_ROUNDS_MAX):
         last = next_round(request_count([last], options))
-        steady = steady + 1 if last.cpu_per_event > WARM_GAIN * best else 0
+        steady = steady + 1 if last.cpu_per_event > WARM_GAIN * best and last.compiler_share < WARM_COMPILER_SHARE else 0
         best = min(best, last.cpu_per_event)
         if steady == options.warm_up:
             return last

@@ -100,7 +100,7 @@ def throughput(servers: Servers, options: argparse.Namespace) -> None:
         carts.report_idle(servers, [gateway, with_carts], options.idle_seconds)
     services, amounts = [gateway, *rivals], write_requests(lifecycles, options.requests)
     checked = [gateway, *(rival for rival in rivals if rival.store)] if products.chosen(options) else []
-    cold = rounds = [measure(servers, service, 'cold', amounts, options.seconds) for service in services]
+    cold = rounds = [measure(servers, service, 'cold', amounts, options.cold_seconds or options.seconds) for service in services]
     for service in checked:
         guarantees.refuses_wrong_signature(service)
         guarantees.send_again(servers, service, cold[services.index(service)])
@@ -162,6 +162,7 @@ def parse_options() -> argparse.Namespace:
     parser.add_argument('--distant', action='store_true', help='add 1 ms to each database round trip and 3 ms to each disk sync')
     parser.add_argument('--connections', type=int, default=64, help='webhooks in flight')
     parser.add_argument('--seconds', type=int, default=10, help='length of a round')
+    parser.add_argument('--cold-seconds', type=int, default=0, help='length of the first round of events after the start, if it differs')
     parser.add_argument('--rounds', type=int, default=3, help='measured rounds; 0 only prepares the aged database')
     parser.add_argument('--warm-up', type=int, default=2, help='a service is warm after so many rounds in a row without a gain; 0 skips the warm-up')
     parser.add_argument('--refunds', type=float, default=0.1, help='share of payments with a partial refund')

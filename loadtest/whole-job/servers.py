@@ -10,7 +10,7 @@ import subprocess
 import sys
 import time
 from collections.abc import Callable, Sequence
-from contextlib import ExitStack
+from contextlib import ExitStack, suppress
 from dataclasses import dataclass
 from pathlib import Path
 from urllib.request import Request, urlopen
@@ -51,8 +51,18 @@ class Service:
         if self.nodes:
             return sum(node.cpu_seconds() for node in self.nodes)
         pids = [str(self.pid), *Path(f'/proc/{self.pid}/task/{self.pid}/children').read_text().split()]
-        stats = (Path(f'/proc/{pid}/stat').read_text().rpartition(')')[2].split() for pid in pids)
-        return sum(int(stat[11]) + int(stat[12]) for stat in stats) / os.sysconf('SC_CLK_TCK')
+        return sum(cpu_seconds(Path(f'/proc/{pid}/stat').read_text()) for pid in pids)
+
+    def compiler_seconds(self) -> float:
+        """The CPU time of a JVM's JIT compiler threads."""
+        if self.nodes:
+            return sum(node.compiler_seconds() for node in self.nodes)
+        seconds = 0.0
+        for thread in Path(f'/proc/{self.pid}/task').iterdir():
+            with suppress(FileNotFoundError, ProcessLookupError):  # it has just ended
+                stat = (thread / 'stat').read_text()
+                seconds += cpu_seconds(stat) if 'CompilerThre' in stat else 0
+        return seconds
 
     def token(self) -> str:
         return Path(self.name + '-data/management-token').read_text().strip()
@@ -80,6 +90,11 @@ class Service:
         if self.process and self.process.poll() is None:
             os.killpg(self.pid, how)
             self.process.wait()
+
+
+def cpu_seconds(stat: str) -> float:
+    fields = stat.rpartition(')')[2].split()
+    return (int(fields[11]) + int(fields[12])) / os.sysconf('SC_CLK_TCK')
 
 
 def unused_port() -> int:
