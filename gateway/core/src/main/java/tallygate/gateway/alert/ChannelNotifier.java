@@ -3,6 +3,7 @@ package tallygate.gateway.alert;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -16,6 +17,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -24,6 +26,7 @@ import org.slf4j.LoggerFactory;
 final class ChannelNotifier {
     private static final Logger log = LoggerFactory.getLogger(ChannelNotifier.class);
     private static final Duration RETRY_FIRST = Duration.ofSeconds(10);
+    private static final Pattern INSTANT = Pattern.compile("\\d{4}-\\d\\d-\\d\\dT\\d\\d:\\d\\d:\\d\\d(\\.\\d{1,9})?Z");
     private static final Duration RETRY_MAX = Duration.ofMinutes(10);
     private static final int FAILURES_TO_ALERT = 3;
 
@@ -157,11 +160,19 @@ final class ChannelNotifier {
                         && alert.summary().equals(before.alert().summary()));
     }
 
-    /** Its summary ends with the time of the latest loss. */
     private static boolean isFurtherLoss(Alert alert, Alert sent) {
         return alert.kind().equals(AlertKind.WEBHOOKS_LOST.code())
                 && alert.key().equals(sent.key())
-                && alert.summary().compareTo(sent.summary()) > 0;
+                && latestTime(alert).isAfter(latestTime(sent));
+    }
+
+    /** The record of a sent alert has no facts, so the time of the latest loss stands in its summary, in any wording. */
+    private static Instant latestTime(Alert alert) {
+        return INSTANT.matcher(alert.summary())
+                .results()
+                .map(time -> Instant.parse(time.group()))
+                .max(Comparator.naturalOrder())
+                .orElse(Instant.MIN);
     }
 
     private void failed(String why, long nowNanos) {

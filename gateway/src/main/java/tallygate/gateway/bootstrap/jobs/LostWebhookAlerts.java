@@ -101,7 +101,7 @@ public final class LostWebhookAlerts {
         committed.forget(lost);
     }
 
-    /** A loss after the time that was told gets a later summary, which makes the channels send the alert again. */
+    /** A loss after the time that was told puts a later time into the summary, which makes the channels send the alert again. */
     private Alert extend(Alert earlier, Instant from, Instant lastLost, Instant now) {
         Alert wider = alert(earlier.subject(), Collections.min(List.of(from, time(earlier, FROM))), now);
         String summary = lastLost.isAfter(time(earlier, UNTIL))
