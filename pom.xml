@@ -68,10 +68,11 @@
     <aot.phase>none</aot.phase>
     <demo-archive.phase>none</demo-archive.phase>
     <!-- Less inlining cuts the work of the JIT compiler. Only Linux knows the flag for huge pages. Jazzer's hooks would
-         instrument every class; without them, fuzz tests still replay their recorded inputs. -->
+         instrument every class; without them, fuzz tests still replay their recorded inputs. Armeria's static route
+         cache would keep every stopped gateway in memory. -->
     <test.jvm>
       -XX:TieredStopAtLevel=${test.jit} -XX:+UseSerialGC -XX:FreqInlineSize=50 -XX:InlineSmallCode=500 -XX:MetaspaceSize=256m -XX:NewSize=256m
-      -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages -Djazzer.hooks=false
+      -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages -Djazzer.hooks=false -Dcom.linecorp.armeria.routeCacheSpec=off
       --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -Dfile.encoding=UTF-8
     </test.jvm>
     <!-- Libraries to preload into the tests and their servers, such as libfaketime. -->
@@ -614,6 +615,8 @@
             <LD_PRELOAD>${test.no-fsync} ${test.preload}</LD_PRELOAD>
             <!-- Tests expect English messages unless they ask for Chinese. The locale stays the user's. -->
             <TALLYGATE_LANG>en</TALLYGATE_LANG>
+            <!-- The test JVMs of one build share their migrated schema. -->
+            <TEST_BUILD>${maven.build.timestamp}</TEST_BUILD>
           </environmentVariables>
         </configuration>
       </plugin>

@@ -41,8 +41,9 @@ public final class TestServers {
     /** All modules share one unpacked copy. */
     static final Path PROGRAMS = Repository.root().resolve("gateway/target/embedded");
 
-    private static final Path SERVERS = Path.of(System.getProperty("tallygate.test.servers", "target/servers"))
-            .toAbsolutePath();
+    /** A test JVM takes a free data folder, so that later modules need not install their own. */
+    private static final Path SERVERS =
+            Repository.root().resolve(System.getProperty("tallygate.test.servers", "gateway/target/servers"));
 
     private TestServers() {}
 

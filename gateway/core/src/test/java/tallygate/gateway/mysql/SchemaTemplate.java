@@ -43,7 +43,7 @@ final class SchemaTemplate {
         return column(sql, "SHOW FULL TABLES WHERE Table_type = '" + type + "'");
     }
 
-    private static List<String> column(Statement sql, String query) throws SQLException {
+    static List<String> column(Statement sql, String query) throws SQLException {
         List<String> names = new ArrayList<>();
         try (ResultSet rows = sql.executeQuery(query)) {
             while (rows.next()) {

@@ -10,6 +10,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.LongSupplier;
 import org.junit.jupiter.api.Assumptions;
@@ -31,7 +32,20 @@ public final class TestDatabases {
     private static final List<TestDatabase> RELEASED = new ArrayList<>();
     public static final String NO_MYSQL = "MySQL is not installed";
     private static final String PREFIX = "tallygate_t";
+
+    /** Starts the names of this build's databases, which one test JVM leaves to the next. */
+    private static final String OF_BUILD = PREFIX + "_"
+            + Integer.toHexString(System.getenv()
+                    .getOrDefault("TEST_BUILD", UUID.randomUUID().toString())
+                    .hashCode());
+
+    private static final String TEMPLATE = OF_BUILD + "_template";
+
+    /** An empty database that exists once the template is complete. */
+    private static final String TEMPLATE_READY = OF_BUILD + "_ready";
+
     private static final String NO_TLS = "?sslMode=DISABLED&allowPublicKeyRetrieval=true";
+    private static final String CHARSET = " CHARACTER SET utf8mb4 COLLATE utf8mb4_bin";
     private static final int UNKNOWN_DATABASE = 1049;
     /** It ended by itself after it was listed. */
     private static final int NO_SUCH_THREAD = 1094;
@@ -243,24 +257,33 @@ public final class TestDatabases {
     /** Releases the databases that were taken since {@link #taken} returned the count. */
     static synchronized void releaseAllBut(int count) {
         while (TAKEN.size() > count) {
-            RELEASED.addFirst(TAKEN.removeLast());
+            release(TAKEN.removeLast());
         }
     }
 
     private static SchemaTemplate template(String server, ServerAddress address) throws SQLException {
         SchemaTemplate template = TEMPLATES.get(server);
         if (template == null) {
-            template = new SchemaTemplate(migrated(empty(server, address.user(), address.password(), "root", "root")));
+            TestDatabase source = existing(server, address, TEMPLATE);
+            try (Connection connection = connectAsRoot(server);
+                    Statement statement = connection.createStatement()) {
+                if (databases(statement, TEMPLATE_READY).isEmpty()) {
+                    statement.execute("CREATE DATABASE IF NOT EXISTS " + TEMPLATE + CHARSET);
+                    migrated(source);
+                    statement.execute("CREATE DATABASE " + TEMPLATE_READY);
+                }
+            }
+            template = new SchemaTemplate(source);
             TEMPLATES.put(server, template);
         }
         return template;
     }
 
     private static TestDatabase empty(String server, String user, String password, String root, String rootPassword) {
-        String name = "%s_%d_%d".formatted(PREFIX, ProcessHandle.current().pid(), made.incrementAndGet());
+        String name = "%s_%d_%d".formatted(OF_BUILD, ProcessHandle.current().pid(), made.incrementAndGet());
         try (Connection connection = DriverManager.getConnection(server + "/", user, password);
                 Statement statement = connection.createStatement()) {
-            statement.execute("CREATE DATABASE " + name + " CHARACTER SET utf8mb4 COLLATE utf8mb4_bin");
+            statement.execute("CREATE DATABASE " + name + CHARSET);
         } catch (SQLException e) {
             throw new IllegalStateException("cannot make a test database on " + server, e);
         }
@@ -279,23 +302,38 @@ public final class TestDatabases {
                 server + "/" + name, user, password, DatabaseSettings.Timeouts.within(Duration.ofSeconds(3)), 4);
     }
 
-    /** Drops what earlier runs left behind. */
+    private static TestDatabase existing(String server, ServerAddress address, String name) {
+        return new TestDatabase(
+                settings(server, name, address.user(), address.password()), settings(server, name, "root", "root"));
+    }
+
+    private static Connection connectAsRoot(String server) throws SQLException {
+        return DriverManager.getConnection(server + "/" + NO_TLS, "root", "root");
+    }
+
+    private static List<String> databases(Statement statement, String prefix) throws SQLException {
+        return SchemaTemplate.column(statement, "SHOW DATABASES LIKE '" + prefix + "%'");
+    }
+
+    /** Drops what earlier builds left behind, and reuses the databases of this one. */
     private static ServerAddress swept(ServerAddress address) {
-        String server = "jdbc:mysql://127.0.0.1:" + address.port() + "/";
-        try (Connection connection = DriverManager.getConnection(server, "root", "root");
+        String server = "jdbc:mysql://127.0.0.1:" + address.port();
+        try (Connection connection = connectAsRoot(server);
                 Statement statement = connection.createStatement()) {
-            List<String> old = new ArrayList<>();
-            try (var rows = statement.executeQuery("SHOW DATABASES LIKE '" + PREFIX + "%'")) {
-                while (rows.next()) {
-                    old.add(rows.getString(1));
+            for (String name : databases(statement, PREFIX)) {
+                if (name.matches(OF_BUILD + "_\\d+_\\d+")) {
+                    release(existing(server, address, name));
+                } else if (!name.equals(TEMPLATE) && !name.equals(TEMPLATE_READY)) {
+                    statement.execute("DROP DATABASE " + name);
                 }
-            }
-            for (String name : old) {
-                statement.execute("DROP DATABASE " + name);
             }
             return address;
         } catch (SQLException e) {
             throw new IllegalStateException("cannot sweep the test databases on " + server, e);
         }
+    }
+
+    private static synchronized void release(TestDatabase database) {
+        RELEASED.addFirst(database);
     }
 }
