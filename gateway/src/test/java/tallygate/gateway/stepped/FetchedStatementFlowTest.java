@@ -199,6 +199,21 @@ class FetchedStatementFlowTest {
     }
 
     @Test
+    void anUnknownNameForAWithdrawalOrFeeCountsOnceInEitherOrder() throws Exception {
+        List<Row> debits = List.of(
+                new Row("BANK", "T0400", "Unheard Of", false, -60, "Debit"),
+                new Row("COST", "T0100", "Unheard Of", false, -3, "Debit"));
+        List<Row> all = List.of(debits.getFirst(), debits.getLast(), new Row("BANK", "T1101", "", false, 60, "Credit"));
+        searchFinds(all);
+        start("paypal", PAYPAL_KEYS, "paypal");
+
+        upload("fetched", DAY, activity(debits));
+        upload("uploaded", DAY, activity(debits));
+
+        assertSameTotals(detailReport(DAY, all), "57.00");
+    }
+
+    @Test
     void fetchingADayAgainAddsTheRowsThatItLacked() throws Exception {
         searchFinds(HISTORY.stream().filter(row -> !row.isPending()).toList());
         start("paypal", PAYPAL_KEYS, "paypal");

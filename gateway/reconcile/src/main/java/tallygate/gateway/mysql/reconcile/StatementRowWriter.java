@@ -90,7 +90,8 @@ final class StatementRowWriter {
             if (same.isEmpty()) {
                 boolean isTaken = candidates.stream()
                         .anyMatch(known -> Arrays.equals(known.key, fresh.key)
-                                && known.stored.row().kind() == row.kind());
+                                && (known.stored.row().kind() == row.kind()
+                                        || SameMovement.areOpposite(known.stored.row(), row)));
                 add(isTaken ? new Known(fresh.stored, StatementRows.distinctKey(row)) : fresh);
                 continue;
             }
@@ -154,7 +155,7 @@ final class StatementRowWriter {
     /** Keeps what is stored and adds what only the new row knows, such as its PaymentIntent or its payout. */
     private static StatementRow merge(StatementRow stored, StatementRow row) {
         if (stored.kind() != row.kind()) {
-            return SameMovement.isPendingFormOf(row, stored) || SameMovement.isUnknownFormOf(row, stored)
+            return SameMovement.isProvisionalFormOf(row, stored) || SameMovement.isUnknownFormOf(row, stored)
                     ? stored
                     : row.at(stored.line(), stored.occurredAt());
         }

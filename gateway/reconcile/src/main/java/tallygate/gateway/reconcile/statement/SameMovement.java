@@ -18,7 +18,7 @@ public final class SameMovement {
         boolean hasOwnIds = !format.equals("csv");
         boolean hasCompleted = format.equals(ProviderFormat.PAYPAL.code())
                 && !inSameTable
-                && (isPendingFormOf(one, other) || isPendingFormOf(other, one));
+                && (isProvisionalFormOf(one, other) || isProvisionalFormOf(other, one));
         // One of the imports may not have understood the row.
         boolean isReread = hasOwnIds
                 && !inSameTable
@@ -33,9 +33,7 @@ public final class SameMovement {
                 || differ(one.details().movement(), other.details().movement())
                 || (one.kind() != RowKind.PAY
                         && differ(one.ids().refund(), other.ids().refund()))
-                || (one.settlement().net().isPresent()
-                        && other.settlement().net().isPresent()
-                        && one.signedMinor() != other.signedMinor())) {
+                || areOpposite(one, other)) {
             return false;
         }
         Duration apart = Duration.between(one.occurredAt(), other.occurredAt()).abs();
@@ -48,11 +46,13 @@ public final class SameMovement {
         return isIdentified || apart.compareTo(PRECISION) < 0;
     }
 
-    /** A row that has moved the balance while it was pending gets its real kind in a later report. */
-    public static boolean isPendingFormOf(StatementRow pending, StatementRow completed) {
-        return pending.kind() == RowKind.OTHER
-                && pending.settlement().net().isPresent()
-                && completed.kind().sign() != 0;
+    /** A row that has moved the balance while it was pending, or under an unknown name, gets its real kind in another report. */
+    public static boolean isProvisionalFormOf(StatementRow provisional, StatementRow completed) {
+        return provisional.kind() == RowKind.OTHER
+                && provisional.settlement().net().isPresent()
+                && (completed.kind().sign() != 0
+                        || completed.kind() == RowKind.PAYOUT
+                        || completed.kind() == RowKind.FEE);
     }
 
     /** One report may give an unknown name to a type that another has explained by its code. */
@@ -60,6 +60,13 @@ public final class SameMovement {
         return unknown.kind() == RowKind.UNKNOWN
                 && unknown.settlement().net().isPresent()
                 && understood.settlement().net().isPresent();
+    }
+
+    /** For rows of one amount. PayPal gives a failed withdrawal and its reversal the same id. */
+    public static boolean areOpposite(StatementRow one, StatementRow other) {
+        return one.settlement().net().isPresent()
+                && other.settlement().net().isPresent()
+                && one.signedMinor() != other.signedMinor();
     }
 
     private static boolean differ(String one, String other) {
