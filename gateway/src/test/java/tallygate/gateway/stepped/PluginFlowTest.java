@@ -106,7 +106,8 @@ class PluginFlowTest {
         pay("A");
         gateway.receiver().respond("/hook", 204);
         pay("B");
-        gateway.advance(Duration.ofSeconds(80));
+        // The alert waits for a failure that no short deploy explains: the fifth attempt at the latest, by 102 s.
+        gateway.advance(Duration.ofMinutes(2));
         assertThat(gateway.get("/api/v1/alerts").body()).contains("as it does to a wrong signature");
 
         shopIsUp();

@@ -11,7 +11,9 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import java.util.SplittableRandom;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.random.RandomGenerator;
 import tallygate.config.GatewayConfig;
 import tallygate.config.Loading;
 import tallygate.gateway.admin.Management;
@@ -58,10 +60,29 @@ public final class SteppedNode {
                 loaded,
                 bindings,
                 stores,
-                new RuntimeContext(clock, this::nanos, new Random(seed), meters)
+                new RuntimeContext(clock, this::nanos, withFixedJitter(seed), meters)
                         .withOutbound(ClientOptionsLoader.load(loaded.config().outbound()))
                         .withJobRunner(scheduler));
         gateway.open();
+    }
+
+    /**
+     * Jobs and attempts draw from several threads in no fixed order. Jitter therefore depends only on the node and the
+     * delay, so that a test sees the same schedule in every run.
+     */
+    private static RandomGenerator withFixedJitter(long seed) {
+        var sequence = new Random(seed);
+        return new RandomGenerator() {
+            @Override
+            public long nextLong() {
+                return sequence.nextLong();
+            }
+
+            @Override
+            public long nextLong(long bound) {
+                return new SplittableRandom(seed ^ bound).nextLong(bound);
+            }
+        };
     }
 
     /** A stopping node's timeouts expire at once, since no job runs that could end its waits. */
