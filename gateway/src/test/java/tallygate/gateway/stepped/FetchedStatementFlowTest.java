@@ -190,6 +190,16 @@ class FetchedStatementFlowTest {
     }
 
     @Test
+    void aDeniedWithdrawalCountsInADetailReportAsInAFetchedStatement() throws Exception {
+        var reversal = new Row("BANK", "T1101", "", false, 10, "Credit");
+        searchFinds(WITHDRAWAL.searched().replace("\"P\"", "\"D\"") + "," + reversal.searched());
+        start("paypal", PAYPAL_KEYS, "paypal");
+
+        assertSameTotals(detailReport(DAY, List.of(WITHDRAWAL, reversal)).replace(",P,", ",D,"), "10.00");
+        assertThat(totals("uploaded").path("payouts").asText()).isEqualTo("-10.00");
+    }
+
+    @Test
     void aFetchedRowCountsOnceIfAnUploadNamesItsTypeInUnknownWords() throws Exception {
         List<Row> rows = List.of(new Row("BONUS", "T0800", "Unheard Of", false, 10, "Credit"));
         searchFinds(rows);

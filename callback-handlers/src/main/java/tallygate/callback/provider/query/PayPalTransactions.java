@@ -248,19 +248,12 @@ final class PayPalTransactions implements StatementSource {
                         feeText.isEmpty() ? "" : hundredths(fee),
                         detail.scalarAt(info + "fee_amount/currency_code"),
                         detail.scalarAt(info + "custom_field"),
-                        reportStatus(status, code)));
+                        reportStatus(status)));
     }
 
-    /**
-     * The importer decides whether a pending (P) or denied (D) row has moved money. The search returns only rows that
-     * affect the balance, so a denied withdrawal has left it like a pending one. It returns in a row of its own, T1101.
-     */
-    private static String reportStatus(String status, String code) {
-        return switch (status) {
-            case "P" -> "P";
-            case "D" -> code.startsWith("T04") ? "P" : "D";
-            default -> "";
-        };
+    /** The importer decides whether a pending (P) or denied (D) row has moved money. */
+    private static String reportStatus(String status) {
+        return status.equals("P") || status.equals("D") ? status : "";
     }
 
     private static String hundredths(BigDecimal major) {

@@ -123,7 +123,8 @@ public final class PayPalSettlementParser implements ReportParser {
         }
         String code = LetterCase.upper(cells.requiredKey(CODE));
         RowKind byCode = PayPalRows.kind(code, isCredit);
-        RowKind kind = switch (cells.keyword(STATUS)) {
+        String state = state(cells, code);
+        RowKind kind = switch (state) {
             case "", "s", "v", "f" -> byCode;
             case "p" -> byCode.sign() == 0 && movesBalance(code, byCode, "p") ? byCode : RowKind.OTHER; // pending
             case "d" -> RowKind.OTHER; // denied
@@ -140,17 +141,23 @@ public final class PayPalSettlementParser implements ReportParser {
                         .orElse(BigDecimal.ZERO));
         RowIds ids = PayPalRows.ids(kind, id, original, cells.firstId(orderColumns));
         long amount = cells.toMinor(AMOUNT, gross, currency);
-        String status = kind == RowKind.PAY && cells.keyword(STATUS).equals("v") ? "Reversed" : code;
+        String status = kind == RowKind.PAY && state.equals("v") ? "Reversed" : code;
         // The balance moved when the row was initiated. Completing later must not take it out of that day.
         boolean mayHaveBeenPending = kind.isNonPayment() && cells.has(STATUS) && cells.has(INITIATED);
         String dated =
                 (cells.has(COMPLETED) && !mayHaveBeenPending) || kind.isPaymentOrRefund() ? COMPLETED : INITIATED;
-        Settlement settlement = movesBalance(code, byCode, cells.keyword(STATUS))
+        Settlement settlement = movesBalance(code, byCode, state)
                 ? PayPalRows.settlement(kind, id, net, currency, OptionalLong.empty())
                 : Settlement.NOT_STATED;
         boolean isRecurring = PayPalRows.isRecurring(code) || referenceType.matches("sub|pap");
         return cells.toRow(kind, ids, amount, currency, fee, status, cells.time(dated, context.zone()), settlement)
                 .with(StatementRow.Details.of("", isRecurring));
+    }
+
+    /** A denied withdrawal has left the balance like a pending one. It returns in a row of its own, T1101. */
+    private static String state(Cells cells, String code) throws BadRowException {
+        String status = cells.keyword(STATUS);
+        return status.equals("d") && code.startsWith("T04") ? "p" : status;
     }
 
     /**
