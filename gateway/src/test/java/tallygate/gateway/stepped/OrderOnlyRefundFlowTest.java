@@ -46,7 +46,7 @@ class OrderOnlyRefundFlowTest {
 
     private void send(String type, String id, int dollars) throws Exception {
         String body = """
-            {"event_id":"%2$s","event_type":"transaction.%1$s.success",
+            {"event_id":"%1$s-%2$s","event_type":"transaction.%1$s.success",
              "event_body":{"transaction_id":"%2$s","order_id":"A","action":{"amount":"%3$s.00"},"currency":"USD"}}
             """.formatted(type, id, dollars);
         Mac mac = Mac.getInstance("HmacSHA256");
@@ -64,6 +64,12 @@ class OrderOnlyRefundFlowTest {
         assertThat(response.status()).as(response.body()).isBetween(200, 201);
         gateway.post("/api/v1/statements/nmi/2026-05-02/run", "{}");
         gateway.advance(Duration.ofMinutes(10));
+    }
+
+    private void voidRefund(long minor) throws Exception {
+        long refund = gateway.number("SELECT task_id FROM ledger_entry WHERE delta_minor = -" + minor);
+        var voided = gateway.post("/api/v1/tasks/" + refund + "/void", "{\"reason\":\"never paid out\"}");
+        assertThat(voided.status()).as(voided.body()).isEqualTo(200);
     }
 
     private void assertOrder(long net, int reports) throws Exception {
@@ -88,9 +94,7 @@ class OrderOnlyRefundFlowTest {
         assertOrder(0, 0);
         assertThat(gateway.receiver().requests("/plugin")).hasSize(2);
 
-        long refund = gateway.number("SELECT task_id FROM ledger_entry WHERE delta_minor = -6000");
-        var voided = gateway.post("/api/v1/tasks/" + refund + "/void", "{\"reason\":\"never paid out\"}");
-        assertThat(voided.status()).as(voided.body()).isEqualTo(200);
+        voidRefund(6000);
         gateway.advance(Duration.ofMinutes(10));
         assertOrder(6000, 1);
     }
@@ -103,5 +107,34 @@ class OrderOnlyRefundFlowTest {
         send("refund", "R1", 100);
 
         assertOrder(0, 1);
+    }
+
+    @Test
+    void isReportedAgainIfBothRefundsAreVoidedAtOnce() throws Exception {
+        gateway.addNode();
+        recoverPayment();
+        send("refund", "R1", 40);
+        send("refund", "R2", 60);
+
+        voidRefund(4000);
+        voidRefund(6000);
+        gateway.advance(Duration.ofMinutes(10));
+
+        assertOrder(10_000, 1);
+    }
+
+    @Test
+    void theProvidersVoidOfTheRefundIsReportedUntilAnOperatorVoidsItToo() throws Exception {
+        String unbooked = "SELECT biz_id FROM discrepancy WHERE reference LIKE '%void.success' AND resolved_at IS NULL";
+        recoverPayment();
+        send("refund", "R1", 100);
+
+        send("void", "R1", 100);
+        assertThat(gateway.column(unbooked)).containsExactly("A");
+
+        voidRefund(10_000);
+        gateway.advance(Duration.ofMinutes(10));
+        assertThat(gateway.column(unbooked)).isEmpty();
+        assertOrder(10_000, 1);
     }
 }

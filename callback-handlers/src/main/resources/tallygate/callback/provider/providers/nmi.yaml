@@ -56,8 +56,8 @@ page:
   support: payment-only
   refunds: booked
   chargebacks: reported
-  booking-en: "A sale is booked when it is approved, before settlement; this includes ACH debits. A void or an ACH return reverses it. Chargebacks are reported. A voided refund stays booked."
-  booking-zh: "销售（含 ACH 扣款）在批准时即入账，不等待结算；撤销或 ACH 退票时冲正。拒付只报告。退款被撤销后不会冲回。"
+  booking-en: "A sale is booked when it is approved, before settlement; this includes ACH debits. A void or an ACH return reverses it. Chargebacks are reported. A voided refund is reported, and stays booked until you void it in the ledger."
+  booking-zh: "销售（含 ACH 扣款）在批准时即入账，不等待结算；撤销或 ACH 退票时冲正。拒付只报告。退款被撤销时只报告，需在账本中手动作废该笔退款。"
   subscribe: "transaction.sale.success, transaction.capture.success, transaction.refund.success, transaction.void.success, transaction.check.status.return, transaction.check.status.latereturn"
   key-secrets-zh: "webhook 的签名密钥"
   retries-for: 3d

@@ -54,6 +54,9 @@ public final class GapRules {
         if (fact.isOpening() || fact.source().isHistory()) {
             return Optional.empty();
         }
+        if (fact.report().filter(this::voidsBookedRefund).isPresent()) {
+            return Optional.of(Gap.Cause.MONEY_IN);
+        }
         if (fact.report().filter(report -> report.reverses().isEmpty()).isPresent()
                 && fact.announcement().totalMinor() > 0) {
             return isShortOfTotal(fact) ? Optional.of(Gap.Cause.SHORT_OF_TOTAL) : Optional.empty();
@@ -65,6 +68,20 @@ public final class GapRules {
             case IN -> isMatched(fact, 1) ? Optional.empty() : Optional.of(Gap.Cause.MONEY_IN);
             case OUT -> isMatched(fact, -1) ? Optional.empty() : Optional.of(Gap.Cause.MONEY_OUT);
         };
+    }
+
+    /** Some providers send the same event for a voided payment and a voided refund. Only the payment's is booked. */
+    private boolean voidsBookedRefund(Report report) {
+        if (!report.effect().is(EffectKind.PAYMENT_REVERSED)
+                || report.reverses().isEmpty()) {
+            return false;
+        }
+        List<EffectKey> sameId = balance.positions().stream()
+                .filter(position -> position.amount().isPresent())
+                .map(Position::effect)
+                .filter(effect -> effect.reference().equals(report.effect().reference()))
+                .toList();
+        return sameId.size() == 1 && sameId.getFirst().is(EffectKind.REFUNDED);
     }
 
     /** An operator who voided a movement has dealt with its announcement too. */

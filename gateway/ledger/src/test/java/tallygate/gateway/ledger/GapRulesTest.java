@@ -183,4 +183,16 @@ class GapRulesTest {
         assertThat(gaps(march, april, announced, effect("refunded:r", 100).ids("4")))
                 .isEmpty();
     }
+
+    @Test
+    void aVoidThatNamesARefundIsAGapUntilTheRefundIsReversed() {
+        FactBuilder refund = effect("refunded:r", 100);
+        FactBuilder voided = effect("payment-reversed:r", 100).reverses("paid:r");
+        assertThat(gaps(refund, voided)).containsExactly("payment-reversed:r MONEY_IN");
+        assertThat(gaps(voided, paid(), refund)).containsExactly("payment-reversed:r MONEY_IN");
+        assertThat(gaps(refund, voided, effect("refund-reversed:r", 100).reverses("refunded:r")))
+                .isEmpty();
+        assertThat(gaps(effect("refunded:s", 100), voided)).isEmpty();
+        assertThat(gaps(effect("paid:r", 1000), refund, voided)).isEmpty();
+    }
 }

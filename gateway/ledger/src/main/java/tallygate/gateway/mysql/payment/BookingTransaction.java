@@ -385,10 +385,7 @@ final class BookingTransaction {
             }
         }
         report(tools);
-        var copies = new RefundedCopies(session, tools.discrepancies());
-        for (PlannedPayment payment : booked) {
-            copies.review(payment);
-        }
+        new RefundedCopies(session, tools.discrepancies(), booked).review();
         MySqlGapReports.write(session, results);
         resolveEarlierFailures(tools);
         for (Map.Entry<TaskId, Damage> task : damaged.entrySet()) {

@@ -1,10 +1,12 @@
 package tallygate.gateway.mysql.payment;
 
 import java.sql.SQLException;
+import java.util.Collections;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import tallygate.callback.EffectKind;
 import tallygate.gateway.discrepancy.DiscrepancyFinding;
@@ -29,14 +31,22 @@ import tallygate.gateway.task.TaskId;
 final class RefundedCopies {
     private final JdbcSession session;
     private final DiscrepancyWriter discrepancies;
+    private final List<PlannedPayment> batch;
 
-    RefundedCopies(JdbcSession session, DiscrepancyWriter discrepancies) {
+    RefundedCopies(JdbcSession session, DiscrepancyWriter discrepancies, List<PlannedPayment> batch) {
         this.session = session;
         this.discrepancies = discrepancies;
+        this.batch = batch;
     }
 
-    /** Call it after the payment's tasks are written. */
-    void review(PlannedPayment planned) throws SQLException {
+    /** Call it after the batch's tasks are written. */
+    void review() throws SQLException {
+        for (PlannedPayment planned : batch) {
+            review(planned);
+        }
+    }
+
+    private void review(PlannedPayment planned) throws SQLException {
         List<Fact> before = planned.before().facts();
         List<Fact> after = planned.after().facts();
         boolean hasCopy = after.stream().anyMatch(FullRefunds::isCopy);
@@ -46,24 +56,33 @@ final class RefundedCopies {
         Set<String> orders = new TreeSet<>(FullRefunds.orders(before));
         orders.addAll(FullRefunds.orders(after));
         List<Payment> others = OrderPayments.beside(session, planned.after(), orders);
-        if (hasCopy) {
-            List<List<Fact>> rest = others.stream().map(Payment::facts).toList();
+        List<Payment> ofOrder =
+                Stream.concat(others.stream(), Stream.of(planned.after())).toList();
+        for (Payment payment : hasCopy ? List.of(planned.after()) : others) {
             review(
-                    planned.after(),
-                    FullRefunds.withRefundsOfOrder(before, rest),
-                    FullRefunds.withRefundsOfOrder(after, rest));
-            return;
-        }
-        for (Payment payment : others) {
-            review(payment, withRefund(payment, others, before), withRefund(payment, others, after));
+                    payment,
+                    withRefunds(payment, ofOrder, this::beforeBatch),
+                    withRefunds(payment, ofOrder, Payment::facts));
         }
     }
 
-    private static List<Fact> withRefund(Payment payment, List<Payment> ofOrder, List<Fact> refund) {
-        Stream<List<Fact>> rest =
-                ofOrder.stream().filter(other -> !other.equals(payment)).map(Payment::facts);
+    private static List<Fact> withRefunds(Payment payment, List<Payment> ofOrder, Function<Payment, List<Fact>> facts) {
         return FullRefunds.withRefundsOfOrder(
-                payment.facts(), Stream.concat(rest, Stream.of(refund)).toList());
+                facts.apply(payment),
+                ofOrder.stream()
+                        .filter(other -> !other.equals(payment))
+                        .map(facts)
+                        .toList());
+    }
+
+    /** A batch may change several records of one order. */
+    private List<Fact> beforeBatch(Payment payment) {
+        return batch.stream()
+                .filter(planned -> !Collections.disjoint(planned.after().taskIds(), payment.taskIds()))
+                .map(PlannedPayment::before)
+                .findFirst()
+                .orElse(payment)
+                .facts();
     }
 
     private void review(Payment payment, List<Fact> before, List<Fact> after) throws SQLException {
