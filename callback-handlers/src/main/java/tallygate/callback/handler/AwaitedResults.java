@@ -35,7 +35,7 @@ final class AwaitedResults implements ResultSink {
     private static final Duration POLL_MIN = Duration.ofMillis(3);
     private static final Duration POLL_MAX = Duration.ofMillis(250);
 
-    /** Storing another node's results takes two commits. Under load, a pause yields fewer and larger ones. */
+    /** Storing another node's results takes a commit. Under load, a pause yields fewer and larger ones. */
     private static final Duration LINGER = Duration.ofMillis(8);
 
     /** Smaller batches indicate light load, or a route with few slots, which a pause would throttle. */

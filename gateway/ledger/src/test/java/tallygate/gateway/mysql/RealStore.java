@@ -8,17 +8,28 @@ import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
+import tallygate.callback.Outcome;
 import tallygate.gateway.mysql.TestDatabases.TestDatabase;
+import tallygate.gateway.task.LastOutcome;
+import tallygate.gateway.task.Lease;
+import tallygate.gateway.task.LeasedTask;
+import tallygate.gateway.task.Samples;
 import tallygate.gateway.task.StoreRig;
+import tallygate.gateway.task.TaskId;
+import tallygate.gateway.task.TaskStatus;
 import tallygate.gateway.task.TaskStoreContract;
 import tallygate.gateway.task.intake.RejectedStore;
 import tallygate.gateway.task.intake.Rejection;
+import tallygate.gateway.task.work.TaskTransition;
+import tallygate.gateway.task.work.WorkStore;
 import tallygate.signature.RawRequest;
 import tallygate.signature.Reason;
 
@@ -64,5 +75,37 @@ public abstract class RealStore implements TaskStoreContract {
         String ofSender = " FROM rejected_tally WHERE endpoint = 'shop' AND remote_address = '203.0.113.1'";
         assertThat(rig.orElseThrow().number("SELECT kept" + ofSender)).isEqualTo(3);
         assertThat(rig.orElseThrow().number("SELECT capped" + ofSender)).isEqualTo(2);
+    }
+
+    @Test
+    void completesOnlyRunningAttemptsOfTheGivenRoutesAndFencesThem() {
+        List<Lease> leases = Stream.of("running", "timed-out", "other-attempt")
+                .map(event -> {
+                    TaskId id = rig().ids().next();
+                    rig().insert(Samples.leased(id, event).task());
+                    return new Lease(id, 1);
+                })
+                .toList();
+        Lease running = leases.getFirst();
+        WorkStore work = rig().work();
+        work.apply(List.of(
+                new TaskTransition.Retry(leases.get(1), Duration.ofHours(1), LastOutcome.UNKNOWN, "no result")));
+        List<Lease> answered =
+                List.of(running, leases.get(1), new Lease(leases.get(2).id(), 2));
+
+        assertThat(work.completeRunning(answered, Set.of("elsewhere"))).isEmpty();
+        assertThat(work.completeRunning(answered, Set.of("orders")))
+                .extracting(LeasedTask::lease)
+                .containsExactly(new Lease(running.id(), 2));
+        assertThat(work.completeRunning(answered, Set.of("orders"))).isEmpty();
+
+        assertThat(leases)
+                .extracting(lease -> rig().row(lease.id()).status())
+                .containsExactly(TaskStatus.SUCCESS, TaskStatus.PENDING, TaskStatus.PROCESSING);
+        assertThat(work.resultsAfter(leases))
+                .containsOnlyKeys(running)
+                .extractingByKey(running)
+                .isInstanceOf(Outcome.Done.class);
+        assertThat(work.apply(List.of(new TaskTransition.Done(running)))).containsExactly(running);
     }
 }

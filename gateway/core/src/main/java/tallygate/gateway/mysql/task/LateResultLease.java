@@ -77,7 +77,32 @@ public final class LateResultLease {
         });
     }
 
-    /** The usual case with several nodes. It needs no statement of its own. */
+    List<LeasedTask> completeRunning(List<Lease> attempts, Set<String> routes) {
+        if (attempts.isEmpty() || routes.isEmpty()) {
+            return List.of();
+        }
+        Set<Lease> answered = Set.copyOf(attempts);
+        return database.transaction("complete running", session -> {
+            List<LeasedTask> running = new ArrayList<>();
+            Batches.forEach(session, WorkSql.LOCK_FOR_RESULTS, ids(attempts), row -> {
+                if (row.getInt("status") == TaskStatus.PROCESSING.code()
+                        && answered.contains(new Lease(row.taskId("id"), row.getInt("lease_epoch")))
+                        && routes.contains(row.getString("route"))) {
+                    running.add(leased(row));
+                }
+            });
+            List<Lease> leases = running.stream().map(LeasedTask::lease).toList();
+            requireChanged(leases.size(), Batches.updateAll(session, WorkSql.COMPLETE_RUNNING, ids(leases)));
+            Batches.update(session, WorkSql.DONE_ATTEMPT, leases, (to, lease) -> to.addAll(lease.id(), lease.epoch()));
+            return running;
+        });
+    }
+
+    private static List<TaskId> ids(List<Lease> leases) {
+        return leases.stream().map(Lease::id).toList();
+    }
+
+    /** Such a result needs no statement of its own. */
     private static boolean answersRunningAttempt(LateResults.Result result, Row task) throws SQLException {
         return task.getInt("status") == TaskStatus.PROCESSING.code()
                 && result.deliveryNumber().equals(OptionalInt.of(task.getInt("lease_epoch")));

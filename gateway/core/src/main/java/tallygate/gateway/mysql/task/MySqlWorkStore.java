@@ -88,6 +88,11 @@ public final class MySqlWorkStore implements WorkStore {
     }
 
     @Override
+    public List<LeasedTask> completeRunning(List<Lease> attempts, Set<String> routes) {
+        return takeOver.completeRunning(attempts, routes);
+    }
+
+    @Override
     public Map<Lease, Outcome> resultsAfter(List<Lease> leases) {
         return takeOver.resultsAfter(leases);
     }

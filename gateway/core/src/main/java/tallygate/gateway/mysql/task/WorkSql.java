@@ -55,6 +55,20 @@ public final class WorkSql {
          WHERE status = {task.processing} AND id IN ((…))
         """, "?");
 
+    /** {@link #TAKE_OVER_RUNNING} and {@link #DONE} in one. */
+    static final MultiRowSql COMPLETE_RUNNING = MultiRowSql.of("""
+        UPDATE async_task FORCE INDEX (PRIMARY)
+           SET status = {task.success}, lease_epoch = lease_epoch + 1, lease_owner = 0, crashes = 0, last_outcome = {outcome.none},
+               next_retry_time = UTC_TIMESTAMP(3), updated_at = UTC_TIMESTAMP(3),
+               link_due = IF(payment_flags & {flag.awaits_booking} <> 0, UTC_TIMESTAMP(3), link_due)
+         WHERE status = {task.processing} AND id IN ((…))
+        """, "?");
+
+    static final MultiRowSql DONE_ATTEMPT = MultiRowSql.fineGrained(
+            "INSERT INTO task_attempt (task_id, lease_epoch, outcome) VALUES (…) ON DUPLICATE KEY UPDATE task_id ="
+                    + " task_id",
+            "(?, ?, 'done')");
+
     static final String TAKE_OVER = """
         UPDATE async_task
            SET status = {task.processing}, lease_epoch = lease_epoch + 1, lease_owner = ?, wait_reason = {wait.none},

@@ -104,6 +104,18 @@ public interface WorkStore {
      */
     List<TakeOverResult> takeOver(List<LateResults.Result> results, Set<String> routes, long owner, Duration lease);
 
+    /**
+     * Takes over and completes, in one commit, those of the attempts that are still running. This is the usual result
+     * with several nodes. A store may leave any of them to {@link #takeOver}.
+     *
+     * @param attempts at most 256, each of another task
+     * @param routes the routes that need nothing else to be written with a success
+     * @return the completed tasks, with their new leases
+     */
+    default List<LeasedTask> completeRunning(List<Lease> attempts, Set<String> routes) {
+        return List.of();
+    }
+
     /** For each lease that a result has taken over, what that result said about the receiver. */
     default Map<Lease, Outcome> resultsAfter(List<Lease> leases) {
         return Map.of();

@@ -18,8 +18,10 @@ import tallygate.callback.Outcome;
 import tallygate.callback.handler.LateResults;
 import tallygate.gateway.runtime.RuntimeContext;
 import tallygate.gateway.task.Lease;
+import tallygate.gateway.task.LeasedTask;
 import tallygate.gateway.task.StoreException;
 import tallygate.gateway.task.TaskId;
+import tallygate.gateway.task.work.TaskTransition;
 import tallygate.gateway.task.work.WorkStore;
 import tallygate.gateway.worker.policy.WorkRoute;
 import tallygate.gateway.worker.queue.InFlightTasks;
@@ -102,11 +104,10 @@ public final class LateResultHandler implements LateResults {
     private Map<Long, Taken> settleBatch(List<LateResults.Result> batch) {
         Map<Long, Taken> taken = new HashMap<>();
         for (int round = 0; round < ROUNDS_MAX && taken.size() < batch.size(); round++) {
-            List<LateResults.Result> open = batch.stream()
-                    .filter(result -> !taken.containsKey(result.taskId()))
-                    .toList();
+            List<LateResults.Result> open = without(taken, batch);
             try {
-                apply(open, taken);
+                completeRunning(open, taken);
+                apply(without(taken, open), taken);
             } catch (StoreException e) {
                 switch (e.kind()) {
                     case TRANSIENT -> {}
@@ -116,8 +117,9 @@ public final class LateResultHandler implements LateResults {
                             throw e;
                         }
                         // One unreadable task must not hold up the others.
-                        open.forEach(one ->
-                                taken.put(one.taskId(), settleAll(List.of(one)).getFirst()));
+                        without(taken, open)
+                                .forEach(one -> taken.put(
+                                        one.taskId(), settleAll(List.of(one)).getFirst()));
                     }
                 }
             }
@@ -125,7 +127,34 @@ public final class LateResultHandler implements LateResults {
         return taken;
     }
 
+    private static List<LateResults.Result> without(Map<Long, Taken> taken, List<LateResults.Result> results) {
+        return results.stream()
+                .filter(result -> !taken.containsKey(result.taskId()))
+                .toList();
+    }
+
+    /** A success on a route with a probe also schedules that, so it is left to {@link #apply}. */
+    private void completeRunning(List<LateResults.Result> results, Map<Long, Taken> taken) {
+        Map<String, WorkRoute> withoutProbe = new HashMap<>(routes);
+        withoutProbe.values().removeIf(route -> route.rules().probe().isPresent());
+        List<Lease> done = results.stream()
+                .filter(result -> result.outcome() instanceof Outcome.Done
+                        && result.deliveryNumber().orElse(0) > 0)
+                .map(result -> new Lease(
+                        new TaskId(result.taskId()), result.deliveryNumber().orElseThrow()))
+                .toList();
+        List<OrderedTaskWaker.Ended> ends = new ArrayList<>();
+        for (LeasedTask task : store.completeRunning(done, withoutProbe.keySet())) {
+            WorkRoute route = Objects.requireNonNull(withoutProbe.get(task.route()));
+            ends.add(new OrderedTaskWaker.Ended(route, task, new TaskTransition.Done(task.lease())));
+        }
+        onCommitted(ends, taken);
+    }
+
     private void apply(List<LateResults.Result> results, Map<Long, Taken> taken) {
+        if (results.isEmpty()) {
+            return;
+        }
         Map<String, WorkRoute> known = routes;
         Iterator<WorkStore.TakeOverResult> takeOvers =
                 store.takeOver(results, known.keySet(), owner, lease).iterator();
@@ -153,6 +182,10 @@ public final class LateResultHandler implements LateResults {
         Set<Lease> lost = store.apply(
                 ends.stream().map(OrderedTaskWaker.Ended::transition).toList());
         ends.removeIf(end -> lost.contains(end.task().lease()));
+        onCommitted(ends, taken);
+    }
+
+    private void onCommitted(List<OrderedTaskWaker.Ended> ends, Map<Long, Taken> taken) {
         for (OrderedTaskWaker.Ended end : ends) {
             taken.put(end.task().lease().id().value(), Taken.APPLIED);
             reporter.committed(end.task(), end.transition(), end.task().age());
