@@ -307,8 +307,8 @@ class ResultContractTest extends ResultRig {
                 .contains(message(3).get("sagaId").asText(), "skipped");
         assertThat(gateway.stores().sagaAdmin().deadLetters(true, 10)).isEmpty();
         assertThat(console.brokenPages())
-                .as("only a distribution has the runbooks")
-                .allMatch(page -> page.contains("/runbooks/"));
+                .as("only a distribution has the manual")
+                .allMatch(page -> page.matches("(/manual|.*/runbooks/.*) in (en|zh): 404"));
     }
 
     @ParameterizedTest
