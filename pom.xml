@@ -583,10 +583,10 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-compiler-plugin</artifactId>
         <configuration>
-          <fork>true</fork>
           <showWarnings>true</showWarnings>
           <compilerArgs>
-            <!-- Most compiles are short: the first JIT compiler, little inlining and one collector thread cost least. -->
+            <!-- Maven on JDK 25 compiles in its own JVM, which stays warm. On an older JDK it starts javac with these options. Most
+                 compiles are short: the first JIT compiler, little inlining and one collector thread cost least. -->
             <arg>-J-XX:TieredStopAtLevel=${javac.jit}</arg>
             <arg>-J-XX:FreqInlineSize=50</arg>
             <arg>-J-XX:InlineSmallCode=500</arg>
@@ -732,6 +732,8 @@
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-compiler-plugin</artifactId>
             <configuration>
+              <!-- Error Prone needs the exports below. -->
+              <fork>true</fork>
               <compilerArgs combine.children="append">
                 <arg>-XDcompilePolicy=simple</arg>
                 <arg>--should-stop=ifError=FLOW</arg>

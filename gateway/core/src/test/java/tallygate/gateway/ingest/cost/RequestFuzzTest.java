@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.provider.MethodSource;
 import tallygate.callback.FuzzTargets;
 import tallygate.callback.provider.BoundProvider;
@@ -25,6 +26,7 @@ import tallygate.signature.RawRequest;
  * No request makes a provider, its diagnosis or the masking throw. An input is a line {@code PROVIDER METHOD TARGET},
  * header lines, an empty line and the body. The method {@code SIGN} has the body signed first.
  */
+@Tag("slow")
 class RequestFuzzTest extends FuzzTargets {
     private static final List<ProviderSample> SAMPLES = ProviderSample.all();
     private static final Map<String, List<ProviderSample>> BY_NAME =
