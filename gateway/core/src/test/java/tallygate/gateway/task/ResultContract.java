@@ -32,6 +32,7 @@ interface ResultContract extends StoreContract {
         LeasedTask taken = takenOver(lease);
         assertThat(taken.lease()).isEqualTo(new Lease(lease.id(), 2));
         assertThat(taken.retryCount()).isEqualTo(1);
+        assertThat(taken.attempts()).isEqualTo(1);
         assertThat(rig().row(lease.id()).status()).isEqualTo(TaskStatus.PROCESSING);
         assertThat(rig().row(lease.id()).attempts()).isEqualTo(1);
         assertThat(rig().work().apply(List.of(new TaskTransition.Done(taken.lease()))))

@@ -146,7 +146,7 @@ public final class LateResultLease {
 
     private LeasedTask leased(Row row) throws SQLException {
         try {
-            return LeasedRows.read(row.results(), 0, cipher).task();
+            return LeasedRows.takenOver(row.results(), cipher);
         } catch (UnreadableException e) {
             throw new StoreException(StoreException.Kind.REFUSED, "task " + row.getLong("id") + ": " + e.getMessage());
         }

@@ -41,6 +41,16 @@ public final class LeasedRows {
 
     /** @throws UnreadableException if the payload cannot be decrypted */
     static Claimed read(ResultSet row, int crash, PayloadCipher cipher) throws SQLException, UnreadableException {
+        return read(row, 1, crash, cipher);
+    }
+
+    /** A result that takes a task over is no attempt. */
+    static LeasedTask takenOver(ResultSet row, PayloadCipher cipher) throws SQLException, UnreadableException {
+        return read(row, 0, 0, cipher).task();
+    }
+
+    private static Claimed read(ResultSet row, int attempt, int crash, PayloadCipher cipher)
+            throws SQLException, UnreadableException {
         byte @Nullable [] overlong = row.getBytes(29);
         TaskContent held = PayloadRows.content(row, 21, claimed(row), cipher);
         PaymentInfo payment = payment(row);
@@ -60,7 +70,7 @@ public final class LeasedRows {
                 row.getString(14),
                 payment);
         var history = new AttemptHistory(
-                row.getInt(15), row.getInt(16) + 1, row.getInt(17) + crash, lastOutcome(row.getInt(34)));
+                row.getInt(15), row.getInt(16) + attempt, row.getInt(17) + crash, lastOutcome(row.getInt(34)));
         var task = new LeasedTask(
                 new Lease(new TaskId(row.getLong(1)), row.getInt(2) + 1),
                 subject,
