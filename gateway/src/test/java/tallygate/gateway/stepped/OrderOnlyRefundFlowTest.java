@@ -125,7 +125,7 @@ class OrderOnlyRefundFlowTest {
 
     @Test
     void theProvidersVoidOfTheRefundIsReportedUntilAnOperatorVoidsItToo() throws Exception {
-        String unbooked = "SELECT biz_id FROM discrepancy WHERE reference LIKE '%void.success' AND resolved_at IS NULL";
+        String unbooked = "SELECT biz_id FROM discrepancy WHERE detail LIKE '%voids a refund%' AND resolved_at IS NULL";
         recoverPayment();
         send("refund", "R1", 100);
 

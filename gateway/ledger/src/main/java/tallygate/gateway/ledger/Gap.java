@@ -13,11 +13,17 @@ public record Gap(Fact fact, Cause cause) {
         /** A running total that may include movements from before the account's opening. */
         FIRST_TOTAL,
         /** The event states a total that the payment's movements do not reach. */
-        SHORT_OF_TOTAL;
+        SHORT_OF_TOTAL,
+        /** The provider has voided a refund that is still booked. */
+        VOIDED_REFUND;
 
         /** The nearest cause that version 0.5.0 can read. */
         public Cause general() {
-            return this == FIRST_TOTAL || this == SHORT_OF_TOTAL ? MONEY_OUT : this;
+            return switch (this) {
+                case FIRST_TOTAL, SHORT_OF_TOTAL -> MONEY_OUT;
+                case VOIDED_REFUND -> MONEY_IN;
+                default -> this;
+            };
         }
     }
 }

@@ -55,7 +55,7 @@ public final class GapRules {
             return Optional.empty();
         }
         if (fact.report().filter(this::voidsBookedRefund).isPresent()) {
-            return Optional.of(Gap.Cause.MONEY_IN);
+            return Optional.of(Gap.Cause.VOIDED_REFUND);
         }
         if (fact.report().filter(report -> report.reverses().isEmpty()).isPresent()
                 && fact.announcement().totalMinor() > 0) {

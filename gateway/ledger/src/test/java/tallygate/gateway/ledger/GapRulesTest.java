@@ -188,8 +188,8 @@ class GapRulesTest {
     void aVoidThatNamesARefundIsAGapUntilTheRefundIsReversed() {
         FactBuilder refund = effect("refunded:r", 100);
         FactBuilder voided = effect("payment-reversed:r", 100).reverses("paid:r");
-        assertThat(gaps(refund, voided)).containsExactly("payment-reversed:r MONEY_IN");
-        assertThat(gaps(voided, paid(), refund)).containsExactly("payment-reversed:r MONEY_IN");
+        assertThat(gaps(refund, voided)).containsExactly("payment-reversed:r VOIDED_REFUND");
+        assertThat(gaps(voided, paid(), refund)).containsExactly("payment-reversed:r VOIDED_REFUND");
         assertThat(gaps(refund, voided, effect("refund-reversed:r", 100).reverses("refunded:r")))
                 .isEmpty();
         assertThat(gaps(effect("refunded:s", 100), voided)).isEmpty();

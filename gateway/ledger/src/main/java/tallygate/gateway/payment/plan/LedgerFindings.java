@@ -117,6 +117,7 @@ public final class LedgerFindings {
             case MONEY_IN -> "ledger.announced-in";
             case MONEY_OUT -> "ledger.announced-out";
             case EXCESS_REFUND -> "ledger.excess-refund";
+            case VOIDED_REFUND -> "ledger.voided-refund";
             case FIRST_TOTAL -> "ledger.first-total";
             case SHORT_OF_TOTAL -> "ledger.short-of-total";
         };
