@@ -2,6 +2,7 @@ package tallygate.gateway.cli;
 
 import static tallygate.gateway.cli.support.Terminal.message;
 
+import java.time.Instant;
 import java.util.List;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.ArgSpec;
@@ -35,9 +36,15 @@ final class UsageErrors {
             case CommandLine.OverwrittenOptionException e -> message("usage.repeated", name(e.getOverwritten()));
             case ParameterException e
             when e.getArgSpec() != null && e.getValue() != null ->
-                message("usage.invalid", e.getValue(), name(e.getArgSpec())) + describe(List.of(e.getArgSpec()));
+                message("usage.invalid", e.getValue(), name(e.getArgSpec()))
+                        + describe(List.of(e.getArgSpec()))
+                        + example(e.getArgSpec());
             default -> String.valueOf(problem.getMessage());
         };
+    }
+
+    private static String example(ArgSpec argument) {
+        return List.of(argument.auxiliaryTypes()).contains(Instant.class) ? "\n" + message("usage.time") : "";
     }
 
     private static String describe(List<ArgSpec> arguments) {

@@ -36,4 +36,9 @@ class RelativeTimeTest {
             assertThat(Instant.parse(parsed).plus(Duration.ofHours(2))).isBetween(before, Instant.now());
         });
     }
+
+    @Test
+    void aRefusedTimeGetsAnExampleOfBothForms() {
+        assertThat(TestCommands.run("sign", "--at", "yesterday").err()).contains("2026-11-30T08:00:00Z", "2h or 7d");
+    }
 }
