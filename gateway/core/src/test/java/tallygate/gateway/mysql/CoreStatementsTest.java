@@ -1,0 +1,9 @@
+package tallygate.gateway.mysql;
+
+import tallygate.gateway.mysql.core.CoreStores;
+
+class CoreStatementsTest extends StatementsContract {
+    CoreStatementsTest() {
+        super(CoreStores.class, "WorkSql.UNAPPLIED_ATTEMPTS");
+    }
+}

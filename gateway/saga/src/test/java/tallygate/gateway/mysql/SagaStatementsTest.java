@@ -1,0 +1,9 @@
+package tallygate.gateway.mysql;
+
+import tallygate.gateway.mysql.saga.SagaStores;
+
+class SagaStatementsTest extends StatementsContract {
+    SagaStatementsTest() {
+        super(SagaStores.class);
+    }
+}
