@@ -229,6 +229,7 @@
               <classesDirectory>${project.build.outputDirectory}</classesDirectory>
               <argLine>@{argLine} ${test.jvm} -XX:ReservedCodeCacheSize=200m -Xmx1g</argLine>
               <groups>${packaged.selected}</groups>
+              <forkCount>${test.forks}</forkCount>
               <redirectTestOutputToFile>true</redirectTestOutputToFile>
               <environmentVariables>
                 <LD_PRELOAD>${test.preload}</LD_PRELOAD>
@@ -248,6 +249,7 @@
       <properties>
         <!-- These tests spend a third of their time waiting for brokers, processes and real timeouts. -->
         <forkCount>3</forkCount>
+        <test.forks>3</test.forks>
         <!-- Each JVM runs for minutes, so the optimizing JIT compiler pays off. -->
         <test.jit>4</test.jit>
       </properties>

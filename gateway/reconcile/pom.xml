@@ -12,7 +12,6 @@
   <description>Compares the ledger with statements and provider APIs, recovers lost callbacks and reports the books.</description>
 
   <properties>
-    <forkCount>2</forkCount>
     <mutation.skip>false</mutation.skip>
     <mutation.targets>*.reconcile.run.RowMatcher</mutation.targets>
     <mutation.tests>*.RowMatcherTest</mutation.tests>

@@ -10,7 +10,6 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.security.SecureRandom;
-import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.time.Clock;
 import java.time.Duration;
@@ -25,7 +24,6 @@ import tallygate.callback.handler.Handlers;
 import tallygate.callback.handler.HttpConfig;
 import tallygate.config.Backoff;
 import tallygate.config.value.Jitter;
-import tallygate.gateway.embedded.TestServers;
 import tallygate.gateway.http.RawClient;
 import tallygate.gateway.http.TestListener;
 import tallygate.gateway.ingest.CallbackIntake;
@@ -34,6 +32,7 @@ import tallygate.gateway.ingest.commit.IngestLimits;
 import tallygate.gateway.ingest.commit.NodeIdentity;
 import tallygate.gateway.ingest.endpoint.RejectionLimits;
 import tallygate.gateway.ingest.rejection.CertificateRequests;
+import tallygate.gateway.mysql.TestDatabases;
 import tallygate.gateway.mysql.core.CoreStores;
 import tallygate.gateway.mysql.encryption.WrappingKeys;
 import tallygate.gateway.mysql.jdbc.DatabaseSettings;
@@ -48,7 +47,7 @@ import tallygate.signature.Hmac;
 
 /** The core alone, on a real socket and database: a signed webhook is committed, acknowledged, retried and delivered. */
 class CallbackPathTest {
-    private static final String SCHEMA = "tallygate_core";
+
     private static final String EVENT = """
         {"id":"evt_1","object":"event","created":1790000000,"livemode":true,"type":"customer.created",\
         "data":{"object":{"id":"cus_1","object":"customer"}}}\
@@ -57,19 +56,21 @@ class CallbackPathTest {
     private final Clock clock = Clock.systemUTC();
     private final RuntimeContext runtime =
             new RuntimeContext(clock, System::nanoTime, new SecureRandom(), new SimpleMeterRegistry());
-    private final String server =
-            "jdbc:mysql://127.0.0.1:" + TestServers.embedded().port() + "/";
+    private final TestDatabases.TestDatabase database = TestDatabases.embedded();
     private final List<String> received = new CopyOnWriteArrayList<>();
 
     @Test
     void aSignedWebhookIsStoredOnceAndDeliveredAfterARetry() throws Exception {
-        sql("DROP DATABASE IF EXISTS " + SCHEMA);
-        sql("CREATE DATABASE " + SCHEMA + " CHARACTER SET utf8mb4 COLLATE utf8mb4_bin");
+        DatabaseSettings root = database.root();
         var settings = new DatabaseSettings(
-                server + SCHEMA, "root", "root", DatabaseSettings.Timeouts.within(Duration.ofSeconds(10)), 4);
+                root.url(),
+                root.username(),
+                root.password(),
+                DatabaseSettings.Timeouts.within(Duration.ofSeconds(10)),
+                4);
         HttpServer receiver = receiverThatFailsOnce();
         try (var stores = new CoreStores(settings, WrappingKeys.NONE, System::nanoTime)) {
-            stores.migrate();
+
             Worker worker = Worker.of(
                     stores.work(), new WorkConfig(1, WorkConfig.LEASE_DEFAULT, List.of(routeTo(receiver))), runtime);
             CallbackIntake intake = intake(stores, worker);
@@ -157,12 +158,12 @@ class CallbackPathTest {
     }
 
     private List<String> tasks(String column) throws SQLException {
-        return sql("SELECT " + column + " FROM " + SCHEMA + ".async_task");
+        return sql("SELECT " + column + " FROM async_task");
     }
 
     private List<String> sql(String text) throws SQLException {
         List<String> values = new ArrayList<>();
-        try (var connection = DriverManager.getConnection(server, "root", "root");
+        try (var connection = database.connect();
                 var statement = connection.createStatement()) {
             if (statement.execute(text)) {
                 var rows = statement.getResultSet();

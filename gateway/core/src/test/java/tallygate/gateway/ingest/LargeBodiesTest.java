@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -27,6 +28,7 @@ import tallygate.gateway.task.routing.EventRouting;
 import tallygate.signature.RawRequest;
 
 /** However long a large body takes, it holds up neither the event loop nor an ordinary callback. */
+@Tag("slow")
 class LargeBodiesTest {
     private static final int LARGE = 256 << 10;
 

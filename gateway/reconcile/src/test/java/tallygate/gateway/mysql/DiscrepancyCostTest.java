@@ -17,6 +17,7 @@ import tallygate.gateway.reconcile.statement.Period;
 /** Finding a few discrepancies does not read the others. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Tag("mysql")
+@Tag("slow")
 class DiscrepancyCostTest {
     private final ReconcileStoreRig rig = new ReconcileStoreRig(TestDatabases.embedded());
 

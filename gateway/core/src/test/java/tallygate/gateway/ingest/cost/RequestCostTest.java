@@ -60,6 +60,7 @@ class RequestCostTest {
                 .isEmpty();
     }
 
+    @Tag("slow")
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
         payu-latam    | value=«            | EXPONENT              | VERIFY
@@ -95,6 +96,7 @@ class RequestCostTest {
     }
 
     /** Otherwise the code behind the signature check would go unmeasured. */
+    @Tag("slow")
     @Test
     void everyProviderAcceptsSomeGrownRequest() {
         assertThat(SAMPLES)

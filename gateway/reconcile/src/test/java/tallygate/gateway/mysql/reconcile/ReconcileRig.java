@@ -67,6 +67,7 @@ abstract class ReconcileRig {
     final TaskIds ids = new TaskIds(9, 0, Clock.systemUTC());
     private Optional<ReconcileStoreRig> real = Optional.empty();
     final List<Inquiry> opened = new ArrayList<>();
+    Clock runClock = Clock.systemUTC();
     StateQuery.Found answer = StateQuery.Found.Failed.later("not set");
 
     @BeforeAll
@@ -76,6 +77,7 @@ abstract class ReconcileRig {
 
     @BeforeEach
     void empty() {
+        runClock = Clock.systemUTC();
         rig().empty();
         opened.clear();
         for (String account : List.of("shop", "wechat-shop", "alipay-shop", "stripe-eu", "adyen-eu", "cup", "own")) {
@@ -133,7 +135,7 @@ abstract class ReconcileRig {
                 rig().stores().reconcile().reconciliation(),
                 rig().stores().payments(BookingContext.NONE, ids::next),
                 recovery,
-                new OneAnswer(answer),
+                new OneAnswer(answer, runClock),
                 new RecordingListener());
     }
 
@@ -185,7 +187,7 @@ abstract class ReconcileRig {
     }
 
     /** A provider with a fixed response and no event list. */
-    record OneAnswer(StateQuery.Found found) implements ProviderClients {
+    record OneAnswer(StateQuery.Found found, Clock clock) implements ProviderClients {
         @Override
         public Optional<StateQuery> state(String endpoint) {
             return Optional.of((_, _) -> found);
@@ -217,7 +219,7 @@ abstract class ReconcileRig {
                     (_) -> {
                         throw new IllegalStateException("nobody calls out here");
                     },
-                    Clock.systemUTC(),
+                    clock,
                     new SplittableRandom(1));
         }
     }

@@ -3,6 +3,7 @@ package tallygate.gateway.mysql.reconcile;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.charset.StandardCharsets;
+import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -90,6 +91,8 @@ class RecoveryTest extends ReconcileRig {
         assertThat(rig().number("SELECT COUNT(*) FROM async_task WHERE effect_key = 'wechat-shop:paid:420001'"
                         + " AND status = 0 AND remote_address = 'recovered:query'"))
                 .isEqualTo(1);
+        // A run would wait for a task that has only just arrived.
+        runClock = Clock.offset(runClock, Duration.ofSeconds(11));
         assertThat(run(DAY, Account.RecoveryMode.ASK).rows()).isEqualTo(java.util.Map.of("task-open", 1L));
     }
 
