@@ -282,7 +282,8 @@ class MoveInSituationsTest extends MovedInShop {
         shop.respondWith(_ -> provider.response(false));
 
         send(provider.expire(order(), gateway.now()));
-        gateway.advance(Duration.ofSeconds(90)).runDueJobs();
+        // Until the fifth attempt, at most 102 s after the first, the failures could be a short deploy.
+        gateway.advance(Duration.ofMinutes(2)).runDueJobs();
 
         assertThat(alerts("route-failing")).hasSize(1);
     }
