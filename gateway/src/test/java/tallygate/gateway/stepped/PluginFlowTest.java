@@ -13,6 +13,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tallygate.gateway.mysql.RootSql;
 import tallygate.gateway.stepped.StubReceiver.Reply;
 
 /** A shop's plugin behind {@code format: original}, with no other setting. */
@@ -174,5 +175,24 @@ class PluginFlowTest {
         for (int i = 2; i < millis.size(); i++) {
             assertThat(millis.get(i) - millis.get(i - 2)).isGreaterThanOrEqualTo(1000);
         }
+    }
+
+    @Test
+    void anOutcomeThatLosesADeadlockIsWrittenAgainWithoutASecondDelivery() throws Exception {
+        RootSql.execute(gateway.database(), "CREATE TABLE deadlock (id INT PRIMARY KEY) ENGINE = MEMORY");
+        RootSql.execute(gateway.database(), """
+            CREATE TRIGGER deadlock_once BEFORE UPDATE ON async_task FOR EACH ROW
+            IF NEW.status = 2 AND NOT EXISTS (SELECT 1 FROM deadlock) THEN
+              INSERT INTO deadlock VALUES (1);
+              SIGNAL SQLSTATE '40001' SET MYSQL_ERRNO = 1213;
+            END IF
+            """);
+        shopIsUp();
+
+        pay("A");
+
+        assertThat(gateway.log()).contains("kind=TRANSIENT not written");
+        assertThat(gateway.column("SELECT status FROM async_task")).containsExactly("2");
+        assertThat(processed).containsExactly("A");
     }
 }

@@ -67,6 +67,9 @@ public final class SteppedGateway implements AutoCloseable {
     /** Real time. Only a job that never rests or a call that never ends can reach it. */
     private static final Duration STUCK_AFTER = Duration.ofMinutes(1);
 
+    /** Real time. A write of outcomes that has lost a deadlock would wait for a clock that stands still. */
+    private static final Duration RETRY_OUTCOMES_AFTER = Duration.ofSeconds(1);
+
     public record Response(int status, String body) {
         public JsonNode json() {
             try {
@@ -248,6 +251,7 @@ public final class SteppedGateway implements AutoCloseable {
     /** Runs what is due and waits for the calls that it starts. No time passes. */
     public void runDueJobs() {
         long deadline = System.nanoTime() + STUCK_AFTER.toNanos();
+        long lastRun = System.nanoTime();
         while (true) {
             // Read first: work that ends after this has woken its job before the next round reads it again.
             int active =
@@ -263,9 +267,14 @@ public final class SteppedGateway implements AutoCloseable {
             if (System.nanoTime() > deadline) {
                 throw new AssertionError("the gateway does not become idle: " + active + " active, jobs " + ran);
             }
-            if (ran.isEmpty()) {
-                LockSupport.parkNanos(200_000);
+            if (!ran.isEmpty()) {
+                lastRun = System.nanoTime();
+                continue;
             }
+            if (System.nanoTime() - lastRun > RETRY_OUTCOMES_AFTER.toNanos()) {
+                nodes.forEach(node -> node.scheduler().retryOutcomeWriter());
+            }
+            LockSupport.parkNanos(200_000);
         }
     }
 

@@ -84,6 +84,13 @@ public final class ManualScheduler implements JobRunner {
         return jobs.stream().anyMatch(next -> next.hasFailed && next.job.name().equals(OUTCOME_WRITER));
     }
 
+    /** Ends the outcome writer's pause after a failure, although no time has passed. */
+    public void retryOutcomeWriter() {
+        jobs.stream()
+                .filter(next -> next.hasFailed && next.job.name().equals(OUTCOME_WRITER))
+                .forEach(next -> next.dueNanos = nanos.getAsLong());
+    }
+
     /** Keeps a job from running, as if its thread were stuck. */
     public void suspend(String name) {
         if (jobs.stream().noneMatch(next -> next.job.name().equals(name))) {
