@@ -124,7 +124,9 @@ class SagaPagesTest {
         assertThat(page("/alerts"))
                 .contains(sagaPage("exhausted"), "/sagas?order=held")
                 .doesNotContain("/sagas/fulfil");
-        assertThat(page("/sagas?order=held")).contains(sagaPage("held"));
+        assertThat(page("/sagas?order=held"))
+                .as("the link is named after the definition, not the id")
+                .containsPattern(sagaPage("held") + "\"[^>]*>(<[^>]*>)*fulfil ");
         assertThat(page("/order?orderId=held")).contains("saga on hold").doesNotContain("say good");
         assertThat(press(sagaPage("held"), "Compensate")).contains("Not rolled back");
         gateway.receiver().respond("/mail", 200);

@@ -82,7 +82,7 @@ public final class SagaPages {
             rows.add(new Row(
                     saga.id().value(),
                     SagaWording.address(saga.id()),
-                    Cell.of(saga.id().value(), saga.type() + " " + saga.version()),
+                    Cell.of(saga.type() + " " + saga.version(), saga.id().value()),
                     order(context, saga.bizId()),
                     SagaWording.state(context, saga),
                     Cell.of(Integer.toString(saga.step())),
