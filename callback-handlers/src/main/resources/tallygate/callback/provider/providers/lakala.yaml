@@ -12,7 +12,7 @@ keys:
 verify:
   - mode: sha256-with-rsa
     keys: { from: certificate }
-    signature: { from: "header:Authorization", parse: match, encoding: base64, pattern: '^(?>.*?LKLAPI-SHA256withRSA )(?=.*\btimestamp="?(?<ts>[0-9]+))(?=.*\bnonce_str="?(?<nonce>[^", ]+))(?=.*\bsignature="?(?<sig>[^", ]+))' }
+    signature: { from: "header:Authorization", parse: match, encoding: base64, pattern: '^(?>.*?LKLAPI-SHA256withRSA )(?=.*(?<!\w)timestamp="?(?<ts>[0-9]+))(?=.*(?<!\w)nonce_str="?(?<nonce>[^", ]+))(?=.*(?<!\w)signature="?(?<sig>[^", ]+))' }
     time: { from: "sig:ts", unit: auto, judged: when-configured }
     content: "{ts}\n{sig:nonce}\n{body}\n"
     algorithm: rsa-sha256

@@ -39,7 +39,7 @@ enum Filler {
             case LONGER_IN_UPPER_CASE -> "ßﬁ".repeat(size / 5);
             case LONGER_IN_LOWER_CASE -> "İ".repeat(size / 4);
             case SIGMA -> "Σ".repeat(size / 16);
-            case COMBINING_MARKS -> "a" + "\u0301".repeat(size / 16);
+            case COMBINING_MARKS -> "a" + "\u0301".repeat(size / 4);
             case CARD_FIELDS -> fill(size / 2, _ -> "cid:123,");
             case UNCLOSED_ELEMENTS -> fill(size, _ -> "<name></name");
             case DISTINCT_UNCLOSED_ELEMENTS -> fill(size, i -> "<a" + i + "name></a</a</a</a");

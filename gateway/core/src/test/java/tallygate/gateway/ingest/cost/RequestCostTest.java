@@ -18,6 +18,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import tallygate.callback.provider.Judgement;
 import tallygate.callback.provider.catalog.ProviderSample;
 import tallygate.signature.RawRequest;
+import tallygate.signature.Reason;
 
 /** At every provider, the cost of each {@link Step} is linear in a request's bytes, whichever part of it grows. */
 class RequestCostTest {
@@ -72,6 +73,7 @@ class RequestCostTest {
         ecpay         | «RtnMsg            | LONGER_IN_LOWER_CASE  | VERIFY
         redsys        | «Ds_               | SIGMA                 | VERIFY
         lakala        | «LKLAPI            | LETTERS               | VERIFY
+        lakala        | «signature         | COMBINING_MARKS       | VERIFY
         toss          | v1:«               | COMMA_LIST            | VERIFY
         braintree     | bt_signature=«     | AMPERSAND_LIST        | VERIFY
         unionpay      | signPubKeyCert=«   | REPEATED_START        | VERIFY
@@ -79,6 +81,7 @@ class RequestCostTest {
         mollie-legacy | note=«             | UNCLOSED_ELEMENTS     | MASK
         mollie-legacy | note=«             | COMBINING_MARKS       | MASK
         mollie-legacy | note=«             | NESTED_ENCODING       | MASK
+        google-play   | {"«alg             | COMMA_LIST            | DIAGNOSE
         stripe        | {«                 | NESTING               | DIAGNOSE
         stripe        | X-Forwarded-Host   | REPEATED              | DIAGNOSE
         """)
@@ -104,7 +107,7 @@ class RequestCostTest {
                         .filter(growth -> growth.how().equals("DIGITS"))
                         .flatMap(growth -> growth.request().apply(SMALL).stream())
                         .filter(request -> size(request) >= size(sample.request()) + SMALL / 2)
-                        .anyMatch(request -> isAccepted(sample, request)));
+                        .anyMatch(request -> rejection(sample, request).isEmpty()));
     }
 
     private static List<RequestGrowth> shuffled(ProviderSample sample) {
@@ -130,16 +133,16 @@ class RequestCostTest {
                 return Optional.empty();
             }
             Optional<RawRequest> small = growth.request().apply(SMALL);
+            Optional<String> excess = small.flatMap(request -> excess(sample, step, request, large));
             if (step == Step.DIAGNOSE
-                    && small.isPresent()
-                    && isAccepted(sample, small.get())
-                    && !isAccepted(sample, large)) {
-                // A limit lies between the sizes, and only a rejected request is diagnosed.
+                    && excess.isPresent()
+                    && !rejection(sample, small.orElseThrow()).equals(rejection(sample, large))) {
+                // A limit lies between the sizes, and only some reasons for a rejection are diagnosed.
                 return growth.request()
                         .apply(LARGE / SMALL * LARGE)
                         .flatMap(larger -> excess(sample, step, large, larger));
             }
-            return small.flatMap(request -> excess(sample, step, request, large));
+            return excess;
         } catch (RuntimeException | StackOverflowError e) {
             return Optional.of(e.getClass().getName() + " at "
                     + Stream.of(e.getStackTrace()).limit(6).toList());
@@ -153,8 +156,10 @@ class RequestCostTest {
                 (double) size(large) / size(small));
     }
 
-    private static boolean isAccepted(ProviderSample sample, RawRequest request) {
-        return !(sample.provider().judge(request, ProviderSample.NOW) instanceof Judgement.Refused);
+    private static Optional<Reason> rejection(ProviderSample sample, RawRequest request) {
+        return sample.provider().judge(request, ProviderSample.NOW) instanceof Judgement.Refused refused
+                ? Optional.of(refused.reason())
+                : Optional.empty();
     }
 
     private static int size(RawRequest request) {
