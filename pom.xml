@@ -59,6 +59,7 @@
     <lint.plugin.test>${lint.common} -Xep:NullAway:OFF -Xep:AnnotateFormatMethod:OFF -Xep:ReferenceEquality:OFF</lint.plugin.test>
     <lint.skip>true</lint.skip>
     <argLine/>
+    <jdk.bin/>
     <!-- Test tiers, as JUnit tag expressions: see docs/contributing/testing.md. -->
     <tests.selected>!slow &amp; !ci &amp; !full</tests.selected>
     <packaged.selected>smoke &amp; !slow</packaged.selected>
@@ -515,7 +516,7 @@
         <plugin><groupId>gg.jte</groupId><artifactId>jte-maven-plugin</artifactId><version>${jte.version}</version></plugin>
         <plugin>
           <groupId>org.codehaus.mojo</groupId><artifactId>exec-maven-plugin</artifactId><version>3.6.4</version>
-          <configuration><skip>true</skip><executable>java</executable></configuration>
+          <configuration><skip>true</skip><executable>${jdk.bin}java</executable></configuration>
         </plugin>
       </plugins>
     </pluginManagement>
@@ -624,6 +625,12 @@
   </build>
 
   <profiles>
+    <!-- No toolchain is selected if Maven's own JDK fits. The exec plugin would then take java and jlink from the PATH. -->
+    <profile>
+      <id>own-jdk</id>
+      <activation><jdk>[25,)</jdk></activation>
+      <properties><jdk.bin>${java.home}/bin/</jdk.bin></properties>
+    </profile>
     <!-- With -DskipTests, package compiles no tests. The test jars are filled after that phase, for install. -->
     <profile>
       <id>skip-tests</id>

@@ -71,7 +71,6 @@
             <id>jmh</id>
             <configuration>
               <skip>false</skip>
-              <executable>java</executable>
               <classpathScope>test</classpathScope>
               <arguments>
                 <argument>-classpath</argument>

@@ -336,7 +336,7 @@
                 <goals><goal>exec</goal></goals>
                 <configuration>
                   <skip>false</skip>
-                  <executable>jlink</executable>
+                  <executable>${jdk.bin}jlink</executable>
                   <arguments combine.self="override">
                     <argument>--no-header-files</argument>
                     <argument>--no-man-pages</argument>
@@ -400,7 +400,6 @@
             <artifactId>exec-maven-plugin</artifactId>
             <configuration>
               <skip>false</skip>
-              <executable>java</executable>
               <classpathScope>test</classpathScope>
               <arguments>
                 <argument>-classpath</argument>

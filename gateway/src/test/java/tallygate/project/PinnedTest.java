@@ -44,6 +44,12 @@ class PinnedTest {
     }
 
     @Test
+    void takesNoJdkToolFromThePath() {
+        assertThat(poms())
+                .allSatisfy(pom -> assertThat(Repository.text(pom)).doesNotContainPattern("<executable>j\\w+<"));
+    }
+
+    @Test
     void usesNoCustomRepositoryOrPlainHttp() {
         assertThat(poms())
                 .allSatisfy(pom -> assertThat(Repository.text(pom)).doesNotContainPattern(CUSTOM_OR_PLAIN_HTTP_SOURCE));
