@@ -173,7 +173,7 @@ class CheckoutFaultSimulationTest {
         if (order.back == Back.NOTHING) {
             return;
         }
-        boolean isPartial = order.back == Back.PARTIAL_REFUND || order.back == Back.PENDING_PARTIAL_REFUND;
+        boolean isPartial = order.back.returnsPart();
         // A call that is under way cannot be stopped, and a pending refund finds its order through the payment.
         gateway.runDueJobs();
         order.beforeMoneyGoesBack();

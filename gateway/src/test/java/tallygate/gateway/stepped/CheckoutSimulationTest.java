@@ -119,7 +119,7 @@ class CheckoutSimulationTest {
             gateway.advance(Duration.ofMinutes(40));
             assign();
             gateway.advance(Duration.ofMinutes(3));
-            rollBackHeldSagas();
+            finishHeldSagas();
             gateway.advance(Duration.ofMinutes(2));
             rerunReportedOrders();
             gateway.advance(Duration.ofMinutes(20));
@@ -228,9 +228,13 @@ class CheckoutSimulationTest {
     }
 
     /** The node dies while the steps and deliveries that it has just claimed are under way. */
-    private void crashDuringCalls() throws InterruptedException {
+    private void crashDuringCalls() throws InterruptedException, SQLException {
         gateway.node().scheduler().runDue();
         gateway.crashAndRestart();
+        for (String order :
+                gateway.column("SELECT biz_id FROM saga_instance WHERE lease_owner <> 0 AND biz_id LIKE 'o%'")) {
+            orders.get(order).wasInterruptedByCrash = true;
+        }
     }
 
     private void lagBooking(boolean lags) {
@@ -385,16 +389,21 @@ class CheckoutSimulationTest {
         }
     }
 
-    /**
-     * The operator learns of a refused shipment from its dead letter, and checks with the shop that nothing was sent.
-     */
-    private void rollBackHeldSagas() {
+    /** The operator learns of a held shipment from its dead letter, and asks the shop whether the goods have left. */
+    private void finishHeldSagas() {
         var sagas = gateway.stores().sagaAdmin();
         for (SagaAdminStore.Letter letter : sagas.deadLetters(true, ORDERS_PER_RUN)) {
             SimulatedCheckout order = orders.get(letter.bizId());
-            assertThat(order.refusedStep).as("%s", letter).isEqualTo("/ship");
-            assertThat(order.shipped).as("%s", letter).isEmpty();
-            assertThat(sagas.compensateAfterCheck(letter.saga(), OPERATOR, "not shipped"))
+            if (!order.wasRefundedAfterUnknownOutcome()) {
+                assertThat(order.refusedStep)
+                        .as(() -> letter + " " + sagas.timeline(letter.saga()))
+                        .isEqualTo("/ship");
+                assertThat(order.shipped).as("%s", letter).isEmpty();
+            }
+            assertThat(
+                            order.shipped.isEmpty()
+                                    ? sagas.compensateAfterCheck(letter.saga(), OPERATOR, "not shipped")
+                                    : sagas.skip(letter.requestId(), OPERATOR, "shipped"))
                     .isEqualTo(SagaAdminStore.ActionResult.MADE);
         }
     }

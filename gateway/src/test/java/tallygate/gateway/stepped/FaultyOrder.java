@@ -25,6 +25,10 @@ final class FaultyOrder {
         PENDING_REFUND_SUCCEEDS,
         PENDING_REFUND_FAILS;
 
+        boolean returnsPart() {
+            return this == PARTIAL_REFUND || this == PENDING_PARTIAL_REFUND;
+        }
+
         boolean returnsAll() {
             return this == REFUND || this == DISPUTE || this == PENDING_REFUND_SUCCEEDS;
         }
@@ -66,7 +70,7 @@ final class FaultyOrder {
     private boolean wasHeld;
     private boolean hasReachedPacking;
 
-    /** The saga may never have had the price: a part was refunded before it was counted, or it came after the deadline. */
+    /** The saga may never have had the price: a partial refund began before it was counted, or it came after the deadline. */
     private boolean mayBeShort;
 
     FaultyOrder(long seed) {
@@ -91,7 +95,7 @@ final class FaultyOrder {
     }
 
     synchronized void beforeMoneyGoesBack() {
-        mayBeShort |= back == Back.PARTIAL_REFUND && !hasReachedPacking;
+        mayBeShort |= back.returnsPart() && !hasReachedPacking;
     }
 
     /** A restore takes longer than a cart waits. */

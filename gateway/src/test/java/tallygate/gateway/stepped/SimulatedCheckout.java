@@ -93,6 +93,8 @@ final class SimulatedCheckout {
     volatile boolean isRepaired;
     volatile boolean isWarehouseClosed;
     volatile boolean isAccepted;
+    boolean wasInterruptedByCrash;
+    private volatile boolean isLastResponseLost;
     private final AtomicBoolean losesShipResponse = new AtomicBoolean();
 
     SimulatedCheckout(long seed) {
@@ -171,7 +173,14 @@ final class SimulatedCheckout {
             return 503;
         }
         int status = execute(path, saga);
-        return path.equals("/ship") && losesShipResponse.getAndSet(false) ? 502 : status;
+        isLastResponseLost = path.equals("/ship") && losesShipResponse.getAndSet(false);
+        return isLastResponseLost ? 502 : status;
+    }
+
+    /** The gateway cannot know whether the goods have left, and must not call again to find out. */
+    boolean wasRefundedAfterUnknownOutcome() {
+        return (isLastResponseLost || wasInterruptedByCrash)
+                && payments.stream().anyMatch(payment -> payment.refund() == payment.amount());
     }
 
     /** The shop's participant, which is idempotent per saga. */
