@@ -318,7 +318,8 @@ public final class TestDatabases {
     /** Drops what earlier builds left behind, and reuses the databases of this one. */
     private static ServerAddress swept(ServerAddress address) {
         String server = "jdbc:mysql://127.0.0.1:" + address.port();
-        try (Connection connection = connectAsRoot(server);
+        // Uses TLS if the server has it. A JVM's first handshake is slow, and must not count against a pool's timeout.
+        try (Connection connection = DriverManager.getConnection(server + "/", "root", "root");
                 Statement statement = connection.createStatement()) {
             for (String name : databases(statement, PREFIX)) {
                 if (name.matches(OF_BUILD + "_\\d+_\\d+")) {
