@@ -108,10 +108,10 @@ public final class PaymentRebuilder {
 
     /**
      * An entry keeps the order that a voided event gave it. An older copy of the entry lacks it, and booking cannot
-     * supply it again.
+     * supply it again. A reversed entry needs it too: the reversal must name the order that a receiver booked.
      */
     private void requireOrdersOfTasks(Payment payment) throws Refusal {
-        for (Entry entry : EntryRules.standing(afterBooking(payment)).values()) {
+        for (Entry entry : afterBooking(payment)) {
             for (PaymentTask carrier : evidence.carriers(entry.key())) {
                 if (entry.order().isEmpty() && !carrier.booking().order().isEmpty()) {
                     throw new Refusal(

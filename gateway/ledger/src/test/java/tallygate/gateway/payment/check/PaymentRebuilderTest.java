@@ -129,6 +129,8 @@ class PaymentRebuilderTest {
     @CsvSource(delimiter = '|', textBlock = """
         event p paid:p 100 A  | void p
         adjust h paid:h 100 A | void h
+        event p paid:p 100 A  | void p, void r
+        adjust h paid:h 100 A | void h, void r
         """)
     void anOlderRecordDoesNotTakeAwayTheOrderThatAVoidedEventGave(String naming, String voiding) {
         var script = new BookingScript(true);
