@@ -185,6 +185,7 @@ class MoneySimulationTest {
         a void of a typo that a dispute without an order has confirmed | TWO_STAGES | HTTP | true | MISTYPE 428767, SEND_UNBOOKED 918490, MISTYPE 93532, DELIVER_ALL
         an expired event comes again and carries a correction | PARTIAL_CAPTURE | HTTP | true | SEND 56911, CLAIM 847925, SEND 450935, REVOKE_KEY, DELIVER_ALL, SEND 87113, EXPIRE, SEND 252799
         a lost record of a reversal whose target was voided | FAILED_CAPTURE | NARROW | true | SEND 116895, SEND 912629, VOID 546646, REBUILD 44453
+        the provider confirms an adjustment that a warning says to void | CHECKOUT | HTTP | false | SEND 687678, MISTYPE 611049, MISTYPE 206707, CORRECT 442557, CORRECT 394309, MISTYPE 358866, DELIVER_ALL 523591, SEND 113467
         """)
     void soDoTheseHistories(
             String name, SimulatedPayment payment, SimulatedRoutes.Kind route, boolean hasAdditional, String steps)

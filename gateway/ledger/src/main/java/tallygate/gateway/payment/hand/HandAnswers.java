@@ -169,7 +169,7 @@ public final class HandAnswers {
                         old -> actions.closings.add(new HandActions.Closing(old.account(), old.reference(), OUTDATED)));
     }
 
-    /** An adjustment that was voided or replaced no longer counts twice. */
+    /** An adjustment that was voided, replaced or confirmed by the provider no longer counts twice. */
     void closeWarnings(HandBooking adjustment) {
         about(adjustment).stream()
                 .filter(question -> question.answer() == Answer.NOT_NEEDED)

@@ -39,7 +39,7 @@ final class HandDraft {
     }
 
     boolean hasEnded() {
-        return stored.isOpen() && booking.state() == State.WITHDRAWN;
+        return stored.isOpen() && !booking.isOpen();
     }
 
     HandBooking booking() {
