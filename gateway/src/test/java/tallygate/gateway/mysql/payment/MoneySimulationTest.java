@@ -84,7 +84,8 @@ class MoneySimulationTest {
 
     @ParameterizedTest
     @Tag("slow")
-    @ValueSource(longs = {431, 7_300_167, 7_300_933, 7_300_056, 7_300_717, 8_672_107, 96_110_092, 731_860_014})
+    @ValueSource(
+            longs = {431, 7_300_167, 7_300_933, 7_300_056, 7_300_717, 8_672_107, 96_110_092, 97_121_406, 731_860_014})
     void aRebuildIsRefusedWhereItCouldBeWrong(long seed) throws SQLException {
         playSeeds(seed, 1);
         assertThat(refusedRebuilds).isOne();

@@ -142,7 +142,7 @@ public final class PaymentRebuilder {
      * Corrections that cancel out, such as a void and its undo, leave no trace in the tasks. Without them, a later
      * correction would get a key that an operator has booked already. Lost corrections that were reported one by one
      * cannot be entered again either: booking would list them all in the first discrepancy, so the others would ask for
-     * the same money twice.
+     * the same money twice. The same holds for one that was reported without the lost reversal before it.
      *
      * @param undelivered the references of the payment's {@link LedgerFindings#UNDELIVERED} discrepancies, open or not
      */
@@ -151,9 +151,11 @@ public final class PaymentRebuilder {
         Set<EffectKey> lost = new HashSet<>();
         for (String reference : undelivered) {
             EffectKey key = LedgerFindings.undeliveredKey(reference);
-            if (rebuilt.dueEntries().stream().anyMatch(entry -> entry.key().equals(key))) {
-                lost.add(key);
-            }
+            rebuilt.dueEntries().stream()
+                    .filter(entry -> entry.effect().equals(EntryRules.correctedEffect(key)))
+                    .map(Entry::key)
+                    .filter(due -> EntryRules.correctionNumber(due) <= EntryRules.correctionNumber(key))
+                    .forEach(lost::add);
             boolean isForgotten = EntryRules.correctionNumber(key) > 0
                     && booked.stream().noneMatch(entry -> entry.key().equals(key));
             if (isForgotten || lost.size() > 1) {

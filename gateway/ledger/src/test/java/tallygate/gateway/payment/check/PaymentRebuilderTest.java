@@ -144,6 +144,20 @@ class PaymentRebuilderTest {
                 .hasMessage("no stored event says why refunded:1 is on order A");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"route main", "route main saga", "route main every-event", "route audit"})
+    void aReportedCorrectionIsNotEnteredAgainBehindItsLostReversal(String route) throws Refusal {
+        var script = new BookingScript(true);
+        Stream.of(route, "event p paid:p 100 A", "void p").forEach(script::run);
+        script.fixture.payment = rebuild(script.fixture, List.of("record", "rows"));
+        Stream.of("event c captured:c 60 basis=CORRECTS_PAYMENT", "undo p", "settle")
+                .forEach(script::run);
+
+        assertThatThrownBy(() -> rebuild(script.fixture, List.of("record", "rows")))
+                .isInstanceOf(Refusal.class)
+                .hasMessage("a correction of paid:p is lost, and may have been booked by hand already");
+    }
+
     @Test
     void theRecordSuppliesTheFactsOfExpiredTasks() throws Refusal {
         var script = new BookingScript(true);
