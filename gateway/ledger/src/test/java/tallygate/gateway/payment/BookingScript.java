@@ -54,6 +54,12 @@ public final class BookingScript {
         if (operations.startsWith("read ")) {
             return read(fixture.row(operations.substring("read ".length())));
         }
+        runWithoutBooking(operations);
+        boolean isDue = fixture.rows.values().stream().anyMatch(row -> row.trigger != Trigger.NONE);
+        return isDue ? String.join("; ", fixture.book()) : "";
+    }
+
+    public void runWithoutBooking(String operations) {
         for (String operation : operations.split(", ")) {
             second++;
             List<String> words = List.of(operation.split(" +"));
@@ -68,8 +74,6 @@ public final class BookingScript {
                 default -> change(words.getFirst(), fixture.row(name), arguments);
             }
         }
-        boolean isDue = fixture.rows.values().stream().anyMatch(row -> row.trigger != Trigger.NONE);
-        return isDue ? String.join("; ", fixture.book()) : "";
     }
 
     /** What a rebuild or a worker would learn from the stored row alone. */

@@ -22,6 +22,7 @@ import tallygate.gateway.payment.Payment;
 import tallygate.gateway.payment.PaymentTask;
 import tallygate.gateway.payment.check.PaymentCheck;
 import tallygate.gateway.payment.check.PaymentRebuilder;
+import tallygate.gateway.payment.check.ReportedCorrections;
 import tallygate.gateway.payment.plan.LedgerFindings;
 import tallygate.gateway.payment.query.RebuildPreview;
 import tallygate.gateway.payment.query.StoredEntry;
@@ -157,7 +158,7 @@ public final class LedgerRebuild {
                             record, own, List.copyOf(tasks.values()), PaymentTaskRows.expiredThrough(session))
                     .rebuild();
             PaymentRebuilder.requireOrders(payment, new HandBookings(session).near(List.of(payment)));
-            PaymentRebuilder.requireReportedCorrections(payment, undelivered());
+            payment = ReportedCorrections.restore(payment, tasks.values(), undelivered());
             List<StoredEntry> after = StoredEntry.of(payment);
             List<Entry> due = payment.dueEntries().stream()
                     .filter(entry -> after.stream().noneMatch(row -> row.key().equals(entry.key())))

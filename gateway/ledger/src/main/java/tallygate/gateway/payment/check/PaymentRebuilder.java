@@ -2,7 +2,6 @@ package tallygate.gateway.payment.check;
 
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -29,7 +28,6 @@ import tallygate.gateway.payment.Payment.Carrier;
 import tallygate.gateway.payment.Payment.Member;
 import tallygate.gateway.payment.PaymentTask;
 import tallygate.gateway.payment.plan.FactSet;
-import tallygate.gateway.payment.plan.LedgerFindings;
 import tallygate.gateway.payment.query.StoredEntry;
 import tallygate.gateway.task.TaskId;
 import tallygate.gateway.task.TaskStatus;
@@ -138,33 +136,7 @@ public final class PaymentRebuilder {
         }
     }
 
-    /**
-     * Corrections that cancel out, such as a void and its undo, leave no trace in the tasks. Without them, a later
-     * correction would get a key that an operator has booked already. Lost corrections that were reported one by one
-     * cannot be entered again either: booking would list them all in the first discrepancy, so the others would ask for
-     * the same money twice. The same holds for one that was reported without the lost reversal before it.
-     *
-     * @param undelivered the references of the payment's {@link LedgerFindings#UNDELIVERED} discrepancies, open or not
-     */
-    public static void requireReportedCorrections(Payment rebuilt, Collection<String> undelivered) throws Refusal {
-        List<Entry> booked = afterBooking(rebuilt);
-        Set<EffectKey> lost = new HashSet<>();
-        for (String reference : undelivered) {
-            EffectKey key = LedgerFindings.undeliveredKey(reference);
-            rebuilt.dueEntries().stream()
-                    .filter(entry -> entry.effect().equals(EntryRules.correctedEffect(key)))
-                    .map(Entry::key)
-                    .filter(due -> EntryRules.correctionNumber(due) <= EntryRules.correctionNumber(key))
-                    .forEach(lost::add);
-            boolean isForgotten = EntryRules.correctionNumber(key) > 0
-                    && booked.stream().noneMatch(entry -> entry.key().equals(key));
-            if (isForgotten || lost.size() > 1) {
-                throw new Refusal("rebuild.correction-lost", EntryRules.correctedEffect(key));
-            }
-        }
-    }
-
-    private static List<Entry> afterBooking(Payment payment) {
+    static List<Entry> afterBooking(Payment payment) {
         return EntryRules.enter(Balance.of(payment.facts()), payment.entries());
     }
 

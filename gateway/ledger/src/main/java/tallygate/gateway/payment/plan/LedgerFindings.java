@@ -206,6 +206,11 @@ public final class LedgerFindings {
         return EffectKey.parse(reference.substring(reference.indexOf(' ') + 1));
     }
 
+    /** The name that the route had when an {@link #UNDELIVERED} discrepancy was opened. */
+    public static String undeliveredRoute(String reference) {
+        return reference.substring(0, Math.max(0, reference.indexOf(' ')));
+    }
+
     public static DiscrepancyFinding differs(LedgerCheckStore.Difference difference) {
         List<Sentence> details = difference.details();
         Sentence detail = Sentence.of(

@@ -59,7 +59,7 @@ class PaymentRebuilderTest {
         an ignored refund | route main events=effect:paid, event p paid:p 100 A, event r refunded:1 7; settle | record | void r | A=100
         a correction that was left to an operator | route main saga, event p paid:p 100 A; settle; assign p B | record | event q paid:p 100 A | B=100; main has A=100
         the same without its rows | route main saga, event p paid:p 100 A; settle; assign p B | record rows | settle | a correction of paid:p is lost, and may have been booked by hand already
-        a single lost void is reported again | route main saga, event p paid:p 100 A; settle; void p | record rows | void p | nothing; main has A=100
+        a single lost void stays with the operator | route main saga, event p paid:p 100 A; settle; void p | record rows | void p | nothing; main has A=100
         a lost void and its undo | route main saga, event p paid:p 100 A; settle; void p; undo p | record rows | settle | a correction of paid:p is lost, and may have been booked by hand already
         the same with their rows | route main saga, event p paid:p 100 A; settle; void p; undo p | record | settle | A=100
         two lost voids | route main saga, event p paid:p 100 A, event r refunded:1 7; settle; void p, void r | record rows | settle | a correction of paid:p is lost, and may have been booked by hand already
@@ -158,6 +158,45 @@ class PaymentRebuilderTest {
                 .hasMessage("a correction of paid:p is lost, and may have been booked by hand already");
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        route main saga                   | void p                                       | route main
+        route main original               | void p                                       | route main
+        route main events=effect:paid     | void p                                       | route main
+        route main saga, route audit saga | void p                                       | route audit
+        route main saga, route audit      | remove audit, void p                         | route audit
+        route main saga                   | event c captured:c 60 basis=CORRECTS_PAYMENT | route main
+        route main saga                   | event c captured:c 60 basis=CORRECTS_PAYMENT | route main saga
+        """)
+    void aLostCorrectionStaysWithTheOperatorWhateverItsRouteTakesNow(String routes, String correction, String reload)
+            throws Refusal {
+        var intact = new BookingScript(true);
+        var damaged = new BookingScript(true);
+        for (String step : List.of(routes, "event p paid:p 100 A", "settle", correction, "settle", reload)) {
+            intact.run(step);
+            damaged.run(step);
+        }
+
+        damaged.fixture.payment = rebuild(damaged.fixture, List.of("record", "rows"));
+
+        for (String step : List.of("event r refunded:1 7 A", "settle")) {
+            assertThat(damaged.run(step)).as(step).isEqualTo(intact.run(step));
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"assign p B", "void p", "event d captured:d 20 basis=CORRECTS_PAYMENT"})
+    void aChangeThatAwaitsBookingDoesNotPassForALostCorrection(String change) {
+        var script = new BookingScript(true);
+        Stream.of("route main saga, event p paid:p 100 A", "settle", "event c captured:c 60 basis=CORRECTS_PAYMENT")
+                .forEach(script::run);
+        script.runWithoutBooking(change);
+
+        assertThatThrownBy(() -> rebuild(script.fixture, List.of("record", "rows")))
+                .isInstanceOf(Refusal.class)
+                .hasMessage("a correction of paid:p is lost, and may have been booked by hand already");
+    }
+
     @Test
     void theRecordSuppliesTheFactsOfExpiredTasks() throws Refusal {
         var script = new BookingScript(true);
@@ -207,13 +246,13 @@ class PaymentRebuilderTest {
                         record, damage.contains("rows") ? List.of() : StoredEntry.of(intact), tasks, expiredThrough)
                 .rebuild();
         PaymentRebuilder.requireOrders(rebuilt, fixture.byHand.bookings.values());
-        PaymentRebuilder.requireReportedCorrections(
+        return ReportedCorrections.restore(
                 rebuilt,
+                tasks,
                 fixture.findings.stream()
                         .filter(finding -> finding.kind().equals(LedgerFindings.UNDELIVERED))
                         .map(DiscrepancyFinding::reference)
                         .toList());
-        return rebuilt;
     }
 
     private static Fact changed(Fact fact, List<String> damage) {
