@@ -84,7 +84,7 @@ public final class LedgerCheckApi {
      * @param differences what differs after this call; empty if the payment adds up, or will once the entries are
      *     booked
      * @param netBefore the sum of its rows, as text
-     * @param entries new ones that its events call for; they are booked and delivered after the rebuild
+     * @param entries new ones that its events call for; they are booked after the rebuild
      * @param refusal why nothing was requested
      * @param executed false for a preview or a refusal, and while the approval is open
      */

@@ -11,7 +11,7 @@ import tallygate.gateway.ledger.Money;
  *
  * @param payment its key
  * @param before its rows of {@code ledger_entry}
- * @param due entries that its events call for and no receiver has had; booking enters and delivers them afterwards
+ * @param due entries that its events call for; booking enters them, and delivers those not left to an operator
  * @param refusal why nothing may be done
  */
 public record RebuildPreview(
