@@ -108,6 +108,7 @@ class MoneySimulationTest {
         an expired event comes again | RUNNING_TOTALS | HTTP | false | SEND 1, DELIVER_ALL, EXPIRE, SEND 0, BOOK_DUE
         running totals across a rollback | RUNNING_TOTALS | HTTP | false | SEND 1, SEND 1, DELIVER_ALL, ROLL_BACK 1
         a rollback and no later event | RUNNING_TOTALS | HTTP | false | SEND 1, SEND 1, SEND 1, DELIVER_ALL, ROLL_BACK 1
+        a rollback after an additional route was removed | RUNNING_TOTALS | HTTP | true | SEND 243526, SEND 775269, TOGGLE_ADDITIONAL_ROUTE, SEND 612572, ROLL_BACK 562
         a task is resolved while its event is still queued | RUNNING_TOTALS | HTTP | false | SEND_UNBOOKED 1, RESOLVE, BOOK_QUEUE 1, BOOK_DUE
         a void before history has the payment | RUNNING_TOTALS | HTTP | false | ROLL_BACK 1, VOID
         a move after the route was renamed | RUNNING_TOTALS | HTTP | false | SEND 1, DELIVER_ALL, RENAME_ROUTE, ASSIGN, BOOK_DUE

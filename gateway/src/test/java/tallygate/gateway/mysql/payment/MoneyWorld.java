@@ -330,7 +330,7 @@ final class MoneyWorld {
         return routes.toString();
     }
 
-    /** Version 0.2.0 knows no corrections, and computes a running total's increase from the tasks. Its clock is behind. */
+    /** Version 0.2.0 knows no corrections, and computes a running total's increase from the route's tasks. Its clock is behind. */
     private String rollBack(PaymentEvent event) {
         node.bookQueue(false);
         bookDue();
@@ -364,6 +364,7 @@ final class MoneyWorld {
                     0,
                     minor
                             - tasks.stream()
+                                    .filter(task -> !task.payment().isOnAdditionalRoute())
                                     .filter(task -> task.effectKey().contains(":refunded:"))
                                     .mapToLong(task -> task.amountMinor().orElseThrow())
                                     .sum());
