@@ -15,6 +15,7 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import tallygate.gateway.mysql.GatewayStoreRig;
 import tallygate.gateway.mysql.TestDatabases;
@@ -91,6 +92,18 @@ class MoneySimulationTest {
         assertThat(refusedRebuilds).isOne();
     }
 
+    @ParameterizedTest
+    @Tag("slow")
+    @EnumSource
+    void aRebuildFindsRowsOnOrdersThatAnOlderRecordLacks(SimulatedRoutes.Kind route) throws SQLException {
+        for (SimulatedPayment payment : SimulatedPayment.values()) {
+            for (String moves : new String[] {"ASSIGN 1", "ASSIGN 1, DELIVER_ALL, ASSIGN 2"}) {
+                String steps = "SEND 1, DELIVER_ALL, DUMP, " + moves + ", REBUILD 1";
+                soDoTheseHistories(payment + ": " + steps, payment, route, false, steps);
+            }
+        }
+    }
+
     /** Histories that few seeds reach. */
     @ParameterizedTest(name = "{0}")
     @Tag("slow")
@@ -133,6 +146,8 @@ class MoneySimulationTest {
         a resolved sibling that is older than its resolved carrier | CHECKOUT | SAGA | false | SEND 348240, SEND 66465, SEND_UNBOOKED 416905, REVOKE_KEY, SEND_UNBOOKED 101548, RESOLVE 635744, DELIVER_ALL, RELEASE 259564, RESOLVE 293642
         an order comes while an adjustment waits for its entry | FAILED_CAPTURE | HTTP | true | SEND 216685, ADJUST 630105, SEND_UNBOOKED 626740, ANSWER 155733
         an older record | CHECKOUT | HTTP | true | SEND 11, DELIVER_ALL, DUMP, SEND 11, REBUILD 1
+        a record from before an assignment was booked | TWO_STAGES | SAGA | false | SEND 587574, ASSIGN 612364, DUMP, REBUILD 1
+        a record from before a better order came | CHECKOUT | SAGA | false | SEND 7, DELIVER_ALL, DUMP, SEND 1, REBUILD 1
         an older record and older rows, from before a void | CHECKOUT | HTTP | false | SEND 11, DUMP, VOID, REBUILD 3
         a webhook that is booked before its adjustment | RUNNING_TOTALS | HTTP | true | ADJUST 6, SEND 1
         an adjustment while its webhook is queued | RUNNING_TOTALS | HTTP | false | SEND_UNBOOKED 1, ADJUST 1, BOOK_QUEUE

@@ -23,6 +23,7 @@ import tallygate.gateway.payment.PaymentTask;
 import tallygate.gateway.payment.check.PaymentCheck;
 import tallygate.gateway.payment.check.PaymentRebuilder;
 import tallygate.gateway.payment.check.ReportedCorrections;
+import tallygate.gateway.payment.plan.FactSet;
 import tallygate.gateway.payment.plan.LedgerFindings;
 import tallygate.gateway.payment.query.RebuildPreview;
 import tallygate.gateway.payment.query.StoredEntry;
@@ -74,12 +75,23 @@ public final class LedgerRebuild {
             keys.addAll(records.searchPointers(ledger.key()));
             record = findTasks();
         }
-        List<StoredEntry> rows =
-                ledger.rows(record, List.copyOf(tasks.values()), record.facts().isEmpty());
+        List<StoredEntry> rows = ledger.rows(record, List.copyOf(tasks.values()), mayLackOrders(record));
         if (record.facts().isEmpty() && tasks.isEmpty() && rows.isEmpty()) {
             throw new StoreException(StoreException.Kind.REFUSED, "no task or entry belongs to payment " + key);
         }
         this.preview = plan(record, rows);
+    }
+
+    /** A correction that no task carries can be on an order that only an up-to-date record knows. */
+    private boolean mayLackOrders(Payment record) {
+        return record.facts().isEmpty() || tasks.values().stream().anyMatch(task -> isNewer(task, record));
+    }
+
+    private static boolean isNewer(PaymentTask task, Payment record) {
+        if (!record.taskIds().contains(task.id())) {
+            return !task.mayBeUnbooked();
+        }
+        return !FactSet.assignment(task).map(record.facts()::contains).orElse(true);
     }
 
     /**

@@ -103,15 +103,16 @@ final class LockedLedger {
      * The table has no index on the payment, so its rows are found by their keys and under its orders.
      *
      * @param tasks further ones that may name its ids and orders
-     * @param searches whether to read the whole table, because without a record the orders are not all known
+     * @param searches whether to read the whole table, because a lost or older record does not know every order
      */
     List<StoredEntry> rows(Payment payment, List<PaymentTask> tasks, boolean searches) throws SQLException {
         List<Fact> facts = new ArrayList<>(payment.facts());
         tasks.forEach(task -> facts.add(task.fact()));
-        if (searches) {
-            return own(EntryRows.search(session, ids(facts)), facts);
-        }
         Set<StoredEntry> rows = EntryRows.byKey(session, StoredEntry.of(payment));
+        if (searches) {
+            rows.addAll(own(EntryRows.search(session, ids(facts)), facts));
+            return List.copyOf(rows);
+        }
         for (String named : orders(payment, tasks)) {
             rows.addAll(own(EntryRows.ofOrder(session, named, ids(facts)), facts));
         }
