@@ -26,12 +26,15 @@ import tallygate.gateway.mysql.jdbc.ConnectionFactory;
 import tallygate.gateway.mysql.jdbc.DedicatedConnection;
 import tallygate.gateway.mysql.jdbc.Params;
 import tallygate.gateway.mysql.order.MySqlPaymentList;
+import tallygate.gateway.mysql.payment.MySqlLedgerCheckStore;
 import tallygate.gateway.mysql.payment.MySqlLedgerStore;
 import tallygate.gateway.operations.OperatorAction;
 import tallygate.gateway.order.PaymentLine;
 import tallygate.gateway.order.PaymentList;
 import tallygate.gateway.payment.query.LedgerStore;
 import tallygate.gateway.payment.query.LedgerStore.Cursor;
+import tallygate.gateway.payment.query.RebuildPreview;
+import tallygate.gateway.task.TaskId;
 
 /** Search and totals in a ledger of more entries than one call reads. Costs are counted in rows read. */
 @Tag("mysql")
@@ -291,6 +294,30 @@ class LargeLedgerTest {
         assertThat(gateway.number("SELECT COUNT(*) FROM ledger_entry WHERE order_id = 'Twice-A'"))
                 .isOne();
         assertTotalsMatchEntries(Instant.EPOCH, gateway.now());
+    }
+
+    @Test
+    void theRebuildOfAnOlderRecordReadsLittleOfTheLedger() throws Exception {
+        gateway.stripe("shop", gateway.payment("Moved-A", 45));
+        gateway.runUntilIdle();
+        String record = " WHERE payment_key = 'shop:pi_Moved-A'";
+        String older = gateway.column("SELECT HEX(state) FROM payment" + record).getFirst();
+        var task = new TaskId(gateway.number("SELECT id FROM async_task WHERE biz_id = 'Moved-A'"));
+        gateway.stores()
+                .approvals(false)
+                .request(new OperatorAction.AssignOrder(task, "Moved-B"), new Actor("operator", "test"), "moved");
+        gateway.runUntilIdle();
+        gateway.execute("UPDATE payment SET state = 0x" + older + record);
+
+        long before = rowsRead();
+        RebuildPreview preview = new MySqlLedgerCheckStore(connection).previewRebuild("shop:pi_Moved-A", "");
+        long read = rowsRead() - before;
+        // The other tests expect a ledger without corrections.
+        gateway.execute("DELETE FROM ledger_entry WHERE payment_id = 'pi_Moved-A'");
+
+        assertThat(read).isLessThan(ENTRIES / 10);
+        assertThat(preview.refusal()).isEmpty();
+        assertThat(preview.after()).hasSize(3).containsExactlyInAnyOrderElementsOf(preview.before());
     }
 
     @Test

@@ -5,11 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import tallygate.callback.PaymentEvent;
 import tallygate.gateway.discrepancy.DiscrepancyFinding;
 import tallygate.gateway.ledger.EffectKey;
@@ -94,6 +96,7 @@ public final class BookingFixture implements BookingContext {
     public final Map<TaskId, Row> rows = new LinkedHashMap<>();
     final Map<String, Route> routes = new HashMap<>();
     public final HandFixture byHand = new HandFixture(this);
+    public final Set<TaskId> withdrawn = new HashSet<>();
     public final List<DiscrepancyFinding> findings = new ArrayList<>();
     public Payment payment = Payment.EMPTY;
 
@@ -196,6 +199,7 @@ public final class BookingFixture implements BookingContext {
             Row row = insert("#" + ++followUps, followUp.task());
             if (followUp.purpose() == FollowUp.Purpose.UNDELIVERED) {
                 row.status = TaskStatus.COMPENSATED;
+                withdrawn.add(followUp.id());
             }
         }
         assertThat(rows.values().stream().map(row -> row.booking.effectKey()).filter(key -> !key.isEmpty()))
@@ -210,6 +214,9 @@ public final class BookingFixture implements BookingContext {
         row.queried = Optional.empty();
         row.trigger = Trigger.NONE;
         row.isBookedAfterAttempt = false;
+        if (change.action() == Action.CANCEL) {
+            withdrawn.add(change.task().id());
+        }
         switch (change.action()) {
             case KEEP -> {}
             case RECHECK -> row.isBookedAfterAttempt = true;

@@ -39,6 +39,8 @@ final class EntryRows {
 
     private static final MultiRowSql OF_PAYMENT =
             MultiRowSql.of(SELECT.formatted("k_order") + " WHERE order_id = ? AND payment_id IN ((…))", "?");
+    private static final MultiRowSql AT_TIME =
+            MultiRowSql.of(SELECT.formatted("PRIMARY") + " WHERE occurred_at = ? AND payment_id IN ((…))", "?");
     private static final String OF_ORDER = SELECT.formatted("k_order") + " WHERE order_id = ? LIMIT ?";
     private static final MultiRowSql SEARCH =
             MultiRowSql.of(SELECT.formatted("PRIMARY") + " WHERE payment_id IN ((…))", "?");
@@ -68,6 +70,11 @@ final class EntryRows {
             throws SQLException {
         return Batches.list(
                 session, OF_PAYMENT, IdColumns.columns(paymentIds), EntryRows::read, IdColumns.column(order));
+    }
+
+    static List<StoredEntry> atTime(JdbcSession session, Instant time, Collection<String> paymentIds)
+            throws SQLException {
+        return Batches.list(session, AT_TIME, IdColumns.columns(paymentIds), EntryRows::read, time);
     }
 
     static List<StoredEntry> firstOfOrder(JdbcSession session, String order, int limit) throws SQLException {

@@ -23,7 +23,6 @@ import tallygate.gateway.payment.PaymentTask;
 import tallygate.gateway.payment.check.PaymentCheck;
 import tallygate.gateway.payment.check.PaymentRebuilder;
 import tallygate.gateway.payment.check.ReportedCorrections;
-import tallygate.gateway.payment.plan.FactSet;
 import tallygate.gateway.payment.plan.LedgerFindings;
 import tallygate.gateway.payment.query.RebuildPreview;
 import tallygate.gateway.payment.query.StoredEntry;
@@ -75,23 +74,11 @@ public final class LedgerRebuild {
             keys.addAll(records.searchPointers(ledger.key()));
             record = findTasks();
         }
-        List<StoredEntry> rows = ledger.rows(record, List.copyOf(tasks.values()), mayLackOrders(record));
+        List<StoredEntry> rows = ledger.rowsToRebuild(record, tasks.values());
         if (record.facts().isEmpty() && tasks.isEmpty() && rows.isEmpty()) {
             throw new StoreException(StoreException.Kind.REFUSED, "no task or entry belongs to payment " + key);
         }
         this.preview = plan(record, rows);
-    }
-
-    /** A correction that no task carries can be on an order that only an up-to-date record knows. */
-    private boolean mayLackOrders(Payment record) {
-        return record.facts().isEmpty() || tasks.values().stream().anyMatch(task -> isNewer(task, record));
-    }
-
-    private static boolean isNewer(PaymentTask task, Payment record) {
-        if (!record.taskIds().contains(task.id())) {
-            return !task.mayBeUnbooked();
-        }
-        return !FactSet.assignment(task).map(record.facts()::contains).orElse(true);
     }
 
     /**
@@ -167,7 +154,11 @@ public final class LedgerRebuild {
         }
         try {
             payment = new PaymentRebuilder(
-                            record, own, List.copyOf(tasks.values()), PaymentTaskRows.expiredThrough(session))
+                            record,
+                            own,
+                            List.copyOf(tasks.values()),
+                            TaskUpdates.withdrawn(session, tasks.keySet()),
+                            PaymentTaskRows.expiredThrough(session))
                     .rebuild();
             PaymentRebuilder.requireOrders(payment, new HandBookings(session).near(List.of(payment)));
             payment = ReportedCorrections.restore(payment, tasks.values(), undelivered());

@@ -1,6 +1,7 @@
 package tallygate.gateway.mysql.payment;
 
 import java.sql.SQLException;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
@@ -8,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import tallygate.gateway.discrepancy.Sentence;
 import tallygate.gateway.ledger.Fact;
 import tallygate.gateway.mysql.jdbc.IdColumns;
@@ -55,7 +57,7 @@ final class LockedLedger {
     }
 
     private Optional<Difference> check(Payment payment) throws SQLException {
-        List<StoredEntry> rows = rows(payment, List.of(), false);
+        List<StoredEntry> rows = List.copyOf(rows(payment, List.of()));
         List<Sentence> details = new ArrayList<>(PaymentCheck.differences(
                 payment, rows, PaymentTaskRows.forCheck(session, payment.taskIds()), unlisted(payment)));
         PaymentCheck.lostHandBookings(payment, new HandBookings(session).ofAdjustments(List.of(payment)), Map.of())
@@ -103,20 +105,39 @@ final class LockedLedger {
      * The table has no index on the payment, so its rows are found by their keys and under its orders.
      *
      * @param tasks further ones that may name its ids and orders
-     * @param searches whether to read the whole table, because a lost or older record does not know every order
      */
-    List<StoredEntry> rows(Payment payment, List<PaymentTask> tasks, boolean searches) throws SQLException {
-        List<Fact> facts = new ArrayList<>(payment.facts());
-        tasks.forEach(task -> facts.add(task.fact()));
+    private Set<StoredEntry> rows(Payment payment, Collection<PaymentTask> tasks) throws SQLException {
+        List<Fact> facts = facts(payment, tasks);
         Set<StoredEntry> rows = EntryRows.byKey(session, StoredEntry.of(payment));
-        if (searches) {
-            rows.addAll(own(EntryRows.search(session, ids(facts)), facts));
-            return List.copyOf(rows);
-        }
         for (String named : orders(payment, tasks)) {
             rows.addAll(own(EntryRows.ofOrder(session, named, ids(facts)), facts));
         }
+        return rows;
+    }
+
+    /**
+     * A correction that no task carries can be on an order that an older record does not know. It has the time of its
+     * event, so the primary key leads to it. Without a record, the whole table is read.
+     */
+    List<StoredEntry> rowsToRebuild(Payment record, Collection<PaymentTask> tasks) throws SQLException {
+        List<Fact> facts = facts(record, tasks);
+        if (record.facts().isEmpty()) {
+            return own(EntryRows.search(session, ids(facts)), facts);
+        }
+        Set<StoredEntry> rows = rows(record, tasks);
+        Set<Instant> times = new TreeSet<>();
+        facts.forEach(fact -> times.add(fact.time()));
+        rows.forEach(row -> times.add(row.time()));
+        for (Instant time : times) {
+            rows.addAll(own(EntryRows.atTime(session, time, ids(facts)), facts));
+        }
         return List.copyOf(rows);
+    }
+
+    private static List<Fact> facts(Payment payment, Collection<PaymentTask> tasks) {
+        List<Fact> facts = new ArrayList<>(payment.facts());
+        tasks.forEach(task -> facts.add(task.fact()));
+        return facts;
     }
 
     private Set<String> ids(List<Fact> facts) {

@@ -76,6 +76,14 @@ final class TaskUpdates {
     private static final String ADD_OVERLONG =
             "UPDATE async_task SET overlong = CONCAT(?, COALESCE(overlong, '')) WHERE id = ?";
 
+    /** Stored in the audit log and read back, so its wording must stay. */
+    private static final String WITHDRAWN = "withdrawn before the receiver had applied it";
+
+    private static final MultiRowSql CANCELLATIONS = MultiRowSql.of("""
+        SELECT CAST(object_id AS SIGNED) AS task FROM audit_log FORCE INDEX (k_object)
+         WHERE action = 'task-cancel' AND actor = ? AND origin = ? AND reason = ? AND object_type = 'task' AND object_id IN ((…))
+        """, "?");
+
     /** The tasks that this node leases in the same update, to hand them to its worker. */
     record Leases(Set<TaskId> tasks, long owner, Duration duration) {
         static final Leases NONE = new Leases(Set.of(), 0, Duration.ZERO);
@@ -235,7 +243,19 @@ final class TaskUpdates {
     }
 
     void auditCancelled(TaskId task, String before) throws SQLException {
-        audit("task-cancel", task, before, TaskStatus.COMPENSATED, "withdrawn before the receiver had applied it");
+        audit("task-cancel", task, before, TaskStatus.COMPENSATED, WITHDRAWN);
+    }
+
+    /** Those of the tasks that booking has cancelled. Only the audit log tells them from resolved ones. */
+    static Set<TaskId> withdrawn(JdbcSession session, Collection<TaskId> tasks) throws SQLException {
+        return Set.copyOf(Batches.list(
+                session,
+                CANCELLATIONS,
+                tasks.stream().map(TaskId::toString).toList(),
+                row -> row.taskId("task"),
+                LEDGER.name(),
+                LEDGER.origin(),
+                WITHDRAWN));
     }
 
     private void audit(String action, TaskId task, String before, TaskStatus after, String reason) throws SQLException {

@@ -51,20 +51,28 @@ public final class PaymentRebuilder {
     private final Payment record;
     private final List<StoredEntry> rows;
     private final List<PaymentTask> tasks;
+    private final Set<TaskId> withdrawn;
     private final EntryEvidence evidence;
     private List<Entry> entries = List.of();
 
     /**
      * @param record empty if it is lost or unreadable
      * @param tasks all that still exist, oldest first
+     * @param withdrawn the tasks that booking is known to have cancelled, so that no operator has resolved them
      * @param expiredThrough retention has deleted no task with a higher id
      */
-    public PaymentRebuilder(Payment record, List<StoredEntry> rows, List<PaymentTask> tasks, long expiredThrough) {
+    public PaymentRebuilder(
+            Payment record,
+            List<StoredEntry> rows,
+            List<PaymentTask> tasks,
+            Set<TaskId> withdrawn,
+            long expiredThrough) {
         this.record = record;
         this.rows = rows;
         this.tasks = tasks.stream()
                 .filter(task -> record.taskIds().contains(task.id()) || !task.mayBeUnbooked())
                 .toList();
+        this.withdrawn = withdrawn;
         this.evidence = new EntryEvidence(record, rows, this.tasks, expiredThrough);
     }
 
@@ -375,8 +383,9 @@ public final class PaymentRebuilder {
      * resolved, so that a later entry goes to an operator instead of being booked twice. A route that took a correction
      * was not in that state.
      */
-    private static boolean mayBeBookedByHand(PaymentTask task, Entry entry, Set<EffectKey> carried) {
-        return task.info().hasFinalAmount()
+    private boolean mayBeBookedByHand(PaymentTask task, Entry entry, Set<EffectKey> carried) {
+        return !isStoppedAdjustment(task)
+                && task.info().hasFinalAmount()
                 && task.booking().order().equals(entry.order())
                 && !task.isRejected()
                 && !task.info().isFollowUp()
@@ -385,6 +394,16 @@ public final class PaymentRebuilder {
                 && carried.stream()
                         .noneMatch(key -> !key.equals(entry.key())
                                 && EntryRules.correctedEffect(key).equals(entry.effect()));
+    }
+
+    /**
+     * A provider's event stays in doubt: under {@code format: original}, the undo of its void sends nothing, so an
+     * operator must hear of it.
+     */
+    private boolean isStoppedAdjustment(PaymentTask task) {
+        return task.fact().isAdjustment()
+                && withdrawn.contains(task.id())
+                && !task.progress().isUncertain();
     }
 
     private Optional<PaymentTask> find(TaskId id) {

@@ -218,7 +218,7 @@ public final class FactSet {
         assignment(task).ifPresent(this::put);
     }
 
-    public static Optional<Fact> assignment(PaymentTask task) {
+    private static Optional<Fact> assignment(PaymentTask task) {
         PaymentInfo.Ledger ledger = task.info().ledger();
         if (ledger.assignedOrder().isEmpty()) {
             return Optional.empty();

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -38,6 +39,8 @@ class PaymentRebuilderTest {
         a moved payment on two routes | route audit, event p paid:p 100 A; settle; assign p B; settle | record rows | assign p C | C=100
         a withdrawn entry | event p paid:p 100 A; assign p B; settle | record | assign p C | C=100
         an undelivered void | event p paid:p 100 A; void p | record rows | undo p | A=100; main has nothing
+        a stopped adjustment | adjust p paid:p 100 A; void p | record | undo p | A=100
+        the same without the audit log | adjust p paid:p 100 A; void p | record audit-log | undo p | A=100; main has nothing
         a delivered void | event p paid:p 100 A; settle; void p; settle | record | undo p | A=100
         a resolved and voided saga | route main saga, event p paid:p 100 A; resolve p; void p | record | undo p | A=100
         a rejected carrier and its sibling | event p paid:p 100 A, event q paid:p 100 A; hold p; reject p | record | event r paid:p 100 A | A=100
@@ -197,6 +200,38 @@ class PaymentRebuilderTest {
                 .hasMessage("a correction of paid:p is lost, and may have been booked by hand already");
     }
 
+    /** Whether the void stopped the delivery decides whether its undo is delivered or left to an operator. */
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "route main",
+                "route main saga",
+                "route main original",
+                "route main every-event",
+                "route main events=effect:paid",
+                "route audit"
+            })
+    void anAdjustmentsVoidIsUndoneAfterARebuildAsWithoutOne(String route) throws Refusal {
+        for (String movement : List.of("adjust p paid:p 100 A", "event q paid:q 100 A; adjust p refunded:1 7 A")) {
+            for (String delivery :
+                    List.of("", "refuse p", "fail p", "hold p", "timeout p; hold p", "resolve p", "deliver p")) {
+                var intact = new BookingScript(true);
+                var damaged = new BookingScript(true);
+                String history = String.join("; ", route, movement, delivery, "void p", "settle");
+                for (String step : history.split("(; )+", -1)) {
+                    intact.run(step);
+                    damaged.run(step);
+                }
+
+                damaged.fixture.payment = rebuild(damaged.fixture, List.of("record"));
+
+                for (String step : List.of("undo p", "settle")) {
+                    assertThat(damaged.run(step)).as(history).isEqualTo(intact.run(step));
+                }
+            }
+        }
+    }
+
     @Test
     void theRecordSuppliesTheFactsOfExpiredTasks() throws Refusal {
         var script = new BookingScript(true);
@@ -243,7 +278,11 @@ class PaymentRebuilderTest {
                 .max()
                 .orElse(0);
         Payment rebuilt = new PaymentRebuilder(
-                        record, damage.contains("rows") ? List.of() : StoredEntry.of(intact), tasks, expiredThrough)
+                        record,
+                        damage.contains("rows") ? List.of() : StoredEntry.of(intact),
+                        tasks,
+                        damage.contains("audit-log") ? Set.of() : fixture.withdrawn,
+                        expiredThrough)
                 .rebuild();
         PaymentRebuilder.requireOrders(rebuilt, fixture.byHand.bookings.values());
         return ReportedCorrections.restore(
