@@ -163,10 +163,17 @@ public final class EntryRules {
         standing.remove(entry.effect());
     }
 
-    /** Unique, because it names the effect and the number of its entries so far. */
+    /**
+     * Unique, because it names the effect and the number of its entries so far. That includes withdrawn entries that a
+     * rebuild could not restore.
+     */
     private EffectKey correctionKey(String kind, EffectKey effect) {
-        long number =
-                entries.stream().filter(entry -> entry.effect().equals(effect)).count();
+        int number = 0;
+        for (Entry entry : entries) {
+            if (entry.effect().equals(effect)) {
+                number = Math.max(number, entry.isCorrection() ? correctionNumber(entry.key()) : 0) + 1;
+            }
+        }
         return new EffectKey(kind, effect.reference() + ":" + effect.kindCode() + "-correction-" + number);
     }
 

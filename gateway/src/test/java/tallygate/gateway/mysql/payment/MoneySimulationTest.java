@@ -146,6 +146,7 @@ class MoneySimulationTest {
         a resolved sibling that is older than its resolved carrier | CHECKOUT | SAGA | false | SEND 348240, SEND 66465, SEND_UNBOOKED 416905, REVOKE_KEY, SEND_UNBOOKED 101548, RESOLVE 635744, DELIVER_ALL, RELEASE 259564, RESOLVE 293642
         an order comes while an adjustment waits for its entry | FAILED_CAPTURE | HTTP | true | SEND 216685, ADJUST 630105, SEND_UNBOOKED 626740, ANSWER 155733
         a rebuild after a void has stopped a mistyped adjustment | RUNNING_TOTALS | HTTP | true | MISTYPE 37481, SEND_UNBOOKED 265391, BOOK_DUE, CORRECT 995950, REBUILD 554978
+        a move after a rebuild that lacks two withdrawn entries | FAILED_CAPTURE | HTTP | false | SEND 362780, ASSIGN 892403, BOOK_DUE, ASSIGN 39676, REBUILD 3, ASSIGN 329603
         an older record | CHECKOUT | HTTP | true | SEND 11, DELIVER_ALL, DUMP, SEND 11, REBUILD 1
         a record from before an assignment was booked | TWO_STAGES | SAGA | false | SEND 587574, ASSIGN 612364, DUMP, REBUILD 1
         a record from before a better order came | CHECKOUT | SAGA | false | SEND 7, DELIVER_ALL, DUMP, SEND 1, REBUILD 1

@@ -232,6 +232,24 @@ class PaymentRebuilderTest {
         }
     }
 
+    /** No task has the entries on B, because they were withdrawn before their delivery. */
+    @ParameterizedTest
+    @ValueSource(strings = {"assign p D", "void p; settle; undo p", "event c captured:c 60 basis=CORRECTS_PAYMENT"})
+    void lostEntriesThatCancelOutDoNotFreeTheKeysAfterThem(String later) throws Refusal {
+        var intact = new BookingScript(true);
+        var damaged = new BookingScript(true);
+        for (String step : List.of("event p paid:p 100 A", "assign p B", "assign p C", "settle")) {
+            intact.run(step);
+            damaged.run(step);
+        }
+
+        damaged.fixture.payment = rebuild(damaged.fixture, List.of("record", "rows"));
+
+        for (String step : (later + "; settle").split("; ", -1)) {
+            assertThat(damaged.run(step)).as(step).isEqualTo(intact.run(step));
+        }
+    }
+
     @Test
     void theRecordSuppliesTheFactsOfExpiredTasks() throws Refusal {
         var script = new BookingScript(true);
