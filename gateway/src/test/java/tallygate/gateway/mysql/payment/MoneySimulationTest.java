@@ -104,6 +104,17 @@ class MoneySimulationTest {
         }
     }
 
+    /** A hold and its release give the row the state that it had when it entered the queue. */
+    @ParameterizedTest
+    @Tag("slow")
+    @EnumSource
+    void aQueuedEventThatAnotherNodeHasBookedIsStillDelivered(SimulatedRoutes.Kind route) throws SQLException {
+        String steps = "SEND_UNBOOKED 1, BOOK_DUE, REVOKE_KEY, RELEASE, BOOK_QUEUE 1";
+        for (SimulatedPayment payment : SimulatedPayment.values()) {
+            soDoTheseHistories(payment.name(), payment, route, false, steps);
+        }
+    }
+
     /** Histories that few seeds reach. */
     @ParameterizedTest(name = "{0}")
     @Tag("slow")

@@ -23,6 +23,7 @@ import tallygate.gateway.payment.LedgerState;
 import tallygate.gateway.payment.PaymentStore;
 import tallygate.gateway.payment.PaymentTask;
 import tallygate.gateway.payment.TaskChange;
+import tallygate.gateway.payment.hand.PlannedPayment;
 import tallygate.gateway.task.EffectKeys;
 import tallygate.gateway.task.Lease;
 import tallygate.gateway.task.PaymentInfo;
@@ -82,6 +83,7 @@ public final class MySqlPaymentStore implements PaymentStore {
             }
             var booking = new BookingTransaction(session, tools);
             List<TaskChange> changes = booking.plan(tasks, state != LedgerState.COMPLETE);
+            requireUnbooked(tasks, booking.planned());
             Set<TaskId> inOrder = inOrder(session, changes);
             Set<TaskId> leased = new HashSet<>();
             for (TaskChange change : changes) {
@@ -94,6 +96,18 @@ public final class MySqlPaymentStore implements PaymentStore {
             new HandComparison(session, tools, false).finish(booking);
             return new Booked(changes, booking.hasFollowUps());
         });
+    }
+
+    /**
+     * Another node may have booked a task while its copy waited in memory. The guard of the update misses that if a
+     * hold and its release have since restored the row's state.
+     */
+    private static void requireUnbooked(List<PaymentTask> tasks, List<PlannedPayment> payments) {
+        Set<TaskId> booked = new HashSet<>();
+        payments.forEach(payment -> payment.before().members().forEach(member -> booked.add(member.task())));
+        if (tasks.stream().anyMatch(task -> booked.contains(task.id()))) {
+            throw new StoreException(StoreException.Kind.TRANSIENT, "a task changed while it was being booked");
+        }
     }
 
     /** The rows do not show yet which tasks this booking adds to an order, so those orders are left to the claim. */
