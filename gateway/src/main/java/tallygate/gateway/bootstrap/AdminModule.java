@@ -404,7 +404,7 @@ public final class AdminModule {
 
         // Endpoints and their keys
         routes.addAll(new RejectedApi(keyService, stores.admin()).routes());
-        routes.addAll(new KeysApi(keyService, candidateKeys).routes());
+        routes.addAll(new KeysApi(keyService, candidateKeys, stores.revocations()).routes());
         routes.addAll(new RejectedPages(views, keyService).routes());
         routes.addAll(new EndpointsApi(endpoints).routes());
         routes.addAll(new EndpointPages(views, endpoints, operations).routes());

@@ -236,7 +236,7 @@ public final class Gateway {
                 this::currentConfig,
                 runtime.clock());
         alerts.open(stores, lease.incarnation(), intakeAlerts, this::currentConfig, this::isServing);
-        jobs.start(lease.incarnation(), () -> isLoadingHistory);
+        jobs.start(lease.incarnation(), () -> isLoadingHistory, started::releaseQueued);
         var urlChecks = new PublicUrlModule(
                 stores.publicUrls(),
                 checks,

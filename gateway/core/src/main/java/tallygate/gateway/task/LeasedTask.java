@@ -24,6 +24,7 @@ public record LeasedTask(
         String statusUrl,
         RawRequest request,
         byte[] content,
+        Suspicion suspicion,
         boolean isInOrder)
         implements StoredTask {
 
@@ -36,7 +37,7 @@ public record LeasedTask(
             String statusUrl,
             RawRequest request,
             byte[] content) {
-        this(lease, subject, history, createdAt, age, statusUrl, request, content, false);
+        this(lease, subject, history, createdAt, age, statusUrl, request, content, Suspicion.NONE, false);
     }
 
     /**
@@ -86,15 +87,16 @@ public record LeasedTask(
     }
 
     private LeasedTask with(TaskSubject other) {
-        return new LeasedTask(lease, other, history, createdAt, age, statusUrl, request, content, isInOrder);
+        return new LeasedTask(lease, other, history, createdAt, age, statusUrl, request, content, suspicion, isInOrder);
     }
 
     public LeasedTask withPayload(RawRequest request, byte[] content) {
-        return new LeasedTask(lease, subject, history, createdAt, age, statusUrl, request, content, isInOrder);
+        return new LeasedTask(
+                lease, subject, history, createdAt, age, statusUrl, request, content, suspicion, isInOrder);
     }
 
     public LeasedTask inOrder() {
-        return new LeasedTask(lease, subject, history, createdAt, age, statusUrl, request, content, true);
+        return new LeasedTask(lease, subject, history, createdAt, age, statusUrl, request, content, suspicion, true);
     }
 
     /** Omits the request, which may contain signatures or personal data. */

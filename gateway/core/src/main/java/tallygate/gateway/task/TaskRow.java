@@ -25,6 +25,7 @@ public record TaskRow(
         long leaseOwner,
         int leaseEpoch,
         WaitReason waitReason,
+        Suspicion suspicion,
         String lastError,
 
         Instant createdAt,
@@ -60,12 +61,19 @@ public record TaskRow(
         return "status=" + status + " retry_count=" + retryCount + " wait_reason=" + wait;
     }
 
+    public boolean isHeld() {
+        return status == TaskStatus.PENDING && waitReason == WaitReason.HELD;
+    }
+
+    /** Whether it may be forged, and no operator has released, rejected or voided it yet. */
+    public boolean awaitsVerdict() {
+        boolean isRejected = status == TaskStatus.COMPENSATED && payment().awaitsBooking();
+        return suspicion == Suspicion.SUSPECT && !isRejected && !payment().isVoided();
+    }
+
     /** Whether it was recovered without its webhook, and waits because its route has {@code format: original}. */
     public boolean isCopyHeldForShop() {
-        return status == TaskStatus.PENDING
-                && waitReason == WaitReason.HELD
-                && payment().forwardsOriginal()
-                && isIncompleteCopy();
+        return isHeld() && payment().forwardsOriginal() && isIncompleteCopy();
     }
 
     /** Whether its last error says that it was recovered without something that its route needs. */

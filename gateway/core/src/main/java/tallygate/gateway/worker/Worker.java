@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import tallygate.gateway.runtime.BackgroundJob;
 import tallygate.gateway.runtime.JobScheduler;
@@ -108,6 +109,11 @@ public final class Worker {
     public void setSuspended(boolean suspended) {
         engine.setSuspended(suspended);
         duePoller.wake();
+    }
+
+    /** Gives back the leases of these endpoints' tasks that have not started, so that they are claimed again. */
+    public void releaseQueued(Set<String> endpoints) {
+        engine.releaseQueued(endpoints);
     }
 
     /** Accepts newly committed tasks from ingest. */

@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import tallygate.gateway.runtime.NextRun;
@@ -127,6 +128,10 @@ record WorkerEngine(
     /** Like draining, but reversible. */
     void setSuspended(boolean suspended) {
         releaseLeases(inFlightTasks.transitionTo(suspended ? WorkerState.SUSPENDED : WorkerState.ACCEPTING));
+    }
+
+    void releaseQueued(Set<String> endpoints) {
+        releaseLeases(inFlightTasks.takeQueued(task -> endpoints.contains(task.endpoint())));
     }
 
     private void releaseLeases(List<InFlightTask> unstarted) {

@@ -58,6 +58,7 @@ final class MemoryRow {
                 owner,
                 epoch,
                 wait,
+                Suspicion.NONE,
                 lastError,
                 createdAt,
                 updatedAt,

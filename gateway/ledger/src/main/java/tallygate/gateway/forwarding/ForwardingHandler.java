@@ -15,10 +15,15 @@ import tallygate.callback.Outcome;
 import tallygate.callback.handler.Handler;
 import tallygate.callback.provider.BoundProvider;
 import tallygate.callback.provider.HeldKey;
+import tallygate.callback.provider.Judgement;
 import tallygate.callback.provider.Resigner;
+import tallygate.gateway.task.LeasedTask;
 import tallygate.gateway.task.RecoveredRequests;
 import tallygate.gateway.task.StoreException;
+import tallygate.gateway.task.Suspicion;
 import tallygate.gateway.task.TaskId;
+import tallygate.gateway.task.work.LeasedHandler;
+import tallygate.gateway.worker.dispatch.DeliveryFactory;
 import tallygate.gateway.worker.dispatch.HandlerDecorator;
 import tallygate.signature.RawRequest;
 import tallygate.signature.UnusableKeyException;
@@ -27,8 +32,11 @@ import tallygate.signature.UnusableKeyException;
  * Prepares requests for a route with {@code format: original}. An aged signature is replaced, as the provider does for
  * its own retries. Where that is impossible, a success response proves nothing, because some plugins refuse a
  * signature with 2xx, so it is reported unless the body confirms it.
+ *
+ * <p>The signature of a revoked key is replaced only after an operator has released the webhook. Otherwise the gateway
+ * would put a good signature on a forgery.
  */
-public final class ForwardingHandler extends HandlerDecorator {
+public final class ForwardingHandler extends HandlerDecorator implements LeasedHandler {
     private static final Logger log = LoggerFactory.getLogger(ForwardingHandler.class);
 
     /** A younger signature is forwarded as it is. */
@@ -53,6 +61,7 @@ public final class ForwardingHandler extends HandlerDecorator {
     private final Signing signing;
     private final Function<String, Optional<Source>> sources;
     private final StaleSignatures stale;
+    private final RevokedSignatures revoked;
     private final InstantSource clock;
 
     public ForwardingHandler(
@@ -60,24 +69,37 @@ public final class ForwardingHandler extends HandlerDecorator {
             Signing signing,
             Function<String, Optional<Source>> sources,
             StaleSignatures stale,
+            RevokedSignatures revoked,
             InstantSource clock) {
         super(delegate);
         this.signing = signing;
         this.sources = sources;
         this.stale = stale;
+        this.revoked = revoked;
         this.clock = clock;
     }
 
     @Override
+    public Outcome handle(LeasedTask task) throws InterruptedException {
+        return forward(DeliveryFactory.of(task), task.suspicion() == Suspicion.RELEASED);
+    }
+
+    @Override
     public Outcome handle(Delivery delivery) throws InterruptedException {
+        return forward(delivery, false);
+    }
+
+    private Outcome forward(Delivery delivery, boolean isReleased) throws InterruptedException {
         Optional<Source> source = sources.apply(delivery.endpoint());
         if (source.isEmpty()) {
             return delegate.handle(delivery);
         }
         Resigner resigner = source.get().provider().resigner();
+        boolean hasRevokedSignature = isReleased
+                && lacksCurrentSignature(delivery.request(), source.get().provider());
         RawRequest request;
         try {
-            request = signed(delivery, source.get().provider());
+            request = signed(delivery, source.get().provider(), hasRevokedSignature);
         } catch (UnusableKeyException e) {
             return new Outcome.Misconfigured("signing-key does not fit " + delivery.provider() + ": " + e.getMessage());
         }
@@ -85,10 +107,18 @@ public final class ForwardingHandler extends HandlerDecorator {
                 delivery.withRequest(request.withTarget(
                         canonicalTarget(delivery.endpoint(), source.get().paths(), delivery.request()))),
                 source.get().provider().successTest(request));
-        if (!(outcome instanceof Outcome.Done done)) {
-            return outcome;
-        }
         try {
+            boolean keepsRevokedSignature = hasRevokedSignature && request.equals(delivery.request());
+            if (keepsRevokedSignature && !(outcome instanceof Outcome.Done done && done.isConfirmed())) {
+                revoked.report(delivery);
+                return outcome;
+            }
+            if (!(outcome instanceof Outcome.Done done)) {
+                return outcome;
+            }
+            if (isReleased) {
+                revoked.resolve(delivery);
+            }
             var task = new TaskId(delivery.taskId());
             Optional<String> defect = done.isConfirmed() ? Optional.empty() : defect(request, resigner);
             if (defect.isPresent()) {
@@ -103,28 +133,46 @@ public final class ForwardingHandler extends HandlerDecorator {
         }
     }
 
-    private RawRequest signed(Delivery delivery, BoundProvider provider) {
+    /** Also true if the key has left the configuration. No key has signed a recovered event. */
+    private boolean lacksCurrentSignature(RawRequest request, BoundProvider provider) {
+        if (request.remoteAddress().startsWith(RecoveredRequests.MARK)) {
+            return false;
+        }
+        return switch (provider.judge(request, Optional.empty())) {
+            case Judgement.Genuine genuine ->
+                provider.keys().stream().anyMatch(key -> key.id().equals(genuine.keyId()))
+                        && !validKeys(provider, clock.instant()).contains(genuine.keyId());
+            case Judgement.Refused _ -> true;
+            case Judgement.NeedsConfirmation _, Judgement.Handshake _ -> false;
+        };
+    }
+
+    private static Set<String> allKeys(BoundProvider provider) {
+        return provider.keys().stream().map(HeldKey::id).collect(Collectors.toSet());
+    }
+
+    /** @param isRevoked the request is released, and no current key has signed it */
+    private RawRequest signed(Delivery delivery, BoundProvider provider, boolean isRevoked) {
         Instant now = clock.instant();
         Resigner resigner = provider.resigner();
         RawRequest request = delivery.request();
         if (request.remoteAddress().equals(RecoveredRequests.FROM_EVENT_LIST)
                 && request.headers().isEmpty()) {
             // Signed with the first secret, which need not be the current one.
-            Set<String> all = provider.keys().stream().map(HeldKey::id).collect(Collectors.toSet());
-            var keys = new Resigner.Keys(all, validKeys(provider, now), signing.key());
+            var keys = new Resigner.Keys(allKeys(provider), validKeys(provider, now), signing.key());
             return resigner.webhookOf(request.body(), now)
                     .map(webhook -> resigner.resign(webhook, now, keys).orElse(webhook))
                     .orElse(request);
         }
         boolean isDue = signing.isEnabled()
                 && resigner.signedTime(request)
-                        .filter(time -> needsSignature(time, now))
+                        .filter(time -> isRevoked || needsSignature(time, now))
                         .isPresent();
         if (!isDue) {
             return request;
         }
-        var keys =
-                new Resigner.Keys(validKeys(provider, delivery.receivedAt()), validKeys(provider, now), signing.key());
+        Set<String> trusted = isRevoked ? allKeys(provider) : validKeys(provider, delivery.receivedAt());
+        var keys = new Resigner.Keys(trusted, validKeys(provider, now), signing.key());
         return resigner.resign(request, now, keys).orElse(request);
     }
 

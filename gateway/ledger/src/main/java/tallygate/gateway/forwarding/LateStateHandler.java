@@ -54,7 +54,7 @@ public final class LateStateHandler extends HandlerDecorator implements LeasedHa
             return new Outcome.Retry("the related events could not be read: " + e.getMessage(), Optional.empty());
         }
         Delivery delivery = DeliveryFactory.of(task);
-        Outcome outcome = delegate.handle(delivery);
+        Outcome outcome = delegate instanceof LeasedHandler leased ? leased.handle(task) : delegate.handle(delivery);
         if (late.isPresent() && outcome instanceof Outcome.Done) {
             try {
                 repair(delivery, late.get(), subject(task, late.get()));

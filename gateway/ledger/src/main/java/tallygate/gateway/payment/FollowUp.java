@@ -31,6 +31,8 @@ public record FollowUp(
     public static final String CORRECTION_TYPE = "tallygate.correction";
     public static final String EVENT_ID_PREFIX = "ledger:";
 
+    public static final String REPEAT_SUFFIX = ":repeated";
+
     public enum Purpose {
         DELIVER,
         /**
@@ -68,7 +70,7 @@ public record FollowUp(
                 + entry.key()
                 + switch (purpose) {
                     case DELIVER -> "";
-                    case REPEAT -> ":repeated";
+                    case REPEAT -> REPEAT_SUFFIX;
                     case UNDELIVERED -> ":undelivered";
                 };
         byte[] content = content();

@@ -176,6 +176,10 @@ public record Payment(List<Fact> facts, List<Entry> entries, List<Member> member
 
     /** Whether the event is voided or rejected, by itself or with the event that it repeats. */
     public boolean isVoided(String eventId) {
+        return isVoided(facts, eventId);
+    }
+
+    public static boolean isVoided(List<Fact> facts, String eventId) {
         return facts.stream()
                 .filter(fact -> fact.eventId().equals(eventId))
                 .anyMatch(fact -> fact.isVoided()

@@ -13,6 +13,7 @@ import tallygate.gateway.ledger.Fact;
 import tallygate.gateway.task.EffectKeys;
 import tallygate.gateway.task.NewTask;
 import tallygate.gateway.task.PaymentInfo;
+import tallygate.gateway.task.Suspicion;
 import tallygate.gateway.task.TaskId;
 import tallygate.gateway.task.TaskIds;
 import tallygate.gateway.task.TaskStatus;
@@ -58,16 +59,17 @@ public record PaymentTask(TaskId id, Event event, Booking booking, Progress prog
     public record Progress(
             TaskStatus status,
             WaitReason waitReason,
+            Suspicion suspicion,
             int epoch,
             int attempts,
             boolean isUncertain,
             Duration age,
             Trigger trigger) {
-        static final Progress NEW =
-                new Progress(TaskStatus.PENDING, WaitReason.NONE, 0, 0, false, Duration.ZERO, Trigger.BOOKING_LANE);
+        static final Progress NEW = new Progress(
+                TaskStatus.PENDING, WaitReason.NONE, Suspicion.NONE, 0, 0, false, Duration.ZERO, Trigger.BOOKING_LANE);
 
         public Progress asOwnAttempt() {
-            return new Progress(status, waitReason, epoch, attempts, isUncertain, age, Trigger.OWN_ATTEMPT);
+            return new Progress(status, waitReason, suspicion, epoch, attempts, isUncertain, age, Trigger.OWN_ATTEMPT);
         }
     }
 
@@ -143,8 +145,38 @@ public record PaymentTask(TaskId id, Event event, Booking booking, Progress prog
         return info().isOnAdditionalRoute() ? EffectKeys.routeScope("", event.route()) : Payment.MAIN;
     }
 
+    /**
+     * Whether it is held in a way that keeps its event out of the ledger. A revocation's hold of a booked task only
+     * stops the delivery, so booking treats that task like any pending one.
+     */
     public boolean isHeld() {
-        return progress.status() == TaskStatus.PENDING && progress.waitReason() == WaitReason.HELD;
+        boolean isOnlyStopped = isSuspect()
+                && !info().awaitsBooking()
+                && !info().isFromEarlierVersion()
+                && !info().ledger().byHand().isAsked();
+        return progress.status() == TaskStatus.PENDING && progress.waitReason() == WaitReason.HELD && !isOnlyStopped;
+    }
+
+    /** Whether it arrived under a revoked key, and no operator has released it. */
+    public boolean isSuspect() {
+        return progress.suspicion() == Suspicion.SUSPECT;
+    }
+
+    /** Whether it is pending or has failed, so that an attempt may still start. */
+    public boolean isOpen() {
+        return progress.status() == TaskStatus.PENDING || progress.status() == TaskStatus.FAILED;
+    }
+
+    /**
+     * Whether an operator has rejected it as forged, which counts on every route. Ending a suspect that was held for
+     * another reason does not say that: it cancels a recovered copy, or answers a question about a hand booking.
+     */
+    public boolean isRejectedAsForged() {
+        boolean isHeldCopy = info().isRecovered() && booking.effectKey().isEmpty();
+        return isRejected()
+                && isSuspect()
+                && !isHeldCopy
+                && !info().ledger().byHand().isAsked();
     }
 
     /** Whether it was held for a question about a hand booking. An operator may just have released or resolved it. */

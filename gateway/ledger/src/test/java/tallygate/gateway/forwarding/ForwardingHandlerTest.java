@@ -93,6 +93,7 @@ class ForwardingHandlerTest {
                 signing,
                 _ -> Optional.of(new ForwardingHandler.Source(provider, List.of("/pay/notify"))),
                 store,
+                new RevokedSignatures(null),
                 InstantSource.fixed(SENT.plus(later)));
         return handler.handle(new Delivery(
                 7,

@@ -24,6 +24,7 @@ import tallygate.gateway.payment.plan.BookingResult;
 import tallygate.gateway.task.EffectKeys;
 import tallygate.gateway.task.NewTask;
 import tallygate.gateway.task.PaymentInfo;
+import tallygate.gateway.task.Suspicion;
 import tallygate.gateway.task.TaskId;
 import tallygate.gateway.task.TaskStatus;
 import tallygate.gateway.task.WaitReason;
@@ -42,6 +43,7 @@ public final class BookingFixture implements BookingContext {
         String route;
         TaskStatus status = TaskStatus.PENDING;
         WaitReason waitReason = WaitReason.NONE;
+        Suspicion suspicion = Suspicion.NONE;
         Duration delay = Duration.ZERO;
         int attempts;
         boolean isUncertain;
@@ -62,6 +64,7 @@ public final class BookingFixture implements BookingContext {
             var progress = new PaymentTask.Progress(
                     status,
                     waitReason,
+                    suspicion,
                     attempts,
                     attempts,
                     isUncertain || status == TaskStatus.PROCESSING,

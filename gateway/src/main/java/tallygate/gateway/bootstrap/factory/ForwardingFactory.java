@@ -18,6 +18,7 @@ import tallygate.config.SuccessConfig;
 import tallygate.gateway.forwarding.ForwardingHandler;
 import tallygate.gateway.forwarding.LateStateHandler;
 import tallygate.gateway.forwarding.RefusalWatch;
+import tallygate.gateway.forwarding.RevokedSignatures;
 import tallygate.gateway.ingest.endpoint.Endpoint;
 import tallygate.gateway.mysql.MySqlStores;
 import tallygate.gateway.runtime.RuntimeContext;
@@ -54,7 +55,12 @@ public final class ForwardingFactory {
                                     doubts204(http))
                             : route.handler();
                     var handler = new ForwardingHandler(
-                            sender, signing(http.resign()), sources, stores.stuckEntries(), runtime.clock());
+                            sender,
+                            signing(http.resign()),
+                            sources,
+                            stores.stuckEntries(),
+                            new RevokedSignatures(stores.discrepancies()),
+                            runtime.clock());
                     return route.withHandler(
                             new LateStateHandler(handler, stores.lateStates(), stores.admin(), stores.discrepancies()));
                 })

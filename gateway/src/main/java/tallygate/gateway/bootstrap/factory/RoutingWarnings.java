@@ -35,6 +35,8 @@ public final class RoutingWarnings {
 
     private static final Pattern REFUND_TYPE = Pattern.compile("(?i)\\*|refund|adjustment");
 
+    private static final String REVOKE_FROM = "revoke-from";
+
     private RoutingWarnings() {}
 
     public static List<Problem> of(GatewayConfig config, EndpointBindings bindings) {
@@ -52,6 +54,19 @@ public final class RoutingWarnings {
                                 "has a Stripe API key, which verifies no webhook. Use the webhook endpoint's"
                                         + " signing secret, which starts with whsec_"));
             }
+            bindings.provider(endpoint.name()).stream()
+                    .flatMap(provider -> provider.keys().stream())
+                    .filter(key -> !key.id().equals(key.slot())
+                            && EndpointBindings.credentials(endpoint)
+                                    .byId(REVOKE_FROM)
+                                    .containsKey(key.slot()))
+                    .forEach(key -> warnings.add(endpoint.credentials()
+                            .problem(
+                                    REVOKE_FROM,
+                                    "names a key by its position " + key.slot()
+                                            + ", so it would revoke another key that takes that place; name it by its"
+                                            + " id, \""
+                                            + key.id() + "\"")));
             unheardRefunds(endpoint, config)
                     .ifPresent(text -> warnings.add(endpoint.credentials().problem("route", text)));
             for (RouteConfig route : config.routes().values()) {

@@ -3,6 +3,7 @@ package tallygate.gateway.bootstrap.jobs;
 import java.time.Duration;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import tallygate.config.GatewayConfig;
@@ -19,7 +20,6 @@ import tallygate.gateway.bootstrap.factory.SelectionFactory;
 import tallygate.gateway.mysql.ClockRepair;
 import tallygate.gateway.mysql.MySqlStores;
 import tallygate.gateway.operations.BulkRetryRunner;
-import tallygate.gateway.operations.RevocationStore;
 import tallygate.gateway.order.PaymentList;
 import tallygate.gateway.payment.LedgerState;
 import tallygate.gateway.runtime.BackgroundJob;
@@ -35,8 +35,6 @@ public final class MaintenanceJobs implements AutoCloseable {
     private static final Duration AUDIT_INTERVAL = Duration.ofMillis(500);
 
     private static final int AUDIT_BATCH = 1_000;
-    private static final Duration REVOCATION_INTERVAL = Duration.ofMillis(500);
-    private static final int REVOCATION_BATCH = 500;
     private static final Duration POLL_INTERVAL = Duration.ofSeconds(30);
     private static final Duration SUMMARY_INTERVAL = Duration.ofMinutes(5);
     private static final Duration SUMMARY_PAUSE = Duration.ofMillis(100);
@@ -95,8 +93,9 @@ public final class MaintenanceJobs implements AutoCloseable {
     /**
      * @param incarnation identifies this node in leases
      * @param isLoadingHistory suspends the check for unreconciled payments
+     * @param releaseQueued see {@link RevocationJob}
      */
-    public void start(long incarnation, BooleanSupplier isLoadingHistory) {
+    public void start(long incarnation, BooleanSupplier isLoadingHistory, Consumer<Set<String>> releaseQueued) {
         startStorageJobs();
         startReconciliationJobs(isLoadingHistory);
         startAuditJobs();
@@ -118,12 +117,8 @@ public final class MaintenanceJobs implements AutoCloseable {
                 "stuck-entries",
                 StuckEntriesJob.INTERVAL,
                 () -> stuck.run() ? NextRun.NOW : NextRun.after(StuckEntriesJob.INTERVAL));
-        RevocationStore revocations = stores.revocations();
         jobs.schedulePaced(
-                "key-revocation",
-                REVOCATION_INTERVAL,
-                () -> NextRun.after(
-                        revocations.step(REVOCATION_BATCH) ? REVOCATION_INTERVAL.dividedBy(4) : REVOCATION_INTERVAL));
+                "key-revocation", RevocationJob.INTERVAL, new RevocationJob(stores.revocations(), releaseQueued)::run);
     }
 
     private Set<String> synchronousRoutes() {

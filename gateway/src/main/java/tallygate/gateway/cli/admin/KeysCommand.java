@@ -10,6 +10,7 @@ import java.util.Map;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
+import tallygate.gateway.admin.api.TaskView;
 import tallygate.gateway.admin.web.LocalUrls;
 import tallygate.gateway.cli.support.AdminApiMixin;
 import tallygate.gateway.cli.support.Table;
@@ -96,7 +97,35 @@ public final class KeysCommand {
         return String.join("\n  ", lines);
     }
 
+    private static String suspects(JsonNode suspects) {
+        List<String> lines = new ArrayList<>();
+        if (!suspects.path("sagas").isEmpty()) {
+            lines.add(message("keys.suspect-sagas"));
+            lines.add(new Table().fields("saga", "sagaType", "bizId", "task").rows(suspects.path("sagas")) + "\n");
+        }
+        JsonNode deliveries = suspects.path("deliveries");
+        lines.add(new Table()
+                .column("task", task -> task.path("id").asText())
+                .column("storedAt", task -> task.path("createdAt").asText())
+                .fields("eventId", "bizId")
+                .amount(Money::text)
+                .fields("eventType", "route")
+                .column(
+                        "status",
+                        task -> task.path("waits").asText().equals("held")
+                                ? "held"
+                                : TaskView.statusName(task.path("status").asText()))
+                .rows(deliveries));
+        lines.add(message(
+                suspects.path("hasMore").asBoolean() ? "keys.suspects-more" : "keys.suspects", deliveries.size()));
+        return String.join("\n", lines);
+    }
+
+    /** After a revocation, only what awaits a verdict matters. */
     private static String callbacks(JsonNode response) {
+        if (response.hasNonNull("suspects")) {
+            return suspects(response.path("suspects"));
+        }
         return new Table()
                         .fields("task", "storedAt", "eventId", "bizId")
                         .amount(Money::text)

@@ -78,8 +78,10 @@ final class LedgerVerifyCommand implements Callable<Integer> {
             lines.add(describe(found));
             String payment = found.path("payment").asText();
             String order = found.path("orderId").asText();
-            lines.add("  "
-                    + gateway.command("ledger", "rebuild", payment, "--order", order, "--reason", "ledger verify"));
+            if (found.path("isDamaged").asBoolean(true)) {
+                lines.add("  "
+                        + gateway.command("ledger", "rebuild", payment, "--order", order, "--reason", "ledger verify"));
+            }
         }
         lines.add(message(
                 "ledger.verified",

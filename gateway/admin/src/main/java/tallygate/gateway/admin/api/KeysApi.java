@@ -18,16 +18,20 @@ import tallygate.gateway.admin.web.ProblemException;
 import tallygate.gateway.identity.Permission;
 import tallygate.gateway.ingest.keys.KeyService;
 import tallygate.gateway.ingest.keys.KeyTrial;
+import tallygate.gateway.operations.RevocationStore;
 
 /** Lists endpoint keys and their usage, and tests new keys on stored traffic. Never returns key material. */
 public final class KeysApi {
     private static final int TASKS_SCANNED = 10_000;
+    private static final int REVOCATIONS_MAX = 200;
 
     private final KeyService keyService;
+    private final RevocationStore revocations;
     private final Function<String, Binding> candidateKeys;
 
     /** @param candidateKeys binds an endpoint from the file on disk, which may not be loaded yet */
-    public KeysApi(KeyService keyService, Function<String, Binding> candidateKeys) {
+    public KeysApi(KeyService keyService, Function<String, Binding> candidateKeys, RevocationStore revocations) {
+        this.revocations = revocations;
         this.keyService = keyService;
         this.candidateKeys = candidateKeys;
     }
@@ -68,7 +72,33 @@ public final class KeysApi {
         }
     }
 
-    public record Signed(String endpoint, String key, List<SignedView> callbacks) {}
+    /** @param suspects absent unless the endpoint has had a revocation */
+    public record Signed(String endpoint, String key, List<SignedView> callbacks, Optional<SuspectsView> suspects) {}
+
+    /**
+     * What the endpoint received under a revoked key, and nobody has released, rejected or voided.
+     *
+     * @param deliveries delivered or not, whichever key signed them; unfinished ones first
+     * @param hasMore further ones follow once some of these are released
+     * @param sagas those that may still go forward, and that a suspect has started or paid
+     */
+    public record SuspectsView(List<TaskView> deliveries, boolean hasMore, List<SuspectSaga> sagas) {
+        static SuspectsView of(RevocationStore.Suspects suspects) {
+            return new SuspectsView(
+                    suspects.tasks().stream().map(TaskView::of).toList(),
+                    suspects.hasMore(),
+                    suspects.sagas().stream()
+                            .map(saga -> new SuspectSaga(
+                                    saga.id(),
+                                    saga.type(),
+                                    saga.order(),
+                                    saga.task().toString()))
+                            .toList());
+        }
+    }
+
+    /** @param task the suspect */
+    public record SuspectSaga(String saga, String sagaType, String bizId, String task) {}
 
     /**
      * The result of verifying stored traffic with the keys in the configuration file.
@@ -115,20 +145,31 @@ public final class KeysApi {
                 new Keys(endpoint, held.stream().map(KeyView::of).toList()));
     }
 
+    /** After a revocation the key, or even the endpoint, may have left the configuration. */
     private AdminResponse signed(AdminRequest call) {
         String endpoint = call.path("endpoint");
         String key = call.path("key");
-        List<HeldKey> held = keyService.keys(endpoint).orElseThrow(() -> missing(endpoint));
-        String id = held.stream()
+        Optional<List<HeldKey>> held = keyService.keys(endpoint);
+        Optional<String> id = held.orElse(List.of()).stream()
                 .filter(k -> k.id().equals(key) || k.slot().equals(key))
                 .map(HeldKey::id)
-                .findFirst()
-                .orElseThrow(() -> ProblemException.notFound("error.no-key", endpoint, key));
+                .findFirst();
+        boolean isKnown = id.isPresent()
+                || revocations.list(REVOCATIONS_MAX).stream()
+                        .anyMatch(row ->
+                                row.endpoint().equals(endpoint) && row.key().equals(key));
+        if (!isKnown) {
+            throw held.isEmpty() ? missing(endpoint) : ProblemException.notFound("error.no-key", endpoint, key);
+        }
         List<SignedView> found =
-                keyService.signedBy(endpoint, id, TASKS_SCANNED).orElseThrow(() -> missing(endpoint)).stream()
+                id.flatMap(known -> keyService.signedBy(endpoint, known, TASKS_SCANNED)).orElse(List.of()).stream()
                         .map(SignedView::of)
                         .toList();
-        return AdminResponse.ok(new Signed(endpoint, id, found));
+        return AdminResponse.ok(new Signed(
+                endpoint,
+                id.orElse(key),
+                found,
+                revocations.suspects(endpoint, TASKS_SCANNED).map(SuspectsView::of)));
     }
 
     private AdminResponse tryKeys(AdminRequest call) {

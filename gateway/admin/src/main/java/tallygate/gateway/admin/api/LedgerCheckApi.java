@@ -59,13 +59,15 @@ public final class LedgerCheckApi {
      * A payment that does not add up.
      *
      * @param payment its key, account:id
+     * @param isDamaged false if only a shop may differ, which a rebuild would not change
      */
-    public record DifferingPayment(String payment, String orderId, List<String> details) {
+    public record DifferingPayment(String payment, String orderId, List<String> details, boolean isDamaged) {
         static DifferingPayment of(Difference difference) {
             return new DifferingPayment(
                     difference.payment(),
                     difference.order(),
-                    difference.details().stream().map(Sentence::english).toList());
+                    difference.details().stream().map(Sentence::english).toList(),
+                    difference.isDamage());
         }
     }
 

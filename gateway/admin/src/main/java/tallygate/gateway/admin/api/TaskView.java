@@ -29,6 +29,7 @@ import tallygate.gateway.task.work.ProbeParameter;
  * @param deltaMinor what the receiver books, with its sign; absent until that is known
  * @param paymentId the provider's id of the payment
  * @param namesOrder whether {@code bizId} is the shop's order number
+ * @param suspect it arrived under a revoked key, and nobody has released, rejected or voided it
  */
 public record TaskView(
         String id,
@@ -61,7 +62,8 @@ public record TaskView(
         boolean test,
         OptionalLong deltaMinor,
         Optional<String> paymentId,
-        boolean namesOrder) {
+        boolean namesOrder,
+        boolean suspect) {
 
     /**
      * Duplicates of the stored event.
@@ -112,7 +114,8 @@ public record TaskView(
                 task.payment().isTest(),
                 deltaMinor(task),
                 ProbeParameter.PAYMENT.valueIn(task),
-                ProbeParameter.ORDER.valueIn(task).isPresent());
+                ProbeParameter.ORDER.valueIn(task).isPresent(),
+                task.awaitsVerdict());
     }
 
     private static OptionalLong deltaMinor(TaskRow task) {

@@ -228,7 +228,15 @@ public final class TasksApi {
         if (!isByHand || !seen.status().next().contains(to)) {
             throw ProblemException.conflict("error.invalid-transition", seen.id(), seen.status(), to);
         }
+        if (to == TaskStatus.COMPENSATED && mayBeForgedMoney(seen) && !seen.isHeld()) {
+            throw ProblemException.conflict("error.verdict-first", seen.id());
+        }
         return reported(store.change(new StateChange(seen.id(), seen.status(), to, actor, reason)));
+    }
+
+    /** Resolving such a task would mean "booked by hand", and so keep a forgery in the ledger. */
+    private static boolean mayBeForgedMoney(TaskRow task) {
+        return task.awaitsVerdict() && !task.effectKey().isEmpty();
     }
 
     public sealed interface Released {
@@ -239,7 +247,7 @@ public final class TasksApi {
         record Asked(TaskRow now, long approval) implements Released {}
     }
 
-    /** Makes a held task due now, or requests approval if a revoked key may have signed it. */
+    /** Makes a held task due now. A suspect, held or not, is released only with an approval. */
     public Released release(TaskRow seen, Actor actor, String reason) {
         ChangeResult changed = store.release(seen.id(), actor, reason);
         if (!(changed instanceof ChangeResult.NeedsApproval(TaskRow now))) {

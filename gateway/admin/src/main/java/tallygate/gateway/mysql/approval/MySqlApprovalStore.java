@@ -87,7 +87,8 @@ public final class MySqlApprovalStore implements ApprovalStore {
                 new ReencryptPayloadsHandler(cipher),
                 new ReleaseTasksHandler(),
                 new ResendTaskHandler(),
-                new RevokeKeyHandler(),
+                new RevokeKeyHandler(
+                        endpoint -> adjustments.endpoints().apply(endpoint).isPresent()),
                 new RewrapKeysHandler(cipher),
                 new SettleSagaHandler(),
                 new StartJobHandler(),

@@ -8,11 +8,13 @@ import tallygate.gateway.discrepancy.Sentence;
 import tallygate.gateway.identity.Permission;
 import tallygate.gateway.mysql.audit.AuditSql;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
+import tallygate.gateway.mysql.operations.TaskReopening;
 import tallygate.gateway.mysql.task.AdminSql;
 import tallygate.gateway.operations.Approval;
 import tallygate.gateway.operations.OperatorAction.ReleaseTasks;
 import tallygate.gateway.task.TaskId;
 import tallygate.gateway.task.TaskRow;
+import tallygate.gateway.task.TaskStatus;
 
 /** Releases tasks that a revoked key may have signed, each only in the version that the requester saw. */
 final class ReleaseTasksHandler extends ActionHandler<ReleaseTasks> {
@@ -22,8 +24,8 @@ final class ReleaseTasksHandler extends ActionHandler<ReleaseTasks> {
     /** Task ids named in the summary. The detail lists all of them. */
     private static final int NAMED_MAX = 10;
 
-    private static final String RELEASE =
-            AdminSql.RELEASE + " AND CONCAT(status, '.', lease_epoch, '.', retry_count) = ?";
+    private static final String HAS_FAILED =
+            "SELECT 1 FROM async_task WHERE id = ? AND status = {task.failed} AND payload IS NOT NULL";
     private static final String BEFORE = "on hold";
     private static final String AFTER = "due at once";
 
@@ -67,14 +69,16 @@ final class ReleaseTasksHandler extends ActionHandler<ReleaseTasks> {
     @Override
     public Optional<Change> execute(JdbcSession session, Approved approved) throws SQLException {
         if (approved.target().name().equals(ONE)) {
-            return Change.ifUpdated(session.prepare(RELEASE, approved.task(), approved.detail()), BEFORE, AFTER);
+            return release(session, approved.task(), approved.detail(), approved)
+                    ? Optional.of(new Change(BEFORE, AFTER))
+                    : Optional.empty();
         }
         List<String> lines = approved.detail().lines().toList();
         String after = "approval " + approved.id() + " asked by " + approved.requestedBy() + ": " + AFTER;
         int released = 0;
         for (String line : lines) {
             String[] task = line.split(" ", 2);
-            if (session.update(RELEASE, TaskId.of(task[0]).value(), task[1]) == 1) {
+            if (release(session, TaskId.of(task[0]), task[1], approved)) {
                 AuditSql.write(
                         session,
                         approved.by(),
@@ -84,5 +88,17 @@ final class ReleaseTasksHandler extends ActionHandler<ReleaseTasks> {
         }
         String changed = released == lines.size() ? "" : ", " + (lines.size() - released) + " had changed meanwhile";
         return released == 0 ? Optional.empty() : Optional.of(new Change(BEFORE, released + " " + AFTER + changed));
+    }
+
+    /** A failed task is retried as well, so that a real payment arrives without a further step. */
+    private static boolean release(JdbcSession session, TaskId task, String version, Approved approved)
+            throws SQLException {
+        if (session.update(AdminSql.RELEASE_SUSPECT, task, version) != 1) {
+            return false;
+        }
+        if (session.prepare(HAS_FAILED, task).exists()) {
+            TaskReopening.reopen(session, task, TaskStatus.FAILED, approved.by(), approved.reason());
+        }
+        return true;
     }
 }

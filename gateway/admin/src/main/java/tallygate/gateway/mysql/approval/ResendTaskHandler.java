@@ -6,6 +6,7 @@ import java.util.Optional;
 import tallygate.gateway.discrepancy.Sentence;
 import tallygate.gateway.identity.Permission;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
+import tallygate.gateway.mysql.payment.Corrections;
 import tallygate.gateway.operations.OperatorAction.ResendTask;
 
 /** Makes a delivered task pending again. */
@@ -24,6 +25,12 @@ final class ResendTaskHandler extends ActionHandler<ResendTask> {
 
     @Override
     public Proposal propose(JdbcSession session, ResendTask action) throws SQLException {
+        if (Corrections.isOutdatedWebhook(session, action.task())) {
+            throw refused(
+                    action.task(),
+                    "forwards a webhook whose payment was voided or moved since, and would undo that in the shop;"
+                            + " correct the shop by hand instead");
+        }
         Sentence summary = Sentence.of("effect.resend", action.task())
                 .append(TaskAmounts.summary(session, List.of(action.task())));
         return new Proposal(ActionHandler.onTask(NAME, action.task()), action.version(), summary);
@@ -31,6 +38,9 @@ final class ResendTaskHandler extends ActionHandler<ResendTask> {
 
     @Override
     public Optional<Change> execute(JdbcSession session, Approved approved) throws SQLException {
+        if (Corrections.isOutdatedWebhook(session, approved.task())) {
+            return Optional.empty();
+        }
         return Change.ifUpdated(
                 session.prepare(REOPEN, approved.task(), approved.detail()),
                 "version=" + approved.detail(),

@@ -4,12 +4,14 @@ import java.sql.SQLException;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import tallygate.gateway.discrepancy.Sentence;
 import tallygate.gateway.identity.Permission;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
 import tallygate.gateway.mysql.jdbc.Params;
 import tallygate.gateway.operations.Approval;
 import tallygate.gateway.operations.OperatorAction.RevokeKey;
+import tallygate.gateway.task.TaskIds;
 
 /** Starts a key revocation, which a background job carries out. */
 final class RevokeKeyHandler extends ActionHandler<RevokeKey> {
@@ -21,12 +23,31 @@ final class RevokeKeyHandler extends ActionHandler<RevokeKey> {
                 GREATEST(0, TIMESTAMPDIFF(MICROSECOND, '2020-01-01 00:00:00', CAST(? AS DATETIME(3))) DIV 1000) << 22, ?)
         """;
 
-    RevokeKeyHandler() {
+    private static final String IS_FUTURE =
+            "SELECT 1 FROM DUAL WHERE CAST(? AS DATETIME(3)) > UTC_TIMESTAMP(3) + INTERVAL 1 MINUTE";
+
+    private static final String ANY_TASK =
+            "SELECT 1 FROM async_task FORCE INDEX (PRIMARY) WHERE id >= ? AND endpoint = ? LIMIT 1";
+
+    private final Predicate<String> isConfigured;
+
+    RevokeKeyHandler(Predicate<String> isConfigured) {
         super(RevokeKey.class, List.of(NAME), Permission.CONFIGURE);
+        this.isConfigured = isConfigured;
     }
 
     @Override
-    public Proposal propose(JdbcSession session, RevokeKey action) {
+    public Proposal propose(JdbcSession session, RevokeKey action) throws SQLException {
+        if (session.prepare(IS_FUTURE, Params.text(action.from())).exists()) {
+            throw refused(action.from() + " is in the future, so no delivery would be held; check its time zone");
+        }
+        // An endpoint may have been removed from the configuration because of the leak.
+        if (!isConfigured.test(action.endpoint())
+                && !session.prepare(ANY_TASK, TaskIds.firstOf(action.from()), action.endpoint())
+                        .exists()) {
+            throw refused("there is no endpoint " + action.endpoint() + ", and no delivery since " + action.from()
+                    + " has that name; check its spelling");
+        }
         return new Proposal(
                 new Approval.Action(NAME, "endpoint", action.endpoint()),
                 action.key() + SEPARATOR + action.from(),

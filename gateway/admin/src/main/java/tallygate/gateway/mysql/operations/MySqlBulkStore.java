@@ -12,7 +12,7 @@ import tallygate.gateway.mysql.jdbc.JdbcSession;
 import tallygate.gateway.mysql.jdbc.Params;
 import tallygate.gateway.mysql.jdbc.TextColumns;
 import tallygate.gateway.mysql.jdbc.Transactor;
-import tallygate.gateway.mysql.task.AdminSql;
+import tallygate.gateway.mysql.payment.Corrections;
 import tallygate.gateway.operations.BulkJob;
 import tallygate.gateway.operations.BulkStore;
 import tallygate.gateway.task.TaskId;
@@ -228,23 +228,13 @@ public final class MySqlBulkStore implements BulkStore {
         Item item = next.get();
         Optional<TaskStatus> before = session.prepare(LOCK_TASK, item.task(), item.epoch(), item.epoch())
                 .first(row -> TaskStatus.of(row.getInt("status")));
-        int pending = TaskStatus.PENDING.code();
-        boolean isSent = before.isPresent()
-                && session.update(
-                                AdminSql.CHANGE,
-                                pending,
-                                pending,
-                                item.task(),
-                                before.get().code())
-                        == 1;
+        var task = new TaskId(item.task());
+        boolean isSent = before.isPresent() && !Corrections.isOutdatedWebhook(session, task);
         AdminCodes.BulkItem state = isSent ? AdminCodes.BulkItem.SENT : AdminCodes.BulkItem.SKIPPED;
         session.update(SET_ITEM_STATE, state.ordinal(), job, item.seq());
         if (isSent) {
-            String action = before.get() == TaskStatus.SUCCESS ? "task-force" : "task-reopen";
             String reason = "job " + job + ": " + requester.get().reason();
-            var entry = new AuditSql.Entry(
-                    action, "task", Long.toString(item.task()), "status=" + before.get(), "status=PENDING", reason);
-            AuditSql.write(session, requester.get().actor(), entry);
+            TaskReopening.reopen(session, task, before.get(), requester.get().actor(), reason);
         }
         return true;
     }

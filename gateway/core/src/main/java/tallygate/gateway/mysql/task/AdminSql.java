@@ -10,7 +10,7 @@ public final class AdminSql {
                t.provider_txn_id, t.amount_minor, t.currency, t.effect_key, t.effect_of, t.status, t.retry_count,
                t.attempts, t.crashes, t.next_retry_time, t.lease_owner, t.lease_epoch, t.wait_reason, t.last_error,
                t.last_outcome, t.created_at, t.updated_at, t.overlong, f.effect_key AS carrier_key, f.overlong AS carrier_overlong,
-               t.payment_flags, t.payment_facts, f.status AS carrier_status, f.payment_flags AS carrier_flags
+               t.payment_flags, t.payment_facts, t.suspect, f.status AS carrier_status, f.payment_flags AS carrier_flags
           FROM async_task t
           LEFT JOIN async_task f ON f.id = t.effect_of
         """;
@@ -31,14 +31,17 @@ public final class AdminSql {
             + ", payment_flags, payment_facts FROM async_task WHERE id = ? AND payload IS NOT NULL";
 
     /**
-     * Only a task that ends while it is held keeps {@code AWAITS_BOOKING}, by which the ledger tells a rejection from
-     * "booked by hand". Assignments take effect from left to right.
+     * Only a task that ends while it is held has {@code AWAITS_BOOKING}, by which the ledger tells a rejection from
+     * "booked by hand". A suspect gets the flag only now. Assignments take effect from left to right.
      */
     public static final String CHANGE = """
         UPDATE async_task
            SET status = ?, retry_count = IF(? = {task.pending}, 0, retry_count), crashes = 0,
-               payment_flags = IF(status = {task.compensated} AND wait_reason <> {wait.held},
-                                  payment_flags & ~{flag.awaits_booking}, payment_flags),
+               payment_flags = CASE WHEN status <> {task.compensated} THEN payment_flags
+                                    WHEN wait_reason <> {wait.held} THEN payment_flags & ~{flag.awaits_booking}
+                                    WHEN suspect = {suspicion.suspect} AND payment_flags & {flag.ledger} <> 0
+                                         THEN payment_flags | {flag.awaits_booking}
+                                    ELSE payment_flags END,
                wait_reason = {wait.none},
                next_retry_time = UTC_TIMESTAMP(3), updated_at = UTC_TIMESTAMP(3), %s
          WHERE id = ? AND status = ?
@@ -57,6 +60,19 @@ public final class AdminSql {
         UPDATE async_task
            SET wait_reason = {wait.none}, next_retry_time = UTC_TIMESTAMP(3), updated_at = UTC_TIMESTAMP(3), %s
          WHERE id = ? AND status = {task.pending} AND wait_reason = {wait.held}
+        """.formatted(WorkSql.RECHECK);
+
+    /**
+     * An operator's verdict that a task which may be forged is real. It also ends a hold. The second parameter is the
+     * {@code status.epoch.retries} that the operator saw.
+     */
+    public static final String RELEASE_SUSPECT = """
+        UPDATE async_task
+           SET suspect = {suspicion.released}, updated_at = UTC_TIMESTAMP(3), %s,
+               next_retry_time = IF(wait_reason = {wait.held}, UTC_TIMESTAMP(3), next_retry_time),
+               wait_reason = IF(wait_reason = {wait.held}, {wait.none}, wait_reason)
+         WHERE id = ? AND CONCAT(status, '.', lease_epoch, '.', retry_count) = ?
+           AND (suspect = {suspicion.suspect} OR status = {task.pending} AND wait_reason = {wait.held})
         """.formatted(WorkSql.RECHECK);
 
     /** Whether a lane has more than n tasks in a status, using the index without materialising rows. */

@@ -24,8 +24,10 @@ import tallygate.gateway.mysql.jdbc.Row;
 import tallygate.gateway.mysql.jdbc.SqlErrorClassifier;
 import tallygate.gateway.mysql.jdbc.TextColumns;
 import tallygate.gateway.task.LeasedTask;
+import tallygate.gateway.task.NewTask;
 import tallygate.gateway.task.PaymentInfo;
 import tallygate.gateway.task.StoreException;
+import tallygate.gateway.task.Suspicion;
 import tallygate.gateway.task.TaskId;
 import tallygate.gateway.task.TaskStatus;
 import tallygate.gateway.task.work.Ordering;
@@ -254,7 +256,10 @@ public final class ClaimTransaction {
     /** @param seen also counts the rows that cannot run */
     private record LaneScan(List<LeasedRows.Claimed> runnable, int seen) {}
 
-    /** Locks a lane's due tasks. It parks those that cannot be read, and moves unbooked ones to the booking lane. */
+    /**
+     * Locks a lane's due tasks. It parks those that cannot be read, moves unbooked ones to the booking lane, and holds
+     * suspects. Every retry, resend and replay passes here.
+     */
     private LaneScan lockLane(JdbcSession session, Scope scope, LaneIds.Lane lane, int limit) throws SQLException {
         Params params = session.prepare(scope.withUsableHint(WorkSql.CLAIM))
                 .add(scope.request().status())
@@ -265,6 +270,7 @@ public final class ClaimTransaction {
         List<LeasedRows.Claimed> runnable = new ArrayList<>();
         Map<Long, String> unreadable = new HashMap<>();
         List<Long> unbooked = new ArrayList<>();
+        List<TaskId> suspects = new ArrayList<>();
         try (ResultSet rows = params.query()) {
             while (rows.next()) {
                 seen++;
@@ -273,6 +279,8 @@ public final class ClaimTransaction {
                             LeasedRows.read(rows, scope.request().addedCrashes(), cipher);
                     if (row.needsBooking()) {
                         unbooked.add(row.task().lease().id().value());
+                    } else if (row.task().suspicion() == Suspicion.SUSPECT) {
+                        suspects.add(row.id());
                     } else {
                         runnable.add(row);
                     }
@@ -283,7 +291,21 @@ public final class ClaimTransaction {
         }
         park(session, scope.request(), unreadable);
         leaveToLedger(session, scope.request(), unbooked);
+        hold(session, scope.request(), suspects);
         return new LaneScan(runnable, seen);
+    }
+
+    private static void hold(JdbcSession session, Request request, List<TaskId> suspects) throws SQLException {
+        int held = Batches.updateAll(
+                session,
+                WorkSql.HOLD_SUSPECTS,
+                suspects,
+                NewTask.Start.Held.WAIT,
+                WorkSql.UNDER_REVOKED_KEY,
+                request.status());
+        if (held != suspects.size()) {
+            throw new IllegalStateException("suspects changed under their lock");
+        }
     }
 
     private static void leaveToLedger(JdbcSession session, Request request, List<Long> tasks) throws SQLException {

@@ -17,6 +17,7 @@ import tallygate.gateway.task.LastOutcome;
 import tallygate.gateway.task.Lease;
 import tallygate.gateway.task.LeasedTask;
 import tallygate.gateway.task.PaymentInfo;
+import tallygate.gateway.task.Suspicion;
 import tallygate.gateway.task.TaskContent;
 import tallygate.gateway.task.TaskId;
 import tallygate.gateway.task.TaskSubject;
@@ -79,7 +80,9 @@ public final class LeasedRows {
                 Duration.ofMillis(row.getLong(19) / 1000),
                 new String(RowValues.bytes(row, 30), StandardCharsets.UTF_8),
                 held.request(),
-                held.content());
+                held.content(),
+                Suspicion.of(row.getInt(35)),
+                false);
         return new Claimed(task, Params.instant(row, 20), row.getLong(12));
     }
 

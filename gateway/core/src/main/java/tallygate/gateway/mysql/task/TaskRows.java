@@ -19,6 +19,7 @@ import tallygate.gateway.task.LastOutcome;
 import tallygate.gateway.task.PaymentInfo;
 import tallygate.gateway.task.PaymentInfo.Flag;
 import tallygate.gateway.task.StoreException;
+import tallygate.gateway.task.Suspicion;
 import tallygate.gateway.task.TaskContent;
 import tallygate.gateway.task.TaskId;
 import tallygate.gateway.task.TaskRow;
@@ -100,6 +101,7 @@ public final class TaskRows {
                 row.getLong("lease_owner"),
                 row.getInt("lease_epoch"),
                 WaitReason.of(row.getInt("wait_reason")),
+                Suspicion.of(row.getInt("suspect")),
                 row.text("last_error"),
                 row.instant("created_at"),
                 row.instant("updated_at"),

@@ -28,7 +28,7 @@ public final class WorkSql {
                effect_of, amount_minor, currency, retry_count, attempts, crashes, created_at,
                TIMESTAMPDIFF(MICROSECOND, created_at, UTC_TIMESTAMP(3)), next_retry_time, request_method,
                request_scheme, request_authority, request_target, request_headers, remote_address, payload, content,
-               overlong, status_url, payload_key, payment_flags, payment_facts, last_outcome
+               overlong, status_url, payload_key, payment_flags, payment_facts, last_outcome, suspect
           FROM async_task FORCE INDEX (k_due)
          WHERE status = ? AND lane = ? AND next_retry_time <= UTC_TIMESTAMP(3)
            AND next_retry_time >= CAST(? AS DATETIME(3))
@@ -100,6 +100,22 @@ public final class WorkSql {
     public static final String RECHECK =
             "link_due = IF(payment_flags & %d <> 0 OR effect_key IS NOT NULL, UTC_TIMESTAMP(3), link_due)"
                     .formatted(Flag.LEDGER.bit());
+
+    /**
+     * Assignments that hold a suspect; the parameters are the wait and the error. The hold is no verdict, so it sets no
+     * flag, and the ledger looks only at a task that is not booked yet or is voided.
+     */
+    public static final String HOLD_SUSPECT = """
+        last_outcome = IF(status = {task.processing}, {outcome.unknown}, last_outcome), status = {task.pending}, lease_owner = 0,
+        wait_reason = {wait.held}, next_retry_time = UTC_TIMESTAMP(3) + INTERVAL ? MICROSECOND, last_error = ?, updated_at = UTC_TIMESTAMP(3),
+        link_due = IF(payment_flags & ({flag.awaits_booking} | {flag.voided}) <> 0, UTC_TIMESTAMP(3), link_due)
+        """;
+
+    /** The last error of a suspect that something other than the revocation's own scan has held. */
+    public static final String UNDER_REVOKED_KEY = "received under a revoked key";
+
+    static final MultiRowSql HOLD_SUSPECTS = MultiRowSql.of(
+            "UPDATE async_task FORCE INDEX (PRIMARY) SET " + HOLD_SUSPECT + " WHERE status = ? AND id IN ((…))", "?");
 
     /** Parks a task that cannot be decrypted, without using an attempt. */
     static final String PARK_UNREADABLE = """

@@ -151,11 +151,12 @@ public final class MySqlAdminStore implements AdminStore {
             if (seen.isEmpty()) {
                 return new ChangeResult.Missing();
             }
-            if (seen.get().status() != TaskStatus.PENDING || seen.get().waitReason() != WaitReason.HELD) {
-                return new ChangeResult.Stale(find(session, id).orElseThrow());
+            TaskRow task = find(session, id).orElseThrow();
+            if (task.awaitsVerdict() || (task.isHeld() && releaseCheck.needsApproval(session, id))) {
+                return new ChangeResult.NeedsApproval(task);
             }
-            if (releaseCheck.needsApproval(session, id)) {
-                return new ChangeResult.NeedsApproval(find(session, id).orElseThrow());
+            if (!task.isHeld()) {
+                return new ChangeResult.Stale(task);
             }
             int changed = session.update(AdminSql.RELEASE, id);
             return auditChange(session, changed, id, seen.get(), actor, "task-release", reason);

@@ -16,7 +16,7 @@ public sealed interface ChangeResult {
     /** Retention has removed the payload, so the task cannot run again. Nothing was written. */
     record Emptied(TaskRow now) implements ChangeResult {}
 
-    /** The task is held because of a revoked key and needs a second operator's approval. Nothing was written. */
+    /** A revoked key may have signed the task, so its release needs approval. Nothing was written. */
     record NeedsApproval(TaskRow now) implements ChangeResult {}
 
     /** There is no such task. */

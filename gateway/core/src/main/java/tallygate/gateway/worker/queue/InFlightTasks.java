@@ -14,6 +14,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.IntSupplier;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -331,6 +332,21 @@ public final class InFlightTasks {
         unstarted.addAll(routeQueues.takeWaiting());
         unstarted.forEach(inFlight -> inFlight.phase = InFlightTask.Phase.COMPLETING);
         return List.copyOf(unstarted);
+    }
+
+    /** Removes the matching tasks that have not started. The caller releases their leases. */
+    public synchronized List<InFlightTask> takeQueued(Predicate<LeasedTask> matches) {
+        List<InFlightTask> queued = held.values().stream()
+                .filter(inFlight -> inFlight.phase == InFlightTask.Phase.WAITING && matches.test(inFlight.task()))
+                .toList();
+        List<InFlightTask> taken = new ArrayList<>();
+        for (InFlightTask inFlight : queued) {
+            if (crashSuspects.remove(inFlight) || inFlight.routeQueue.waiting.remove(inFlight)) {
+                inFlight.phase = InFlightTask.Phase.COMPLETING;
+                taken.add(inFlight);
+            }
+        }
+        return taken;
     }
 
     public synchronized void awaitIdle(Duration timeout) throws InterruptedException {

@@ -11,6 +11,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicLong;
@@ -129,6 +130,14 @@ final class BookingTransaction {
      * @throws StoreException REFUSED if the payment cannot be booked
      */
     static Payment dryRun(JdbcSession session, boolean locks, PaymentTask task) throws SQLException {
+        return tryDryRun(session, locks, task)
+                .orElseThrow(() -> new StoreException(
+                        StoreException.Kind.REFUSED,
+                        "the payment of task " + task.id() + " is damaged; rebuild it first"));
+    }
+
+    /** Empty if the payment cannot be booked. */
+    static Optional<Payment> tryDryRun(JdbcSession session, boolean locks, PaymentTask task) throws SQLException {
         var unused = new AtomicLong();
         var booking = new BookingTransaction(
                 session, locks, BookingContext.NONE, () -> new TaskId(unused.incrementAndGet()), PayloadReader.NONE);
@@ -138,10 +147,7 @@ final class BookingTransaction {
                 .map(BookingResult::payment)
                 .filter(payment -> payment.members().stream()
                         .anyMatch(member -> member.task().equals(task.id())))
-                .findFirst()
-                .orElseThrow(() -> new StoreException(
-                        StoreException.Kind.REFUSED,
-                        "the payment of task " + task.id() + " is damaged; rebuild it first"));
+                .findFirst();
     }
 
     /**

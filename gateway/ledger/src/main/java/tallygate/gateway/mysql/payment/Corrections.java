@@ -15,6 +15,7 @@ import tallygate.gateway.mysql.task.LaneIds;
 import tallygate.gateway.payment.Correction;
 import tallygate.gateway.payment.Payment;
 import tallygate.gateway.payment.PaymentTask;
+import tallygate.gateway.payment.plan.PluginRule;
 import tallygate.gateway.task.PaymentInfo;
 import tallygate.gateway.task.StoreException;
 import tallygate.gateway.task.TaskId;
@@ -73,6 +74,22 @@ public final class Corrections {
                 .addAll(id, task.get().info().flags())
                 .update();
         return changed == 1;
+    }
+
+    /**
+     * Whether the task forwards a webhook that {@link PluginRule} keeps from its shop, also because of a correction that
+     * is not booked yet. Takes no lock on the payment: a later correction cancels the task.
+     */
+    public static boolean isOutdatedWebhook(JdbcSession session, TaskId id) throws SQLException {
+        for (PaymentTask task : PaymentTaskRows.withoutPayloads(session).read(List.of(id))) {
+            if (task.info().forwardsOriginal() && !task.info().isFromEarlierVersion()) {
+                return BookingTransaction.tryDryRun(session, false, task)
+                        .filter(payment ->
+                                new PluginRule(payment).isOutdated(task.event().id()))
+                        .isPresent();
+            }
+        }
+        return false;
     }
 
     /** Changes with the payment's entries and with every correction, even one that the ledger has not booked yet. */

@@ -23,6 +23,7 @@ import tallygate.gateway.mysql.jdbc.Row;
 import tallygate.gateway.payment.Payment;
 import tallygate.gateway.payment.PaymentTask;
 import tallygate.gateway.payment.check.PaymentCheck;
+import tallygate.gateway.payment.check.UnreportedCorrections;
 import tallygate.gateway.payment.query.LedgerStore.Cursor;
 import tallygate.gateway.payment.query.Period;
 import tallygate.gateway.payment.query.StoredEntry;
@@ -124,6 +125,8 @@ final class LedgerScreen {
         try {
             return PaymentCheck.differences(payment, rows, tasks, List.of()).isEmpty()
                     && PaymentCheck.lostHandBookings(payment, bookings, tasks.found())
+                            .isEmpty()
+                    && UnreportedCorrections.of(payment, tasks.found(), bookings, true)
                             .isEmpty();
         } catch (RuntimeException _) {
             return false;

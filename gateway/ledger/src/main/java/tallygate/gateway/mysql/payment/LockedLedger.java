@@ -10,13 +10,20 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import tallygate.gateway.discrepancy.DiscrepancyFinding;
+import tallygate.gateway.discrepancy.DiscrepancyStore;
 import tallygate.gateway.discrepancy.Sentence;
 import tallygate.gateway.ledger.Fact;
+import tallygate.gateway.ledger.HandBooking;
+import tallygate.gateway.mysql.jdbc.Batches;
 import tallygate.gateway.mysql.jdbc.IdColumns;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
+import tallygate.gateway.mysql.jdbc.MultiRowSql;
 import tallygate.gateway.payment.Payment;
 import tallygate.gateway.payment.PaymentTask;
 import tallygate.gateway.payment.check.PaymentCheck;
+import tallygate.gateway.payment.check.UnreportedCorrections;
+import tallygate.gateway.payment.plan.LedgerFindings;
 import tallygate.gateway.payment.query.LedgerCheckStore.Difference;
 import tallygate.gateway.payment.query.StoredEntry;
 import tallygate.gateway.task.EffectKeys;
@@ -26,6 +33,11 @@ import tallygate.gateway.task.TaskId;
 final class LockedLedger {
     private static final String TASKS_OF_ORDER =
             "SELECT id FROM async_task FORCE INDEX (k_biz) WHERE biz_id = ? ORDER BY id DESC LIMIT 5000";
+
+    private static final MultiRowSql UNDONE_VOIDS = MultiRowSql.of(
+            "SELECT id FROM audit_log FORCE INDEX (k_object) WHERE action = 'void-undo' AND object_type = 'task' AND"
+                    + " object_id IN ((…))",
+            "?");
 
     private final JdbcSession session;
     private final PaymentRows payments;
@@ -54,6 +66,49 @@ final class LockedLedger {
             return Optional.of(
                     new Difference(key, order, List.of(Sentence.of("check.damaged", String.valueOf(e.getMessage())))));
         }
+    }
+
+    /**
+     * Opens the discrepancies that {@link UnreportedCorrections} calls for, and names those that no operator has
+     * resolved. Call it only for a payment that adds up.
+     */
+    Optional<Difference> reportCorrections(DiscrepancyWriter.Opener discrepancies) throws SQLException {
+        Payment payment = payments.payment(key);
+        Map<TaskId, PaymentTask> tasks =
+                PaymentTaskRows.forCheck(session, payment.taskIds()).found();
+        Set<HandBooking> adjustments = new HandBookings(session).ofAdjustments(List.of(payment));
+        List<Sentence> details = new ArrayList<>();
+        String named = order;
+        for (DiscrepancyFinding finding : UnreportedCorrections.of(payment, tasks, adjustments, wasRestored(payment))) {
+            DiscrepancyStore.Opened opened = discrepancies.open(session, finding);
+            if (opened instanceof DiscrepancyStore.Opened.Fresh) {
+                // Booking cancels an outdated webhook that has not been forwarded yet.
+                TaskUpdates.bookAgain(
+                        session,
+                        tasks.values().stream()
+                                .filter(PaymentTask::isOpen)
+                                .map(PaymentTask::id)
+                                .toList());
+            }
+            if (!(opened instanceof DiscrepancyStore.Opened.Settled)) {
+                details.add(Sentence.of(
+                        Difference.SHOP_DIFFERS,
+                        LedgerFindings.undeliveredRoute(finding.reference()),
+                        finding.bizId(),
+                        opened.id()));
+                named = finding.bizId();
+            }
+        }
+        return details.isEmpty() ? Optional.empty() : Optional.of(new Difference(key, named, details));
+    }
+
+    private boolean wasRestored(Payment payment) throws SQLException {
+        return !Batches.list(
+                        session,
+                        UNDONE_VOIDS,
+                        payment.taskIds().stream().map(TaskId::toString).toList(),
+                        row -> row.getLong("id"))
+                .isEmpty();
     }
 
     private Optional<Difference> check(Payment payment) throws SQLException {

@@ -41,7 +41,10 @@ public final class MySqlLedgerCheckStore implements LedgerCheckStore {
 
     private final Transactor database;
 
-    public MySqlLedgerCheckStore(Transactor database) {
+    private final DiscrepancyWriter.Opener discrepancies;
+
+    public MySqlLedgerCheckStore(Transactor database, DiscrepancyWriter.Opener discrepancies) {
+        this.discrepancies = discrepancies;
         this.database = database;
     }
 
@@ -110,7 +113,11 @@ public final class MySqlLedgerCheckStore implements LedgerCheckStore {
 
     @Override
     public Optional<Difference> check(String payment, String order) {
-        return database.transaction("check payment", session -> new LockedLedger(session, payment, order).check());
+        return database.transaction("check payment", session -> {
+            var ledger = new LockedLedger(session, payment, order);
+            Optional<Difference> damage = ledger.check();
+            return damage.isPresent() ? damage : ledger.reportCorrections(discrepancies);
+        });
     }
 
     @Override

@@ -208,6 +208,13 @@ public final class MySqlLedgerStore implements LedgerStore {
                 .first(row -> row.text("payment_key").split(":", 2)[0]);
     }
 
+    /** The distinct payments that have these ids, without damaged ones. */
+    public static List<Payment> intactPayments(JdbcSession session, String account, Collection<String> ids)
+            throws SQLException {
+        return intactPayments(
+                session, ids.stream().map(id -> PaymentRows.key(account, id)).toList());
+    }
+
     /** The distinct payments of these keys of table {@code payment}, without damaged ones. */
     static List<Payment> intactPayments(JdbcSession session, List<String> keys) throws SQLException {
         var rows = new PaymentRows(session, false);

@@ -31,6 +31,7 @@ import tallygate.gateway.payment.check.PaymentCheck;
 import tallygate.gateway.task.EffectKeys;
 import tallygate.gateway.task.PaymentInfo;
 import tallygate.gateway.task.StoreException;
+import tallygate.gateway.task.Suspicion;
 import tallygate.gateway.task.TaskId;
 import tallygate.gateway.task.TaskStatus;
 import tallygate.gateway.task.WaitReason;
@@ -45,7 +46,7 @@ final class PaymentTaskRows {
     private static final String SELECT = """
         SELECT t.id, t.source, t.endpoint, t.provider, t.route, t.lane, t.biz_type, t.biz_id, t.event_id, t.event_type,
                t.provider_txn_id, t.amount_minor, t.currency, COALESCE(t.occurred_at, t.created_at) AS event_time,
-               t.effect_key, t.effect_of, t.status, t.wait_reason, t.lease_epoch, t.attempts, t.overlong,
+               t.effect_key, t.effect_of, t.status, t.wait_reason, t.suspect, t.lease_epoch, t.attempts, t.overlong,
                t.payment_flags, t.payment_facts, t.customer, t.link_due IS NOT NULL AS needs_recheck,
                t.last_error LIKE '%s%%' AS was_deferred, t.last_error <=> '%s' AS has_earlier_hold,
                TIMESTAMPDIFF(MICROSECOND, t.created_at, UTC_TIMESTAMP(3)) AS age,
@@ -239,6 +240,7 @@ final class PaymentTaskRows {
                 new PaymentTask.Progress(
                         status,
                         WaitReason.of(row.getInt("wait_reason")),
+                        Suspicion.of(row.getInt("suspect")),
                         row.getInt("lease_epoch"),
                         row.getInt("attempts"),
                         row.getBoolean("is_uncertain"),

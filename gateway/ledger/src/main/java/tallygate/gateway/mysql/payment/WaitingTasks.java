@@ -4,6 +4,7 @@ import java.sql.SQLException;
 import tallygate.gateway.audit.Actor;
 import tallygate.gateway.mysql.audit.AuditSql;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
+import tallygate.gateway.mysql.task.WorkSql;
 import tallygate.gateway.payment.PaymentTask;
 import tallygate.gateway.payment.hand.HandActions;
 import tallygate.gateway.task.NewTask;
@@ -67,9 +68,7 @@ final class WaitingTasks {
     /** A task that a key revocation passed over, because it was held already, still needs its own approval. */
     private void release(PaymentTask task) throws SQLException {
         if (task.isHeld() && RevokedKeys.isSuspect(session, task.id())) {
-            changed(
-                    task.id(),
-                    session.update(HOLD, "received under a revoked key", NewTask.Start.Held.WAIT, task.id()));
+            changed(task.id(), session.update(HOLD, WorkSql.UNDER_REVOKED_KEY, NewTask.Start.Held.WAIT, task.id()));
         } else {
             changed(task.id(), session.update(END, TaskStatus.PENDING.code(), 0, task.id()));
         }

@@ -70,7 +70,9 @@ public final class LedgerMonitor {
         recheckBefore = open.size() < RECHECKS ? Long.MAX_VALUE : open.getLast().id();
         for (DiscrepancyRow row : open) {
             DiscrepancyFinding found = row.finding();
-            if (store.check(found.reference(), found.bizId()).isEmpty()) {
+            if (store.check(found.reference(), found.bizId())
+                    .filter(LedgerCheckStore.Difference::isDamage)
+                    .isEmpty()) {
                 discrepancies.explain(found.source(), found.reference(), found.kind(), "The payment adds up again.");
             }
         }
@@ -81,7 +83,9 @@ public final class LedgerMonitor {
         return store.claim(scan).map(cursor -> {
             long began = runtime.nanos().getAsLong();
             LedgerCheckStore.Page page = store.check(scan, cursor, Period.ALWAYS);
-            page.differences().forEach(difference -> discrepancies.open(LedgerFindings.differs(difference)));
+            page.differences().stream()
+                    .filter(LedgerCheckStore.Difference::isDamage)
+                    .forEach(difference -> discrepancies.open(LedgerFindings.differs(difference)));
             Duration rest =
                     Duration.ofNanos(Math.min((runtime.nanos().getAsLong() - began) * REST_FACTOR, REST_MAX.toNanos()));
             Duration pause = page.isLast() && rest.compareTo(INTERVAL) < 0 ? INTERVAL : rest;

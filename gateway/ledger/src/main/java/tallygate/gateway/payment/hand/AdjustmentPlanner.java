@@ -26,7 +26,6 @@ import tallygate.gateway.ledger.Report;
 import tallygate.gateway.payment.HandQuestion.Outcome;
 import tallygate.gateway.payment.Payment;
 import tallygate.gateway.payment.PaymentTask;
-import tallygate.gateway.task.PaymentInfo;
 import tallygate.gateway.task.TaskId;
 
 /** Fits a new hand booking to the stored payments, without I/O. */
@@ -151,7 +150,7 @@ public final class AdjustmentPlanner {
         if (twins.isEmpty()) {
             tasks.stream()
                     .filter(task -> !task.info().isIgnored() && !isDelivered(booking, task))
-                    .forEach(task -> actions.resolve(task, PaymentInfo.ByHand.NONE));
+                    .forEach(task -> actions.resolveAdjustment(booking, task));
         } else {
             tasks.forEach(actions::hold);
             new HandAnswers(HandAnswers.Stored.NONE, actions)

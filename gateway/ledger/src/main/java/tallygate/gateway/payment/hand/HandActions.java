@@ -14,6 +14,8 @@ import tallygate.gateway.ledger.HandBooking;
 import tallygate.gateway.payment.HandQuestion;
 import tallygate.gateway.payment.PaymentTask;
 import tallygate.gateway.payment.plan.BookingPlanner;
+import tallygate.gateway.payment.plan.LedgerFindings;
+import tallygate.gateway.payment.plan.PluginRule;
 import tallygate.gateway.task.PaymentInfo;
 import tallygate.gateway.task.TaskId;
 
@@ -49,6 +51,14 @@ public final class HandActions {
 
     void resolve(PaymentTask task, PaymentInfo.ByHand byHand) {
         take(task, task.info().isIgnored() ? Step.RELEASE : Step.RESOLVE, byHand);
+    }
+
+    /** Ends the task of an adjustment that its route does not get. */
+    void resolveAdjustment(HandBooking adjustment, PaymentTask task) {
+        resolve(task, PaymentInfo.ByHand.NONE);
+        if (PluginRule.isLeftToOperator(adjustment, task)) {
+            findings.add(LedgerFindings.unknownToPlugin(task, adjustment));
+        }
     }
 
     /** @param order the one that its movement takes unless the provider names another; may be empty */

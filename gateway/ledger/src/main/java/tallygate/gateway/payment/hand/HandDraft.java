@@ -153,7 +153,7 @@ final class HandDraft {
     void release() {
         for (PaymentTask task : tasks()) {
             if (task.awaitsAnswer() && !AdjustmentPlanner.isDelivered(booking, task)) {
-                actions.resolve(task, PaymentInfo.ByHand.NONE);
+                actions.resolveAdjustment(booking, task);
             } else if (task.awaitsAnswer()) {
                 actions.release(task, "");
             }

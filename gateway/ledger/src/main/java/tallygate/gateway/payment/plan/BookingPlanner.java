@@ -38,6 +38,7 @@ import tallygate.gateway.payment.TaskChange.Action;
 import tallygate.gateway.payment.hand.HandPlanner;
 import tallygate.gateway.task.EffectKeys;
 import tallygate.gateway.task.PaymentInfo;
+import tallygate.gateway.task.Suspicion;
 import tallygate.gateway.task.TaskId;
 
 /**
@@ -97,6 +98,7 @@ public final class BookingPlanner {
         List<Entry> uncorrected =
                 correctsHistory() ? EntryRules.enter(balanceWithoutCaptures(), answered.entries()) : answered.entries();
         facts.correct(this.tasks);
+        facts.widenRejections(this.tasks);
         carryAssignments();
         this.balance = Balance.of(facts.all());
         this.entries = EntryRules.enter(balance, withoutEndedAdjustments(uncorrected));
@@ -208,6 +210,7 @@ public final class BookingPlanner {
             }
         }
         return hasWaitingReversal()
+                || tasks.stream().anyMatch(task -> task.progress().suspicion() != Suspicion.NONE)
                 || newGaps().anyMatch(gap -> taskOf(gap).isEmpty())
                 || entries.subList(before.entries().size(), entries.size()).stream()
                         .anyMatch(entry -> before.facts().stream().anyMatch(old -> old.reports(entry.effect())));
@@ -458,6 +461,24 @@ public final class BookingPlanner {
                         ? fact.reports(effect) && fact.isVoided()
                         : fact.source() == Fact.Source.OPERATOR
                                 && fact.reference().order().equals(entry.order()));
+    }
+
+    PluginRule pluginRule() {
+        return new PluginRule(facts.all(), balance, entries);
+    }
+
+    /** Whether this booking undoes a void or a rejection. */
+    boolean restoresEvent() {
+        return before.facts().stream().anyMatch(old -> old.isVoided() && balance.admits(old.eventId()));
+    }
+
+    /** Whether the effect counts through an event that an operator has yet to release or reject. */
+    boolean awaitsVerdict(EffectKey effect) {
+        return tasks.stream()
+                .anyMatch(task -> task.isSuspect()
+                        && task.isOpen()
+                        && balance.admits(task.event().id())
+                        && task.fact().reports(effect));
     }
 
     /** False for a task that the ledger has created. */

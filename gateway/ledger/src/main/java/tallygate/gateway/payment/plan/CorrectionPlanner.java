@@ -3,12 +3,14 @@ package tallygate.gateway.payment.plan;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import tallygate.gateway.ledger.EffectKey;
 import tallygate.gateway.ledger.Entry;
 import tallygate.gateway.payment.FollowUp;
 import tallygate.gateway.payment.FollowUp.Purpose;
 import tallygate.gateway.payment.Payment;
+import tallygate.gateway.payment.PaymentTask;
 import tallygate.gateway.payment.TaskChange.Action;
 import tallygate.gateway.task.TaskId;
 import tallygate.gateway.task.TaskStatus;
@@ -25,9 +27,11 @@ import tallygate.gateway.task.TaskStatus;
  *   <li>It is running. Nothing is decided until that attempt has ended.
  *   <li>The receiver has certainly not applied it. Both entries on A are dropped, and the route gets only +50.00 on B.
  *   <li>The receiver has applied it, or may have, as after a timeout. The route gets all three entries.
- *   <li>Likewise, but the route cannot take corrections, for example under {@code format: original}. Nothing more is
- *       sent, and a {@code correction-undelivered} discrepancy asks an operator to correct the receiver.
+ *   <li>Likewise, but the route cannot take corrections, for example because it starts sagas. Nothing more is sent,
+ *       and a {@code correction-undelivered} discrepancy asks an operator to correct the receiver.
  * </ul>
+ *
+ * <p>A route with {@code format: original} cannot even get +50.00 on B; see {@link PluginRule}.
  *
  * <p>This class plans the reversal. {@link RoutePlanner} plans the replacement, and asks here whether it may be sent.
  */
@@ -39,9 +43,46 @@ final class CorrectionPlanner {
 
     private final List<Entry> leftToOperator = new ArrayList<>();
 
+    /** The entries about which an earlier booking has decided nothing for this route. */
+    private final List<Entry> undecided;
+
     CorrectionPlanner(BookingPlanner payment, RouteTasks route) {
         this.payment = payment;
         this.route = route;
+        this.undecided = payment.entries().stream()
+                .filter(entry -> !route.isDecided(entry.key()))
+                .toList();
+    }
+
+    /** Keeps a webhook from a plugin if it names the order that an operator has taken its payment from. */
+    void stopIfMoved(TaskDraft draft) {
+        boolean isRunning = draft.is(TaskStatus.PROCESSING);
+        if (route.isPlugin()
+                && (isRunning || draft.task.isOpen())
+                && !draft.info().isIgnored()
+                && payment.pluginRule().namesAnotherOrder(draft.fact.eventId())) {
+            if (isRunning) {
+                draft.action = Action.RECHECK;
+            } else {
+                draft.cancel();
+            }
+        }
+    }
+
+    /** Applies {@link PluginRule} once the carriers are chosen. What earlier bookings have missed is left to the check. */
+    void leaveWhatNoWebhookSays() {
+        if (!route.isPlugin()) {
+            return;
+        }
+        List<PaymentTask> tasks = route.drafts.stream().map(draft -> draft.task).toList();
+        Predicate<PaymentTask> isCancelled = task ->
+                route.drafts.stream().anyMatch(draft -> draft.task.id().equals(task.id()) && draft.isCancelled());
+        for (Entry entry :
+                payment.pluginRule().entriesToLeave(tasks, isCancelled, route::decision, payment.restoresEvent())) {
+            if (undecided.contains(entry) && !waitsForAttempt(entry.effect())) {
+                leaveToOperator(entry);
+            }
+        }
     }
 
     /** Plans a reversal that is new to the route. If the route never got the reversed entry, nothing is needed. */

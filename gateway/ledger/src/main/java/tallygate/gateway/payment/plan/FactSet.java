@@ -14,6 +14,7 @@ import java.util.stream.Stream;
 import tallygate.callback.Announcement;
 import tallygate.callback.EffectKind;
 import tallygate.callback.PaymentFacts;
+import tallygate.gateway.ledger.Balance;
 import tallygate.gateway.ledger.EffectKey;
 import tallygate.gateway.ledger.Entry;
 import tallygate.gateway.ledger.Fact;
@@ -56,9 +57,27 @@ public final class FactSet {
      * @param isRepetition the event came again after its first task had expired, which changes nothing
      */
     public void update(PaymentTask task, boolean isRepetition) {
-        if (task.info().isFollowUp()) {
-            return;
+        if (!task.info().isFollowUp()) {
+            updateEvent(task, isRepetition);
         }
+        forgedEvent(task)
+                .flatMap(this::find)
+                .filter(fact -> !fact.isVoided())
+                .ifPresent(fact -> put(
+                        fact.with(new Admission(State.VOIDED, fact.admission().carrierEvent()))));
+    }
+
+    /** The event that an operator has rejected on this task. A task that the ledger created brings another's event. */
+    private static Optional<String> forgedEvent(PaymentTask task) {
+        return task.isRejectedAsForged()
+                ? Optional.of(
+                        task.info().isFollowUp()
+                                ? task.info().ledger().sourceEvent()
+                                : task.event().id())
+                : Optional.empty();
+    }
+
+    private void updateEvent(PaymentTask task, boolean isRepetition) {
         Fact known = facts.get(task.event().id());
         if (known == null) {
             Fact fact = withOwnKey(task.fact());
@@ -72,7 +91,7 @@ public final class FactSet {
         boolean isReleased = known.admission().state() == State.HELD
                 && task.progress().trigger() == PaymentTask.Trigger.RECHECK
                 && !task.isHeld();
-        // Whether an event is held or rejected is decided on its main route.
+        // Except for a forgery, whether an event is held or rejected is decided on its main route.
         if (!known.isVoided() && (!isRepetition || isReleased) && !task.info().isOnAdditionalRoute()) {
             Admission before = known.admission();
             fact = fact.with(new Admission(state(task, before.state()), before.carrierEvent()));
@@ -133,6 +152,41 @@ public final class FactSet {
                 voidRestOfMovement(fact);
             }
         }
+    }
+
+    /**
+     * Widens a new rejection to the whole movement if only finished suspects still report that. Example: of three
+     * forged events about one payment, two had been delivered. Nobody would be asked about them, and they would keep
+     * the payment in the ledger.
+     *
+     * @param tasks all of the payment
+     */
+    void widenRejections(List<PaymentTask> tasks) {
+        List<String> rejected = tasks.stream()
+                .flatMap(task -> forgedEvent(task).stream())
+                .filter(event -> stored.stream().noneMatch(old -> old.eventId().equals(event) && old.isVoided()))
+                .toList();
+        for (String event : rejected) {
+            Balance balance = Balance.of(all());
+            find(event).ifPresent(forged -> {
+                List<Fact> rest = all().stream()
+                        .filter(other -> balance.admits(other.eventId()) && forged.isSameMovement(other))
+                        .toList();
+                if (!rest.isEmpty() && rest.stream().allMatch(other -> isFinishedSuspect(other, tasks))) {
+                    put(forged.with(Admission.MOVEMENT_VOIDED));
+                    voidRestOfMovement(forged);
+                }
+            });
+        }
+    }
+
+    private static boolean isFinishedSuspect(Fact fact, List<PaymentTask> tasks) {
+        List<PaymentTask> own = tasks.stream()
+                .filter(task -> task.event().id().equals(fact.eventId()))
+                .toList();
+        return !own.isEmpty()
+                && fact.source() == Fact.Source.WEBHOOK
+                && own.stream().allMatch(task -> task.isSuspect() && !task.isOpen());
     }
 
     /** The void of an adjustment says nothing of the provider's movement, unless the two had already counted as one. */

@@ -10,6 +10,7 @@ import tallygate.gateway.ledger.Conflict;
 import tallygate.gateway.ledger.EffectKey;
 import tallygate.gateway.ledger.Entry;
 import tallygate.gateway.ledger.Fact;
+import tallygate.gateway.ledger.HandBooking;
 import tallygate.gateway.ledger.Money;
 import tallygate.gateway.ledger.OrderReference;
 import tallygate.gateway.ledger.Report;
@@ -34,6 +35,7 @@ public final class LedgerFindings {
     public static final String FOUND_BY_GAP = "announcement";
 
     private static final String UNKNOWN_TYPE_TEXT = "ledger.unknown-type";
+    private static final String UNKNOWN_TO_PLUGIN_TEXT = "ledger.unknown-to-plugin";
     private static final int NAMED_MAX = 3;
 
     private LedgerFindings() {}
@@ -167,27 +169,68 @@ public final class LedgerFindings {
                 Sentence.of("by-hand.voided-with-provider", adjustment.id(), event));
     }
 
-    /** Names the entries that a route could not take. Its amount is their sum, if they share a currency. */
+    /** Names the entries that a route could not take. */
     static DiscrepancyFinding undelivered(PaymentTask task, RouteTasks route, List<Entry> entries) {
+        String name = route.settings.name();
+        boolean isBookedByHand = route.drafts.stream()
+                .anyMatch(draft -> draft.fact.reports(entries.getFirst().effect())
+                        && !draft.handOrder().isEmpty());
+        if (isBookedByHand) {
+            return undelivered(task, name, entries, Sentence.of("by-hand.corrected", name, steps(entries)));
+        }
+        if (route.isPlugin()) {
+            return unknownToPlugin(task, name, entries);
+        }
+        String cause = route.isRemoved
+                ? "ledger.route-removed"
+                : route.settings.isSaga() ? "ledger.route-is-saga" : "ledger.route-does-not-select";
+        return undelivered(
+                task,
+                name,
+                entries,
+                Sentence.of("ledger.correction-undelivered", Sentence.of(cause, name), steps(entries)));
+    }
+
+    /** The shop may or may not have had the webhook, so the operator is asked to compare, not to book the entries. */
+    public static DiscrepancyFinding unknownToPlugin(PaymentTask task, String route, List<Entry> entries) {
+        return undelivered(task, route, entries, Sentence.of(UNKNOWN_TO_PLUGIN_TEXT, route, steps(entries)));
+    }
+
+    /** The same for an adjustment, on the route of one of its tasks. */
+    public static DiscrepancyFinding unknownToPlugin(PaymentTask task, HandBooking adjustment) {
+        Money amount = adjustment
+                .amount()
+                .withMinor(adjustment.effect().sign() * adjustment.amount().minor());
+        String route = task.event().route();
+        Sentence step = Sentence.of(
+                "ledger.entry", amount.text(), adjustment.order(), adjustment.account() + ":" + adjustment.effect());
+        return about(
+                task,
+                UNDELIVERED,
+                route + " adjustment:" + task.id(),
+                adjustment.order(),
+                OptionalLong.of(amount.minor()),
+                amount.currency(),
+                Sentence.of(UNKNOWN_TO_PLUGIN_TEXT, route, step));
+    }
+
+    private static Sentence steps(List<Entry> entries) {
+        return Sentence.clauses(entries.stream()
+                .map(entry -> Sentence.of("ledger.entry", entry.amount().text(), entry.order(), entry.publicKey()))
+                .toList());
+    }
+
+    /** Its amount is the sum of the entries, if they share a currency. */
+    private static DiscrepancyFinding undelivered(
+            PaymentTask task, String route, List<Entry> entries, Sentence detail) {
         Entry first = entries.getFirst();
         String currency = first.amount().currency();
         boolean hasOneCurrency =
                 entries.stream().allMatch(entry -> entry.amount().currency().equals(currency));
-        String cause = route.isRemoved
-                ? "ledger.route-removed"
-                : route.settings.isSaga()
-                        ? "ledger.route-is-saga"
-                        : route.isPassive ? "ledger.route-is-original" : "ledger.route-does-not-select";
-        Sentence steps = Sentence.clauses(entries.stream()
-                .map(entry -> Sentence.of("ledger.entry", entry.amount().text(), entry.order(), entry.publicKey()))
-                .toList());
-        boolean isBookedByHand = route.drafts.stream()
-                .anyMatch(draft ->
-                        draft.fact.reports(first.effect()) && !draft.handOrder().isEmpty());
         return about(
                 task,
                 UNDELIVERED,
-                route.settings.name() + " " + first.key(),
+                route + " " + first.key(),
                 first.order(),
                 hasOneCurrency
                         ? OptionalLong.of(entries.stream()
@@ -195,10 +238,7 @@ public final class LedgerFindings {
                                 .sum())
                         : OptionalLong.empty(),
                 hasOneCurrency ? currency : "",
-                isBookedByHand
-                        ? Sentence.of("by-hand.corrected", route.settings.name(), steps)
-                        : Sentence.of(
-                                "ledger.correction-undelivered", Sentence.of(cause, route.settings.name()), steps));
+                detail);
     }
 
     /** The first entry that {@link #undelivered} has named, from the discrepancy's reference. */

@@ -29,6 +29,7 @@ final class RoutePlanner {
 
     void plan() {
         route.drafts.forEach(this::stopIfVoided);
+        route.drafts.forEach(corrections::stopIfMoved);
         // Reversals come first, because they can free a task for the entry that replaces the reversed one.
         for (Entry entry : payment.entries()) {
             if (entry.isReversal() && !route.isDecided(entry.key())) {
@@ -53,21 +54,25 @@ final class RoutePlanner {
                 reserveKey(position);
             }
         }
+        corrections.leaveWhatNoWebhookSays();
         route.drafts.forEach(scheduler::schedule);
         corrections.report();
     }
 
-    /** A carrier that the receiver may have applied goes on, so that its reversal has something to reverse. */
+    /**
+     * A carrier that the receiver may have applied goes on, so that its reversal has something to reverse. One that
+     * cannot run is cancelled, and repeated by a new task. A plugin gets no reversal, so its webhook always stops.
+     */
     private void stopIfVoided(TaskDraft draft) {
         if (!draft.fact.isVoided()) {
             return;
         }
-        boolean isOpen = draft.is(TaskStatus.PENDING) || draft.is(TaskStatus.FAILED);
+        boolean canGoOn = !draft.task.isHeld() && !draft.task.isSuspect() && !route.isPlugin();
         boolean deliversEntry =
                 draft.isCarrier() && draft.info().isBooked(draft.task.booking().amountMinor());
         if (draft.is(TaskStatus.PROCESSING)) {
             draft.action = Action.RECHECK;
-        } else if (isOpen && (draft.task.isHeld() || !deliversEntry || !draft.mayBeApplied())) {
+        } else if (draft.task.isOpen() && (!canGoOn || !deliversEntry || !draft.mayBeApplied())) {
             draft.cancel();
         }
         // A key that was only reserved is given back, in case the void is undone.
@@ -125,11 +130,34 @@ final class RoutePlanner {
         }
         if (payment.isStanding(entry)) {
             carrier = replaceIfExcluded(carrier, entry.account(), entry.key(), entry.effect());
+            if (isCancelledForgery(carrier)) {
+                replaceForgery(carrier, entry);
+                return;
+            }
         }
         if (!carrier.wasSentWithoutEffect() || carrier.isOwnAttempt()) {
             book(carrier, entry);
         } else {
             deliverAfterEvent(entry, carrier);
+        }
+    }
+
+    private boolean isCancelledForgery(TaskDraft carrier) {
+        return carrier.task.isSuspect() && carrier.fact.isVoided() && carrier.isCancelled() && !route.isPassive;
+    }
+
+    /** The entry stands although its carrier was rejected, because another event reports it too. */
+    private void replaceForgery(TaskDraft carrier, Entry entry) {
+        if (payment.awaitsVerdict(entry.effect())) {
+            return;
+        }
+        carrier.releaseKey();
+        if (route.isRemoved) {
+            corrections.leaveToOperator(entry);
+        } else if (carrier.mayBeApplied()) {
+            payment.deliver(Purpose.REPEAT, entry, route, carrier);
+        } else {
+            payment.deliver(Purpose.DELIVER, entry, route, null);
         }
     }
 

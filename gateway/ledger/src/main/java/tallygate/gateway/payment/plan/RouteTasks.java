@@ -57,8 +57,17 @@ final class RouteTasks {
         return carrier != null && carrier.isLeftToOperator();
     }
 
+    Optional<Carrier> decision(EffectKey key) {
+        return Optional.ofNullable(carriers.get(key));
+    }
+
+    /** Whether it has {@code format: original}; see {@link PluginRule}. */
+    boolean isPlugin() {
+        return isPassive && !scope.equals(Payment.IGNORED);
+    }
+
     Optional<TaskId> carrierId(EffectKey key) {
-        return Optional.ofNullable(carriers.get(key)).flatMap(Carrier::task);
+        return decision(key).flatMap(Carrier::task);
     }
 
     /** Null if the key has no carrier, or that task has expired or takes no part in this booking. */

@@ -31,7 +31,15 @@ public interface LedgerCheckStore {
      * @param payment its key, {@code account:id}
      * @param order an order under which it has rows; may be empty
      */
-    record Difference(String payment, String order, List<Sentence> details) {}
+    record Difference(String payment, String order, List<Sentence> details) {
+        /** The key of a detail that names a {@code correction-undelivered} discrepancy. */
+        public static final String SHOP_DIFFERS = "check.shop-differs";
+
+        /** False if the payment adds up and only a shop may differ from it, which a rebuild would not change. */
+        public boolean isDamage() {
+            return details.stream().anyMatch(detail -> !detail.key().equals(SHOP_DIFFERS));
+        }
+    }
 
     /** @param cursor where the next page starts */
     record Page(List<Difference> differences, String cursor, boolean isLast) {}
@@ -43,7 +51,7 @@ public interface LedgerCheckStore {
     Verified verify(VerifyCursor cursor, Period period);
 
     /**
-     * Checks one page and stores nothing.
+     * Checks one page. It stores nothing but the discrepancies of corrections that a shop has missed, as every check does.
      *
      * @param cursor empty for the first page
      * @throws IllegalArgumentException if the cursor is none of this scan
