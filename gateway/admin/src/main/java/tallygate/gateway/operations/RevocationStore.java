@@ -31,8 +31,9 @@ public interface RevocationStore {
      *
      * @param tasks those without a verdict, delivered or not; unfinished ones first, and then the newest
      * @param hasMore more tasks than the limit are suspect
+     * @param isDone false while a revocation may still find further ones
      */
-    record Suspects(List<TaskRow> tasks, boolean hasMore, List<Saga> sagas) {}
+    record Suspects(List<TaskRow> tasks, boolean hasMore, List<Saga> sagas, boolean isDone) {}
 
     /** A saga that may still go forward, and that a suspect has started or paid. */
     record Saga(String id, String type, String order, TaskId task) {}

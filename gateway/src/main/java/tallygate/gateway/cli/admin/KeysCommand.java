@@ -118,6 +118,9 @@ public final class KeysCommand {
                 .rows(deliveries));
         lines.add(message(
                 suspects.path("hasMore").asBoolean() ? "keys.suspects-more" : "keys.suspects", deliveries.size()));
+        if (!suspects.path("isDone").asBoolean()) {
+            lines.add(message("keys.suspects-running"));
+        }
         return String.join("\n", lines);
     }
 

@@ -81,8 +81,9 @@ public final class KeysApi {
      * @param deliveries delivered or not, whichever key signed them; unfinished ones first
      * @param hasMore further ones follow once some of these are released
      * @param sagas those that may still go forward, and that a suspect has started or paid
+     * @param isDone false while a revocation may still find further ones
      */
-    public record SuspectsView(List<TaskView> deliveries, boolean hasMore, List<SuspectSaga> sagas) {
+    public record SuspectsView(List<TaskView> deliveries, boolean hasMore, List<SuspectSaga> sagas, boolean isDone) {
         static SuspectsView of(RevocationStore.Suspects suspects) {
             return new SuspectsView(
                     suspects.tasks().stream().map(TaskView::of).toList(),
@@ -93,7 +94,8 @@ public final class KeysApi {
                                     saga.type(),
                                     saga.order(),
                                     saga.task().toString()))
-                            .toList());
+                            .toList(),
+                    suspects.isDone());
         }
     }
 

@@ -19,8 +19,7 @@ final class RevokeKeyHandler extends ActionHandler<RevokeKey> {
     private static final String SEPARATOR = " from ";
     private static final String REVOCATION = """
         INSERT INTO key_revocation (endpoint, key_id, from_at, last_id, asked_by)
-        VALUES (?, ?, CAST(? AS DATETIME(3)),
-                GREATEST(0, TIMESTAMPDIFF(MICROSECOND, '2020-01-01 00:00:00', CAST(? AS DATETIME(3))) DIV 1000) << 22, ?)
+        VALUES (?, ?, CAST(? AS DATETIME(3)), ?, ?)
         """;
 
     private static final String IS_FUTURE =
@@ -58,9 +57,14 @@ final class RevokeKeyHandler extends ActionHandler<RevokeKey> {
     public Optional<Change> execute(JdbcSession session, Approved approved) throws SQLException {
         String detail = approved.detail();
         int at = detail.lastIndexOf(SEPARATOR);
-        String from = Params.text(Instant.parse(detail.substring(at + SEPARATOR.length())));
+        Instant from = Instant.parse(detail.substring(at + SEPARATOR.length()));
         Params insert = session.prepare(
-                REVOCATION, approved.target().objectId(), detail.substring(0, at), from, from, approved.requestedBy());
+                REVOCATION,
+                approved.target().objectId(),
+                detail.substring(0, at),
+                Params.text(from),
+                TaskIds.firstOf(from) - 1,
+                approved.requestedBy());
         return Change.ifUpdated(insert, "", detail + ": tasks received since then are put on hold");
     }
 }

@@ -134,7 +134,7 @@ public final class MySqlRevocationStore implements RevocationStore {
         if (window.ids().isEmpty() && !isLast) {
             return false;
         }
-        long after = isLast ? Math.min(run.after(), TaskIds.firstOf(run.lateSince())) : run.after();
+        long after = isLast ? Math.min(run.after(), TaskIds.firstOf(run.lateSince()) - 1) : run.after();
         long last = Math.max(run.after(), window.ids().lastId());
         session.update(MARK, after, last, run.endpoint(), run.after());
         String why =

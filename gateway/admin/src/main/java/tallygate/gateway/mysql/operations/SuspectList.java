@@ -20,9 +20,10 @@ import tallygate.gateway.task.TaskRow;
 
 /** Reads what an operator must check after a key revocation. */
 final class SuspectList {
-    private static final String SPAN =
-            "SELECT MIN(from_at) AS from_at, MAX(last_id) AS last_id FROM key_revocation WHERE endpoint = ? GROUP BY"
-                    + " endpoint";
+    private static final String SPAN = """
+        SELECT MIN(from_at) AS from_at, MAX(last_id) AS last_id, MIN(status = {revocation.done}) AS is_done
+          FROM key_revocation WHERE endpoint = ? GROUP BY endpoint
+        """;
 
     /** Leaves out a sibling that its carrier stands for, and an ignored event that books nothing. */
     private static final String TASKS = AdminSql.tasks("""
@@ -46,13 +47,14 @@ final class SuspectList {
          ORDER BY task
         """;
 
-    private record Span(long firstId, long lastId) {}
+    private record Span(long firstId, long lastId, boolean isDone) {}
 
     private SuspectList() {}
 
     static Optional<Suspects> read(JdbcSession session, String endpoint, int limit) throws SQLException {
         Optional<Span> span = session.prepare(SPAN, endpoint)
-                .first(row -> new Span(TaskIds.firstOf(row.instant("from_at")), row.getLong("last_id")));
+                .first(row -> new Span(
+                        TaskIds.firstOf(row.instant("from_at")), row.getLong("last_id"), row.getBoolean("is_done")));
         if (span.isEmpty()) {
             return Optional.empty();
         }
@@ -63,7 +65,11 @@ final class SuspectList {
         List<Saga> sagas = session.prepare(SAGAS, endpoint, endpoint)
                 .list(row -> new Saga(
                         row.getString("saga_id"), row.getString("saga_type"), row.text("biz_id"), row.taskId("task")));
-        return Optional.of(new Suspects(withoutRejected(session, tasks), found.size() > limit, sagas));
+        return Optional.of(new Suspects(
+                withoutRejected(session, tasks),
+                found.size() > limit,
+                sagas,
+                span.get().isDone()));
     }
 
     /** A task does not show that its event was rejected on another route. */

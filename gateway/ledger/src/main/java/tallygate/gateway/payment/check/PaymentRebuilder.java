@@ -397,8 +397,8 @@ public final class PaymentRebuilder {
     }
 
     /**
-     * A provider's event stays in doubt: under {@code format: original}, the undo of its void sends nothing, so an
-     * operator must hear of it.
+     * A provider's event stays in doubt: under {@code format: original}, an operator may have been asked to make the shop
+     * agree, and must then hear of every later entry.
      */
     private boolean isStoppedAdjustment(PaymentTask task) {
         return task.fact().isAdjustment()
