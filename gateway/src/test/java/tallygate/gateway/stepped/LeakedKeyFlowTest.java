@@ -180,6 +180,23 @@ class LeakedKeyFlowTest {
     }
 
     @Test
+    void aRouteThatSelectsASuspectLaterGetsItOnlyAfterItsRelease() throws Exception {
+        start(CONFIG.replace("    retry:", "    events: ['effect:refunded']\n    retry:"));
+        pay("A");
+        gateway.advance(Duration.ofMinutes(10));
+        assertThat(open()).containsExactly("not-routed ");
+        revoke();
+
+        configure(CONFIG);
+        gateway.advance(Duration.ofMinutes(1));
+        assertThat(gateway.receiver().requests("/orders")).isEmpty();
+
+        run("deliveries release " + task("evt_A") + " --reason real");
+        assertThat(gateway.advance(Duration.ofMinutes(1)).receiver().orders("/orders"))
+                .isEqualTo(Map.of("A", 5000L));
+    }
+
+    @Test
     void reportsAReleasedWebhookThatCannotBeSignedAgain() throws Exception {
         start(PLUGIN);
         gateway.receiver().respond("/orders", 503);

@@ -25,7 +25,8 @@ class CoreSqlTest {
         rejected_callback rejected_tally result_key tallygate_migration tallygate_schema task_attempt task_probe
         """.split("\\s+"));
 
-    private static final Set<String> CORE_CODES = Set.of("answer", "cause", "flag", "outcome", "task", "wait");
+    private static final Set<String> CORE_CODES =
+            Set.of("answer", "cause", "flag", "outcome", "suspicion", "task", "wait");
 
     /** The core's own data in a later module's table. It cannot move while older nodes read it there. */
     private static final Map<String, String> EXCEPTIONS = Map.of(

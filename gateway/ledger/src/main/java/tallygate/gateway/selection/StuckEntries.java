@@ -33,7 +33,6 @@ import tallygate.gateway.task.TaskContent;
 import tallygate.gateway.task.TaskId;
 import tallygate.gateway.task.TaskRow;
 import tallygate.gateway.task.TaskStatus;
-import tallygate.gateway.task.WaitReason;
 import tallygate.gateway.task.intake.IntakeStore;
 import tallygate.gateway.task.routing.EventRouting;
 
@@ -179,8 +178,9 @@ public final class StuckEntries {
 
     /** It goes on by itself when its webhook comes. */
     private Optional<Stuck> heldCopy(TaskRow task, EffectKey effect, Endpoint endpoint) {
-        boolean isHeld = task.status() == TaskStatus.PENDING && task.waitReason() == WaitReason.HELD;
-        if (!isHeld
+        // One that is booked already is held for a revoked key, not for being a copy.
+        if (!task.isHeld()
+                || (task.awaitsVerdict() && !task.payment().awaitsBooking())
                 || task.payment().ledger().byHand().isAsked()
                 || task.has(ErrorCause.MAY_BE_BOOKED)
                 || effect.sign() == 0
@@ -299,10 +299,12 @@ public final class StuckEntries {
 
     /**
      * Stores an ignored event that reports the entry again, for each route that selects it now. Booking does the rest.
+     * A suspect waits for its release, since the new tasks would not be suspects.
      */
     private boolean route(Stuck stuck, TaskRow task, TaskContent content) {
         Optional<PaymentEvent> event = stuck.payment().facts().stream()
                 .filter(fact -> task.payment().isIgnored()
+                        && !task.awaitsVerdict()
                         && fact.eventId().equals(task.eventId())
                         && fact.reports(stuck.effect()))
                 .findFirst()

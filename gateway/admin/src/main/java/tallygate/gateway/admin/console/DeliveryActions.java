@@ -86,8 +86,10 @@ public final class DeliveryActions {
 
     /** A hold leaves the version as it is, but pages offer only its end during one. */
     private static boolean isOutdated(AdminRequest call, TaskView task, String action) {
+        boolean offersRelease =
+                TaskList.isOnHold(task) || (task.suspect() && task.status().matches("failed|pending"));
         return !task.version().equals(call.requiredField("version"))
-                || (call.formPage().isPresent() && TaskList.isOnHold(task) != action.matches("release|shop-has-it"));
+                || (call.formPage().isPresent() && offersRelease != action.matches("release|shop-has-it"));
     }
 
     /** Ignores the version, which every attempt changes: a retry is right for as long as the delivery is unfinished. */

@@ -107,6 +107,10 @@ public record DeliveryView(
         }
         var retry = new Action("retry", context.text("order.retry"), context.text("order.same-key"), false);
         var cancel = new Action("settle", context.text("order.cancel"), endHint(context), true);
+        if (task.suspect() && task.status().matches("failed|pending") && !TaskList.isOnHold(task)) {
+            return List.of(new Action(
+                    "release", context.text("order.release"), context.text("order.release-suspect-hint"), true));
+        }
         return switch (task.status()) {
             case "failed" ->
                 isProbing
