@@ -12,6 +12,7 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import tallygate.gateway.discrepancy.OutcomeText;
 import tallygate.gateway.discrepancy.Sentence;
 import tallygate.gateway.http.codec.HttpReply;
 import tallygate.gateway.identity.Caller;
@@ -207,7 +208,7 @@ public final class AdminDispatcher implements WebServer.Handler {
         } catch (StoreException e) {
             if (e.kind() == StoreException.Kind.REFUSED) {
                 throw new ProblemException(
-                        409, "refused", Sentence.of("error.refused", String.valueOf(e.getMessage())));
+                        409, "refused", Sentence.of("error.refused", OutcomeText.read(String.valueOf(e.getMessage()))));
             }
             throw e;
         }

@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import tallygate.gateway.discrepancy.DiscrepancyKind;
 import tallygate.gateway.discrepancy.Sentence;
 import tallygate.gateway.identity.Permission;
 import tallygate.gateway.mysql.encryption.BatchRequests;
@@ -20,6 +21,7 @@ import tallygate.gateway.mysql.jdbc.TextColumns;
 import tallygate.gateway.mysql.payment.CustomerIndex;
 import tallygate.gateway.operations.OperatorAction.ErasePayload;
 import tallygate.gateway.task.PaymentInfo;
+import tallygate.gateway.task.StoreException;
 import tallygate.gateway.task.TaskId;
 import tallygate.signature.RawRequest;
 
@@ -42,12 +44,11 @@ final class ErasePayloadHandler extends ActionHandler<ErasePayload> {
     private static final String ERASE_HISTORY = "DELETE FROM payload_history WHERE task_id = ?";
     private static final String ERASE_RESPONSES =
             "UPDATE task_attempt SET response = NULL, payload_key = 0 WHERE task_id = ?";
-    private static final String ERASE_SAGAS = """
-        UPDATE async_task t
-          JOIN saga_instance s ON s.biz_id = t.biz_id AND s.task_id = t.id
+    private static final String ERASE_SAGA = """
+        UPDATE saga_instance s
           LEFT JOIN saga_log l ON l.saga_id = s.saga_id
            SET s.payload = '', l.response = NULL
-         WHERE t.id = ? AND s.status IN ({saga.completed}, {saga.compensated})
+         WHERE s.id = ? AND s.status IN ({saga.completed}, {saga.compensated})
         """;
     private static final String ERASE_SENDERS = "UPDATE callback_copy SET last_address = NULL WHERE task_id = ?";
     private static final String EMPTY_CONFLICTS =
@@ -61,9 +62,26 @@ final class ErasePayloadHandler extends ActionHandler<ErasePayload> {
 
     /** A rollback that awaits review may still be run again from its payload. */
     private static final String UNFINISHED_SAGA = """
-        SELECT s.id FROM async_task t JOIN saga_instance s ON s.biz_id = t.biz_id AND s.task_id = t.id
-         WHERE t.id = ? AND (s.status NOT IN ({saga.completed}, {saga.compensated})
+        SELECT s.id FROM saga_instance s
+         WHERE s.id = ? AND (s.status NOT IN ({saga.completed}, {saga.compensated})
                              OR EXISTS (SELECT 1 FROM saga_rollback_review r WHERE r.saga_row = s.id))
+        """;
+
+    /**
+     * So may a saga whose {@code paid-but-undone} is open or about to open. The watch that follows a refund needs no
+     * payload.
+     */
+    private static final String PAID_BUT_UNDONE = """
+        SELECT 1 FROM saga_undone WHERE saga_row = ? AND check_at IS NULL
+         UNION ALL
+        SELECT 1 FROM discrepancy FORCE INDEX (k_task) WHERE task_id = ? AND kind = ? AND status <> {discrepancy.resolved}
+        """;
+
+    /** A saga that has started without an order keeps none when its task gets one. */
+    private static final String SAGAS = """
+        SELECT s.id FROM async_task t JOIN saga_instance s ON s.biz_id = t.biz_id AND s.task_id = t.id WHERE t.id = ?
+         UNION
+        SELECT id FROM saga_instance FORCE INDEX (k_biz) WHERE biz_id = '' AND task_id = ?
         """;
 
     /**
@@ -102,6 +120,13 @@ final class ErasePayloadHandler extends ActionHandler<ErasePayload> {
         if (unfinished.isPresent()) {
             throw ActionHandler.refused(task, "cannot be erased yet: " + unfinished.get() + " still needs its payload");
         }
+        if (isPaidButUndone(session, scope)) {
+            throw new StoreException(
+                    StoreException.Kind.REFUSED,
+                    "task " + task + " cannot be erased yet: its saga has rolled back, and paid-but-undone is open or"
+                            + " about to open. Run the saga again, refund the customer or resolve that discrepancy"
+                            + " first; nothing was done");
+        }
         Sentence summary = scope.neighbours().isEmpty()
                 ? Sentence.of("effect.erase", task)
                 : Sentence.of("effect.erase-batch", task, scope.neighbours().size());
@@ -117,7 +142,7 @@ final class ErasePayloadHandler extends ActionHandler<ErasePayload> {
     public Optional<Change> execute(JdbcSession session, Approved approved) throws SQLException {
         Scope scope = lockScope(session, approved.task());
         boolean hasChanged = !scope.payloads().isEmpty() && !scope.state().equals(approved.detail());
-        if (hasChanged || unfinishedWork(session, scope).isPresent()) {
+        if (hasChanged || unfinishedWork(session, scope).isPresent() || isPaidButUndone(session, scope)) {
             return Optional.empty();
         }
         for (TaskId task : scope.tasks()) {
@@ -165,16 +190,38 @@ final class ErasePayloadHandler extends ActionHandler<ErasePayload> {
             if (!task.isEnded()) {
                 return Optional.of("unfinished task " + task.id());
             }
-            if (session.prepare(UNFINISHED_SAGA, task.id()).exists()) {
-                return Optional.of("the unfinished saga of task " + task.id());
+            for (long saga : sagas(session, task.id())) {
+                if (session.prepare(UNFINISHED_SAGA, saga).exists()) {
+                    return Optional.of("the unfinished saga of task " + task.id());
+                }
             }
         }
         return Optional.empty();
     }
 
+    private static boolean isPaidButUndone(JdbcSession session, Scope scope) throws SQLException {
+        for (LockedTask task : scope.locked()) {
+            for (long saga : sagas(session, task.id())) {
+                if (session.prepare(PAID_BUT_UNDONE, saga, task.id(), DiscrepancyKind.PAID_BUT_UNDONE.code())
+                        .exists()) {
+                    return true;
+                }
+            }
+        }
+        return false;
+    }
+
+    /** The rows of the sagas that the task has started. */
+    private static List<Long> sagas(JdbcSession session, TaskId task) throws SQLException {
+        return session.prepare(SAGAS, task, task).list(row -> row.getLong("id"));
+    }
+
     private static void erase(JdbcSession session, TaskId task) throws SQLException {
-        for (String statement : List.of(ERASE_PAYLOAD, ERASE_HISTORY, ERASE_RESPONSES, ERASE_SAGAS, ERASE_SENDERS)) {
+        for (String statement : List.of(ERASE_PAYLOAD, ERASE_HISTORY, ERASE_RESPONSES, ERASE_SENDERS)) {
             session.update(statement, task);
+        }
+        for (long saga : sagas(session, task)) {
+            session.update(ERASE_SAGA, saga);
         }
         session.update(ERASE_DRAFTS, task.toString());
         session.update(EMPTY_CONFLICTS, RequestBytes.whole(RequestBytes.NO_REQUEST), task);

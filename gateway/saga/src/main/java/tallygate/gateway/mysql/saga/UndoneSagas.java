@@ -3,6 +3,7 @@ package tallygate.gateway.mysql.saga;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -11,7 +12,9 @@ import tallygate.gateway.discrepancy.DiscrepancyFinding;
 import tallygate.gateway.discrepancy.DiscrepancyKind;
 import tallygate.gateway.discrepancy.DiscrepancyStore;
 import tallygate.gateway.discrepancy.Sentence;
+import tallygate.gateway.ledger.Money;
 import tallygate.gateway.mysql.jdbc.Batches;
+import tallygate.gateway.mysql.jdbc.IdColumns;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
 import tallygate.gateway.mysql.jdbc.MultiRowSql;
 import tallygate.gateway.mysql.jdbc.TextColumns;
@@ -20,8 +23,10 @@ import tallygate.gateway.mysql.payment.DiscrepancyWriter;
 import tallygate.gateway.saga.PaymentFeed;
 import tallygate.gateway.saga.SagaSnapshot;
 import tallygate.gateway.saga.payment.OrderMoney;
+import tallygate.gateway.saga.payment.StartingPayment;
 import tallygate.gateway.saga.payment.UndoneSaga;
 import tallygate.gateway.saga.store.TimeSpan;
+import tallygate.gateway.task.EffectKeys;
 
 /**
  * The table {@code saga_undone}: keeps each rolled-back saga's {@code paid-but-undone} in step with its order's money.
@@ -63,6 +68,14 @@ final class UndoneSagas {
          WHERE saga_id = ? AND request_id NOT LIKE '%:c:%'
          ORDER BY action_status <> {step.failed}, action_status = {step.done}, step_seq DESC LIMIT 1
         """;
+    /** The ledger names the main route's task. That of an additional route has the entry's effect. */
+    private static final String PAYMENTS = """
+        SELECT e.account, e.effect_key, e.payment_id, e.delta_minor, e.currency, e.task_id,
+               COALESCE(t.source, '') AS task_source, COALESCE(t.effect_key, '') AS task_effect
+          FROM ledger_entry e FORCE INDEX (k_order) LEFT JOIN async_task t ON t.id = ?
+         WHERE e.order_id = ? AND e.delta_minor > 0
+        """;
+
     private static final String CHECK_IN =
             "UPDATE saga_undone SET discrepancy_id = ?, check_at = UTC_TIMESTAMP(3) + INTERVAL ? MICROSECOND WHERE"
                     + " saga_row = ?";
@@ -141,13 +154,40 @@ final class UndoneSagas {
             return apply(session, watched, new UndoneSaga.Verdict.Superseded(begun.get()));
         }
         String reason = TextColumns.truncate(step.error().isEmpty() ? watched.why() : step.error(), REASON_CHARS_MAX);
-        UndoneSaga.Verdict verdict = new UndoneSaga(saga, watched.task(), others, step.name(), reason, money).verdict();
+        UndoneSaga.Verdict verdict = new UndoneSaga(
+                        saga,
+                        watched.task(),
+                        startingPayment(session, saga, watched.task()),
+                        others,
+                        step.name(),
+                        reason,
+                        money)
+                .verdict();
         if (verdict instanceof UndoneSaga.Verdict.Report(DiscrepancyFinding finding)) {
             verdict = new UndoneSaga.Verdict.Report(SagaPauses.lastRestore(session, saga)
                     .map(downtime -> withWarning(finding, downtime))
                     .orElse(finding));
         }
         return apply(session, watched, verdict);
+    }
+
+    /** The saga's input names the payment. Once that is erased the ledger does, since a refund can still fail. */
+    private static Optional<StartingPayment> startingPayment(JdbcSession session, SagaSnapshot saga, OptionalLong task)
+            throws SQLException {
+        if (saga.payload().length > 0 || task.isEmpty() || saga.bizId().isEmpty()) {
+            return StartingPayment.of(saga);
+        }
+        List<StartingPayment> found = new ArrayList<>();
+        session.prepare(PAYMENTS, task, IdColumns.column(saga.bizId())).forEach(row -> {
+            String key = row.text("effect_key");
+            String taskKey =
+                    EffectKeys.account(row.text("task_source")) + ":" + EffectKeys.effect(row.text("task_effect"));
+            if (row.getLong("task_id") == task.getAsLong() || key.equals(taskKey)) {
+                var amount = new Money(row.getLong("delta_minor"), row.getString("currency"));
+                found.add(new StartingPayment(row.text("account"), key, row.text("payment_id"), amount));
+            }
+        });
+        return found.stream().findFirst();
     }
 
     /** A saga that the backup lacks may have shipped the order. Run again would ship it twice, and a refund lose it. */

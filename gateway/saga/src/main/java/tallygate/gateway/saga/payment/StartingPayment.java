@@ -11,7 +11,7 @@ import tallygate.gateway.saga.StepInput;
 /** The money whose delivery has started a saga, as the saga's input names it. */
 public record StartingPayment(String source, String effectKey, String paymentId, Money amount) {
     /** Empty for a saga that the API started, or an event that brought no money. */
-    static Optional<StartingPayment> of(SagaSnapshot saga) {
+    public static Optional<StartingPayment> of(SagaSnapshot saga) {
         JsonValue input = StepInput.read(new String(saga.payload(), StandardCharsets.UTF_8));
         String delta = input.scalarAt("/event/effect/deltaMinor");
         return delta.isEmpty() || Long.parseLong(delta) <= 0

@@ -15,11 +15,18 @@ import tallygate.gateway.saga.SagaStatus;
 /**
  * Decides whether a saga that has rolled back leaves its customer with nothing for their money. Has no side effects.
  *
+ * @param startedBy empty unless a payment has started the saga
  * @param others the order's other sagas of this type, and of the types that were given the same money
  * @param step the step that did not succeed
  */
 public record UndoneSaga(
-        SagaSnapshot saga, OptionalLong task, List<Other> others, String step, String reason, OrderMoney money) {
+        SagaSnapshot saga,
+        OptionalLong task,
+        Optional<StartingPayment> startedBy,
+        List<Other> others,
+        String step,
+        String reason,
+        OrderMoney money) {
     /** @param task the one that started it, which its reruns keep */
     public record Other(long row, SagaId id, SagaStatus status, OptionalLong task) {}
 
@@ -67,7 +74,7 @@ public record UndoneSaga(
     }
 
     private Optional<Held> startingPayment() {
-        return StartingPayment.of(saga).filter(_ -> task.isPresent()).flatMap(paid -> {
+        return startedBy.filter(_ -> task.isPresent()).flatMap(paid -> {
             // Without an order no refund can be found, so only a rerun or an acceptance ends the report.
             Money left = saga.bizId().isEmpty() ? paid.amount() : money.leftOf(paid.effectKey(), paid.amount());
             return Optional.of(
