@@ -9,7 +9,7 @@ import java.util.Optional;
  *
  * @param version for optimistic locking
  * @param owner the assignee; empty if unassigned
- * @param note what its owner wrote last
+ * @param note what its owner wrote last, or why its approved delivery was not made
  * @param resolution empty while unresolved
  * @param resolvedBy a user, or {@code reconcile} if later data explained it
  * @param seenAt when it was last found

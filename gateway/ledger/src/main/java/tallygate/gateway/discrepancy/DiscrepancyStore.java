@@ -36,6 +36,9 @@ public interface DiscrepancyStore {
         /** The version is outdated or the transition is illegal. Nothing was written. */
         record Stale(DiscrepancyRow now) implements Moved {}
 
+        /** It cannot be resolved, because that would cancel its approved delivery. Nothing was written. */
+        record DeliveryApproved(long id) implements Moved {}
+
         /** There is none with this id. */
         record Missing() implements Moved {}
     }

@@ -107,6 +107,9 @@ public interface ReportStore {
     /** The open discrepancies whose delivery is approved. */
     List<DiscrepancyRow> approvedDeliveries();
 
-    /** Withdraws an approval that a run could not carry out. */
-    void withdrawApproval(long discrepancy);
+    /**
+     * Withdraws an approval that could not be carried out, and says why in the discrepancy's note and the audit log.
+     * Does nothing if the discrepancy has changed since it was read.
+     */
+    void withdrawApproval(DiscrepancyRow approved, String why);
 }

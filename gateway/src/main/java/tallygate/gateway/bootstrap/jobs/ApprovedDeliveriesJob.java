@@ -2,10 +2,14 @@ package tallygate.gateway.bootstrap.jobs;
 
 import java.time.Duration;
 import java.time.LocalDate;
-import java.util.HashSet;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import tallygate.gateway.discrepancy.DiscrepancyRow;
 import tallygate.gateway.reconcile.Account;
 import tallygate.gateway.reconcile.ReportStore;
@@ -14,14 +18,30 @@ import tallygate.gateway.runtime.NextRun;
 
 /**
  * Reconciles the days of discrepancies whose delivery is approved. The run delivers the rows that still have no
- * webhook.
+ * webhook. An approval that several runs have not carried out is withdrawn, and the discrepancy's note says why.
  */
 final class ApprovedDeliveriesJob {
     static final Duration INTERVAL = Duration.ofSeconds(5);
 
+    private static final Logger log = LoggerFactory.getLogger(ApprovedDeliveriesJob.class);
+
+    /**
+     * One run proves nothing. It may fail for a passing reason, or find the row already decided by a run that began
+     * before the approval.
+     */
+    private static final int TRIES_MAX = 5;
+
+    /** A withdrawal changes the version, so the next approval of the same discrepancy gets its own tries. */
+    private record Approval(long discrepancy, int version) {
+        static Approval of(DiscrepancyRow row) {
+            return new Approval(row.id(), row.version());
+        }
+    }
+
     private final ReportStore store;
     private final Function<String, Optional<Account>> accounts;
     private final Reconciliation reconciliation;
+    private final Map<Approval, Integer> tries = new HashMap<>();
 
     ApprovedDeliveriesJob(
             ReportStore store, Function<String, Optional<Account>> accounts, Reconciliation reconciliation) {
@@ -31,15 +51,41 @@ final class ApprovedDeliveriesJob {
     }
 
     NextRun run() throws InterruptedException {
-        Set<String> done = new HashSet<>();
-        for (DiscrepancyRow approved : store.approvedDeliveries()) {
-            Optional<Account> account = accounts.apply(approved.finding().source());
-            Optional<LocalDate> day = approved.finding().day();
-            if (account.isPresent() && day.isPresent() && done.add(account.get().source() + " " + day.get())) {
-                reconciliation.run(account.get(), day.get(), false);
+        List<DiscrepancyRow> waiting = store.approvedDeliveries();
+        tries.keySet().retainAll(waiting.stream().map(Approval::of).collect(Collectors.toSet()));
+        Map<String, String> obstacles = new HashMap<>();
+        for (DiscrepancyRow approved : waiting) {
+            String source = approved.finding().source();
+            // Only a statement's row can be delivered, and its discrepancy has a day.
+            LocalDate day = approved.finding().day().orElseThrow();
+            String why = obstacles.get(source + " " + day);
+            if (why == null) {
+                why = reconcile(source, day);
+                obstacles.put(source + " " + day, why);
             }
-            store.withdrawApproval(approved.id());
+            // A run that has delivered the row has resolved the discrepancy, so that nothing is left to withdraw.
+            if (tries.merge(Approval.of(approved), 1, Integer::sum) >= TRIES_MAX) {
+                store.withdrawApproval(approved, why);
+            }
         }
         return NextRun.after(INTERVAL);
+    }
+
+    /** Returns why an approved delivery of the day is not made, if one is still waiting afterwards. */
+    private String reconcile(String source, LocalDate day) throws InterruptedException {
+        Optional<Account> account = accounts.apply(source);
+        if (account.isEmpty()) {
+            return "account " + source
+                    + " has no statement settings or no endpoint. Restore them, and request it again";
+        }
+        try {
+            reconciliation.run(account.get(), day, false);
+            return "the stored statement of " + day + " has no row that can be delivered for it. If your shop lacks the"
+                    + " movement, enter it with ledger adjust";
+        } catch (RuntimeException e) {
+            log.error("account={} day={} the run for an approved delivery failed", source, day, e);
+            return "the reconciliation of " + day + " failed, and the log has the cause. Remove it, and request the"
+                    + " delivery again";
+        }
     }
 }

@@ -235,6 +235,8 @@ public final class DiscrepanciesApi {
             case DiscrepancyStore.Moved.Made(DiscrepancyRow after) -> after;
             case DiscrepancyStore.Moved.Stale(DiscrepancyRow now) ->
                 throw ProblemException.conflict("error.discrepancy-state", now.id(), now.stateLine());
+            case DiscrepancyStore.Moved.DeliveryApproved(long id) ->
+                throw ProblemException.conflict("error.delivery-approved", id);
             case DiscrepancyStore.Moved.Missing() -> throw ProblemException.notFound("error.no-discrepancy");
         };
     }

@@ -31,6 +31,7 @@ import tallygate.gateway.discrepancy.DiscrepancyRow;
 import tallygate.gateway.discrepancy.DiscrepancyStatus;
 import tallygate.gateway.discrepancy.DiscrepancyStore;
 import tallygate.gateway.discrepancy.OutcomeText;
+import tallygate.gateway.discrepancy.Sentence;
 import tallygate.gateway.identity.Permission;
 import tallygate.gateway.payment.HandQuestion;
 import tallygate.gateway.payment.plan.LedgerFindings;
@@ -121,6 +122,12 @@ public final class DiscrepancyPages {
                 : discrepancy.resolution();
     }
 
+    /** The gateway writes a note only to say why an approved delivery was not made. */
+    private static String note(PageContext context, DiscrepancyRow discrepancy) {
+        Sentence read = OutcomeText.read(discrepancy.note());
+        return read.key().startsWith("outcome.not-delivered") ? context.text(read) : discrepancy.note();
+    }
+
     static Set<DiscrepancyStatus> statuses(AdminRequest call) {
         return call.query("show").orElse("").equals("all")
                 ? Set.of()
@@ -208,7 +215,7 @@ public final class DiscrepancyPages {
                                         finding.sentence().in(StatementPages.language(context)),
                                         ""),
                                 new Row("", "", Cell.of(context.text("common.status")), state(context, discrepancy)),
-                                Row.field(context.text("common.note"), discrepancy.note(), ""),
+                                Row.field(context.text("common.note"), note(context, discrepancy), ""),
                                 Row.field(
                                         context.text("discrepancy.resolution"), resolution(context, discrepancy), "")))
                 .columns("common.field", "common.value")
@@ -316,6 +323,8 @@ public final class DiscrepancyPages {
                 throw ProblemException.conflict(
                         "error.discrepancy-changed",
                         state(views.context(call), stale.now()).text());
+            case DiscrepancyStore.Moved.DeliveryApproved(long id) ->
+                throw ProblemException.conflict("error.delivery-approved", id);
             case DiscrepancyStore.Moved.Missing() -> throw ProblemException.notFound("error.no-discrepancy");
         };
     }

@@ -102,12 +102,13 @@ public final class MySqlDiscrepancyStore implements DiscrepancyStore {
                 return new Moved.Missing();
             }
             new HandBookings(session).answering(seen.get().finding());
-            return moved(
-                    session,
-                    session.prepare(DiscrepancySql.FIND_LOCKED, id).one(DiscrepancyRows::row),
-                    seenVersion,
-                    move,
-                    actor);
+            DiscrepancyRow locked =
+                    session.prepare(DiscrepancySql.FIND_LOCKED, id).one(DiscrepancyRows::row);
+            if (move instanceof DiscrepancyMove.Resolve
+                    && locked.finding().delivery() == DiscrepancyFinding.Delivery.APPROVED) {
+                return new Moved.DeliveryApproved(id);
+            }
+            return moved(session, locked, seenVersion, move, actor);
         });
         if (moved instanceof Moved.Made(DiscrepancyRow after) && after.isAccepted()) {
             AdjustmentPlanner.acceptance(after)

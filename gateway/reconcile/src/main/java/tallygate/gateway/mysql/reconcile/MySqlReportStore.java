@@ -147,8 +147,11 @@ public final class MySqlReportStore implements ReportStore {
          LIMIT 1
         """;
 
-    private static final String WITHDRAW =
-            "UPDATE discrepancy SET delivery = {delivery.available} WHERE id = ? AND delivery = {delivery.approved}";
+    private static final String WITHDRAW = """
+        UPDATE discrepancy
+           SET delivery = {delivery.available}, note = ?, version = version + 1, updated_at = UTC_TIMESTAMP(3)
+         WHERE id = ? AND version = ? AND delivery = {delivery.approved}
+        """;
 
     private final Transactor transactor;
 
@@ -452,7 +455,22 @@ public final class MySqlReportStore implements ReportStore {
     }
 
     @Override
-    public void withdrawApproval(long discrepancy) {
-        transactor.update("withdraw approval", WITHDRAW, discrepancy);
+    public void withdrawApproval(DiscrepancyRow approved, String why) {
+        String reason = "The approved delivery was not made: " + why;
+        String note = approved.note().isEmpty() ? reason : reason + ". Earlier note: " + approved.note();
+        var entry = new AuditSql.Entry(
+                "discrepancy-not-delivered",
+                "discrepancy",
+                Long.toString(approved.id()),
+                "delivery approved",
+                "delivery available",
+                reason);
+        transactor.transaction("withdraw approval", session -> {
+            int changed = session.update(WITHDRAW, TextColumns.truncate(note, 1000), approved.id(), approved.version());
+            if (changed == 1) {
+                AuditSql.write(session, DiscrepancyStore.RECONCILE, entry);
+            }
+            return changed;
+        });
     }
 }

@@ -127,7 +127,7 @@ final class DiscrepancyTracker {
     void settleVanished(LocalDate day) {
         unsettled.forEach((reference, kinds) -> kinds.forEach((kind, found) -> {
             if (found.isOfRow() && found.day().equals(Optional.of(day)) && !seen.contains(kind + " " + reference)) {
-                store.explain(account.source(), reference, kind, "the statement of " + day + " no longer has this row");
+                settleWithoutRow(reference, kind, found, "the statement of " + day + " no longer has this row");
             }
         }));
     }
@@ -142,9 +142,14 @@ final class DiscrepancyTracker {
                     ? lacksEither
                     : kind.endsWith("-miss") ? lacksDay : found.isOfRow() && lacksTrade;
             if (isUnsupported && found.day().equals(Optional.of(day))) {
-                store.explain(account.source(), reference, kind, "the statement of " + day + " was removed");
+                settleWithoutRow(reference, kind, found, "the statement of " + day + " was removed");
             }
         }));
+    }
+
+    private void settleWithoutRow(String reference, String kind, Unsettled found, String why) {
+        String how = found.isApproved() ? why + ", so the approved delivery was not made" : why;
+        store.explain(account.source(), reference, kind, how);
     }
 
     /** The orders that have an open discrepancy of one of these kinds. */
