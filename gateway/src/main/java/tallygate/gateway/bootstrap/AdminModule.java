@@ -300,7 +300,7 @@ public final class AdminModule {
         var reconciliation = new ReconciliationFactory(this::config, bindings, stores, ids, runtime);
         StatementService statements = reconciliation.statementService();
         var discrepancies =
-                new DiscrepancyMoves(stores.discrepancies(), stores.reconcile().statements(), statements);
+                new DiscrepancyMoves(stores.discrepancies(), stores.reconcile().statements(), statements, sagaAdmin());
         routes.addAll(new DiscrepanciesApi(discrepancies).routes());
 
         // Console

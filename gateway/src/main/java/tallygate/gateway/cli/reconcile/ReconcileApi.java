@@ -68,7 +68,7 @@ sealed interface ReconcileApi {
                             stores.reconcile().inquiries())
                     .routes());
             var moves = new DiscrepancyMoves(
-                    stores.discrepancies(), stores.reconcile().statements(), service);
+                    stores.discrepancies(), stores.reconcile().statements(), service, stores.sagaAdmin());
             routes.addAll(new DiscrepanciesApi(moves).routes());
             return new Local(database, new AdminRouter(routes));
         }

@@ -1,7 +1,9 @@
 package tallygate.gateway.admin.api;
 
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.RejectedExecutionException;
+import tallygate.gateway.admin.web.ProblemException;
 import tallygate.gateway.audit.Actor;
 import tallygate.gateway.discrepancy.DiscrepancyMove;
 import tallygate.gateway.discrepancy.DiscrepancyQuery;
@@ -10,6 +12,8 @@ import tallygate.gateway.discrepancy.DiscrepancyStore;
 import tallygate.gateway.reconcile.StatementStore;
 import tallygate.gateway.reconcile.imports.StatementService;
 import tallygate.gateway.reconcile.statement.Period;
+import tallygate.gateway.saga.SagaStatus;
+import tallygate.gateway.saga.store.SagaAdminStore;
 
 /**
  * Changes discrepancies for console and API. Resolving one accepts it, so the last one of a day has that day reconciled
@@ -19,11 +23,14 @@ public final class DiscrepancyMoves {
     private final DiscrepancyStore store;
     private final StatementStore statements;
     private final StatementService service;
+    private final SagaAdminStore sagas;
 
-    public DiscrepancyMoves(DiscrepancyStore store, StatementStore statements, StatementService service) {
+    public DiscrepancyMoves(
+            DiscrepancyStore store, StatementStore statements, StatementService service, SagaAdminStore sagas) {
         this.store = store;
         this.statements = statements;
         this.service = service;
+        this.sagas = sagas;
     }
 
     public DiscrepancyStore store() {
@@ -35,6 +42,9 @@ public final class DiscrepancyMoves {
     }
 
     public DiscrepancyStore.Moved move(long id, int version, DiscrepancyMove move, Actor actor) {
+        if (move instanceof DiscrepancyMove.Resolve) {
+            requireNoRerun(id);
+        }
         DiscrepancyStore.Moved moved = store.move(id, version, move, actor);
         if (moved instanceof DiscrepancyStore.Moved.Made(DiscrepancyRow after)
                 && move instanceof DiscrepancyMove.Resolve) {
@@ -49,6 +59,22 @@ public final class DiscrepancyMoves {
                     .ifPresent(day -> runAgain(service, source, Period.of(day)));
         }
         return moved;
+    }
+
+    /**
+     * Accepted money pays no saga, so resolving {@code paid-but-undone} would make the new run of a checkout wait in
+     * vain and roll back unreported. A saga that a payment has started does not wait for money.
+     */
+    private void requireNoRerun(long discrepancy) {
+        Optional<SagaAdminStore.Row> rerun = store.find(discrepancy)
+                .flatMap(DiscrepanciesApi::sagaOf)
+                .flatMap(saga -> sagas.find(saga.rerun()))
+                .filter(saga -> saga.task().isEmpty()
+                        && (saga.status() == SagaStatus.CREATED || saga.status() == SagaStatus.RUNNING));
+        if (rerun.isPresent()) {
+            throw ProblemException.conflict(
+                    "error.rerun-unfinished", discrepancy, rerun.get().id());
+        }
     }
 
     /** Waits a moment, so that the next page shows the result. The change that it follows is stored either way. */
