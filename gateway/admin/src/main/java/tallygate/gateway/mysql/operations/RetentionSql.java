@@ -153,9 +153,10 @@ public final class RetentionSql {
          WHERE s.id > ? AND s.id <= ? AND LENGTH(s.payload) = 0 AND l.response IS NOT NULL
         """;
 
+    /** An operator's correction is stored on the task until it is booked, and {@code link_due} is set for that long. */
     public static final String DELETE = """
         DELETE FROM async_task
-         WHERE id > ? AND id <= ? AND status IN ({task.success}, {task.compensated})
+         WHERE id > ? AND id <= ? AND status IN ({task.success}, {task.compensated}) AND link_due IS NULL
            AND next_retry_time < UTC_TIMESTAMP(3) - INTERVAL ? MICROSECOND
         """;
 
