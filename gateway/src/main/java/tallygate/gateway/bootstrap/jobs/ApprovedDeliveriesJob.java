@@ -25,10 +25,7 @@ final class ApprovedDeliveriesJob {
 
     private static final Logger log = LoggerFactory.getLogger(ApprovedDeliveriesJob.class);
 
-    /**
-     * One run proves nothing. It may fail for a passing reason, or find the row already decided by a run that began
-     * before the approval.
-     */
+    /** One run proves nothing: it may fail for a passing reason, or meet an import that is still under way. */
     private static final int TRIES_MAX = 5;
 
     /** A withdrawal changes the version, so the next approval of the same discrepancy gets its own tries. */

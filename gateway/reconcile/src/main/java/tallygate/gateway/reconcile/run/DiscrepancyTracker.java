@@ -91,6 +91,10 @@ final class DiscrepancyTracker {
         return isOfRow(kind) || Objects.requireNonNull(of(reference).get(kind)).isOfRow();
     }
 
+    boolean isReported(StatementRow row) {
+        return !of(Findings.reference(row)).isEmpty();
+    }
+
     boolean isDeliveryApproved(StatementRow row) {
         return of(Findings.reference(row)).values().stream().anyMatch(Unsettled::isApproved);
     }

@@ -77,6 +77,12 @@ final class ReconciliationRun {
     /** Each by its first row. */
     private final Set<StoredStatementRow> pagesWithMissing = new LinkedHashSet<>();
 
+    /**
+     * The undecided rows that have an open discrepancy, by file and line. Another run may decide one meanwhile, and
+     * this one would then take the row for vanished and resolve the discrepancy.
+     */
+    private final Set<List<Long>> undecidedAndReported = new HashSet<>();
+
     private final Set<String> recoveredPayments = new HashSet<>();
     private final Set<LocalDate> fullyRead = new HashSet<>();
     private @Nullable UnlistedAmounts unlistedAmounts;
@@ -164,7 +170,7 @@ final class ReconciliationRun {
         Set<List<Long>> seen = new HashSet<>();
         Stream<StoredStatementRow> disagreeing = Stream.concat(
                         store.rowsNaming(source, orders).stream(), store.repeatedPayments(source, orders).stream())
-                .filter(row -> seen.add(List.of(row.file(), row.row().line())))
+                .filter(row -> seen.add(position(row)))
                 .filter(row -> !period.contains(row.day()) && REMATCHED.contains(row.result()));
         List<RowResult> results = new ArrayList<>();
         for (BatchMatcher.Match found : load(disagreeing).match(now)) {
@@ -258,6 +264,9 @@ final class ReconciliationRun {
                 count(day, match.result().rowCode());
             } else if (needsRecovery(match)) {
                 pagesWithMissing.add(page.getFirst().stored());
+                if (tracker.isReported(match.row())) {
+                    undecidedAndReported.add(position(match.stored()));
+                }
                 Optional<TaskId> task = match.listed().map(LocalPayment::id);
                 results.add(new RowResult(match.stored(), false, UNDECIDED, task, Optional.empty(), Optional.empty()));
             } else {
@@ -277,13 +286,18 @@ final class ReconciliationRun {
                 || (match.result() instanceof MatchResult.DisputeUnknown && tracker.isDeliveryApproved(match.row()));
     }
 
+    private static List<Long> position(StoredStatementRow row) {
+        return List.of(row.file(), row.row().line());
+    }
+
     private void recoverMissing() throws InterruptedException {
         for (StoredStatementRow first : pagesWithMissing) {
             checkInterrupt();
             List<StoredStatementRow> page =
                     store.rows(source, first.day(), first.file(), first.row().line() - 1, CHUNK);
             Stream<StoredStatementRow> undecided = imported(page, store.files(source, first.day()))
-                    .filter(row -> row.result().equals(UNDECIDED));
+                    .filter(row -> undecidedAndReported.remove(position(row))
+                            || row.result().equals(UNDECIDED));
             recover(load(undecided).match(now));
         }
     }
