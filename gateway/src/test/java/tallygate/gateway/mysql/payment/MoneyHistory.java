@@ -62,7 +62,9 @@ record MoneyHistory(SimulatedPayment payment, SimulatedRoutes routes, List<Step>
         /** A mistyped adjustment is assigned, or voided and entered again. */
         CORRECT(0),
         /** The webhooks of an adjusted movement get lost. */
-        LOSE(0);
+        LOSE(0),
+        /** An operator corrects the plugin's shop as the open discrepancies say, and resolves them. */
+        FOLLOW_ADVICE(0);
 
         private final int weight;
 
@@ -129,11 +131,25 @@ record MoneyHistory(SimulatedPayment payment, SimulatedRoutes routes, List<Step>
                         .toList());
     }
 
+    /** One of the routes has {@code format: original}. Its shop is corrected during the run, and not only afterwards. */
+    static MoneyHistory withPlugin(long seed) {
+        MoneyHistory plain = of(seed);
+        var random = new SplittableRandom(~seed);
+        Kind kind = random.nextInt(3) == 0 ? Kind.BESIDE_PLUGIN : Kind.PLUGIN;
+        return new MoneyHistory(
+                plain.payment,
+                new SimulatedRoutes(
+                        kind, random.nextBoolean(), false, kind == Kind.BESIDE_PLUGIN || random.nextBoolean()),
+                plain.steps.stream()
+                        .map(step -> random.nextInt(12) == 0 ? new Step(Act.FOLLOW_ADVICE, 0) : step)
+                        .toList());
+    }
+
     /** @param steps as {@link #stepsText} prints them */
     static MoneyHistory of(SimulatedPayment payment, Kind kind, boolean hasAdditional, String steps) {
         return new MoneyHistory(
                 payment,
-                new SimulatedRoutes(kind, false, false, hasAdditional),
+                new SimulatedRoutes(kind, false, false, hasAdditional || kind == Kind.BESIDE_PLUGIN),
                 Stream.of(steps.split(", "))
                         .map(step -> new Step(
                                 Act.valueOf(step.replaceFirst(" .*", "")),

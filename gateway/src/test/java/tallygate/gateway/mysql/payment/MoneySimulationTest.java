@@ -7,6 +7,7 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.Optional;
+import java.util.function.LongFunction;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -59,11 +60,28 @@ class MoneySimulationTest {
         playSeeds(SEEDS, 200);
     }
 
+    @Test
+    @Tag("scales")
+    void aPluginAgreesWithTheLedgerOrADiscrepancySaysHowToCorrectIt() throws SQLException {
+        playSeeds(FIRST_SEED, Math.max(1, SEEDS / 2), MoneyHistory::withPlugin);
+    }
+
+    @Test
+    @Tag("ci")
+    @DisabledIfSystemProperty(named = "money.seed", matches = ".+", disabledReason = "a seed was chosen")
+    void soDoesItForAHundredMoreSeeds() throws SQLException {
+        playSeeds(SEEDS / 2, 100, MoneyHistory::withPlugin);
+    }
+
     private void playSeeds(long first, int count) throws SQLException {
+        playSeeds(first, count, seed -> seed % 3 == 2 ? MoneyHistory.withHandBookings(seed) : MoneyHistory.of(seed));
+    }
+
+    private void playSeeds(long first, int count, LongFunction<MoneyHistory> histories) throws SQLException {
         try (Connection connection = rig.database().connect();
                 Statement sql = connection.createStatement()) {
             for (long seed = first; seed < first + count; seed++) {
-                MoneyHistory history = seed % 3 == 2 ? MoneyHistory.withHandBookings(seed) : MoneyHistory.of(seed);
+                MoneyHistory history = histories.apply(seed);
                 Optional<String> failure = failure(sql, history);
                 if (failure.isPresent()) {
                     MoneyHistory shortest =

@@ -31,6 +31,7 @@ import tallygate.callback.PaymentFacts;
 import tallygate.gateway.audit.Actor;
 import tallygate.gateway.bootstrap.factory.ConfiguredBookingContext;
 import tallygate.gateway.discrepancy.DiscrepancyFinding;
+import tallygate.gateway.discrepancy.DiscrepancyMove;
 import tallygate.gateway.discrepancy.DiscrepancyQuery;
 import tallygate.gateway.discrepancy.DiscrepancyRow;
 import tallygate.gateway.discrepancy.DiscrepancyStatus;
@@ -75,6 +76,9 @@ final class MoneyWorld {
     /** They only move a delivery along, so the check, which costs most of a run, waits for the next step. */
     private static final Set<Act> CHANGE_NO_MONEY = EnumSet.of(Act.CLAIM, Act.RESPOND, Act.WAIT, Act.CRASH, Act.RETRY);
 
+    private static final Set<SimulatedRoutes.Kind> TAKE_CORRECTIONS =
+            EnumSet.of(SimulatedRoutes.Kind.HTTP, SimulatedRoutes.Kind.BESIDE_PLUGIN);
+
     private static final Pattern ENTRY_KEY = Pattern.compile("\\((" + ACCOUNT + ":[^)]+)\\)");
     private static final String OLDER_NODE = """
         INSERT INTO node (node, incarnation, name, version, config_digest, id_floor_millis, started_at, heartbeat_at, lease_until)
@@ -104,7 +108,7 @@ final class MoneyWorld {
     private final SimulatedNode node;
     private final SimulatedBookkeeper bookkeeper;
     private final SimulatedReceiver main;
-    private final SimulatedReceiver additional = new SimulatedReceiver(false);
+    private final SimulatedReceiver additional;
     private final List<String> log = new ArrayList<>();
 
     private final Set<String> sent = new HashSet<>();
@@ -135,7 +139,12 @@ final class MoneyWorld {
                                 _ -> Optional.of(
                                         new AdjustmentTasks.Target(ACCOUNT, "stripe", routes.routing(), false)),
                                 rig.ids()::next));
-        this.main = new SimulatedReceiver(routes.main() == SimulatedRoutes.Kind.SAGA);
+        this.main = routes.main() == SimulatedRoutes.Kind.PLUGIN
+                ? new SimulatedPlugin(payment)
+                : new SimulatedReceiver(routes.main() == SimulatedRoutes.Kind.SAGA);
+        this.additional = routes.main() == SimulatedRoutes.Kind.BESIDE_PLUGIN
+                ? new SimulatedPlugin(payment)
+                : new SimulatedReceiver(false);
         this.node = new SimulatedNode(rig, payments, this::receiver);
         this.bookkeeper = new SimulatedBookkeeper(
                 rig, approvals, payment, routes.hasAdditional() ? List.of(main, additional) : List.of(main));
@@ -205,7 +214,8 @@ final class MoneyWorld {
             case ASSIGN -> onTask(choice, _ -> true, task -> assign(task, "order-" + choice % 3));
             case EXPIRE -> done(this::expire);
             case RENAME_ROUTE -> reload(!routes.isRenamed(), routes.hasAdditional());
-            case TOGGLE_ADDITIONAL_ROUTE -> reload(routes.isRenamed(), !routes.hasAdditional());
+            case TOGGLE_ADDITIONAL_ROUTE ->
+                additional instanceof SimulatedPlugin ? "" : reload(routes.isRenamed(), !routes.hasAdditional());
             case ROLL_BACK -> rollBack(pickEvent(choice));
             case ENTER_HISTORY -> done(this::enterHistory);
             case REBUILD -> rebuild(DAMAGE.get(choice % DAMAGE.size()));
@@ -217,6 +227,7 @@ final class MoneyWorld {
             case CORRECT -> bookkeeper.correct(choice, this::bookDue);
             case LOSE -> bookkeeper.loseWebhooks(choice, sent);
             case ANSWER -> answer(choice);
+            case FOLLOW_ADVICE -> correctPlugin();
         };
     }
 
@@ -354,6 +365,7 @@ final class MoneyWorld {
                 || hasExpired
                 || wasRebuilt
                 || routes.everyEvent()
+                || routes.hasPlugin()
                 || routes.hasAdditional()) {
             return "";
         }
@@ -520,7 +532,11 @@ final class MoneyWorld {
 
     private void resolve(TaskRow task) {
         change(task, TaskStatus.COMPENSATED);
-        resolved.add(task.id());
+        if (receiver(task.route()) instanceof SimulatedPlugin plugin) {
+            plugin.enter(task.eventId(), task.bizId());
+        } else {
+            resolved.add(task.id());
+        }
     }
 
     /** The operator books what each resolved task carries, unless the receiver has it already. */
@@ -574,7 +590,16 @@ final class MoneyWorld {
 
     /** Assignments are ordered by the database's clock, so the next one must not share this one's millisecond. */
     private void assign(TaskRow task, String wanted) {
-        approvals.request(new OperatorAction.AssignOrder(task.id(), wanted), OPERATOR, "simulated");
+        try {
+            approvals.request(new OperatorAction.AssignOrder(task.id(), wanted), OPERATOR, "simulated");
+        } catch (StoreException refusal) {
+            assertThat(refusal.kind()).isEqualTo(StoreException.Kind.REFUSED);
+            assertThat(tasks(other -> receiver(other.route()) instanceof SimulatedPlugin
+                            && (isOpen(other) || other.status() == TaskStatus.PROCESSING)))
+                    .as("unfinished webhooks that justify this: %s", refusal.getMessage())
+                    .isNotEmpty();
+            return;
+        }
         execute("DO SLEEP(0.001)");
         order = wanted;
         isCorrected = true;
@@ -609,6 +634,7 @@ final class MoneyWorld {
         checkStep();
         bookResolved();
         bookkeeper.compareReceivers(ledger());
+        log.add(correctPlugin());
         bookWhatDiscrepanciesName();
     }
 
@@ -631,24 +657,71 @@ final class MoneyWorld {
         }
     }
 
-    private void bookWhatDiscrepanciesName() {
-        List<LedgerRow> ledger = ledger();
+    /** Oldest first. */
+    private List<DiscrepancyRow> openDiscrepancies() {
         var query = new DiscrepancyQuery(
                 Set.of(DiscrepancyStatus.OPEN), Optional.empty(), Optional.empty(), Long.MAX_VALUE, 200);
-        for (DiscrepancyRow row : rig.stores().discrepancies().list(query).reversed()) {
+        return rig.stores().discrepancies().list(query).reversed();
+    }
+
+    private static Stream<LedgerRow> namedEntries(DiscrepancyFinding finding, List<LedgerRow> ledger) {
+        return ENTRY_KEY
+                .matcher(finding.detail())
+                .results()
+                .flatMap(
+                        key -> ledger.stream().filter(entry -> entry.effectKey().equals(key.group(1))));
+    }
+
+    /** Does to the letter what each discrepancy about the plugin says, and returns their texts. */
+    private String correctPlugin() {
+        List<String> followed = new ArrayList<>();
+        for (DiscrepancyRow row : openDiscrepancies()) {
+            DiscrepancyFinding finding = row.finding();
+            if (finding.kind().equals(LedgerFindings.UNDELIVERED)
+                    && receiver(LedgerFindings.undeliveredRoute(finding.reference()))
+                            instanceof SimulatedPlugin plugin) {
+                assertThat(isCorrected || sent.contains(SimulatedPayment.FORGED.eventId()))
+                        .as("no operator has corrected anything: %s", finding.detail())
+                        .isTrue();
+                follow(finding, plugin);
+                rig.stores()
+                        .discrepancies()
+                        .move(row.id(), row.version(), new DiscrepancyMove.Resolve("done"), OPERATOR);
+                followed.add(finding.detail());
+            }
+        }
+        return String.join("\n", followed);
+    }
+
+    /** Touches only the movements and orders of the entries that the discrepancy names. */
+    private void follow(DiscrepancyFinding advice, SimulatedPlugin plugin) {
+        List<LedgerRow> ledger = ledger();
+        for (LedgerRow named : namedEntries(advice, ledger).toList()) {
+            if (advice.detail().contains("agree with")) {
+                String movement = plugin.movement(key(named));
+                String shopOrder = SimulatedPlugin.shopOrder(named.order());
+                Predicate<EffectKey> isOfMovement =
+                        effect -> plugin.movement(effect).equals(movement);
+                plugin.set(
+                        movement, shopOrder, pluginOrders(ledger, isOfMovement).getOrDefault(shopOrder, 0L));
+            } else {
+                plugin.bookByHand(key(named), named.order(), named.amount().minor());
+            }
+        }
+    }
+
+    private void bookWhatDiscrepanciesName() {
+        List<LedgerRow> ledger = ledger();
+        for (DiscrepancyRow row : openDiscrepancies()) {
             DiscrepancyFinding finding = row.finding();
             assertThat(finding.kind()).as(finding.detail()).isIn(LedgerFindings.UNDELIVERED, LedgerFindings.UNBOOKED);
             if (finding.kind().equals(LedgerFindings.UNDELIVERED)) {
                 boolean isAdditional = finding.reference().startsWith(ADDITIONAL);
                 assertThat(wasRebuilt
-                                || (isAdditional ? wasAdditionalRemoved : routes.main() != SimulatedRoutes.Kind.HTTP))
+                                || (isAdditional ? wasAdditionalRemoved : !TAKE_CORRECTIONS.contains(routes.main())))
                         .as("the route could have taken this: %s", finding.detail())
                         .isTrue();
-                ENTRY_KEY
-                        .matcher(finding.detail())
-                        .results()
-                        .flatMap(key -> ledger.stream()
-                                .filter(entry -> entry.effectKey().equals(key.group(1))))
+                namedEntries(finding, ledger)
                         .forEach(entry -> (isAdditional ? additional : main)
                                 .bookByHand(
                                         key(entry),
@@ -694,8 +767,25 @@ final class MoneyWorld {
                 .mapToLong(sum -> sum.amount().minor())
                 .sum();
         assertThat(byDay).as("the daily totals").isEqualTo(net);
-        assertThat(main.orders()).as("the main receiver").isEqualTo(orders(ledger, main::selects));
-        assertThat(additional.orders()).as("the additional receiver").isEqualTo(orders(ledger, additional::selects));
+        assertThat(main.orders()).as("the main receiver").isEqualTo(expected(ledger, main));
+        assertThat(additional.orders()).as("the additional receiver").isEqualTo(expected(ledger, additional));
+    }
+
+    private static Map<String, Long> expected(List<LedgerRow> ledger, SimulatedReceiver receiver) {
+        return receiver instanceof SimulatedPlugin
+                ? pluginOrders(ledger, _ -> true)
+                : orders(ledger, receiver::selects);
+    }
+
+    /** Includes entries without an order, since a plugin finds the order by the payment's id. */
+    private static Map<String, Long> pluginOrders(List<LedgerRow> ledger, Predicate<EffectKey> selects) {
+        Map<String, Long> orders = new TreeMap<>();
+        ledger.stream()
+                .filter(row -> selects.test(key(row)))
+                .forEach(row -> orders.merge(
+                        SimulatedPlugin.shopOrder(row.order()), row.amount().minor(), Long::sum));
+        orders.values().removeIf(net -> net == 0);
+        return orders;
     }
 
     private List<LedgerRow> ledger() {

@@ -176,7 +176,7 @@ enum SimulatedPayment {
         return family(one).equals(family(other));
     }
 
-    private static String family(EffectKey effect) {
+    static String family(EffectKey effect) {
         return switch (effect.kind().orElseThrow()) {
             case AUTHORISED -> "none";
             case PAID, CAPTURED, PAYMENT_REVERSED -> "payment";

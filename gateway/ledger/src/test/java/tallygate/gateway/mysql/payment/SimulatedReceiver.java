@@ -17,7 +17,7 @@ import tallygate.gateway.payment.query.LedgerRow;
 import tallygate.gateway.task.EffectKeys;
 
 /** The receiver of the manual, or a saga, which starts once per key whether or not the delivery has an effect. */
-final class SimulatedReceiver {
+class SimulatedReceiver {
     private record Booking(EffectKey effect, String order, long minor) {}
 
     private final boolean isSaga;

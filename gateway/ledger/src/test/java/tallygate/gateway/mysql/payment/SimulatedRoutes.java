@@ -21,7 +21,11 @@ record SimulatedRoutes(Kind main, boolean everyEvent, boolean isRenamed, boolean
         HTTP(List.of()),
         /** It selects no reversal, so it cannot take a correction. */
         NARROW(List.of("effect:paid", "effect:captured", "effect:refunded")),
-        SAGA(List.of("effect:*"));
+        SAGA(List.of("effect:*")),
+        /** It has {@code format: original}. */
+        PLUGIN(List.of()),
+        /** It takes envelopes, and the additional route has {@code format: original}. */
+        BESIDE_PLUGIN(List.of());
 
         @SuppressWarnings("ImmutableEnumChecker")
         private final List<String> events;
@@ -35,14 +39,20 @@ record SimulatedRoutes(Kind main, boolean everyEvent, boolean isRenamed, boolean
         return isRenamed ? "orders-v2" : "orders";
     }
 
+    boolean hasPlugin() {
+        return main == Kind.PLUGIN || main == Kind.BESIDE_PLUGIN;
+    }
+
     boolean feeds(String route) {
         return route.equals(mainName()) || (hasAdditional && route.equals(ADDITIONAL));
     }
 
     EventRouting routing() {
-        var additional = new EventRouting.Subscription(ADDITIONAL, EventSelector.ALL, !everyEvent, false);
+        var additional =
+                new EventRouting.Subscription(ADDITIONAL, EventSelector.ALL, !everyEvent, main == Kind.BESIDE_PLUGIN);
         return new EventRouting(
-                new EventRouting.Subscription(mainName(), new EventSelector(main.events), everyEvent, false),
+                new EventRouting.Subscription(
+                        mainName(), new EventSelector(main.events), everyEvent, main == Kind.PLUGIN),
                 hasAdditional ? List.of(additional) : List.of(),
                 true,
                 List.of(),
@@ -57,6 +67,7 @@ record SimulatedRoutes(Kind main, boolean everyEvent, boolean isRenamed, boolean
 
     private GatewayConfig parse() {
         String http = "{ kind: http, url: \"http://127.0.0.1:9/\" }";
+        String original = "{ kind: http, url: \"http://127.0.0.1:9/\", format: original }";
         String text = """
             mode: development
             endpoints:
@@ -70,10 +81,10 @@ record SimulatedRoutes(Kind main, boolean everyEvent, boolean isRenamed, boolean
             """.formatted(
                         mainName(),
                         hasAdditional ? ADDITIONAL : "",
-                        main == Kind.SAGA ? "{ kind: saga, saga: order }" : http,
+                        main == Kind.SAGA ? "{ kind: saga, saga: order }" : main == Kind.PLUGIN ? original : http,
                         main == Kind.SAGA ? "1h" : "0s",
                         main.events.isEmpty() ? "" : ", events: [\"" + String.join("\", \"", main.events) + "\"]",
-                        http);
+                        main == Kind.BESIDE_PLUGIN ? original : http);
         Loading loading = GatewayConfig.parse(text, Path.of("."), Map.of());
         if (loading instanceof Loading.Loaded loaded) {
             return loaded.config();

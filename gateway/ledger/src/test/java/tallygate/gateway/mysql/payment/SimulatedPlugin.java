@@ -1,0 +1,124 @@
+package tallygate.gateway.mysql.payment;
+
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import tallygate.callback.Delivery;
+import tallygate.callback.PaymentEvent;
+import tallygate.callback.PaymentFacts.Basis;
+import tallygate.gateway.ledger.EffectKey;
+import tallygate.gateway.ledger.EntryRules;
+
+/**
+ * A shop behind {@code format: original}. It knows only the bodies of the provider's webhooks, and nothing that the
+ * gateway has stored about them. Each webhook sets the state of one movement on the order that the customer paid for,
+ * so a repeated one does no harm, unless an operator has changed that movement in the shop since.
+ */
+final class SimulatedPlugin extends SimulatedReceiver {
+    private final List<PaymentEvent> webhooks;
+    private final boolean hasRunningTotals;
+    private final Set<PaymentEvent> known = new HashSet<>();
+
+    /** The amount of each movement, by order. */
+    private final Map<String, Map<String, Long>> movements = new HashMap<>();
+
+    SimulatedPlugin(SimulatedPayment payment) {
+        super(false);
+        this.webhooks = Stream.concat(payment.events().stream(), Stream.of(SimulatedPayment.FORGED))
+                .toList();
+        this.hasRunningTotals =
+                webhooks.stream().anyMatch(event -> event.facts().basis() == Basis.RUNNING_TOTAL);
+    }
+
+    /** A webhook that names a cart or no order names the payment, whose order the shop has known since checkout. */
+    static String shopOrder(String named) {
+        return named.isEmpty() || named.equals("cart") ? SimulatedPayment.ORDER : named;
+    }
+
+    @Override
+    boolean receive(Delivery delivery) {
+        PaymentEvent webhook = webhooks.stream()
+                .filter(event ->
+                        Arrays.equals(event.content(), delivery.request().body()))
+                .findFirst()
+                .orElseThrow(() -> new AssertionError("the provider never sent this: " + delivery.eventId()));
+        apply(webhook, webhook.bizId());
+        return true;
+    }
+
+    /** An operator enters what a resolved delivery says, on the order that the console shows for it. */
+    void enter(String eventId, String order) {
+        webhooks.stream().filter(event -> event.eventId().equals(eventId)).forEach(event -> apply(event, order));
+    }
+
+    private void apply(PaymentEvent event, String order) {
+        known.add(event);
+        String movement = movement(effect(event));
+        if (effect(event).sign() != 0) {
+            amounts(movement).put(shopOrder(order), amount(movement));
+        }
+    }
+
+    /** By the provider's rules, whatever the order in which its webhooks came. */
+    private long amount(String movement) {
+        List<PaymentEvent> reports = known.stream()
+                .filter(event -> movement(effect(event)).equals(movement))
+                .toList();
+        if (reports.stream().anyMatch(event -> !event.facts().reverses().isEmpty())) {
+            return 0;
+        }
+        List<PaymentEvent> corrections = reports.stream()
+                .filter(event -> event.facts().basis() == Basis.CORRECTS_PAYMENT)
+                .toList();
+        long largest = (corrections.isEmpty() ? reports : corrections)
+                .stream()
+                        .mapToLong(event -> event.amountMinor().orElseThrow())
+                        .max()
+                        .orElseThrow();
+        return effect(reports.getFirst()).sign() * largest;
+    }
+
+    private static EffectKey effect(PaymentEvent event) {
+        return EffectKey.parse(event.effect().orElseThrow().key());
+    }
+
+    /** The name of what the shop keeps one amount for: a payment, a capture, a refund or all refunds, or a dispute. */
+    String movement(EffectKey entry) {
+        EffectKey effect = EntryRules.correctedEffect(entry);
+        boolean correctsPayment = webhooks.stream()
+                .anyMatch(event -> event.facts().basis() == Basis.CORRECTS_PAYMENT
+                        && effect(event).equals(effect));
+        String family = SimulatedPayment.family(effect);
+        if (hasRunningTotals && family.equals("refund") && !effect.equals(effect(SimulatedPayment.FORGED))) {
+            return "refunds";
+        }
+        return family + " " + (correctsPayment ? "pay_1" : effect.reference());
+    }
+
+    private Map<String, Long> amounts(String movement) {
+        return movements.computeIfAbsent(movement, _ -> new HashMap<>());
+    }
+
+    @Override
+    void bookByHand(EffectKey key, String order, long minor) {
+        amounts(movement(key)).merge(shopOrder(order), minor, Long::sum);
+    }
+
+    /** An operator gives one movement of one order the amount that the order's page shows. */
+    void set(String movement, String order, long minor) {
+        amounts(movement).put(order, minor);
+    }
+
+    @Override
+    Map<String, Long> orders() {
+        Map<String, Long> orders = new TreeMap<>();
+        movements.values().forEach(amounts -> amounts.forEach((order, minor) -> orders.merge(order, minor, Long::sum)));
+        orders.values().removeIf(net -> net == 0);
+        return orders;
+    }
+}
