@@ -59,6 +59,7 @@ import tallygate.gateway.payment.query.RebuildPreview;
 import tallygate.gateway.task.EffectKeys;
 import tallygate.gateway.task.NewTask;
 import tallygate.gateway.task.StoreException;
+import tallygate.gateway.task.Suspicion;
 import tallygate.gateway.task.TaskContent;
 import tallygate.gateway.task.TaskId;
 import tallygate.gateway.task.TaskRow;
@@ -118,6 +119,7 @@ final class MoneyWorld {
     private SimulatedRoutes routes;
     private String order = SimulatedPayment.ORDER;
     private boolean isCorrected;
+    private boolean wasSuspectRejected;
     private boolean hasExpired;
     private boolean wasRebuilt;
     private boolean wasRebuildRefused;
@@ -561,15 +563,23 @@ final class MoneyWorld {
         execute("DELETE FROM key_revocation");
     }
 
-    /** The forged event is rejected on the main route, and an obvious duplicate may be. All else is released. */
+    /**
+     * The forged event is rejected, and an obvious duplicate may be. All else is released. Only the rejection of a
+     * suspect counts on an additional route, and it says that the event is forged, which a duplicate is not.
+     */
     private void decideHeld(TaskRow task, boolean rejectsDuplicates) {
+        boolean isSuspect = task.suspicion() == Suspicion.SUSPECT;
         boolean isForged = task.eventId().equals(SimulatedPayment.FORGED.eventId())
-                && !task.payment().isOnAdditionalRoute();
+                && (isSuspect || !task.payment().isOnAdditionalRoute());
         if (isForged
                 || (rejectsDuplicates
+                        && !isSuspect
                         && repetitions.contains(task.id())
                         && task.effectKey().isEmpty())) {
             change(task, TaskStatus.COMPENSATED);
+            wasSuspectRejected |= isSuspect;
+        } else if (isSuspect) {
+            approvals.request(new OperatorAction.ReleaseTasks(List.of(task)), OPERATOR, "genuine");
         } else {
             rig.admin().release(task.id(), OPERATOR, "genuine");
         }
@@ -590,16 +600,7 @@ final class MoneyWorld {
 
     /** Assignments are ordered by the database's clock, so the next one must not share this one's millisecond. */
     private void assign(TaskRow task, String wanted) {
-        try {
-            approvals.request(new OperatorAction.AssignOrder(task.id(), wanted), OPERATOR, "simulated");
-        } catch (StoreException refusal) {
-            assertThat(refusal.kind()).isEqualTo(StoreException.Kind.REFUSED);
-            assertThat(tasks(other -> receiver(other.route()) instanceof SimulatedPlugin
-                            && (isOpen(other) || other.status() == TaskStatus.PROCESSING)))
-                    .as("unfinished webhooks that justify this: %s", refusal.getMessage())
-                    .isNotEmpty();
-            return;
-        }
+        approvals.request(new OperatorAction.AssignOrder(task.id(), wanted), OPERATOR, "simulated");
         execute("DO SLEEP(0.001)");
         order = wanted;
         isCorrected = true;
@@ -649,7 +650,11 @@ final class MoneyWorld {
         return question;
     }
 
+    /** A rejection on any route has taken the forgery out of the ledger already. */
     private void voidForged() {
+        if (wasSuspectRejected) {
+            return;
+        }
         for (TaskRow task : tasks(task -> task.eventId().equals(SimulatedPayment.FORGED.eventId())
                 && !task.payment().isOnAdditionalRoute()
                 && !task.payment().awaitsBooking())) {
