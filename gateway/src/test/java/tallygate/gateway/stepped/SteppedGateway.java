@@ -47,7 +47,8 @@ import tallygate.gateway.mysql.jdbc.ConnectionFactory;
  *
  * <p>A configuration leaves out {@code server}, {@code database}, {@code data-dir} and {@code mode}. In it,
  * {@code RECEIVER} stands for the URL of {@link #receiver()} and {@code SECRET} for the secret that {@link #stripe}
- * signs with. A line such as {@code callbacks: { proxy-protocol: optional }} adds to {@code server.callbacks}.
+ * signs with. A line such as {@code callbacks: { proxy-protocol: optional }} adds to {@code server.callbacks}, and
+ * the line {@code approvals: off} lets one operator act alone.
  */
 public final class SteppedGateway implements AutoCloseable {
     public static final String SECRET = "whsec_c3RlcHBlZC1nYXRld2F5LXNlY3JldC0wMTIzNDU2Nzg5";
@@ -57,6 +58,7 @@ public final class SteppedGateway implements AutoCloseable {
     private static final Duration TICK = Duration.ofMillis(130);
 
     private static final Pattern CALLBACKS = Pattern.compile("(?m)^callbacks: \\{(.+)}$");
+    private static final String APPROVALS_OFF = "approvals: off\n";
     private static final int IDLE_TICKS = 4;
     private static final int ADVANCE_STEPS_MAX = 10;
 
@@ -140,16 +142,18 @@ public final class SteppedGateway implements AutoCloseable {
                 """
                 mode: development
                 data-dir: "%s"
-                server: { callbacks: { bind: "127.0.0.1:0"%s }, drain: { delay: 0s } }
+                server: { callbacks: { bind: "127.0.0.1:0"%s }, drain: { delay: 0s }%s }
                 database: { url: "%s", username: %s, password: "%s" }
                 """.formatted(
                                         folder.resolve("data").toAbsolutePath(),
                                         listener,
+                                        config.contains(APPROVALS_OFF) ? ", management: { approvals: 'off' }" : "",
                                         database.settings().url(),
                                         database.settings().username(),
                                         database.settings().password())
                         + callbacks
                                 .replaceFirst("")
+                                .replace(APPROVALS_OFF, "")
                                 .replaceAll("\\bSECRET\\b", SECRET)
                                 .replaceAll("\\bRECEIVER\\b", receiver.url()));
     }
