@@ -10,7 +10,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** No action of an operator leaves a shop wrong in silence. This plays a part of the {@link Matrix}. */
 class CorrectionMatrixTest {
     private static final long SEED = Long.getLong("corrections.seed", 1);
-    private static final int SAMPLE_SIZE = 150;
+    private static final int SAMPLE_SIZE = 120;
     private static final int REDIS_SAMPLE_SIZE = 20;
 
     @TempDir

@@ -37,9 +37,9 @@ enum DeliveryState {
         return this == RUNNING || this == RUNNING_THEN_REFUSED;
     }
 
-    /** True if the gateway cannot rule out that the receiver has booked an unfinished delivery. */
-    boolean isInDoubt() {
-        return hangs() || response == Response.ERROR || response == Response.LOST;
+    /** True if the gateway cannot rule out that the receiver has booked the delivery. */
+    boolean mayBeBooked() {
+        return this == DONE || hangs() || response == Response.ERROR || response == Response.LOST;
     }
 
     boolean hasFailed() {

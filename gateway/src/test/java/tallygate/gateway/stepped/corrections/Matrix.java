@@ -96,6 +96,7 @@ final class Matrix {
         revoke mend replay reject
         rotate revoke mend replay release
         rotate revoke release / refund
+        rotate revoke release-all / replay
         """;
 
     /** Unsent, in doubt, failed and done. */

@@ -254,19 +254,22 @@ final class Operator {
     }
 
     private void releaseAll() {
-        List<Delivery> held = play.seen.held();
-        if (!held.isEmpty()) {
-            held.forEach(one -> play.suspects.remove(one.eventId()));
-            List<String> ids = held.stream().map(Delivery::id).toList();
-            call("/tasks/release", withReason(Map.of("tasks", ids)), true);
+        JsonNode suspects = api.get("/endpoints/" + play.endpoint() + "/keys/" + Api.encode(leakedKey()) + "/signed")
+                .at("/suspects/deliveries");
+        if (suspects.isEmpty()) {
+            play.story.fail(Fault.UNLISTED, "no suspect is listed");
+            return;
         }
+        suspects.forEach(one -> play.suspects.remove(one.path("eventId").asText()));
+        List<JsonNode> ids = suspects.valueStream().map(one -> one.path("id")).toList();
+        call("/tasks/release", withReason(Map.of("tasks", ids)), true);
     }
 
     private void reject() {
         Set<String> rejected = new HashSet<>();
         for (Delivery one : play.seen.deliveries) {
             boolean isSuspect = one.isHeld() || (one.hasFailed() && play.suspects.contains(one.eventId()));
-            if (isSuspect && act(one, "settle", Map.of(), true)) {
+            if (isSuspect && act(one, "settle", Map.of(), one.isHeld())) {
                 rejected.add(one.eventId());
             }
         }

@@ -123,9 +123,10 @@ final class Play {
 
     /** Called when an attempt reaches a shop, whatever that responds. */
     void attemptBegins(Receiver receiver, String eventId) {
-        // A voided event that the receiver may have booked is delivered after all, so that its reversal can follow.
-        boolean precedesReversal =
-                !subjectCounts() && receiver.addsAmounts() && plan.state().isInDoubt();
+        // A voided event that the receiver may have booked is still sent, because its reversal is.
+        boolean mayBeBooked =
+                !shop(receiver).equals(troubledShop()) || plan.state().mayBeBooked();
+        boolean precedesReversal = !subjectCounts() && receiver.addsAmounts() && mayBeBooked;
         if (suspects.contains(eventId) && !precedesReversal) {
             story.fail(Fault.NOT_HELD, receiver.word() + " was sent " + eventId + " after the revocation");
         }

@@ -44,9 +44,9 @@ enum Step {
     REVOKE_MISSPELT,
     /** Releases each held delivery. */
     RELEASE,
-    /** Releases them in one call. */
+    /** Lists the suspects, delivered or not, and releases them in one call. */
     RELEASE_ALL,
-    /** Takes out a forgery as the runbook says: resolves what is held or has failed, and voids what is left. */
+    /** Takes out a forgery: resolves what is held or has failed, and voids what is left. */
     REJECT,
     /** Does what the open discrepancies say, and resolves them. */
     FOLLOW_ADVICE,

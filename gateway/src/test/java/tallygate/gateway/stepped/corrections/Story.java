@@ -23,6 +23,8 @@ final class Story {
         ACCEPTED,
         /** An attempt for a suspect event began after the revocation was done, and before a release. */
         NOT_HELD,
+        /** A revocation has left a suspect out of its list. */
+        UNLISTED,
         /** A revocation alone changed the ledger, or asked a person to change a shop. */
         TAKEN_BACK,
         /** A plugin was sent a signature that the gateway should have renewed. */
