@@ -76,7 +76,7 @@ final class Configuration {
                 %1$s:
                   time-limit: 1d
                   steps:
-                    - { name: reserve, action: /reserve, compensation: /unreserve, %2$s }
+                    - { name: reserve, action: /reserve, compensation: /unreserve, input: [eventId=/event/eventId], %2$s }
                     - { name: ship, action: /ship, pivot: true, %2$s }
             """.formatted(route.name(), step);
     }

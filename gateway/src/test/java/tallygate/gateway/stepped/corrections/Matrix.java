@@ -31,6 +31,10 @@ final class Matrix {
     private static final String PAYMENT_SCRIPTS = """
         void follow-advice
         void mend retry
+        void undo-void follow-advice
+        move follow-advice
+        adjust follow-advice
+        revoke void undo-void
         void / undo-void
         paused-job void resume-job
         move move-back

@@ -160,7 +160,9 @@ final class Operator {
                 play.webhooks()
                         .siblings(play.number, play.firstOrder(), clock.instant())
                         .getFirst());
-        play.paymentCounts |= isOnlyRejected;
+        if (isOnlyRejected) {
+            play.paymentCounts = true;
+        }
     }
 
     private void voidSubject() {

@@ -107,7 +107,8 @@ final class Oracle {
         boolean cannotSign = plan.routing().provider == Provider.ALIPAY && plan.has(Step.ROTATE);
         return switch (kind) {
             case "correction-undelivered" -> cannotSign || needsHand(plan) || (isBookedByHand && plan.corrects());
-            case "unbooked-event" -> isTakenOut && (plan.subject() == Subject.CHECKOUT || plan.has(Step.SIBLING));
+            case "unbooked-event" ->
+                isTakenOut && (plan.subject() == Subject.CHECKOUT || plan.has(Step.SIBLING, Step.REFUND));
             case "refund-without-payment", "refunded-too-much" -> isTakenOut && plan.has(Step.REFUND);
             case "paid-but-undone" -> plan.state().hasFailed() || plan.has(Step.CANCEL_SAGA);
             // A consumer has taken a message that was in the queue before its delivery was held or ended.

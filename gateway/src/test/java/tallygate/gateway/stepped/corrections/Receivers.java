@@ -91,11 +91,7 @@ public final class Receivers {
         JsonNode call = request.json();
         Play play = plays.of(call.path("bizId").asText());
         if (play.sagas.add(call.path("sagaId").asText())) {
-            play.attemptBegins(
-                    Receiver.SAGA,
-                    play.subjectEvents.isEmpty()
-                            ? ""
-                            : play.subjectEvents.getFirst().eventId());
+            play.attemptBegins(Receiver.SAGA, call.requiredAt("/input/eventId").asText());
         }
         return reply(play.shop(Receiver.SAGA).call(() -> {}), Reply.json("{}"));
     }
