@@ -67,7 +67,6 @@ final class Matrix {
     private static final String FURTHER_SCRIPTS = """
         - / refund
         - / sibling resend
-        void / refund
         void / sibling
         void / resend
         void / replay
@@ -217,10 +216,6 @@ final class Matrix {
         }
         if (one.has(Step.REPORT_DONE)) {
             return !one.state().hangs();
-        }
-        if (one.steps().equals(List.of(Step.VOID)) && one.has(Step.REFUND)) {
-            // Stripe's refund names no order, and a voided payment gives it none.
-            return one.routing().provider == Provider.ALIPAY;
         }
         // An operator cannot take back by hand what a saga has yet to ship.
         return !(isSaga && one.has(Step.FOLLOW_ADVICE));

@@ -51,6 +51,8 @@ final class Operator {
             case VOID -> voidSubject();
             case UNDO_VOID -> {
                 if (act("undo-void", Map.of(), mustAccept)) {
+                    // Like a release, it is an approved statement that the money has moved.
+                    play.suspects.clear();
                     play.countSubject(true);
                 }
             }

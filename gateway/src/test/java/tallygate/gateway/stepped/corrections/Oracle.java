@@ -106,15 +106,13 @@ final class Oracle {
         // Only Alipay has its private key, so a released webhook cannot be signed again.
         boolean cannotSign = plan.routing().provider == Provider.ALIPAY && plan.has(Step.ROTATE);
         return switch (kind) {
-            case "correction-undelivered" -> cannotSign || needsHand(plan) || (isBookedByHand && plan.corrects());
-            case "unbooked-event" ->
-                isTakenOut && (plan.subject() == Subject.CHECKOUT || plan.has(Step.SIBLING, Step.REFUND));
-            case "refund-without-payment", "refunded-too-much" -> isTakenOut && plan.has(Step.REFUND);
+            case "correction-undelivered" -> needsHand(plan) || (isBookedByHand && plan.corrects());
+            case "unbooked-event" -> isTakenOut && (plan.subject() == Subject.CHECKOUT || plan.has(Step.SIBLING));
             case "paid-but-undone" -> plan.state().hasFailed() || plan.has(Step.CANCEL_SAGA);
             // A consumer has taken a message that was in the queue before its delivery was held or ended.
             case "late-result" -> plan.routing().has(Receiver.REDIS) && plan.state() == DeliveryState.RUNNING;
-            case "ledger-differs" -> false;
-            default -> cannotSign;
+            case "signature-revoked" -> cannotSign;
+            default -> false;
         };
     }
 

@@ -124,11 +124,16 @@ final class Play {
     /** Called when an attempt reaches a shop, whatever that responds. */
     void attemptBegins(Receiver receiver, String eventId) {
         // A voided event that the receiver may have booked is still sent, because its reversal is.
-        boolean mayBeBooked =
-                !shop(receiver).equals(troubledShop()) || plan.state().mayBeBooked();
-        boolean precedesReversal = !subjectCounts() && receiver.addsAmounts() && mayBeBooked;
+        boolean precedesReversal = !subjectCounts() && receiver.addsAmounts() && mayBeBooked(receiver);
         if (suspects.contains(eventId) && !precedesReversal) {
             story.fail(Fault.NOT_HELD, receiver.word() + " was sent " + eventId + " after the revocation");
         }
+    }
+
+    /** A published message is in doubt from the start, since these routes do not wait for its result. */
+    private boolean mayBeBooked(Receiver receiver) {
+        return receiver != plan.routing().troubled
+                || plan.state().mayBeBooked()
+                || (receiver == Receiver.REDIS && plan.state() != DeliveryState.PAUSED);
     }
 }
