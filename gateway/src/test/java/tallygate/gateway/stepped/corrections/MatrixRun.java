@@ -22,7 +22,7 @@ import tallygate.gateway.stepped.corrections.Case.Subject;
 import tallygate.gateway.stepped.corrections.Snapshot.Delivery;
 import tallygate.gateway.stepped.corrections.Story.Fault;
 
-/** Plays cases together on one gateway. All take their first step, the gateway works, all take their second, and so on. */
+/** Plays cases together on one gateway. All take their first step, the gateway works, all take the next one. */
 final class MatrixRun implements AutoCloseable {
     /** Prints the stories of the right cases too. */
     private static final boolean IS_VERBOSE = Boolean.getBoolean("corrections.verbose");

@@ -20,7 +20,7 @@ enum Receiver {
         this.handlerKind = handlerKind;
     }
 
-    /** True if it adds up signed amounts, so that it can be sent a correction. The others have paid and unpaid orders. */
+    /** True if it adds up signed amounts, and so takes corrections. The others have paid and unpaid orders. */
     boolean addsAmounts() {
         return this != PLUGIN && this != SAGA;
     }

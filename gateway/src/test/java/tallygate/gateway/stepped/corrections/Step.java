@@ -1,6 +1,6 @@
 package tallygate.gateway.stepped.corrections;
 
-/** What can happen in a case. {@link Operator} takes the steps, and {@link CorrectionCoverageTest} maps the API to them. */
+/** What can happen in a case. {@link Operator} takes the steps, and {@code coverage.txt} maps the API to them. */
 enum Step {
     VOID,
     UNDO_VOID,
