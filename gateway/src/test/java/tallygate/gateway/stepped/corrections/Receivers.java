@@ -4,7 +4,10 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.time.InstantSource;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
 import tallygate.callback.receiver.CallbackHandler;
 import tallygate.callback.receiver.DeliveryRefusedException;
 import tallygate.callback.receiver.Envelope;
@@ -45,7 +48,8 @@ public final class Receivers {
         current = plays;
         var receivers = new Receivers(plays, clock);
         for (Receiver receiver : List.of(Receiver.ENVELOPE, Receiver.EVERY_EVENT)) {
-            server.respond(
+            respond(
+                    server,
                     "/" + receiver.word(),
                     request -> reply(
                             receive(
@@ -54,11 +58,24 @@ public final class Receivers {
                                     Envelope.parse(request.body().getBytes(UTF_8))),
                             Reply.of(200)));
         }
-        server.respond("/plugin", receivers::plugin);
-        server.respond("/saga/reserve", receivers::reserve);
-        server.respond("/saga/ship", receivers::ship);
-        server.respond("/saga/unreserve", _ -> Reply.json("{}"));
-        server.respond("/provider", 404);
+        respond(server, "/plugin", receivers::plugin);
+        respond(server, "/saga/reserve", receivers::reserve);
+        respond(server, "/saga/ship", receivers::ship);
+        respond(server, "/saga/unreserve", _ -> Reply.json("{}"));
+        respond(server, "/provider", _ -> Reply.of(404));
+    }
+
+    /**
+     * Ends each connection with its response. The JDK's server closes idle connections beyond a limit without saying
+     * so, and a delivery that reused one would be in doubt.
+     */
+    private static void respond(StubReceiver server, String path, Function<Request, Reply> rule) {
+        server.respond(path, request -> {
+            Reply reply = rule.apply(request);
+            Map<String, String> headers = new HashMap<>(reply.headers());
+            headers.put("Connection", "close");
+            return reply.equals(Reply.DROP) ? reply : new Reply(reply.status(), headers, reply.body());
+        });
     }
 
     private static Response receive(Plays plays, Receiver receiver, Envelope event) {
