@@ -48,8 +48,11 @@ final class Api {
     }
 
     JsonNode get(String path) {
-        return successful(path, withinRateLimit(() -> gateway.get("/api/v1" + path)))
-                .json();
+        return successful(path, tryGet(path)).json();
+    }
+
+    Response tryGet(String path) {
+        return withinRateLimit(() -> gateway.get("/api/v1" + path));
     }
 
     private static Response successful(String path, Response response) {

@@ -258,7 +258,8 @@ final class Operator {
     }
 
     private void releaseAll() {
-        JsonNode suspects = api.get("/endpoints/" + play.endpoint() + "/keys/" + Api.encode(leakedKey()) + "/signed")
+        JsonNode suspects = api.tryGet("/endpoints/" + play.endpoint() + "/keys/" + Api.encode(leakedKey()) + "/signed")
+                .json()
                 .at("/suspects/deliveries");
         if (suspects.isEmpty()) {
             play.story.fail(Fault.UNLISTED, "no suspect is listed");
