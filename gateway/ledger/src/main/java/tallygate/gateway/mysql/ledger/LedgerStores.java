@@ -131,7 +131,7 @@ public class LedgerStores extends CoreStores {
     }
 
     public LedgerCheckStore ledgerCheck() {
-        return new MySqlLedgerCheckStore(pool, DISCREPANCIES.opener());
+        return new MySqlLedgerCheckStore(pool);
     }
 
     public StuckEntryStore stuckEntries() {

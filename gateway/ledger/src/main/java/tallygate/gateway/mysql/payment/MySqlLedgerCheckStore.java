@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Gatherers;
+import tallygate.gateway.mysql.discrepancy.MySqlDiscrepancyStore;
 import tallygate.gateway.mysql.jdbc.Transactor;
 import tallygate.gateway.mysql.task.LaneIds;
 import tallygate.gateway.payment.query.LedgerCheckStore;
@@ -41,10 +42,7 @@ public final class MySqlLedgerCheckStore implements LedgerCheckStore {
 
     private final Transactor database;
 
-    private final DiscrepancyWriter.Opener discrepancies;
-
-    public MySqlLedgerCheckStore(Transactor database, DiscrepancyWriter.Opener discrepancies) {
-        this.discrepancies = discrepancies;
+    public MySqlLedgerCheckStore(Transactor database) {
         this.database = database;
     }
 
@@ -116,7 +114,7 @@ public final class MySqlLedgerCheckStore implements LedgerCheckStore {
         return database.transaction("check payment", session -> {
             var ledger = new LockedLedger(session, payment, order);
             Optional<Difference> damage = ledger.check();
-            return damage.isPresent() ? damage : ledger.reportCorrections(discrepancies);
+            return damage.isPresent() ? damage : ledger.reportCorrections(MySqlDiscrepancyStore::open);
         });
     }
 
