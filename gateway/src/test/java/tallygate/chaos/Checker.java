@@ -17,6 +17,7 @@ import tallygate.chaos.Evidence.Notice;
 import tallygate.chaos.Evidence.Row;
 import tallygate.chaos.Evidence.Script;
 import tallygate.chaos.Evidence.Try;
+import tallygate.gateway.task.StatusMoves;
 import tallygate.gateway.task.TaskStatus;
 
 /** Checks invariants I1 to I4 after a run: callbacks, tasks and effects. {@link BooksChecker} checks the rest. */
@@ -163,7 +164,7 @@ final class Checker {
             // Booking completes an event whose effect another task carries, without an attempt.
             boolean isSuppressed =
                     from == TaskStatus.PENDING && to == TaskStatus.SUCCESS && siblings.contains(move.task());
-            if (from != to && !from.next().contains(to) && !isSuppressed) {
+            if (from != to && !StatusMoves.isLegal(from, to) && !isSuppressed) {
                 flag("I4", what + ", which is no legal move");
             }
             boolean isTerminal =

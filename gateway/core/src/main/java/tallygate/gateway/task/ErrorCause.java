@@ -23,7 +23,15 @@ public enum ErrorCause {
     /** A recovered event is held on a route with {@code format: original}. */
     COPY_LACKS_WEBHOOK("recovered by reconciliation, but this route needs the original callback"),
     /** A task is held because an operator may have booked its money by hand. */
-    MAY_BE_BOOKED("may be booked already: resolve it if it is, otherwise release it");
+    MAY_BE_BOOKED("may be booked already: resolve it if it is, otherwise release it"),
+    /** A task is held because an imported task or an earlier version may have delivered its money. */
+    MAY_BE_DELIVERED("an imported task may have booked it already", "an earlier version delivered this transaction"),
+    /** A task is held because it arrived under a revoked key. The revocation's own scan names the key. */
+    REVOKED_KEY("received under a revoked key", "on hold: key "),
+    /** An event is held because a duplicate of its age would not be recognised. */
+    TOO_OLD("older than the dedup memory: ask the provider"),
+    /** Booking has failed, and is tried again. */
+    BOOKING_FAILED("not booked: ");
 
     @SuppressWarnings("ImmutableEnumChecker")
     private final List<String> prefixes;

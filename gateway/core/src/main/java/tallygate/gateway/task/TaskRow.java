@@ -9,6 +9,7 @@ import tallygate.callback.EffectKind;
  * A task as shown to operators, without its payload.
  *
  * @param effectOf the task that carries out this one's effect, when it is another
+ * @param mayBeApplied an attempt has succeeded, is running, or is not known to have been refused
  * @param nextRetryTime due time, or the end of the lease while processing, or when it ended
  * @param leaseOwner incarnation of the node that has it, 0 for none
  * @param carrierStatus for a sibling that is not delivered itself, the status of the task that carries its effect
@@ -19,7 +20,8 @@ public record TaskRow(
         String providerTxnId,
 
         Optional<TaskId> effectOf,
-        TaskStatus status,
+        TaskState state,
+        boolean mayBeApplied,
         AttemptHistory history,
         Instant nextRetryTime,
         long leaseOwner,
@@ -34,13 +36,30 @@ public record TaskRow(
         Optional<TaskStatus> carrierStatus)
         implements StoredTask {
 
+    public TaskStatus status() {
+        return state.status();
+    }
+
+    /** Empty unless it is held. */
+    public Optional<HoldReason> holdReason() {
+        return isHeld() ? Optional.of(HoldReason.of(payment(), suspicion, lastError)) : Optional.empty();
+    }
+
+    /** Whether the state machine lets an operator do this now. A suspect needs its verdict before it is ended by hand. */
+    public boolean allows(TaskEvent action) {
+        boolean mayBeForgedMoney = awaitsVerdict() && !effectKey().isEmpty();
+        return action.appliesTo(state)
+                && (action != TaskEvent.RELEASE_SUSPECT || awaitsVerdict())
+                && (action != TaskEvent.RESOLVE || isHeld() || !mayBeForgedMoney);
+    }
+
     /**
      * The status for operators: {@code ignored}, the carrier's for a sibling that is not delivered, or the task's own.
      */
     public String displayStatus() {
         return payment().isIgnored()
                 ? "ignored"
-                : carrierStatus.orElse(status).name().toLowerCase(Locale.ROOT);
+                : carrierStatus.orElse(status()).name().toLowerCase(Locale.ROOT);
     }
 
     /** False for an event that is only stored: an ignored one, or a sibling that its route does not get. */
@@ -62,13 +81,14 @@ public record TaskRow(
     }
 
     public boolean isHeld() {
-        return status == TaskStatus.PENDING && waitReason == WaitReason.HELD;
+        return state == TaskState.HELD;
     }
 
     /** Whether it may be forged, and no operator has released, rejected or voided it yet. */
     public boolean awaitsVerdict() {
-        boolean isRejected = status == TaskStatus.COMPENSATED && payment().awaitsBooking();
-        return suspicion == Suspicion.SUSPECT && !isRejected && !payment().isVoided();
+        return suspicion == Suspicion.SUSPECT
+                && state != TaskState.REJECTED
+                && !payment().isVoided();
     }
 
     /** Whether it was recovered without its webhook, and waits because its route has {@code format: original}. */

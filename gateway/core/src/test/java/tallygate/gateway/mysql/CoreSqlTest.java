@@ -26,7 +26,7 @@ class CoreSqlTest {
         """.split("\\s+"));
 
     private static final Set<String> CORE_CODES =
-            Set.of("answer", "cause", "flag", "outcome", "suspicion", "task", "wait");
+            Set.of("answer", "cause", "end", "flag", "outcome", "suspicion", "task", "wait");
 
     /** The core's own data in a later module's table. It cannot move while older nodes read it there. */
     private static final Map<String, String> EXCEPTIONS = Map.of(

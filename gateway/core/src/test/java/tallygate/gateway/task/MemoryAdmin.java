@@ -75,7 +75,7 @@ final class MemoryAdmin implements AdminStore {
         }
         String before = line(row);
         tasks.change(row, () -> {
-            row.status = row.status.to(change.to());
+            row.status = StatusMoves.checked(row.status, change.to());
             row.next = tasks.now();
             row.wait = WaitReason.NONE;
             row.crashes = 0;

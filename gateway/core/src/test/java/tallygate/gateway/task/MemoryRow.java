@@ -52,7 +52,10 @@ final class MemoryRow {
                 subject(),
                 task.event().providerTxnId(),
                 effectOf,
-                status,
+                TaskState.of(status, wait, task.payment(), effectOf.isPresent() && epoch == 0, Optional.empty()),
+                status == TaskStatus.SUCCESS
+                        || status == TaskStatus.PROCESSING
+                        || history().lastOutcome() == LastOutcome.UNKNOWN,
                 history(),
                 next,
                 owner,

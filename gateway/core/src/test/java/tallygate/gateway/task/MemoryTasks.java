@@ -215,7 +215,7 @@ final class MemoryTasks {
 
     private LeasedTask lease(MemoryRow row, WorkStore.Scan scan, long owner, Instant now, Duration lease) {
         change(row, () -> {
-            row.status = row.status.to(TaskStatus.PROCESSING);
+            row.status = StatusMoves.checked(row.status, TaskStatus.PROCESSING);
             row.epoch++;
             row.attempts++;
             row.crashes += scan == WorkStore.Scan.EXPIRED ? 1 : 0;

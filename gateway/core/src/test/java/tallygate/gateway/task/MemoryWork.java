@@ -120,7 +120,7 @@ final class MemoryWork {
 
     private void end(MemoryRow row, TaskStatus status, LastOutcome outcome, String error) {
         tasks.change(row, () -> {
-            row.status = row.status.to(status);
+            row.status = StatusMoves.checked(row.status, status);
             row.next = tasks.now();
             row.owner = 0;
             row.crashes = 0;
@@ -131,7 +131,7 @@ final class MemoryWork {
 
     static void toPending(MemoryTasks tasks, MemoryRow row, Instant due, WaitReason wait, int startsTakenBack) {
         tasks.change(row, () -> {
-            row.status = row.status.to(TaskStatus.PENDING);
+            row.status = StatusMoves.checked(row.status, TaskStatus.PENDING);
             row.next = due;
             row.owner = 0;
             row.wait = wait;

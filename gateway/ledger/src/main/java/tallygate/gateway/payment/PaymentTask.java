@@ -16,6 +16,7 @@ import tallygate.gateway.task.PaymentInfo;
 import tallygate.gateway.task.Suspicion;
 import tallygate.gateway.task.TaskId;
 import tallygate.gateway.task.TaskIds;
+import tallygate.gateway.task.TaskState;
 import tallygate.gateway.task.TaskStatus;
 import tallygate.gateway.task.WaitReason;
 
@@ -54,6 +55,7 @@ public record PaymentTask(TaskId id, Event event, Booking booking, Progress prog
     /**
      * How far the delivery has come.
      *
+     * @param version counts the changes by booking and operators; 0 for a new row
      * @param isUncertain some attempt was not refused for certain, so the receiver may have applied it
      */
     public record Progress(
@@ -61,15 +63,25 @@ public record PaymentTask(TaskId id, Event event, Booking booking, Progress prog
             WaitReason waitReason,
             Suspicion suspicion,
             int epoch,
+            int version,
             int attempts,
             boolean isUncertain,
             Duration age,
             Trigger trigger) {
         static final Progress NEW = new Progress(
-                TaskStatus.PENDING, WaitReason.NONE, Suspicion.NONE, 0, 0, false, Duration.ZERO, Trigger.BOOKING_LANE);
+                TaskStatus.PENDING,
+                WaitReason.NONE,
+                Suspicion.NONE,
+                0,
+                0,
+                0,
+                false,
+                Duration.ZERO,
+                Trigger.BOOKING_LANE);
 
         public Progress asOwnAttempt() {
-            return new Progress(status, waitReason, suspicion, epoch, attempts, isUncertain, age, Trigger.OWN_ATTEMPT);
+            return new Progress(
+                    status, waitReason, suspicion, epoch, version, attempts, isUncertain, age, Trigger.OWN_ATTEMPT);
         }
     }
 
@@ -123,6 +135,12 @@ public record PaymentTask(TaskId id, Event event, Booking booking, Progress prog
         return booking.info();
     }
 
+    /** Booking reads no stored end reason, so a task that was cancelled or withdrawn counts as resolved here. */
+    public TaskState state() {
+        boolean isUnsentSibling = booking.carrier().isPresent() && progress.epoch() == 0;
+        return TaskState.of(progress.status(), progress.waitReason(), info(), isUnsentSibling, Optional.empty());
+    }
+
     /** The account, then its earlier names. */
     public List<String> accounts() {
         List<String> accounts = new ArrayList<>(List.of(event.account()));
@@ -154,7 +172,7 @@ public record PaymentTask(TaskId id, Event event, Booking booking, Progress prog
                 && !info().awaitsBooking()
                 && !info().isFromEarlierVersion()
                 && !info().ledger().byHand().isAsked();
-        return progress.status() == TaskStatus.PENDING && progress.waitReason() == WaitReason.HELD && !isOnlyStopped;
+        return state() == TaskState.HELD && !isOnlyStopped;
     }
 
     /** Whether it arrived under a revoked key, and no operator has released it. */
@@ -188,7 +206,7 @@ public record PaymentTask(TaskId id, Event event, Booking booking, Progress prog
 
     /** Whether an operator has ended the task while it was held, which says that the event is not genuine. */
     public boolean isRejected() {
-        return progress.status() == TaskStatus.COMPENSATED && info().awaitsBooking();
+        return state() == TaskState.REJECTED;
     }
 
     /** Whether it is due for booking, and shows no sign of an earlier one. */

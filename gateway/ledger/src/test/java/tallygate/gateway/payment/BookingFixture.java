@@ -66,6 +66,7 @@ public final class BookingFixture implements BookingContext {
                     waitReason,
                     suspicion,
                     attempts,
+                    0,
                     attempts,
                     isUncertain || status == TaskStatus.PROCESSING,
                     Duration.ZERO,

@@ -11,6 +11,7 @@ import java.util.function.Supplier;
 import tallygate.gateway.task.InMemoryStore;
 import tallygate.gateway.task.Lease;
 import tallygate.gateway.task.LeasedTask;
+import tallygate.gateway.task.StatusMoves;
 import tallygate.gateway.task.TaskId;
 import tallygate.gateway.task.TaskRow;
 import tallygate.gateway.task.TaskStatus;
@@ -45,8 +46,7 @@ public final class SimChecker {
             TaskRow before = seen.put(after.id(), after);
             if (before != null && !before.equals(after)) {
                 require(
-                        before.status() == after.status()
-                                || before.status().next().contains(after.status()),
+                        before.status() == after.status() || StatusMoves.isLegal(before.status(), after.status()),
                         "I4: {} made an illegal move",
                         call,
                         before,

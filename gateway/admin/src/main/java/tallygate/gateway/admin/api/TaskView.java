@@ -5,9 +5,11 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import tallygate.gateway.task.HoldReason;
 import tallygate.gateway.task.LastOutcome;
 import tallygate.gateway.task.TaskId;
 import tallygate.gateway.task.TaskRow;
+import tallygate.gateway.task.TaskState;
 import tallygate.gateway.task.TaskStatus;
 import tallygate.gateway.task.WaitReason;
 import tallygate.gateway.task.admin.DuplicateCount;
@@ -30,6 +32,9 @@ import tallygate.gateway.task.work.ProbeParameter;
  * @param paymentId the provider's id of the payment
  * @param namesOrder whether {@code bizId} is the shop's order number
  * @param suspect it arrived under a revoked key, and nobody has released, rejected or voided it
+ * @param holdReason if it is held: revoked-key, may-be-booked, incomplete-copy, too-old, test-event or other
+ * @param endReason if it has ended undelivered: resolved, cancelled, rejected, withdrawn, ignored or suppressed
+ * @param mayBeApplied an attempt has succeeded, is running, or is not known to have been refused
  */
 public record TaskView(
         String id,
@@ -63,7 +68,10 @@ public record TaskView(
         OptionalLong deltaMinor,
         Optional<String> paymentId,
         boolean namesOrder,
-        boolean suspect) {
+        boolean suspect,
+        Optional<String> holdReason,
+        Optional<String> endReason,
+        boolean mayBeApplied) {
 
     /**
      * Duplicates of the stored event.
@@ -115,7 +123,10 @@ public record TaskView(
                 deltaMinor(task),
                 ProbeParameter.PAYMENT.valueIn(task),
                 ProbeParameter.ORDER.valueIn(task).isPresent(),
-                task.awaitsVerdict());
+                task.awaitsVerdict(),
+                task.holdReason().map(HoldReason::word),
+                Optional.of(task.state()).filter(TaskState::hasEndedUndelivered).map(TaskState::word),
+                task.mayBeApplied());
     }
 
     private static OptionalLong deltaMinor(TaskRow task) {

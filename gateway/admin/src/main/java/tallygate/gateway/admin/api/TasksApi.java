@@ -24,6 +24,7 @@ import tallygate.gateway.operations.OperatorAction.ReleaseTasks;
 import tallygate.gateway.operations.OperatorAction.ResendTask;
 import tallygate.gateway.operations.TaskSearch;
 import tallygate.gateway.task.Lease;
+import tallygate.gateway.task.TaskEvent;
 import tallygate.gateway.task.TaskId;
 import tallygate.gateway.task.TaskRow;
 import tallygate.gateway.task.TaskStatus;
@@ -224,19 +225,14 @@ public final class TasksApi {
                 && operations.skipBackoff(seen.id(), actor, reason)) {
             return store.find(seen.id()).orElse(seen);
         }
-        boolean isByHand = seen.status() != TaskStatus.PROCESSING && seen.status() != TaskStatus.SUCCESS;
-        if (!isByHand || !seen.status().next().contains(to)) {
+        TaskEvent action = to == TaskStatus.PENDING ? TaskEvent.RETRY : TaskEvent.RESOLVE;
+        if (!action.appliesTo(seen.state()) || seen.status() == to) {
             throw ProblemException.conflict("error.invalid-transition", seen.id(), seen.status(), to);
         }
-        if (to == TaskStatus.COMPENSATED && mayBeForgedMoney(seen) && !seen.isHeld()) {
+        if (!seen.allows(action)) {
             throw ProblemException.conflict("error.verdict-first", seen.id());
         }
         return reported(store.change(new StateChange(seen.id(), seen.status(), to, actor, reason)));
-    }
-
-    /** Resolving such a task would mean "booked by hand", and so keep a forgery in the ledger. */
-    private static boolean mayBeForgedMoney(TaskRow task) {
-        return task.awaitsVerdict() && !task.effectKey().isEmpty();
     }
 
     public sealed interface Released {
@@ -269,7 +265,7 @@ public final class TasksApi {
 
     /** Requests approval to resend a delivered task. */
     public long requestResend(TaskRow seen, Actor actor, String reason) {
-        if (seen.status() != TaskStatus.SUCCESS) {
+        if (!seen.allows(TaskEvent.RESEND)) {
             throw ProblemException.conflict("error.not-delivered", seen.id(), seen.status());
         }
         return approvals.request(new ResendTask(seen.id(), TaskView.of(seen).version()), actor, reason);

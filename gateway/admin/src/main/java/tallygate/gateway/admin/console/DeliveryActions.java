@@ -6,7 +6,6 @@ import tallygate.gateway.admin.api.TaskView;
 import tallygate.gateway.admin.api.TasksApi;
 import tallygate.gateway.admin.console.view.DeliveryView;
 import tallygate.gateway.admin.console.view.PaymentWording;
-import tallygate.gateway.admin.console.view.TaskList;
 import tallygate.gateway.admin.web.AdminRequest;
 import tallygate.gateway.admin.web.AdminResponse;
 import tallygate.gateway.admin.web.AdminRoute;
@@ -52,7 +51,7 @@ public final class DeliveryActions {
             return retry(call, task).showOnFormPage(call, order);
         }
         call.forms("discrepancy").forEach(this::requireOpen);
-        if (isOutdated(call, TaskView.of(task), action)) {
+        if (isOutdated(call, task, action)) {
             throw ProblemException.conflict("error.stale-page", task.id());
         }
         return switch (action) {
@@ -85,11 +84,11 @@ public final class DeliveryActions {
     }
 
     /** A hold leaves the version as it is, but pages offer only its end during one. */
-    private static boolean isOutdated(AdminRequest call, TaskView task, String action) {
-        boolean offersRelease =
-                TaskList.isOnHold(task) || (task.suspect() && task.status().matches("failed|pending"));
-        return !task.version().equals(call.requiredField("version"))
-                || (call.formPage().isPresent() && offersRelease != action.matches("release|shop-has-it"));
+    private static boolean isOutdated(AdminRequest call, TaskRow task, String action) {
+
+        return !TaskView.of(task).version().equals(call.requiredField("version"))
+                || (call.formPage().isPresent()
+                        && DeliveryView.offersOnlyRelease(task) != action.matches("release|shop-has-it"));
     }
 
     /** Ignores the version, which every attempt changes: a retry is right for as long as the delivery is unfinished. */

@@ -8,13 +8,11 @@ import tallygate.gateway.discrepancy.Sentence;
 import tallygate.gateway.identity.Permission;
 import tallygate.gateway.mysql.audit.AuditSql;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
-import tallygate.gateway.mysql.operations.TaskReopening;
-import tallygate.gateway.mysql.task.AdminSql;
+import tallygate.gateway.mysql.task.OperatorUpdates;
 import tallygate.gateway.operations.Approval;
 import tallygate.gateway.operations.OperatorAction.ReleaseTasks;
 import tallygate.gateway.task.TaskId;
 import tallygate.gateway.task.TaskRow;
-import tallygate.gateway.task.TaskStatus;
 
 /** Releases tasks that a revoked key may have signed, each only in the version that the requester saw. */
 final class ReleaseTasksHandler extends ActionHandler<ReleaseTasks> {
@@ -24,8 +22,6 @@ final class ReleaseTasksHandler extends ActionHandler<ReleaseTasks> {
     /** Task ids named in the summary. The detail lists all of them. */
     private static final int NAMED_MAX = 10;
 
-    private static final String HAS_FAILED =
-            "SELECT 1 FROM async_task WHERE id = ? AND status = {task.failed} AND payload IS NOT NULL";
     private static final String BEFORE = "on hold";
     private static final String AFTER = "due at once";
 
@@ -90,15 +86,8 @@ final class ReleaseTasksHandler extends ActionHandler<ReleaseTasks> {
         return released == 0 ? Optional.empty() : Optional.of(new Change(BEFORE, released + " " + AFTER + changed));
     }
 
-    /** A failed task is retried as well, so that a real payment arrives without a further step. */
     private static boolean release(JdbcSession session, TaskId task, String version, Approved approved)
             throws SQLException {
-        if (session.update(AdminSql.RELEASE_SUSPECT, task, version) != 1) {
-            return false;
-        }
-        if (session.prepare(HAS_FAILED, task).exists()) {
-            TaskReopening.reopen(session, task, TaskStatus.FAILED, approved.by(), approved.reason());
-        }
-        return true;
+        return OperatorUpdates.releaseSuspect(session, task, version, approved.by(), approved.reason());
     }
 }

@@ -7,17 +7,12 @@ import tallygate.gateway.discrepancy.Sentence;
 import tallygate.gateway.identity.Permission;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
 import tallygate.gateway.mysql.payment.Corrections;
+import tallygate.gateway.mysql.task.OperatorUpdates;
 import tallygate.gateway.operations.OperatorAction.ResendTask;
 
 /** Makes a delivered task pending again. */
 final class ResendTaskHandler extends ActionHandler<ResendTask> {
     private static final String NAME = "task-force";
-    private static final String REOPEN = """
-        UPDATE async_task
-           SET status = {task.pending}, retry_count = 0, crashes = 0, wait_reason = {wait.none},
-               next_retry_time = UTC_TIMESTAMP(3), updated_at = UTC_TIMESTAMP(3)
-         WHERE id = ? AND CONCAT(status, '.', lease_epoch, '.', retry_count) = ? AND status = {task.success} AND payload IS NOT NULL
-        """;
 
     ResendTaskHandler() {
         super(ResendTask.class, List.of(NAME), Permission.OPERATE);
@@ -41,9 +36,8 @@ final class ResendTaskHandler extends ActionHandler<ResendTask> {
         if (Corrections.isOutdatedWebhook(session, approved.task())) {
             return Optional.empty();
         }
-        return Change.ifUpdated(
-                session.prepare(REOPEN, approved.task(), approved.detail()),
-                "version=" + approved.detail(),
-                "status=pending");
+        return OperatorUpdates.resend(session, approved.task(), approved.detail())
+                ? Optional.of(new Change("version=" + approved.detail(), "status=pending"))
+                : Optional.empty();
     }
 }

@@ -13,6 +13,7 @@ import tallygate.gateway.mysql.jdbc.Params;
 import tallygate.gateway.mysql.jdbc.TextColumns;
 import tallygate.gateway.mysql.jdbc.Transactor;
 import tallygate.gateway.mysql.payment.Corrections;
+import tallygate.gateway.mysql.task.OperatorUpdates;
 import tallygate.gateway.operations.BulkJob;
 import tallygate.gateway.operations.BulkStore;
 import tallygate.gateway.task.TaskId;
@@ -229,13 +230,13 @@ public final class MySqlBulkStore implements BulkStore {
         Optional<TaskStatus> before = session.prepare(LOCK_TASK, item.task(), item.epoch(), item.epoch())
                 .first(row -> TaskStatus.of(row.getInt("status")));
         var task = new TaskId(item.task());
-        boolean isSent = before.isPresent() && !Corrections.isOutdatedWebhook(session, task);
+        String reason = "job " + job + ": " + requester.get().reason();
+        boolean isSent = before.isPresent()
+                && !Corrections.isOutdatedWebhook(session, task)
+                && OperatorUpdates.reopen(
+                        session, task, before.get(), requester.get().actor(), reason);
         AdminCodes.BulkItem state = isSent ? AdminCodes.BulkItem.SENT : AdminCodes.BulkItem.SKIPPED;
         session.update(SET_ITEM_STATE, state.ordinal(), job, item.seq());
-        if (isSent) {
-            String reason = "job " + job + ": " + requester.get().reason();
-            TaskReopening.reopen(session, task, before.get(), requester.get().actor(), reason);
-        }
         return true;
     }
 

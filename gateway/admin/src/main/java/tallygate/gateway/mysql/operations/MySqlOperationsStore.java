@@ -24,6 +24,7 @@ import tallygate.gateway.mysql.jdbc.Params;
 import tallygate.gateway.mysql.jdbc.Row;
 import tallygate.gateway.mysql.jdbc.Transactor;
 import tallygate.gateway.mysql.task.AdminSql;
+import tallygate.gateway.mysql.task.OperatorUpdates;
 import tallygate.gateway.mysql.task.TaskRows;
 import tallygate.gateway.mysql.taskadmin.MySqlAdminStore;
 import tallygate.gateway.operations.ConflictRow;
@@ -128,7 +129,7 @@ public final class MySqlOperationsStore implements OperationsStore {
     @Override
     public boolean skipBackoff(TaskId task, Actor actor, String reason) {
         return transactor.transaction("skip backoff", session -> {
-            boolean changed = session.update(OperationsSql.SKIP_BACKOFF, task) == 1;
+            boolean changed = OperatorUpdates.skipBackoff(session, task);
             if (changed) {
                 var entry = new AuditSql.Entry("task-retry-now", "task", task.toString(), "", "due now", reason);
                 AuditSql.write(session, actor, entry);

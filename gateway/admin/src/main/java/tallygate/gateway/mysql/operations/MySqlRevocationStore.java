@@ -10,13 +10,11 @@ import tallygate.gateway.audit.Actor;
 import tallygate.gateway.mysql.audit.AuditSql;
 import tallygate.gateway.mysql.jdbc.IdWindow;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
-import tallygate.gateway.mysql.jdbc.TextColumns;
 import tallygate.gateway.mysql.jdbc.Transactor;
-import tallygate.gateway.mysql.task.WorkSql;
+import tallygate.gateway.mysql.task.OperatorUpdates;
 import tallygate.gateway.operations.AdjustmentTasks;
 import tallygate.gateway.operations.RevocationStore;
 import tallygate.gateway.payment.FollowUp;
-import tallygate.gateway.task.NewTask;
 import tallygate.gateway.task.TaskIds;
 
 /**
@@ -54,13 +52,6 @@ public final class MySqlRevocationStore implements RevocationStore {
              WHERE id > ? AND id <= ? AND endpoint = ? AND (suspect IS NULL OR id > ?) AND event_type NOT IN ('%s', '%s')
                AND NOT (payment_flags & {flag.follow_up} <> 0 AND event_id LIKE '%%%s')
             """.formatted(AdjustmentTasks.EVENT_TYPE, FollowUp.CORRECTION_TYPE, FollowUp.REPEAT_SUFFIX);
-
-    private static final String HOLD = """
-        UPDATE async_task FORCE INDEX (PRIMARY)
-           SET %s
-         WHERE id > ? AND id <= ? AND endpoint = ? AND suspect = {suspicion.suspect}
-           AND status = {task.pending} AND wait_reason <> {wait.held}
-        """.formatted(WorkSql.HOLD_SUSPECT);
 
     private static final String RUNNING = "SELECT endpoint FROM key_revocation WHERE status = {revocation.running}";
 
@@ -137,9 +128,7 @@ public final class MySqlRevocationStore implements RevocationStore {
         long after = isLast ? Math.min(run.after(), TaskIds.firstOf(run.lateSince()) - 1) : run.after();
         long last = Math.max(run.after(), window.ids().lastId());
         session.update(MARK, after, last, run.endpoint(), run.after());
-        String why =
-                TextColumns.error("on hold: key " + run.key() + " is revoked; confirm at the provider, then release");
-        int held = session.update(HOLD, NewTask.Start.Held.WAIT, why, after, last, run.endpoint());
+        int held = OperatorUpdates.holdSuspects(session, run.endpoint(), after, last, run.key());
         session.update(ADVANCE_CURSOR, last, window.ofEndpoint(), held, run.id());
         if (held > 0) {
             String state = held + " tasks with ids " + after + " .. " + last + " are on hold";

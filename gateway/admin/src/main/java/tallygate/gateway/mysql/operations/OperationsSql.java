@@ -50,11 +50,6 @@ public final class OperationsSql {
 
     static final String IN_STATUS = " AND t.status + 0 = ?";
     public static final String IN_SPAN = " AND t.id >= ? AND t.id < ?";
-    static final String SKIP_BACKOFF = """
-        UPDATE async_task
-           SET next_retry_time = UTC_TIMESTAMP(3), updated_at = UTC_TIMESTAMP(3)
-         WHERE id = ? AND status = {task.pending} AND wait_reason IN ({wait.none}, {wait.early}) AND attempts > 0 AND next_retry_time > UTC_TIMESTAMP(3)
-        """;
 
     static final MultiRowSql WITHOUT_PAYLOAD =
             MultiRowSql.of("SELECT id FROM async_task WHERE payload IS NULL AND id IN ((…))", "?");

@@ -35,14 +35,6 @@ public final class IntakeSql {
          WHERE source = ? AND event_id IN ((…))
         """, "?");
 
-    /** By primary key, as all changes of leased tasks: see {@code WorkSql}. */
-    public static final MultiRowSql RELEASE = MultiRowSql.of("""
-        UPDATE async_task FORCE INDEX (PRIMARY)
-           SET status = {task.pending}, attempts = attempts - 1, lease_owner = 0, next_retry_time = UTC_TIMESTAMP(3),
-               updated_at = UTC_TIMESTAMP(3)
-         WHERE status = {task.processing} AND lease_epoch = 1 AND lease_owner = ? AND id IN ((…))
-        """, "?");
-
     static final String CONFLICT = """
         INSERT INTO callback_conflict (
                task_id, source, event_id, endpoint, content_digest, amount_minor, currency, request, content, payload_key)

@@ -16,6 +16,7 @@ import tallygate.gateway.mysql.jdbc.MultiRowSql;
 import tallygate.gateway.mysql.jdbc.TextColumns;
 import tallygate.gateway.mysql.jdbc.Transactor;
 import tallygate.gateway.mysql.task.LaneIds;
+import tallygate.gateway.mysql.task.WorkSql;
 import tallygate.gateway.task.NewTask;
 import tallygate.gateway.task.PaymentInfo;
 import tallygate.gateway.task.TaskId;
@@ -179,7 +180,7 @@ public final class MySqlIntakeStore implements IntakeStore {
     public List<Insertion> release(List<TaskId> ids, long owner) {
         checkNumber(ids);
         return connection.transaction("release", session -> {
-            Batches.updateAll(session, IntakeSql.RELEASE, ids, owner);
+            Batches.updateAll(session, WorkSql.RELEASE_INSERTED, ids, owner);
             return committed(session, ids);
         });
     }

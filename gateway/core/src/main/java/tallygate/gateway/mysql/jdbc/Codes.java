@@ -9,6 +9,7 @@ import java.util.regex.Pattern;
 import tallygate.gateway.task.LastOutcome;
 import tallygate.gateway.task.PaymentInfo;
 import tallygate.gateway.task.Suspicion;
+import tallygate.gateway.task.TaskState;
 import tallygate.gateway.task.TaskStatus;
 import tallygate.gateway.task.WaitReason;
 import tallygate.gateway.task.work.ProbeStore;
@@ -28,6 +29,7 @@ public final class Codes {
         add("task", TaskStatus.values(), TaskStatus::code);
         add("wait", WaitReason.values(), WaitReason::code);
         add("suspicion", Suspicion.values(), Suspicion::code);
+        add("end", TaskState.StoredEnd.values(), TaskState.StoredEnd::code);
         add("outcome", LastOutcome.values(), LastOutcome::code);
         add("flag", PaymentInfo.Flag.values(), PaymentInfo.Flag::bit);
         add("cause", ProbeStore.Cause.values(), ProbeStore.Cause::code);

@@ -10,10 +10,12 @@ public final class AdminSql {
                t.provider_txn_id, t.amount_minor, t.currency, t.effect_key, t.effect_of, t.status, t.retry_count,
                t.attempts, t.crashes, t.next_retry_time, t.lease_owner, t.lease_epoch, t.wait_reason, t.last_error,
                t.last_outcome, t.created_at, t.updated_at, t.overlong, f.effect_key AS carrier_key, f.overlong AS carrier_overlong,
-               t.payment_flags, t.payment_facts, t.suspect, f.status AS carrier_status, f.payment_flags AS carrier_flags
+               t.payment_flags, t.payment_facts, t.suspect, f.status AS carrier_status, f.payment_flags AS carrier_flags,
+               %s AS end_reason,
+               %s AS may_be_applied
           FROM async_task t
           LEFT JOIN async_task f ON f.id = t.effect_of
-        """;
+        """.formatted(TaskStates.END_REASON, TaskStates.MAY_BE_APPLIED);
 
     public static final String FIND = COLUMNS + " WHERE t.id = ?";
 
@@ -31,23 +33,6 @@ public final class AdminSql {
             + ", payment_flags, payment_facts FROM async_task WHERE id = ? AND payload IS NOT NULL";
 
     /**
-     * Only a task that ends while it is held has {@code AWAITS_BOOKING}, by which the ledger tells a rejection from
-     * "booked by hand". A suspect gets the flag only now. Assignments take effect from left to right.
-     */
-    public static final String CHANGE = """
-        UPDATE async_task
-           SET status = ?, retry_count = IF(? = {task.pending}, 0, retry_count), crashes = 0,
-               payment_flags = CASE WHEN status <> {task.compensated} THEN payment_flags
-                                    WHEN wait_reason <> {wait.held} THEN payment_flags & ~{flag.awaits_booking}
-                                    WHEN suspect = {suspicion.suspect} AND payment_flags & {flag.ledger} <> 0
-                                         THEN payment_flags | {flag.awaits_booking}
-                                    ELSE payment_flags END,
-               wait_reason = {wait.none},
-               next_retry_time = UTC_TIMESTAMP(3), updated_at = UTC_TIMESTAMP(3), %s
-         WHERE id = ? AND status = ?
-        """.formatted(WorkSql.RECHECK);
-
-    /**
      * For a row of {@code retention_mark}: the highest task id that its passes may have reached. Versions before 0.5.0
      * do not record it, but none deletes a task within two days.
      */
@@ -55,25 +40,6 @@ public final class AdminSql {
         GREATEST(reached_id, IF(reached_step_time <=> next_step_time, 0,
             (TIMESTAMPDIFF(MICROSECOND, '2020-01-01 00:00:00', UTC_TIMESTAMP(3) - INTERVAL 2 DAY) DIV 1000) << 22))
         """;
-
-    public static final String RELEASE = """
-        UPDATE async_task
-           SET wait_reason = {wait.none}, next_retry_time = UTC_TIMESTAMP(3), updated_at = UTC_TIMESTAMP(3), %s
-         WHERE id = ? AND status = {task.pending} AND wait_reason = {wait.held}
-        """.formatted(WorkSql.RECHECK);
-
-    /**
-     * An operator's verdict that a task which may be forged is real. It also ends a hold. The second parameter is the
-     * {@code status.epoch.retries} that the operator saw.
-     */
-    public static final String RELEASE_SUSPECT = """
-        UPDATE async_task
-           SET suspect = {suspicion.released}, updated_at = UTC_TIMESTAMP(3), %s,
-               next_retry_time = IF(wait_reason = {wait.held}, UTC_TIMESTAMP(3), next_retry_time),
-               wait_reason = IF(wait_reason = {wait.held}, {wait.none}, wait_reason)
-         WHERE id = ? AND CONCAT(status, '.', lease_epoch, '.', retry_count) = ?
-           AND (suspect = {suspicion.suspect} OR status = {task.pending} AND wait_reason = {wait.held})
-        """.formatted(WorkSql.RECHECK);
 
     /** Whether a lane has more than n tasks in a status, using the index without materialising rows. */
     public static final String BEYOND = "SELECT 1 FROM async_task WHERE status = ? AND lane = ? LIMIT 1 OFFSET ?";
@@ -119,12 +85,6 @@ public final class AdminSql {
     public static String list(Iterable<String> conditions) {
         return COLUMNS + " WHERE " + String.join(" AND ", conditions) + " ORDER BY t.id DESC LIMIT ?";
     }
-
-    /** The task is a member of its payment already, and so must keep its route's scope, as after {@code select}. */
-    public static final String IGNORE_HELD = """
-        UPDATE async_task SET payment_flags = payment_flags | {flag.ignored} | {flag.not_selected}, last_error = NULL
-        WHERE id = ? AND status = {task.pending} AND wait_reason = {wait.held}
-        """;
 
     public static final String COUNT_ACTIONS = """
         SELECT COUNT(*) FROM audit_log FORCE INDEX (k_object) WHERE object_type = 'task' AND object_id = ? AND action = ? AND actor = ?

@@ -23,6 +23,7 @@ import tallygate.gateway.mysql.jdbc.Params;
 import tallygate.gateway.mysql.jdbc.Row;
 import tallygate.gateway.mysql.jdbc.SqlErrorClassifier;
 import tallygate.gateway.mysql.jdbc.TextColumns;
+import tallygate.gateway.task.ErrorCause;
 import tallygate.gateway.task.LeasedTask;
 import tallygate.gateway.task.NewTask;
 import tallygate.gateway.task.PaymentInfo;
@@ -301,7 +302,7 @@ public final class ClaimTransaction {
                 WorkSql.HOLD_SUSPECTS,
                 suspects,
                 NewTask.Start.Held.WAIT,
-                WorkSql.UNDER_REVOKED_KEY,
+                ErrorCause.REVOKED_KEY.text(),
                 request.status());
         if (held != suspects.size()) {
             throw new IllegalStateException("suspects changed under their lock");

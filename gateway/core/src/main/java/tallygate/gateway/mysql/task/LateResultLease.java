@@ -137,9 +137,7 @@ public final class LateResultLease {
                     recordReopening(session, id);
                 }
                 yield new TakeOverResult.Leased(
-                        leased(row),
-                        result.outcome() instanceof Outcome.Park
-                                && session.prepare(WorkSql.IS_ANSWERED, id).exists());
+                        leased(row), result.outcome() instanceof Outcome.Park && TaskStates.isAnswered(session, id));
             }
         };
     }

@@ -31,14 +31,6 @@ final class ResultHistory {
                  ORDER BY task_id, lease_epoch
                 """.formatted(ErrorSql.has("error", ErrorCause.PERMANENT)), "?");
 
-    /** Leaves out an operator's retry of a failed task, which sends the same work again. */
-    private static final String REOPENINGS = """
-        SELECT actor = 'ledger' AS is_by_ledger
-          FROM audit_log FORCE INDEX (k_object)
-         WHERE object_type = 'task' AND object_id = ? AND action IN ('task-reopen', 'task-force')
-           AND (actor = 'ledger' OR before_state NOT LIKE '%FAILED%')
-        """;
-
     /** For a finished task next_retry_time is when it finished. One without attempts never reached the receiver. */
     private static final String LAST_SUCCESS = """
         SELECT TIMESTAMPDIFF(MICROSECOND, next_retry_time, UTC_TIMESTAMP(3)) AS age_micros
@@ -71,15 +63,14 @@ final class ResultHistory {
         int superseded = recorded.keySet().stream()
                 .filter(each -> recorded.get(each) instanceof Outcome.Done)
                 .reduce(0, Math::max);
-        List<Boolean> reopenedByLedger =
-                session.prepare(REOPENINGS, id.toString()).list(row -> row.getBoolean("is_by_ledger"));
+        List<TaskStates.Restart> restarts = TaskStates.restarts(session, id);
         // A first attempt that succeeds is not recorded.
         boolean hasFirstEnded = epoch > (status == TaskStatus.PROCESSING ? 1 : 0);
-        if (!reopenedByLedger.isEmpty() && hasFirstEnded && !recorded.containsKey(1)) {
+        if (!restarts.isEmpty() && hasFirstEnded && !recorded.containsKey(1)) {
             superseded = Math.max(superseded, 1);
         }
         // The ledger has changed the order or the amount, which earlier messages may therefore lack.
-        if (reopenedByLedger.contains(true)) {
+        if (restarts.contains(TaskStates.Restart.REOPENED_BY_BOOKING)) {
             superseded = Math.max(superseded, lastSent - 1);
         }
         return new LateResultRule(

@@ -67,5 +67,13 @@ public final class TaskOrderingSql {
          WHERE status = {task.pending} AND wait_reason IN ({wait.none}, {wait.order}) AND id IN ((…))
         """, "?");
 
+    /** An attempt ahead of the schedule uses no retry. */
+    public static final MultiRowSql ATTEMPT_EARLY = MultiRowSql.of("""
+        UPDATE async_task FORCE INDEX (PRIMARY)
+           SET retry_count = retry_count - (wait_reason = {wait.none} AND next_retry_time > UTC_TIMESTAMP(3) AND retry_count > 0),
+               wait_reason = {wait.none}, next_retry_time = LEAST(next_retry_time, UTC_TIMESTAMP(3)), updated_at = UTC_TIMESTAMP(3)
+         WHERE status = {task.pending} AND wait_reason IN ({wait.none}, {wait.order}) AND id IN ((…))
+        """, "?");
+
     private TaskOrderingSql() {}
 }

@@ -23,6 +23,7 @@ import tallygate.gateway.task.Suspicion;
 import tallygate.gateway.task.TaskContent;
 import tallygate.gateway.task.TaskId;
 import tallygate.gateway.task.TaskRow;
+import tallygate.gateway.task.TaskState;
 import tallygate.gateway.task.TaskStatus;
 import tallygate.gateway.task.TaskSubject;
 import tallygate.gateway.task.WaitReason;
@@ -64,9 +65,8 @@ public final class TaskRows {
                 ? LongIds.text(row, "effect_key")
                 : LongIds.text("effect_key", row.text("carrier_key"), row.getBytes("carrier_overlong"));
         PaymentInfo payment = PaymentColumns.read(row);
-        boolean suppressed = row.has("carrier_status")
-                && row.getInt("status") == TaskStatus.SUCCESS.code()
-                && row.getInt("lease_epoch") == 0;
+        TaskState state = TaskStates.read(row, payment);
+        boolean suppressed = state == TaskState.SUPPRESSED && row.has("carrier_status");
         if (suppressed && (row.getInt("carrier_flags") & Flag.NOT_SELECTED.bit()) != 0) {
             payment = payment.with(Flag.IGNORED);
             suppressed = false;
@@ -95,7 +95,8 @@ public final class TaskRows {
                 subject,
                 LongIds.text(row, "provider_txn_id"),
                 effectOf == 0 || payment.isIgnored() ? Optional.empty() : Optional.of(new TaskId(effectOf)),
-                TaskStatus.of(row.getInt("status")),
+                state,
+                row.getBoolean("may_be_applied"),
                 history,
                 row.instant("next_retry_time"),
                 row.getLong("lease_owner"),

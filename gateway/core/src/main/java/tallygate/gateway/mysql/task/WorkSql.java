@@ -2,7 +2,6 @@ package tallygate.gateway.mysql.task;
 
 import java.util.Collections;
 import tallygate.gateway.mysql.jdbc.MultiRowSql;
-import tallygate.gateway.task.ErrorCause;
 import tallygate.gateway.task.PaymentInfo.Flag;
 
 /**
@@ -77,17 +76,6 @@ public final class WorkSql {
          WHERE id = ? AND status = ? AND lease_epoch = ?
         """;
 
-    /** How many attempts of task {@code t} are recorded as certainly not applied: refused, or too early. */
-    public static final String UNAPPLIED_ATTEMPTS = """
-        (SELECT COUNT(*) FROM task_attempt a
-          WHERE a.task_id = t.id
-            AND (a.last_outcome = {outcome.refused} OR a.outcome = 'park' AND %s))
-        """.formatted(ErrorSql.has("a.error", ErrorCause.TOO_EARLY));
-
-    /** Whether each attempt of the task is known not to have been applied. */
-    static final String IS_ANSWERED =
-            "SELECT 1 FROM async_task t WHERE t.id = ? AND t.attempts <= " + UNAPPLIED_ATTEMPTS;
-
     /** Leaves tasks to the ledger. The outcome of an attempt whose lease has expired is unknown. */
     static final MultiRowSql TO_BOOKING = MultiRowSql.of("""
         UPDATE async_task FORCE INDEX (PRIMARY)
@@ -97,7 +85,7 @@ public final class WorkSql {
         """.formatted(LaneIds.BOOKING), "?");
 
     /** For a statement that holds, releases or ends a task outside an attempt: makes the ledger look at it again. */
-    public static final String RECHECK =
+    static final String RECHECK =
             "link_due = IF(payment_flags & %d <> 0 OR effect_key IS NOT NULL, UTC_TIMESTAMP(3), link_due)"
                     .formatted(Flag.LEDGER.bit());
 
@@ -105,14 +93,12 @@ public final class WorkSql {
      * Assignments that hold a suspect; the parameters are the wait and the error. The hold is no verdict, so it sets no
      * flag, and the ledger looks only at a task that is not booked yet or is voided.
      */
-    public static final String HOLD_SUSPECT = """
+    static final String HOLD_SUSPECT = """
         last_outcome = IF(status = {task.processing}, {outcome.unknown}, last_outcome), status = {task.pending}, lease_owner = 0,
         wait_reason = {wait.held}, next_retry_time = UTC_TIMESTAMP(3) + INTERVAL ? MICROSECOND, last_error = ?, updated_at = UTC_TIMESTAMP(3),
+        state_version = state_version + 1,
         link_due = IF(payment_flags & ({flag.awaits_booking} | {flag.voided}) <> 0, UTC_TIMESTAMP(3), link_due)
         """;
-
-    /** The last error of a suspect that something other than the revocation's own scan has held. */
-    public static final String UNDER_REVOKED_KEY = "received under a revoked key";
 
     static final MultiRowSql HOLD_SUSPECTS = MultiRowSql.of(
             "UPDATE async_task FORCE INDEX (PRIMARY) SET " + HOLD_SUSPECT + " WHERE status = ? AND id IN ((…))", "?");
@@ -210,6 +196,14 @@ public final class WorkSql {
         VALUES (…)
             ON DUPLICATE KEY UPDATE task_id = task_id
         """, "(?, ?, ?, ?, ?, ?, ?, ?, ?)");
+
+    /** Gives back the tasks that intake has inserted with a lease, and could not hand over. */
+    public static final MultiRowSql RELEASE_INSERTED = MultiRowSql.of("""
+        UPDATE async_task FORCE INDEX (PRIMARY)
+           SET status = {task.pending}, attempts = attempts - 1, lease_owner = 0, next_retry_time = UTC_TIMESTAMP(3),
+               updated_at = UTC_TIMESTAMP(3)
+         WHERE status = {task.processing} AND lease_epoch = 1 AND lease_owner = ? AND id IN ((…))
+        """, "?");
 
     private WorkSql() {}
 

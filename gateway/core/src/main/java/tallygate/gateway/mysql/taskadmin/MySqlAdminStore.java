@@ -16,9 +16,11 @@ import tallygate.gateway.mysql.jdbc.Row;
 import tallygate.gateway.mysql.jdbc.Transactor;
 import tallygate.gateway.mysql.task.AdminSql;
 import tallygate.gateway.mysql.task.LaneIds;
+import tallygate.gateway.mysql.task.OperatorUpdates;
 import tallygate.gateway.mysql.task.ProbeScheduler;
 import tallygate.gateway.mysql.task.TaskRows;
 import tallygate.gateway.task.TaskContent;
+import tallygate.gateway.task.TaskEvent;
 import tallygate.gateway.task.TaskId;
 import tallygate.gateway.task.TaskIds;
 import tallygate.gateway.task.TaskRow;
@@ -133,12 +135,9 @@ public final class MySqlAdminStore implements AdminStore {
             if (change.to() == TaskStatus.PENDING && seen.get().isEmptied()) {
                 return new ChangeResult.Emptied(find(session, change.task()).orElseThrow());
             }
-            int changed = session.update(
-                    AdminSql.CHANGE,
-                    change.to().code(),
-                    change.to().code(),
-                    change.task(),
-                    change.from().code());
+            boolean changed = change.to() == TaskStatus.PENDING
+                    ? OperatorUpdates.reopen(session, change.task(), change.from())
+                    : OperatorUpdates.resolve(session, change.task(), change.from());
             return auditChange(
                     session, changed, change.task(), seen.get(), change.actor(), change.action(), change.reason());
         });
@@ -152,13 +151,13 @@ public final class MySqlAdminStore implements AdminStore {
                 return new ChangeResult.Missing();
             }
             TaskRow task = find(session, id).orElseThrow();
-            if (task.awaitsVerdict() || (task.isHeld() && releaseCheck.needsApproval(session, id))) {
+            if (task.allows(TaskEvent.RELEASE_SUSPECT) || (task.isHeld() && releaseCheck.needsApproval(session, id))) {
                 return new ChangeResult.NeedsApproval(task);
             }
-            if (!task.isHeld()) {
+            if (!task.allows(TaskEvent.RELEASE)) {
                 return new ChangeResult.Stale(task);
             }
-            int changed = session.update(AdminSql.RELEASE, id);
+            boolean changed = OperatorUpdates.release(session, id);
             return auditChange(session, changed, id, seen.get(), actor, "task-release", reason);
         });
     }
@@ -180,7 +179,7 @@ public final class MySqlAdminStore implements AdminStore {
         if (!task.isCopyHeldForShop() || releaseCheck.needsApproval(session, id)) {
             return new ChangeResult.Stale(task);
         }
-        int changed = session.update(AdminSql.IGNORE_HELD, id) * session.update(AdminSql.RELEASE, id);
+        boolean changed = OperatorUpdates.releaseUnsent(session, id);
         return auditChange(session, changed, id, seen.get(), actor, RELEASED_UNSENT, reason);
     }
 
@@ -208,10 +207,16 @@ public final class MySqlAdminStore implements AdminStore {
     }
 
     private static ChangeResult auditChange(
-            JdbcSession session, int changed, TaskId id, LockedState before, Actor actor, String action, String reason)
+            JdbcSession session,
+            boolean changed,
+            TaskId id,
+            LockedState before,
+            Actor actor,
+            String action,
+            String reason)
             throws SQLException {
-        if (changed != 1) {
-            throw new IllegalStateException(changed + " rows of task " + id + " changed under its lock, rolled back");
+        if (!changed) {
+            throw new IllegalStateException("task " + id + " changed under its lock, rolled back");
         }
         TaskRow after = find(session, id).orElseThrow();
         String line = TaskRow.stateLine(after.status(), after.retryCount(), after.waitReason());

@@ -1,24 +1,36 @@
 package tallygate.gateway.task.admin;
 
+import java.util.stream.Stream;
 import tallygate.gateway.audit.Actor;
+import tallygate.gateway.task.TaskEvent;
 import tallygate.gateway.task.TaskId;
+import tallygate.gateway.task.TaskState;
 import tallygate.gateway.task.TaskStatus;
 
 /**
- * A transition reserved for operators and the outcome probe: FAILED to PENDING or COMPENSATED, PENDING to COMPENSATED,
- * and SUCCESS to PENDING.
+ * A retry, resolution or resend by an operator or the outcome probe, for a task that still has the status that they saw.
  *
  * @param reason why, in the actor's words; 1..1000 characters
  */
 public record StateChange(TaskId task, TaskStatus from, TaskStatus to, Actor actor, String reason) {
     public StateChange {
-        from.to(to);
-        if (from == TaskStatus.PROCESSING || to == TaskStatus.PROCESSING) {
-            throw new IllegalStateException(from + " -> " + to + " requires a lease and cannot be made manually");
+        TaskEvent event = event(from, to);
+        if (from == to
+                || Stream.of(TaskState.values())
+                        .filter(state -> state.status() == from)
+                        .flatMap(state -> event.after(state).stream())
+                        .noneMatch(next -> next.status() == to)) {
+            throw new IllegalStateException(from + " -> " + to + " is not a legal transition for an operator");
         }
         if (reason.isBlank() || reason.length() > 1000) {
             throw new IllegalArgumentException("a reason has 1..1000 characters, got " + reason.length());
         }
+    }
+
+    private static TaskEvent event(TaskStatus from, TaskStatus to) {
+        return to == TaskStatus.COMPENSATED
+                ? TaskEvent.RESOLVE
+                : from == TaskStatus.SUCCESS ? TaskEvent.RESEND : TaskEvent.RETRY;
     }
 
     /** What the audit log calls it. */

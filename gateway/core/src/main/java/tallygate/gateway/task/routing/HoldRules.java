@@ -3,6 +3,7 @@ package tallygate.gateway.task.routing;
 import java.time.Duration;
 import java.time.Instant;
 import tallygate.callback.PaymentEvent;
+import tallygate.gateway.task.ErrorCause;
 
 /** Decides whether a new task waits for an operator, however its event arrived. */
 public final class HoldRules {
@@ -24,8 +25,6 @@ public final class HoldRules {
             return event.hold();
         }
         Instant oldest = now.minus(memory).plus(MEMORY_MARGIN);
-        return event.occurredAt().filter(oldest::isAfter).isPresent()
-                ? "older than the dedup memory: ask the provider"
-                : task.hold();
+        return event.occurredAt().filter(oldest::isAfter).isPresent() ? ErrorCause.TOO_OLD.text() : task.hold();
     }
 }

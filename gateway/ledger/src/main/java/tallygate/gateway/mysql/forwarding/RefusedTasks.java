@@ -13,6 +13,7 @@ import tallygate.gateway.mysql.jdbc.Batches;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
 import tallygate.gateway.mysql.jdbc.MultiRowSql;
 import tallygate.gateway.mysql.task.LeasedRows;
+import tallygate.gateway.mysql.task.TaskOrderingSql;
 import tallygate.gateway.task.TaskId;
 
 /** Reads what {@link RefusalOrder} needs, and brings forward the attempts that it asks for. */
@@ -41,14 +42,6 @@ final class RefusedTasks {
     /** A row that another node has locked is being claimed anyway. */
     private static final MultiRowSql LOCK = MultiRowSql.of("""
         SELECT id FROM async_task FORCE INDEX (PRIMARY) WHERE id IN ((…)) FOR UPDATE SKIP LOCKED
-        """, "?");
-
-    /** An attempt ahead of the schedule uses no retry. */
-    private static final MultiRowSql MAKE_DUE = MultiRowSql.of("""
-        UPDATE async_task FORCE INDEX (PRIMARY)
-           SET retry_count = retry_count - (wait_reason = {wait.none} AND next_retry_time > UTC_TIMESTAMP(3) AND retry_count > 0),
-               wait_reason = {wait.none}, next_retry_time = LEAST(next_retry_time, UTC_TIMESTAMP(3)), updated_at = UTC_TIMESTAMP(3)
-         WHERE status = {task.pending} AND wait_reason IN ({wait.none}, {wait.order}) AND id IN ((…))
         """, "?");
 
     /** Covers calls that overlap the start or the end of an outage. */
@@ -108,6 +101,9 @@ final class RefusedTasks {
 
     /** A task that has moved on meanwhile is left alone; its attempt wakes those behind it. */
     static void makeDue(JdbcSession session, Collection<TaskId> ids) throws SQLException {
-        Batches.updateAll(session, MAKE_DUE, Batches.list(session, LOCK, List.copyOf(ids), row -> row.taskId("id")));
+        Batches.updateAll(
+                session,
+                TaskOrderingSql.ATTEMPT_EARLY,
+                Batches.list(session, LOCK, List.copyOf(ids), row -> row.taskId("id")));
     }
 }

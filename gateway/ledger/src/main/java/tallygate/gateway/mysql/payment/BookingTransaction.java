@@ -29,6 +29,7 @@ import tallygate.gateway.mysql.jdbc.JdbcSession;
 import tallygate.gateway.mysql.jdbc.TextColumns;
 import tallygate.gateway.mysql.payment.PaymentTaskRows.Damage;
 import tallygate.gateway.mysql.payment.PaymentTaskRows.PayloadReader;
+import tallygate.gateway.mysql.task.BookingUpdates;
 import tallygate.gateway.mysql.task.LaneIds;
 import tallygate.gateway.mysql.task.TaskRows;
 import tallygate.gateway.payment.BookingContext;
@@ -41,6 +42,7 @@ import tallygate.gateway.payment.hand.PlannedPayment;
 import tallygate.gateway.payment.plan.BookingPlanner;
 import tallygate.gateway.payment.plan.BookingResult;
 import tallygate.gateway.payment.plan.LedgerFindings;
+import tallygate.gateway.task.ErrorCause;
 import tallygate.gateway.task.StoreException;
 import tallygate.gateway.task.TaskId;
 import tallygate.gateway.task.TaskIds;
@@ -56,7 +58,7 @@ final class BookingTransaction {
     private static final int RELATED_ROUNDS = 2;
 
     /** Starts the last error of a task whose booking has failed. */
-    static final String DEFERRED = "not booked: ";
+    static final String DEFERRED = ErrorCause.BOOKING_FAILED.text();
 
     private static final String CLEAR_ERROR =
             "UPDATE async_task SET last_error = NULL WHERE id = ? AND last_error LIKE ?";
@@ -385,11 +387,12 @@ final class BookingTransaction {
         List<FollowUp> followUps =
                 results.stream().flatMap(result -> result.followUps().stream()).toList();
         LedgerTaskInserts.insertFollowUps(session, followUps, tools.lanes(), tools.cipher());
-        for (FollowUp followUp : followUps) {
-            if (followUp.purpose() == FollowUp.Purpose.UNDELIVERED) {
-                updates.auditCancelled(followUp.id(), "");
-            }
-        }
+        BookingUpdates.markWithdrawn(
+                session,
+                followUps.stream()
+                        .filter(followUp -> followUp.purpose() == FollowUp.Purpose.UNDELIVERED)
+                        .map(FollowUp::id)
+                        .toList());
         report(tools);
         new RefundedCopies(session, tools.discrepancies(), booked).review();
         MySqlGapReports.write(session, results);

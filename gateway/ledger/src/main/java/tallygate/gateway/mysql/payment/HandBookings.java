@@ -27,6 +27,7 @@ import tallygate.gateway.mysql.jdbc.IdColumns;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
 import tallygate.gateway.mysql.jdbc.MultiRowSql;
 import tallygate.gateway.mysql.jdbc.Row;
+import tallygate.gateway.mysql.task.TaskStates;
 import tallygate.gateway.payment.HandQuestion;
 import tallygate.gateway.payment.Payment;
 import tallygate.gateway.payment.hand.AdjustmentPlanner;
@@ -264,7 +265,7 @@ public final class HandBookings {
         write(
                 new AdjustmentPlanner(named, neighbours(accepted, accounts)).accept(accepted),
                 discrepancies,
-                TaskUpdates.LEDGER,
+                TaskStates.LEDGER,
                 "");
     }
 

@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import tallygate.gateway.ledger.HandBooking;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
+import tallygate.gateway.mysql.task.TaskStates;
 import tallygate.gateway.payment.Payment;
 import tallygate.gateway.payment.PaymentTask;
 import tallygate.gateway.payment.hand.HandActions;
@@ -54,7 +55,7 @@ final class HandComparison {
         }
         plain.planned().forEach(payment -> payment.tasks().forEach(task -> tasks.put(task.id(), task)));
         HandActions actions = decide(readConnected());
-        table.write(actions, tools.discrepancies(), TaskUpdates.LEDGER, "the receiver has this movement");
+        table.write(actions, tools.discrepancies(), TaskStates.LEDGER, "the receiver has this movement");
         actions.bookings().forEach(booking -> seen.add(booking.id()));
         BookingTransaction answered = new BookingTransaction(session, tools).including(bookings, actions.adjustments());
         List<PaymentTask> changed = new ArrayList<>(answered.taskRows().lock(tasks.keySet()));

@@ -18,6 +18,7 @@ import tallygate.gateway.mysql.jdbc.Batches;
 import tallygate.gateway.mysql.jdbc.IdColumns;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
 import tallygate.gateway.mysql.jdbc.MultiRowSql;
+import tallygate.gateway.mysql.task.TaskStates;
 import tallygate.gateway.payment.Payment;
 import tallygate.gateway.payment.PaymentTask;
 import tallygate.gateway.payment.check.PaymentCheck;
@@ -157,7 +158,7 @@ public final class LedgerRebuild {
                             record,
                             own,
                             List.copyOf(tasks.values()),
-                            TaskUpdates.withdrawn(session, tasks.keySet()),
+                            TaskStates.withdrawn(session, tasks.keySet()),
                             PaymentTaskRows.expiredThrough(session))
                     .rebuild();
             PaymentRebuilder.requireOrders(payment, new HandBookings(session).near(List.of(payment)));

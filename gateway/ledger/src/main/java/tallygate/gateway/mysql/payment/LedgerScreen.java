@@ -31,7 +31,6 @@ import tallygate.gateway.payment.query.VerifyCursor;
 import tallygate.gateway.task.PaymentInfo;
 import tallygate.gateway.task.TaskId;
 import tallygate.gateway.task.TaskIds;
-import tallygate.gateway.task.TaskStatus;
 
 /**
  * Screens one page of payments, rows or tasks with a few plain reads. It takes no lock, so a suspect may add up after
@@ -165,7 +164,7 @@ final class LedgerScreen {
 
     /** As {@code is_wanted} in {@link #TASKS}. A held event that no route selects can end without ever being booked. */
     private boolean isWanted(PaymentTask task) {
-        boolean hasEndedHeld = task.info().awaitsBooking() && task.progress().status() == TaskStatus.COMPENSATED;
+        boolean hasEndedHeld = task.isRejected();
         boolean isCarrier = !task.booking().effectKey().isEmpty();
         return (isCarrier || !(task.info().isFromEarlierVersion() || hasEndedHeld))
                 && period.contains(task.event().time());

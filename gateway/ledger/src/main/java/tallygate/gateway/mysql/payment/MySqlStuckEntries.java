@@ -16,6 +16,7 @@ import tallygate.gateway.mysql.audit.AuditSql;
 import tallygate.gateway.mysql.jdbc.IdColumns;
 import tallygate.gateway.mysql.jdbc.Transactor;
 import tallygate.gateway.mysql.task.LaneIds;
+import tallygate.gateway.mysql.task.TaskStates;
 import tallygate.gateway.payment.Correction;
 import tallygate.gateway.payment.GapReports;
 import tallygate.gateway.payment.Payment;
@@ -214,13 +215,13 @@ public final class MySqlStuckEntries implements StuckEntryStore {
 
     @Override
     public boolean release(TaskId task) {
-        return tasks.release(task, TaskUpdates.LEDGER, "its route takes it now") instanceof ChangeResult.Made;
+        return tasks.release(task, TaskStates.LEDGER, "its route takes it now") instanceof ChangeResult.Made;
     }
 
     @Override
     public boolean releaseUnsent(TaskId task) {
         return tasks.releaseUnsent(
-                        task, TaskUpdates.LEDGER, "booked and not forwarded, because the shop cannot use a copy")
+                        task, TaskStates.LEDGER, "booked and not forwarded, because the shop cannot use a copy")
                 instanceof ChangeResult.Made;
     }
 
@@ -231,7 +232,7 @@ public final class MySqlStuckEntries implements StuckEntryStore {
             if (isRecorded) {
                 AuditSql.write(
                         session,
-                        TaskUpdates.LEDGER,
+                        TaskStates.LEDGER,
                         new AuditSql.Entry(
                                 "order-assign",
                                 "task",

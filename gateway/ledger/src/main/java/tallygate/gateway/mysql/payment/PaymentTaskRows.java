@@ -12,9 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import tallygate.callback.Customer;
-import tallygate.callback.Outcome;
 import tallygate.callback.PaymentEvent;
-import tallygate.gateway.ledger.HandBooking;
 import tallygate.gateway.mysql.encryption.CustomerDigests.Digests;
 import tallygate.gateway.mysql.encryption.PaymentColumns;
 import tallygate.gateway.mysql.jdbc.Batches;
@@ -22,13 +20,15 @@ import tallygate.gateway.mysql.jdbc.JdbcSession;
 import tallygate.gateway.mysql.jdbc.MultiRowSql;
 import tallygate.gateway.mysql.jdbc.Row;
 import tallygate.gateway.mysql.task.AdminSql;
+import tallygate.gateway.mysql.task.ErrorSql;
 import tallygate.gateway.mysql.task.LaneIds;
 import tallygate.gateway.mysql.task.LongIds;
-import tallygate.gateway.mysql.task.WorkSql;
+import tallygate.gateway.mysql.task.TaskStates;
 import tallygate.gateway.payment.PaymentTask;
 import tallygate.gateway.payment.PaymentTask.Trigger;
 import tallygate.gateway.payment.check.PaymentCheck;
 import tallygate.gateway.task.EffectKeys;
+import tallygate.gateway.task.ErrorCause;
 import tallygate.gateway.task.PaymentInfo;
 import tallygate.gateway.task.StoreException;
 import tallygate.gateway.task.Suspicion;
@@ -38,17 +38,13 @@ import tallygate.gateway.task.WaitReason;
 
 /** Locks tasks and reads them as the ledger sees them. */
 final class PaymentTaskRows {
-    /**
-     * An attempt is certainly not applied only if it is recorded as refused or as too early. The result "early" can
-     * also follow an attempt whose outcome was unknown; it adds a record, but no attempt. A first attempt that succeeds
-     * is not recorded, but every success needs a lease, ends it and clears the last outcome.
-     */
+    /** A first attempt that succeeds is not recorded, but every success needs a lease, ends it and clears the last outcome. */
     private static final String SELECT = """
         SELECT t.id, t.source, t.endpoint, t.provider, t.route, t.lane, t.biz_type, t.biz_id, t.event_id, t.event_type,
                t.provider_txn_id, t.amount_minor, t.currency, COALESCE(t.occurred_at, t.created_at) AS event_time,
                t.effect_key, t.effect_of, t.status, t.wait_reason, t.suspect, t.lease_epoch, t.attempts, t.overlong,
                t.payment_flags, t.payment_facts, t.customer, t.link_due IS NOT NULL AS needs_recheck,
-               t.last_error LIKE '%s%%' AS was_deferred, t.last_error <=> '%s' AS has_earlier_hold,
+               %s AS was_deferred, %s AS has_earlier_hold, t.state_version,
                TIMESTAMPDIFF(MICROSECOND, t.created_at, UTC_TIMESTAMP(3)) AS age,
                (SELECT c.effect_key FROM async_task c WHERE c.id = t.effect_of) AS carrier_key,
                (SELECT c.overlong FROM async_task c WHERE c.id = t.effect_of) AS carrier_overlong,
@@ -56,15 +52,14 @@ final class PaymentTaskRows {
                    t.lease_epoch = 0 AND t.payment_flags & {flag.ledger} <> 0 OR t.lease_owner <> 0 OR t.last_outcome <> {outcome.none}
                    OR EXISTS (SELECT 1 FROM task_attempt a
                                WHERE a.task_id = t.id AND a.lease_epoch = t.lease_epoch AND a.outcome <> 'done')) AS lacks_success,
-               t.last_outcome = {outcome.unknown} AND NOT (COALESCE(t.last_error, '') LIKE '%s%%' AND EXISTS (
-                   SELECT 1 FROM task_attempt u JOIN task_attempt a ON a.task_id = u.task_id AND a.lease_epoch = u.lease_epoch + 1
-                    WHERE u.task_id = t.id AND u.outcome = 'retry' AND u.last_outcome = {outcome.unknown} AND a.outcome = 'park'))
-                   OR t.status_url IS NOT NULL OR t.attempts > %s AS is_uncertain
+               %s AS is_uncertain
           FROM async_task t FORCE INDEX (PRIMARY)
          WHERE t.id IN ((…))
          ORDER BY t.id
         """.formatted(
-                    BookingTransaction.DEFERRED, HandBooking.HOLD, Outcome.Park.EARLY, WorkSql.UNAPPLIED_ATTEMPTS);
+                    ErrorSql.has("t.last_error", ErrorCause.BOOKING_FAILED),
+                    ErrorSql.has("t.last_error", ErrorCause.MAY_BE_BOOKED),
+                    TaskStates.IS_UNCERTAIN);
 
     private static final MultiRowSql READ = MultiRowSql.of(SELECT, "?");
     private static final MultiRowSql LOCK = MultiRowSql.of(SELECT + " FOR UPDATE", "?");
@@ -242,6 +237,7 @@ final class PaymentTaskRows {
                         WaitReason.of(row.getInt("wait_reason")),
                         Suspicion.of(row.getInt("suspect")),
                         row.getInt("lease_epoch"),
+                        row.getInt("state_version"),
                         row.getInt("attempts"),
                         row.getBoolean("is_uncertain"),
                         Duration.ofMillis(row.getLong("age") / 1000),

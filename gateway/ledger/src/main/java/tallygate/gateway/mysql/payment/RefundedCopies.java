@@ -18,6 +18,7 @@ import tallygate.gateway.ledger.FullRefunds;
 import tallygate.gateway.ledger.Money;
 import tallygate.gateway.ledger.Report;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
+import tallygate.gateway.mysql.task.TaskStates;
 import tallygate.gateway.mysql.taskadmin.MySqlAdminStore;
 import tallygate.gateway.payment.Payment;
 import tallygate.gateway.payment.hand.PlannedPayment;
@@ -107,7 +108,7 @@ final class RefundedCopies {
         if (FullRefunds.cover(copy, after)) {
             for (TaskId task : tasks) {
                 MySqlAdminStore.releaseUnsent(
-                        session, RevokedKeys::isSuspect, task, TaskUpdates.LEDGER, "it was refunded in full");
+                        session, RevokedKeys::isSuspect, task, TaskStates.LEDGER, "it was refunded in full");
             }
         }
         boolean wasKept = FullRefunds.isKeptWithoutWebhook(copy, before);
@@ -117,7 +118,7 @@ final class RefundedCopies {
         }
         for (TaskId task : tasks) {
             // If an operator or the probe has released it, the shop has the payment.
-            if (MySqlAdminStore.wasReleasedUnsentBy(session, task, TaskUpdates.LEDGER)) {
+            if (MySqlAdminStore.wasReleasedUnsentBy(session, task, TaskStates.LEDGER)) {
                 report(finding(copy, task, payment), isKept);
             }
         }

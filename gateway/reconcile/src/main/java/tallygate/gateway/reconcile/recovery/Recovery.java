@@ -185,7 +185,7 @@ public final class Recovery {
                         task.event(),
                         task.effectKey(),
                         request,
-                        isInDoubt ? new NewTask.Start.Held("an imported task may have booked it already") : start(task),
+                        isInDoubt ? new NewTask.Start.Held(ErrorCause.MAY_BE_DELIVERED.text()) : start(task),
                         task.payment()))
                 .toList();
         List<NewTask> batch =

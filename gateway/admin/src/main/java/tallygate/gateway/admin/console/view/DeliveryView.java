@@ -1,5 +1,6 @@
 package tallygate.gateway.admin.console.view;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import tallygate.callback.Outcome;
@@ -9,7 +10,9 @@ import tallygate.gateway.operations.TimelineEntry;
 import tallygate.gateway.reconcile.MatchResult;
 import tallygate.gateway.task.LastOutcome;
 import tallygate.gateway.task.PaymentInfo;
+import tallygate.gateway.task.TaskEvent;
 import tallygate.gateway.task.TaskRow;
+import tallygate.gateway.task.TaskState;
 import tallygate.gateway.task.WaitReason;
 
 /**
@@ -101,33 +104,40 @@ public record DeliveryView(
                 .orElse("");
     }
 
+    /**
+     * Those that the state machine allows and that would have an effect. A hold or a suspicion must be ended first, and a
+     * suppressed sibling is acted on through its carrier.
+     */
     public List<Action> actions(PageContext context) {
-        if (task.followsCarrier()) {
+        if (task.followsCarrier() || task.status().equals("ignored")) {
             return List.of();
         }
-        var retry = new Action("retry", context.text("order.retry"), context.text("order.same-key"), false);
-        var cancel = new Action("settle", context.text("order.cancel"), endHint(context), true);
-        if (task.suspect() && task.status().matches("failed|pending") && !TaskList.isOnHold(task)) {
-            return List.of(new Action(
-                    "release", context.text("order.release"), context.text("order.release-suspect-hint"), true));
+        if (offersOnlyRelease(row)) {
+            return releases(context);
         }
-        return switch (task.status()) {
-            case "failed" ->
-                isProbing
-                        ? List.of(retry)
-                        : List.of(retry, new Action("settle", context.text("order.resolve"), endHint(context), true));
-            case "pending" ->
-                TaskList.isOnHold(task)
-                        ? endsOfHold(context)
-                        : isInBackoff(context) ? List.of(retry, cancel) : List.of(cancel);
-            case "success" ->
-                List.of(new Action(
-                        "force",
-                        context.text("order.resend"),
-                        requiresApproval ? context.text("order.resend-approval") : context.text("order.same-key"),
-                        requiresApproval));
-            default -> List.of();
-        };
+        List<Action> actions = new ArrayList<>();
+        boolean hasFailed = row.state() == TaskState.FAILED;
+        if (row.allows(TaskEvent.RETRY) && (hasFailed || isInBackoff(context))) {
+            actions.add(new Action("retry", context.text("order.retry"), context.text("order.same-key"), false));
+        }
+        if (row.allows(TaskEvent.RESOLVE) && !(hasFailed && isProbing)) {
+            actions.add(new Action(
+                    "settle", context.text(hasFailed ? "order.resolve" : "order.cancel"), endHint(context), true));
+        }
+        if (row.allows(TaskEvent.RESEND)) {
+            actions.add(new Action(
+                    "force",
+                    context.text("order.resend"),
+                    context.text(requiresApproval ? "order.resend-approval" : "order.same-key"),
+                    requiresApproval));
+        }
+        return actions;
+    }
+
+    /** Whether the task waits for a release: it is held, or a suspect whose release would let it run. */
+    public static boolean offersOnlyRelease(TaskRow task) {
+        return task.allows(TaskEvent.RELEASE)
+                || (task.allows(TaskEvent.RELEASE_SUSPECT) && task.allows(TaskEvent.RETRY));
     }
 
     /** Ending a delivery takes back neither a message that a broker has, nor a request that a receiver has accepted. */
@@ -138,8 +148,9 @@ public record DeliveryView(
         return context.text("order.final") + (mayBeQueued ? " " + context.text("common.may-be-queued") : "");
     }
 
-    private List<Action> endsOfHold(PageContext context) {
-        var release = new Action("release", context.text("order.release"), context.text("order.release-hint"), true);
+    private List<Action> releases(PageContext context) {
+        String hint = row.awaitsVerdict() ? "order.release-suspect-hint" : "order.release-hint";
+        var release = new Action("release", context.text("order.release"), context.text(hint), true);
         var book = new Action(
                 "shop-has-it", context.text("order.shop-has-it"), context.text("order.shop-has-it-hint"), true);
         return row.isCopyHeldForShop() ? List.of(book, release) : List.of(release);

@@ -1,0 +1,74 @@
+package tallygate.gateway.mysql.task;
+
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Predicate;
+import tallygate.gateway.audit.Actor;
+import tallygate.gateway.mysql.audit.AuditSql;
+import tallygate.gateway.mysql.jdbc.Batches;
+import tallygate.gateway.mysql.jdbc.JdbcSession;
+import tallygate.gateway.mysql.jdbc.MultiRowSql;
+import tallygate.gateway.task.Lease;
+import tallygate.gateway.task.TaskEvent;
+import tallygate.gateway.task.TaskId;
+import tallygate.gateway.task.TaskStatus;
+
+/** The statements for {@link TaskEvent#DECLINE} and {@link TaskEvent#SELECT}, inside the caller's transaction. */
+public final class SelectionUpdates {
+    private static final Actor GATEWAY = new Actor("select", "gateway");
+
+    private static final String DECLINE = """
+        UPDATE async_task
+           SET status = {task.compensated}, payment_flags = payment_flags | {flag.ignored} | {flag.not_selected}, lease_owner = 0,
+               crashes = 0, last_error = NULL, next_retry_time = UTC_TIMESTAMP(3), updated_at = UTC_TIMESTAMP(3)
+         WHERE id = ? AND status = {task.processing} AND lease_epoch = ?
+        """;
+
+    private static final String IS_DECLINED = """
+        status = {task.compensated}
+        AND payment_flags & ({flag.ignored} | {flag.not_selected} | {flag.voided}) = ({flag.ignored} | {flag.not_selected})
+        """;
+
+    private static final MultiRowSql DECLINED = MultiRowSql.of(
+            "SELECT id, route FROM async_task FORCE INDEX (PRIMARY) WHERE " + IS_DECLINED + " AND id IN ((…))", "?");
+
+    /** A task whose payload has expired still delivers its entry. */
+    private static final String SELECT = """
+        UPDATE async_task
+           SET status = {task.pending}, payment_flags = payment_flags & ~({flag.ignored} | {flag.not_selected}), retry_count = 0,
+               payload_key = IF(payload IS NULL, 0, payload_key), payload = COALESCE(payload, '{}'), end_reason = NULL,
+               next_retry_time = UTC_TIMESTAMP(3), updated_at = UTC_TIMESTAMP(3)
+         WHERE id = ? AND %s
+        """.formatted(IS_DECLINED);
+
+    private SelectionUpdates() {}
+
+    /** False if the lease is lost. */
+    public static boolean decline(JdbcSession session, Lease lease) throws SQLException {
+        return session.update(DECLINE, lease.id(), lease.epoch()) == 1;
+    }
+
+    /** Reopens those of the tasks that were declined, and whose route selects their payment now. */
+    public static void select(JdbcSession session, List<TaskId> tasks, Predicate<String> isSelectedBy)
+            throws SQLException {
+        List<TaskId> declined = new ArrayList<>();
+        Batches.forEach(session, DECLINED, tasks, row -> {
+            if (isSelectedBy.test(row.getString("route"))) {
+                declined.add(row.taskId("id"));
+            }
+        });
+        for (TaskId task : declined) {
+            if (session.update(SELECT, task) == 1) {
+                var entry = new AuditSql.Entry(
+                        "task-reopen",
+                        "task",
+                        task.toString(),
+                        "status=" + TaskStatus.COMPENSATED,
+                        "status=" + TaskStatus.PENDING,
+                        "its route selects the payment now");
+                AuditSql.write(session, GATEWAY, entry);
+            }
+        }
+    }
+}
