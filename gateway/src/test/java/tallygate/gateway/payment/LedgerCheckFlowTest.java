@@ -24,7 +24,7 @@ import tallygate.gateway.mysql.payment.LedgerDifferences;
 import tallygate.gateway.payment.query.Period;
 import tallygate.gateway.payment.query.VerifyCursor;
 import tallygate.gateway.stepped.SteppedGateway;
-import tallygate.gateway.task.PaymentInfo.Flag;
+import tallygate.gateway.task.PaymentFlag;
 import tallygate.gateway.task.admin.RetentionStore;
 
 /** Damage to the ledger's tables is found, named and repaired. */
@@ -155,7 +155,7 @@ class LedgerCheckFlowTest {
     void findsAPaymentThatIsMissingFromBothTables(boolean isFromEarlierVersion) throws Exception {
         gateway.advance(Duration.ofMinutes(1));
         if (isFromEarlierVersion) {
-            gateway.execute("UPDATE async_task SET payment_flags = payment_flags & ~" + Flag.LEDGER.bit());
+            gateway.execute("UPDATE async_task SET payment_flags = payment_flags & ~" + PaymentFlag.LEDGER.bit());
             gateway.execute("UPDATE ledger_history SET last_task_id = (SELECT MAX(id) FROM async_task)");
         }
         gateway.execute("DELETE FROM payment WHERE 'shop:pi_B' IN (payment_key, part_of)");

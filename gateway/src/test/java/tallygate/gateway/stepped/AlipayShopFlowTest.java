@@ -1,5 +1,6 @@
 package tallygate.gateway.stepped;
 
+import tallygate.gateway.task.PaymentFlag;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -278,7 +279,7 @@ class AlipayShopFlowTest {
                         "SELECT id FROM async_task WHERE last_error = \"" + ErrorCause.COPY_LACKS_TYPE.text() + "\"")
                 .getFirst();
         gateway.execute("UPDATE async_task SET payment_flags = payment_flags | %d, last_error = '%s' WHERE id = %s"
-                .formatted(PaymentInfo.Flag.ORIGINAL_FORMAT.bit(), ErrorCause.COPY_LACKS_WEBHOOK.text(), copy));
+                .formatted(PaymentFlag.ORIGINAL_FORMAT.bit(), ErrorCause.COPY_LACKS_WEBHOOK.text(), copy));
         return copy;
     }
 

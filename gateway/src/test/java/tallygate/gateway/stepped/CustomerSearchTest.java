@@ -1,5 +1,6 @@
 package tallygate.gateway.stepped;
 
+import tallygate.gateway.task.PaymentFlag;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -150,7 +151,7 @@ class CustomerSearchTest {
 
         session("A-1", "cus_Ada", ADA);
         gateway.execute("UPDATE async_task SET link_due = UTC_TIMESTAMP(3), payment_flags = payment_flags | "
-                + PaymentInfo.Flag.AWAITS_BOOKING.bit());
+                + PaymentFlag.AWAITS_BOOKING.bit());
         gateway.advance(Duration.ofSeconds(10));
         assertThat(gateway.number("SELECT COUNT(link_due) FROM async_task"))
                 .as("left to book again")

@@ -63,13 +63,15 @@ public final class AdjustmentTasks {
                         routed.effectKey(),
                         new RawRequest("", "", "", "", List.of(), event.content(), ""),
                         new NewTask.Start.Due(),
-                        routed.payment()
-                                .with(PaymentInfo.Flag.CAPTURED_FUNDS)
-                                .with(PaymentInfo.Flag.RESTORED, restores)))
+                        info(routed.payment(), restores)))
                 .toList();
     }
 
-    private static PaymentEvent event(OperatorAction.Adjust adjustment, String id) {
+    private static PaymentInfo info(PaymentInfo routed, boolean restores) {
+ PaymentInfo separate = routed.event().asSeparateAmount();
+ return restores ? separate.booking().asRestored() : separate; }
+
+ private static PaymentEvent event(OperatorAction.Adjust adjustment, String id) {
         String reference = adjustment.reference().isEmpty() ? id : adjustment.reference();
         byte[] content = JsonNodeFactory.instance
                 .objectNode()

@@ -12,7 +12,7 @@ import tallygate.callback.provider.read.EventDraft;
 import tallygate.gateway.ingest.commit.PendingEvent;
 import tallygate.gateway.ingest.endpoint.Endpoint;
 import tallygate.gateway.privacy.CvvRedactor;
-import tallygate.gateway.task.PaymentInfo.Flag;
+import tallygate.gateway.task.PaymentFlag;
 import tallygate.gateway.task.ThinEvents;
 import tallygate.gateway.task.routing.EventRouting;
 import tallygate.gateway.task.routing.HoldRules;
@@ -45,9 +45,7 @@ record TaskFactory(Endpoint endpoint, Instant at, Duration memory, String hold) 
                                 Arrays.equals(event.content(), events.getFirst().content()));
         EventRouting.Origin origin = count == 1
                 ? EventRouting.Origin.SINGLE
-                : new EventRouting.Origin(
-                        Flag.SHARED_REQUEST.when(sharesRequest) | Flag.SHARED_CONTENT.when(sharesContent),
-                        batchId(events));
+                : EventRouting.Origin.batch(batchId(events), sharesRequest, sharesContent);
         List<PendingEvent.Row> rows = new ArrayList<>(count);
         List<PendingEvent.Row> additional = new ArrayList<>(0);
         for (PaymentEvent received : events) {
@@ -60,7 +58,7 @@ record TaskFactory(Endpoint endpoint, Instant at, Duration memory, String hold) 
             int bytes = request.body().length / (sharesRequest ? count : 1)
                     + event.content().length / (sharesContent ? count : 1);
             for (EventRouting.Routed routed : endpoint.routing().route(endpoint.account(), event, origin)) {
-                (routed.payment().isOnAdditionalRoute() ? additional : rows)
+                (routed.payment().route().isOnAdditionalRoute() ? additional : rows)
                         .add(new PendingEvent.Row(routed, request, hold(routed), false, bytes));
             }
         }

@@ -33,7 +33,7 @@ public enum HoldReason {
         if (ErrorCause.TOO_OLD.explains(lastError)) {
             return TOO_OLD;
         }
-        return payment.isTest() ? TEST_EVENT : suspicion == Suspicion.SUSPECT ? REVOKED_KEY : OTHER;
+        return payment.event().isTest() ? TEST_EVENT : suspicion == Suspicion.SUSPECT ? REVOKED_KEY : OTHER;
     }
 
     /** As the API and the manual name it. */

@@ -62,12 +62,12 @@ public record LeasedTask(
      * The effect key that the receiver may book under; empty for a delivered sibling and while the effect is withheld.
      */
     public String carriedEffectKey() {
-        return payment().withholdsEffect() || payment().isDeliveredSibling() ? "" : effectKey();
+        return payment().booking().withholdsEffect() || payment().booking().isDeliveredSibling() ? "" : effectKey();
     }
 
     /** What the receiver books. */
     public Optional<LedgerEffect> effect() {
-        if (payment().isSibling() || !payment().isBooked(amountMinor())) {
+        if (payment().booking().isSibling() || !payment().booking().isBooked(amountMinor())) {
             return Optional.empty();
         }
         String paymentId = payment().ids().isEmpty() && EffectKeys.collects(effectKey())
@@ -75,7 +75,7 @@ public record LeasedTask(
                 : payment().paymentId();
         return EffectKeys.kind(effectKey())
                 .map(kind -> new LedgerEffect(
-                        kind, kind.sign() * payment().countedMinor(amountMinor()), currency(), paymentId));
+                        kind, kind.sign() * payment().booking().countedMinor(amountMinor()), currency(), paymentId));
     }
 
     public LeasedTask withEffectKey(String effectKey) {

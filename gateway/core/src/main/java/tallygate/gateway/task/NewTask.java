@@ -58,13 +58,13 @@ public record NewTask(
 
     /** Whether the event belongs to a payment, so that the ledger decides what its task delivers. */
     public boolean needsBooking() {
-        return !payment.isFollowUp() && (!effectKey.isEmpty() || !payment.ids().isEmpty() || payment.announcesMoney());
+        return !payment.event().isFollowUp() && (!effectKey.isEmpty() || !payment.ids().isEmpty() || payment.event().announcesMoney());
     }
 
     /** Whether the event is no test and reports a movement of money, or might have. */
     public boolean mayMoveMoney() {
-        return !payment.isTest()
-                && (payment.announcesMoney()
+        return !payment.event().isTest()
+                && (payment.event().announcesMoney()
                         || EffectKeys.kind(effectKey)
                                 .filter(kind -> kind.sign() != 0)
                                 .isPresent());
@@ -73,7 +73,7 @@ public record NewTask(
     /** The task as it is stored until it is booked: it reports its effect but does not carry it yet. */
     public NewTask awaitingBooking() {
         PaymentInfo waiting = payment.enteredAs(payment.ids(), EffectKeys.effect(effectKey), payment.reverses())
-                .with(PaymentInfo.Flag.AWAITS_BOOKING);
+                .booking().withAwaitsBooking(true);
         return new NewTask(id, source, endpoint, provider, route, event, "", request, start, waiting);
     }
 
@@ -112,10 +112,10 @@ public record NewTask(
                 id, source, endpoint, provider, route, event, effectKey, request, start, payment.asOpeningFact());
     }
 
-    /** Settles {@link PaymentInfo#isTestUnlessAccountIsLive}. */
+    /** Settles {@link EventFacts#isTestUnlessAccountIsLive}. */
     public NewTask asTest(boolean isTest) {
         PaymentInfo settled =
-                isTest ? payment.with(PaymentInfo.Flag.TEST) : payment.without(PaymentInfo.Flag.HOLD_IF_LIVE);
+                isTest ? payment.event().asTest() : payment.with(PaymentFlag.HOLD_IF_LIVE, false);
         return new NewTask(id, source, endpoint, provider, route, event, effectKey, request, start, settled);
     }
 

@@ -59,7 +59,7 @@ public sealed interface StoredTask permits LeasedTask, TaskRow {
     /** Whether the event reports that real money was collected. */
     default boolean isLivePayment() {
         return EffectKeys.collects("account:" + payment().ledger().effect())
-                && !payment().isTest();
+                && !payment().event().isTest();
     }
 
     default int retryCount() {

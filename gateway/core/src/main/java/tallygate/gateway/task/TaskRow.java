@@ -57,21 +57,21 @@ public record TaskRow(
      * The status for operators: {@code ignored}, the carrier's for a sibling that is not delivered, or the task's own.
      */
     public String displayStatus() {
-        return payment().isIgnored()
+        return payment().route().isIgnored()
                 ? "ignored"
                 : carrierStatus.orElse(status()).name().toLowerCase(Locale.ROOT);
     }
 
     /** False for an event that is only stored: an ignored one, or a sibling that its route does not get. */
     public boolean isDelivery() {
-        return !payment().isIgnored() && carrierStatus.isEmpty();
+        return !payment().route().isIgnored() && carrierStatus.isEmpty();
     }
 
     /** What the receiver books, with its sign; 0 for an event that carries no entry. */
     public long deltaMinor() {
         int sign = EffectKeys.kind(effectKey()).map(EffectKind::sign).orElse(0);
-        return effectOf.isEmpty() && payment().isBooked(amountMinor())
-                ? sign * payment().countedMinor(amountMinor())
+        return effectOf.isEmpty() && payment().booking().isBooked(amountMinor())
+                ? sign * payment().booking().countedMinor(amountMinor())
                 : 0;
     }
 
@@ -88,12 +88,12 @@ public record TaskRow(
     public boolean awaitsVerdict() {
         return suspicion == Suspicion.SUSPECT
                 && state != TaskState.REJECTED
-                && !payment().isVoided();
+                && !payment().booking().isVoided();
     }
 
     /** Whether it was recovered without its webhook, and waits because its route has {@code format: original}. */
     public boolean isCopyHeldForShop() {
-        return isHeld() && payment().forwardsOriginal() && isIncompleteCopy();
+        return isHeld() && payment().route().forwardsOriginal() && isIncompleteCopy();
     }
 
     /** Whether its last error says that it was recovered without something that its route needs. */

@@ -82,10 +82,10 @@ public enum TaskState {
     }
 
     private static TaskState ended(PaymentInfo payment, StoredEnd stored) {
-        if (payment.awaitsBooking()) {
+        if (payment.booking().awaitsBooking()) {
             return REJECTED;
         }
-        if (payment.isIgnored()) {
+        if (payment.route().isIgnored()) {
             return IGNORED;
         }
         return switch (stored) {
@@ -93,7 +93,7 @@ public enum TaskState {
             case CANCELLED -> CANCELLED;
             case WITHDRAWN -> WITHDRAWN;
             // The ledger clears the flag when a rejection is undone.
-            case REJECTED -> payment.isFromEarlierVersion() ? REJECTED : CANCELLED;
+            case REJECTED -> payment.booking().isFromEarlierVersion() ? REJECTED : CANCELLED;
         };
     }
 

@@ -167,7 +167,7 @@ class DedupTest {
         rig.deliver("evt_2 100 pay_77");
         assertThat(rig.workers.given)
                 .singleElement()
-                .matches(task -> task.payment().deliversSiblings());
+                .matches(task -> task.payment().route().deliversSiblings());
         assertThat(rig.rows())
                 .filteredOn(row -> row.effectOf().isPresent())
                 .extracting(TaskRow::eventId)

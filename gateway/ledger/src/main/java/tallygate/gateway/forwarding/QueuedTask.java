@@ -93,11 +93,11 @@ public record QueuedTask(
     }
 
     private boolean stepsAsideFor(QueuedTask next) {
-        boolean isCopyForPlugin = flags.isRecovered() && flags.forwardsOriginal();
+        boolean isCopyForPlugin = flags.event().isRecovered() && flags.route().forwardsOriginal();
         boolean mayAwaitPayment = (bizType.equals("refund") || bizType.equals("dispute"))
                 && next.bizType.equals("payment")
                 && (progress.retries() > 0 || progress.waitReason() == WaitReason.EARLY);
-        return waitsFor(WaitReason.HELD) || flags.isIgnored() || isCopyForPlugin || mayAwaitPayment;
+        return waitsFor(WaitReason.HELD) || flags.route().isIgnored() || isCopyForPlugin || mayAwaitPayment;
     }
 
     /**
@@ -108,7 +108,7 @@ public record QueuedTask(
         return queuesWith(next)
                 && (isRunning()
                         || (progress.status() == TaskStatus.PENDING
-                                && !flags.isIgnored()
+                                && !flags.route().isIgnored()
                                 && arrival.isBefore(next.arrival)));
     }
 
@@ -136,7 +136,7 @@ public record QueuedTask(
         boolean mayBeNewer = happenedAfter(other)
                 || (occurredAt.equals(other.occurredAt)
                         && (other.arrival.isBefore(arrival) || RelatedEvent.isCreation(other.type)));
-        return mayBeNewer && !flags.isIgnored() && (progress.leases() > 0 || !other.blocks(this, false));
+        return mayBeNewer && !flags.route().isIgnored() && (progress.leases() > 0 || !other.blocks(this, false));
     }
 
     private boolean waitsFor(WaitReason reason) {

@@ -3,7 +3,7 @@ package tallygate.gateway.payment;
 import java.util.List;
 import tallygate.gateway.ledger.Entry;
 import tallygate.gateway.task.PaymentInfo;
-import tallygate.gateway.task.PaymentInfo.Flag;
+import tallygate.gateway.task.PaymentFlag;
 
 /**
  * An operator's change to the payment of a task. It is recorded on the task, and the next booking enters what follows.
@@ -29,8 +29,8 @@ public sealed interface Correction {
     default PaymentInfo recordedOn(PaymentInfo task, long nowMillis) {
         return switch (this) {
             case Assign(String order) -> task.withAssignment(order, nowMillis);
-            case VoidMovement _ -> task.with(Flag.VOIDED).without(Flag.RESTORED);
-            case UndoVoid _ -> task.with(Flag.RESTORED).without(Flag.VOIDED);
+            case VoidMovement _ -> task.booking().withVoided(true);
+            case UndoVoid _ -> task.booking().asRestored();
         };
     }
 }

@@ -42,14 +42,14 @@ final class FactReader {
         this.row = row;
         this.progress = progress;
         this.current = current;
-        this.info = current.filter(_ -> !row.info().isTracked())
+        this.info = current.filter(_ -> !row.info().event().isTracked())
                 .map(read -> EventRouting.to(event.route(), false, false)
                         .route(event.account(), read, EventRouting.Origin.SINGLE)
                         .getFirst()
                         .payment())
                 .orElse(row.info());
         String storedKey = row.effectKey().isEmpty() ? carrierKey : row.effectKey();
-        String key = !row.info().isFromEarlierVersion() || storedKey.isEmpty()
+        String key = !row.info().booking().isFromEarlierVersion() || storedKey.isEmpty()
                 ? info.ledger().effect()
                 : EffectKeys.effect(storedKey);
         this.effect = key.isEmpty() ? Optional.empty() : Optional.of(EffectKey.parse(key));
@@ -64,14 +64,14 @@ final class FactReader {
                 effect.map(this::report),
                 reference(ids),
                 event.time(),
-                info.mode(),
+                info.event().mode(),
                 source(),
                 Fact.Admission.ADMITTED,
                 row.info().ledger().announcement());
     }
 
     private List<String> ids() {
-        if (!info.isTracked()) {
+        if (!info.event().isTracked()) {
             return distinct(Stream.of(
                     effect.filter(EffectKey::collects).map(EffectKey::reference).orElse(""), event.transactionId()));
         }
@@ -96,12 +96,12 @@ final class FactReader {
             minor = current.get().amountMinor();
             currency = current.get().currency();
         }
-        boolean isTracked = row.info().isTracked();
+        boolean isTracked = row.info().event().isTracked();
         boolean isFinal = isEarlierCarrier()
                 && minor.isPresent()
-                && (isTracked ? row.info().hasFinalAmount() : wasSent() && basis != Basis.RUNNING_TOTAL);
+                && (isTracked ? row.info().booking().hasFinalAmount() : wasSent() && basis != Basis.RUNNING_TOTAL);
         // Receivers of version 0.1.0 booked "paid" only, so the whole payment's capture has not been counted.
-        boolean isUncounted = row.info().isAlreadyCounted()
+        boolean isUncounted = row.info().booking().isAlreadyCounted()
                 || (!isTracked && basis == Basis.WHOLE_PAYMENT && key.is(EffectKind.CAPTURED));
         return new Report(
                 key,
@@ -110,16 +110,16 @@ final class FactReader {
                         : Optional.empty(),
                 basis,
                 info.reverses().isEmpty() ? Optional.empty() : Optional.of(EffectKey.parse(info.reverses())),
-                info.offsetsUncaptured() ? Report.RELEASE_ALREADY_OFFSET : info.uncapturedMinor(),
+                info.event().offsetsUncaptured() ? Report.RELEASE_ALREADY_OFFSET : info.uncapturedMinor(),
                 isFinal,
                 isEarlierCarrier() && wasSent() ? row.order() : "");
     }
 
     private Basis basis() {
-        if (!info.isTracked()) {
+        if (!info.event().isTracked()) {
             return Basis.UNKNOWN;
         }
-        return switch (info.basis()) {
+        return switch (info.event().basis()) {
             case INCREMENT -> Basis.INCREMENT;
             case RUNNING_TOTAL -> Basis.RUNNING_TOTAL;
             case LATEST_STATE -> Basis.LATEST_STATE;
@@ -139,14 +139,14 @@ final class FactReader {
                 && tier == Tier.PAYMENT) {
             return new OrderReference(row.order(), Tier.DELIVERED, PaymentFacts.FIRST_RANK);
         }
-        if (current.isPresent() && (row.order().isEmpty() || !row.info().isTracked())) {
+        if (current.isPresent() && (row.order().isEmpty() || !row.info().event().isTracked())) {
             PaymentFacts facts = current.get().facts();
             return new OrderReference(facts.inheritsOrder() ? "" : current.get().bizId(), tier, facts.orderRank());
         }
         // Version 0.1.0 stored the number of some refunds as their order.
-        boolean isDoubtful = !info.isTracked() && tier == Tier.MODIFICATION && wasSent();
+        boolean isDoubtful = !info.event().isTracked() && tier == Tier.MODIFICATION && wasSent();
         return new OrderReference(
-                isDoubtful || row.info().hasOrderOfPayment() ? "" : row.order(),
+                isDoubtful || row.info().booking().hasOrderOfPayment() ? "" : row.order(),
                 tier,
                 info.ledger().orderRank());
     }
@@ -163,10 +163,10 @@ final class FactReader {
     }
 
     private Fact.Source source() {
-        if (row.info().isFromEarlierVersion()) {
+        if (row.info().booking().isFromEarlierVersion()) {
             // Version 0.1.0 stored no effect keys for every-event routes; such a task is delivered as it is.
             boolean isKeyless = row.effectKey().isEmpty() && row.carrier().isEmpty();
-            if (!row.info().isTracked() && (isFinished() || isKeyless)) {
+            if (!row.info().event().isTracked() && (isFinished() || isKeyless)) {
                 return Fact.Source.UNVERIFIED_HISTORY;
             }
             if (isFinished()) {
@@ -176,11 +176,11 @@ final class FactReader {
         if (OpeningFacts.isOpeningFact(event.id()) || row.info().ledger().isOpeningFact()) {
             return Fact.Source.OPENING;
         }
-        return info.isRecovered() ? Fact.Source.RECOVERED : Fact.Source.WEBHOOK;
+        return info.event().isRecovered() ? Fact.Source.RECOVERED : Fact.Source.WEBHOOK;
     }
 
     private boolean isEarlierCarrier() {
-        return row.info().isFromEarlierVersion() && !row.effectKey().isEmpty();
+        return row.info().booking().isFromEarlierVersion() && !row.effectKey().isEmpty();
     }
 
     private boolean isFinished() {

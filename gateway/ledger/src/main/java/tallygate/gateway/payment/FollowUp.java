@@ -11,7 +11,7 @@ import tallygate.callback.provider.read.BusinessDigest;
 import tallygate.gateway.ledger.Entry;
 import tallygate.gateway.task.NewTask;
 import tallygate.gateway.task.PaymentInfo;
-import tallygate.gateway.task.PaymentInfo.Flag;
+import tallygate.gateway.task.PaymentFlag;
 import tallygate.gateway.task.TaskId;
 import tallygate.signature.RawRequest;
 
@@ -48,24 +48,10 @@ public record FollowUp(
         PaymentTask.Event event = source.orElse(model).event();
         boolean isAdditional = !route.scope().equals(Payment.MAIN);
         boolean isKeyedByEvent =
-                purpose == Purpose.REPEAT && !source.orElseThrow().info().isKeyedByEffect();
-        var info = new PaymentInfo(
-                Flag.TRACKED.when(true)
-                        | Flag.LEDGER.when(true)
-                        | Flag.FOLLOW_UP.when(true)
-                        | Flag.BOOKED.when(true)
-                        | Flag.EVERY_EVENT.when(isKeyedByEvent)
-                        | Flag.ADDITIONAL_ROUTE.when(isAdditional)
-                        | Flag.TEST.when(entry.isTest()),
-                entry.paymentId().isEmpty() ? List.of() : List.of(entry.paymentId()),
-                "",
-                0,
-                "",
-                model.info().formerAccounts(),
-                PaymentInfo.Ledger.followUp(
-                        entry.effect().toString(),
-                        source.map(PaymentTask::id),
-                        source.map(task -> task.event().id()).orElse("")));
+                purpose == Purpose.REPEAT && !source.orElseThrow().info().booking().isKeyedByEffect();
+var ledger = PaymentInfo.Ledger.followUp(entry.effect().toString(), source.map(PaymentTask::id), source.map(task -> task.event().id()).orElse(""));
+ List<String> ids = entry.paymentId().isEmpty() ? List.of() : List.of(entry.paymentId());
+ var info = PaymentInfo.ofFollowUp(ledger, ids, model.info().formerAccounts(), isAdditional, isKeyedByEvent, entry.isTest());
         String eventId = EVENT_ID_PREFIX
                 + entry.key()
                 + switch (purpose) {

@@ -157,10 +157,10 @@ public record PaymentTask(TaskId id, Event event, Booking booking, Progress prog
 
     /** See {@link Payment#MAIN}. */
     public String scope() {
-        if (info().isIgnored() && !info().isDeclinedBySelect()) {
+        if (info().route().isIgnored() && !info().route().isDeclinedBySelect()) {
             return Payment.IGNORED;
         }
-        return info().isOnAdditionalRoute() ? EffectKeys.routeScope("", event.route()) : Payment.MAIN;
+        return info().route().isOnAdditionalRoute() ? EffectKeys.routeScope("", event.route()) : Payment.MAIN;
     }
 
     /**
@@ -169,8 +169,8 @@ public record PaymentTask(TaskId id, Event event, Booking booking, Progress prog
      */
     public boolean isHeld() {
         boolean isOnlyStopped = isSuspect()
-                && !info().awaitsBooking()
-                && !info().isFromEarlierVersion()
+                && !info().booking().awaitsBooking()
+                && !info().booking().isFromEarlierVersion()
                 && !info().ledger().byHand().isAsked();
         return state() == TaskState.HELD && !isOnlyStopped;
     }
@@ -190,7 +190,7 @@ public record PaymentTask(TaskId id, Event event, Booking booking, Progress prog
      * another reason does not say that: it cancels a recovered copy, or answers a question about a hand booking.
      */
     public boolean isRejectedAsForged() {
-        boolean isHeldCopy = info().isRecovered() && booking.effectKey().isEmpty();
+        boolean isHeldCopy = info().event().isRecovered() && booking.effectKey().isEmpty();
         return isRejected()
                 && isSuspect()
                 && !isHeldCopy
@@ -200,7 +200,7 @@ public record PaymentTask(TaskId id, Event event, Booking booking, Progress prog
     /** Whether it was held for a question about a hand booking. An operator may just have released or resolved it. */
     public boolean awaitsAnswer() {
         return info().ledger().byHand().isAsked()
-                && info().awaitsBooking()
+                && info().booking().awaitsBooking()
                 && (progress.status() == TaskStatus.PENDING || progress.status() == TaskStatus.COMPENSATED);
     }
 
@@ -213,13 +213,13 @@ public record PaymentTask(TaskId id, Event event, Booking booking, Progress prog
     public boolean mayBeUnbooked() {
         return progress.trigger() != Trigger.NONE
                 && booking.effectKey().isEmpty()
-                && (info().awaitsBooking() || progress.status() == TaskStatus.COMPENSATED);
+                && (info().booking().awaitsBooking() || progress.status() == TaskStatus.COMPENSATED);
     }
 
     /** Whether an operator has voided, restored or assigned it. */
     public boolean hasCorrection() {
-        return info().isVoided()
-                || info().isRestored()
+        return info().booking().isVoided()
+                || info().booking().isRestored()
                 || !info().ledger().assignedOrder().isEmpty();
     }
 

@@ -121,7 +121,7 @@ public final class OrderProbes {
     }
 
     private static boolean isRefunded(TaskRow task, OptionalLong netMinor) {
-        return netMinor.orElse(1) <= 0 && !task.payment().awaitsBooking();
+        return netMinor.orElse(1) <= 0 && !task.payment().booking().awaitsBooking();
     }
 
     private void endAsRefunded(Probe probe, List<TaskId> settled) {

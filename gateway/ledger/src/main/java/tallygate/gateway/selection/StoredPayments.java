@@ -87,7 +87,7 @@ public final class StoredPayments {
 
     private Optional<Evidence.Event> event(TaskId id, boolean isFollowOn, UnaryOperator<TaskContent> filter) {
         return tasks.find(id)
-                .filter(row -> !row.payment().isFollowUp())
+                .filter(row -> !row.payment().event().isFollowUp())
                 .flatMap(row -> tasks.content(id)
                         .map(content -> new Evidence.Event(
                                 deliveries.apply(row, filter.apply(content)),

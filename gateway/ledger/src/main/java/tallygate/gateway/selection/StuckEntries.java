@@ -111,7 +111,7 @@ public final class StuckEntries {
             return Optional.empty();
         }
         EffectKey effect = EffectKey.parse(task.payment().ledger().effect());
-        if (task.payment().awaitsBooking()) {
+        if (task.payment().booking().awaitsBooking()) {
             return heldCopy(task, effect, endpoint.get());
         }
         Payment payment = payments.find(task.source(), task.payment());
@@ -127,7 +127,7 @@ public final class StuckEntries {
         if (isRefundThatShopLacks(task, payment, effect, endpoint.get())) {
             finding = finding(
                     WEBHOOK_MISSING, task, "refunds", Sentence.of("stuck.refund-not-forwarded", task.endpoint()));
-        } else if (task.payment().isIgnored()) {
+        } else if (task.payment().route().isIgnored()) {
             if (payment.isRouted(effect) || isWithheldFromPlugin(task, endpoint.get())) {
                 return Optional.empty();
             }
@@ -142,7 +142,7 @@ public final class StuckEntries {
                             task.eventType(),
                             endpoint.get().events()));
         } else if (entry.order().isEmpty()
-                && !task.payment().forwardsOriginal()
+                && !task.payment().route().forwardsOriginal()
                 && task.status() != TaskStatus.COMPENSATED) {
             finding = finding(
                     NO_ORDER, task, endpoint.get().orderField(), Sentence.of("stuck.no-order", task.endpoint()));
@@ -155,10 +155,10 @@ public final class StuckEntries {
     /** The gap check reports what it cannot forward itself. */
     private boolean isRefundThatShopLacks(TaskRow task, Payment payment, EffectKey effect, Endpoint endpoint) {
         return effect.is(EffectKind.REFUNDED)
-                && task.payment().isRecovered()
-                && !task.payment().isOnAdditionalRoute()
+                && task.payment().event().isRecovered()
+                && !task.payment().route().isOnAdditionalRoute()
                 && !OptionalNotices.include(task.provider(), effect.kindCode())
-                && (task.payment().isIgnored() || !task.payment().forwardsOriginal())
+                && (task.payment().route().isIgnored() || !task.payment().route().forwardsOriginal())
                 && endpoint.routing().mayForward(effect.kindCode(), task.eventType())
                 && payment.facts().stream()
                         .noneMatch(fact -> fact.source() == Fact.Source.WEBHOOK && fact.reports(effect))
@@ -180,7 +180,7 @@ public final class StuckEntries {
     private Optional<Stuck> heldCopy(TaskRow task, EffectKey effect, Endpoint endpoint) {
         // One that is booked already is held for a revoked key, not for being a copy.
         if (!task.isHeld()
-                || (task.awaitsVerdict() && !task.payment().awaitsBooking())
+                || (task.awaitsVerdict() && !task.payment().booking().awaitsBooking())
                 || task.payment().ledger().byHand().isAsked()
                 || task.has(ErrorCause.MAY_BE_BOOKED)
                 || effect.sign() == 0
@@ -198,7 +198,7 @@ public final class StuckEntries {
      * its own.
      */
     private boolean isWithheldFromPlugin(TaskRow task, Endpoint endpoint) {
-        return task.payment().forwardsOriginal()
+        return task.payment().route().forwardsOriginal()
                 && (endpoint.routing().main().events().excludes(task.eventType())
                         || payments.content(task.id())
                                 .filter(StuckEntries::isCopy)
@@ -250,7 +250,7 @@ public final class StuckEntries {
         for (Payment.Member member : stuck.payment().members()) {
             Optional<TaskRow> task = payments.task(member.task())
                     .filter(row ->
-                            !row.payment().isFollowUp() && !stuck.payment().isVoided(member.eventId()));
+                            !row.payment().event().isFollowUp() && !stuck.payment().isVoided(member.eventId()));
             Optional<TaskContent> content = task.flatMap(row -> payments.content(row.id()));
             if (task.isEmpty() || content.isEmpty()) {
                 continue;
@@ -303,21 +303,20 @@ public final class StuckEntries {
      */
     private boolean route(Stuck stuck, TaskRow task, TaskContent content) {
         Optional<PaymentEvent> event = stuck.payment().facts().stream()
-                .filter(fact -> task.payment().isIgnored()
+                .filter(fact -> task.payment().route().isIgnored()
                         && !task.awaitsVerdict()
                         && fact.eventId().equals(task.eventId())
                         && fact.reports(stuck.effect()))
                 .findFirst()
                 .flatMap(fact -> store.digest(task.id()).map(digest -> event(task, fact, digest, content)));
         // As a webhook, a second report of a direct debit would be a new collection.
-        boolean isRecovered = task.payment().isRecovered() || task.payment().basis() == PaymentFacts.Basis.LATEST_STATE;
-        var origin = new EventRouting.Origin(
-                PaymentInfo.Flag.RECONSTRUCTED.when(isRecovered), task.payment().batchId());
+        boolean isRecovered = task.payment().event().isRecovered() || task.payment().event().basis() == PaymentFacts.Basis.LATEST_STATE;
+        var origin = EventRouting.Origin.recovered(isRecovered, task.payment().batchId());
         List<EventRouting.Routed> selected = event.stream()
                 .flatMap(stored ->
                         stuck.endpoint().routing().route(stuck.endpoint().account(), stored, origin).stream())
                 .filter(routed ->
-                        !routed.payment().isIgnored() && !(routed.payment().forwardsOriginal() && isCopy(content)))
+                        !routed.payment().route().isIgnored() && !(routed.payment().route().forwardsOriginal() && isCopy(content)))
                 .toList();
         for (EventRouting.Routed routed : selected) {
             var again = new NewTask(
@@ -333,7 +332,7 @@ public final class StuckEntries {
                     routed.payment());
             var key = new DedupKey(routed.source(), RecoveredRequests.idAfterCopy(task.eventId()));
             intake.insert(
-                    List.of(routed.payment().isOnAdditionalRoute() ? again : again.withKey(key)), 0, Duration.ZERO);
+                    List.of(routed.payment().route().isOnAdditionalRoute() ? again : again.withKey(key)), 0, Duration.ZERO);
         }
         return !selected.isEmpty();
     }
@@ -361,10 +360,10 @@ public final class StuckEntries {
                         info.paymentId(),
                         info.ids(),
                         false,
-                        info.basis(),
+                        info.event().basis(),
                         info.reverses(),
                         info.uncapturedMinor(),
-                        info.mode(),
+                        info.event().mode(),
                         "",
                         "",
                         info.ledger().orderRank(),

@@ -154,7 +154,7 @@ public final class StuckEntriesJob {
     }
 
     private static boolean awaitsBooking(TaskRow task) {
-        return task.status() == TaskStatus.PENDING && task.payment().awaitsBooking();
+        return task.status() == TaskStatus.PENDING && task.payment().booking().awaitsBooking();
     }
 
     /** Leaves the entries of a report that an operator has taken on, who may be booking them by hand. */

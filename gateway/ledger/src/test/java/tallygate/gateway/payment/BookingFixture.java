@@ -88,12 +88,12 @@ public final class BookingFixture implements BookingContext {
         }
 
         boolean deliversEntry() {
-            return !booking.effectKey().isEmpty() && info().isBooked(booking.amountMinor());
+            return !booking.effectKey().isEmpty() && info().booking().isBooked(booking.amountMinor());
         }
 
         long deltaMinor() {
             return EffectKey.parse(EffectKeys.effect(booking.effectKey())).sign()
-                    * info().countedMinor(booking.amountMinor());
+                    * info().booking().countedMinor(booking.amountMinor());
         }
     }
 
@@ -240,13 +240,13 @@ public final class BookingFixture implements BookingContext {
         if (!row.booking.effectKey().isEmpty()) {
             words.add(EffectKeys.effect(row.booking.effectKey()).replaceAll(":[a-z-]+-correction-", "/"));
             words.add(
-                    row.deliversEntry() ? Long.toString(row.deltaMinor()) : info.withholdsEffect() ? "withheld" : "?");
+                    row.deliversEntry() ? Long.toString(row.deltaMinor()) : info.booking().withholdsEffect() ? "withheld" : "?");
         }
         words.add(row.booking.order());
         row.booking.carrier().ifPresent(task -> words.add("follows " + names.get(task)));
         info.ledger().sourceTask().ifPresent(task -> words.add("from " + names.get(task)));
-        words.add(info.isVoided() ? "voided" : "");
-        words.add(info.isTest() ? "test" : "");
+        words.add(info.booking().isVoided() ? "voided" : "");
+        words.add(info.event().isTest() ? "test" : "");
         words.add(row.route.equals("main") || row.name.contains("@") ? "" : "on " + row.route);
         words.removeIf(String::isEmpty);
         return String.join(" ", words);
@@ -261,7 +261,7 @@ public final class BookingFixture implements BookingContext {
             case PROCESSING -> "running";
             case SUCCESS -> row.attempts == 0 ? "suppressed" : "done";
             case FAILED -> "failed";
-            case COMPENSATED -> row.info().isIgnored() ? "ignored" : "ended";
+            case COMPENSATED -> row.info().route().isIgnored() ? "ignored" : "ended";
         };
     }
 }

@@ -18,7 +18,7 @@ import tallygate.gateway.payment.BookingFixture.Row;
 import tallygate.gateway.payment.PaymentTask.Trigger;
 import tallygate.gateway.task.NewTask;
 import tallygate.gateway.task.PaymentInfo;
-import tallygate.gateway.task.PaymentInfo.Flag;
+import tallygate.gateway.task.PaymentFlag;
 import tallygate.gateway.task.TaskStatus;
 import tallygate.gateway.task.WaitReason;
 import tallygate.gateway.task.routing.EventRouting;
@@ -83,9 +83,9 @@ public final class BookingScript {
         String fact = report.effect() + " " + report.amount().orElseThrow().minor() + " "
                 + task.fact().reference().order();
         return fact.strip()
-                + (row.info().isKeyedByEffect() ? "" : "; keyed by event")
+                + (row.info().booking().isKeyedByEffect() ? "" : "; keyed by event")
                 + (task.isRejected() ? "; rejected" : "")
-                + (row.info().isFromEarlierVersion() ? "; old format" : "");
+                + (row.info().booking().isFromEarlierVersion() ? "; old format" : "");
     }
 
     private void configure(String route, List<String> settings) {
@@ -117,7 +117,7 @@ public final class BookingScript {
         boolean isInShop = how.equals("booked") || how.equals("accept");
         List<PaymentTask> tasks = new ArrayList<>();
         if (!how.equals("accept")) {
-            var origin = new Origin(Flag.CAPTURED_FUNDS.bit(), "");
+            var origin = new Origin(PaymentFlag.CAPTURED_FUNDS.bit(), "");
             for (EventRouting.Routed routed : routing().route("shop", event, origin)) {
                 Row row = fixture.insert(
                         tasks.isEmpty() ? name : name + "@" + routed.route(),
@@ -135,16 +135,13 @@ public final class BookingScript {
     private void receive(String how, String id, List<String> arguments) {
         Origin origin = how.equals("recovered") ? Origin.RECONSTRUCTED : Origin.SINGLE;
         for (EventRouting.Routed routed : routing().route("shop", event(id, arguments), origin)) {
-            String name = routed.payment().isOnAdditionalRoute() ? id + "@" + routed.route() : id;
+            String name = routed.payment().route().isOnAdditionalRoute() ? id + "@" + routed.route() : id;
             NewTask task = fixture.newTask(routed);
             switch (how) {
                 case "v0.1" -> fixture.insert(name, task).setInfo(PaymentInfo.NONE);
                 case "v0.2" ->
                     fixture.insert(name, task)
-                            .setInfo(task.payment()
-                                    .with(
-                                            Flag.BOOKED,
-                                            task.event().amountMinor().isPresent()));
+                            .setInfo(task.payment().withFlags((task.payment().flags() & ~PaymentFlag.BOOKED.bit()) | PaymentFlag.BOOKED.when(task.event().amountMinor().isPresent())));
                 default -> {
                     Row row = fixture.insert(name, task.awaitingBooking());
                     row.trigger = Trigger.BOOKING_LANE;
@@ -195,7 +192,7 @@ public final class BookingScript {
                 row.isUncertain = true;
             }
             case "decline" -> {
-                row.setInfo(row.info().with(Flag.IGNORED).with(Flag.NOT_SELECTED));
+                row.setInfo(row.info().withFlags(row.info().flags() | PaymentFlag.IGNORED.bit() | PaymentFlag.NOT_SELECTED.bit()));
                 row.setState(TaskStatus.COMPENSATED, WaitReason.NONE);
             }
             case "hold" -> decide(row, TaskStatus.PENDING, WaitReason.HELD);
@@ -203,7 +200,7 @@ public final class BookingScript {
             case "reject" -> decide(row, TaskStatus.COMPENSATED, WaitReason.NONE);
             case "resolve" -> {
                 applyAtReceiver(row);
-                row.setInfo(row.info().without(Flag.AWAITS_BOOKING));
+                row.setInfo(row.info().booking().withAwaitsBooking(false));
                 decide(row, TaskStatus.COMPENSATED, WaitReason.NONE);
             }
             case "assign" -> correct(row, new Correction.Assign(arguments.getFirst()));
@@ -248,11 +245,11 @@ public final class BookingScript {
     /** A receiver applies each idempotency key once, and stores nothing for a delivery without an order. */
     private void applyAtReceiver(Row row) {
         PaymentInfo info = row.info();
-        String route = info.isOnAdditionalRoute() ? row.route : "main";
-        String event = info.isFollowUp()
+        String route = info.route().isOnAdditionalRoute() ? row.route : "main";
+        String event = info.event().isFollowUp()
                 ? info.ledger().sourceEvent()
                 : row.inserted.event().id();
-        String key = info.isKeyedByEffect() && !row.booking.effectKey().isEmpty() ? row.booking.effectKey() : event;
+        String key = info.booking().isKeyedByEffect() && !row.booking.effectKey().isEmpty() ? row.booking.effectKey() : event;
         if (!row.booking.order().isEmpty() && idempotencyKeys.add(route + " " + key) && row.deliversEntry()) {
             received.get(route).merge(row.booking.order(), row.deltaMinor(), Long::sum);
         }

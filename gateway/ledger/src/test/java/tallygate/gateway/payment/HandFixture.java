@@ -20,7 +20,7 @@ import tallygate.gateway.payment.hand.HandAnswers;
 import tallygate.gateway.payment.hand.HandPlanner;
 import tallygate.gateway.payment.hand.PlannedPayment;
 import tallygate.gateway.payment.plan.BookingPlanner;
-import tallygate.gateway.task.PaymentInfo.Flag;
+import tallygate.gateway.task.PaymentFlag;
 import tallygate.gateway.task.TaskId;
 import tallygate.gateway.task.TaskStatus;
 import tallygate.gateway.task.WaitReason;
@@ -91,7 +91,7 @@ public final class HandFixture {
             BookingFixture.Row row = fixture.rows.get(action.task().id());
             row.setInfo(
                     action.step() == HandActions.Step.RESOLVE
-                            ? action.info().without(Flag.AWAITS_BOOKING)
+                            ? action.info().booking().withAwaitsBooking(false)
                             : action.info());
             row.trigger = PaymentTask.Trigger.RECHECK;
             switch (action.step()) {

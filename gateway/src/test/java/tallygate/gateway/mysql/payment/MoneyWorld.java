@@ -263,10 +263,10 @@ final class MoneyWorld {
                 routes.main() != SimulatedRoutes.Kind.NARROW || !event.eventId().equals("authorised");
         for (NewTask task :
                 node.receive(event, routes.routing(), (isHeld && canBeHeld) || (isRepeated && hasExpired))) {
-            if (!task.payment().isIgnored()) {
+            if (!task.payment().route().isIgnored()) {
                 receiver(task.route()).select(event);
             }
-            if (isRepeated && !task.payment().isOnAdditionalRoute()) {
+            if (isRepeated && !task.payment().route().isOnAdditionalRoute()) {
                 repetitions.add(task.id());
             }
         }
@@ -378,7 +378,7 @@ final class MoneyWorld {
                     0,
                     minor
                             - tasks.stream()
-                                    .filter(task -> !task.payment().isOnAdditionalRoute())
+                                    .filter(task -> !task.payment().route().isOnAdditionalRoute())
                                     .filter(task -> task.effectKey().contains(":refunded:"))
                                     .mapToLong(task -> task.amountMinor().orElseThrow())
                                     .sum());
@@ -513,7 +513,7 @@ final class MoneyWorld {
     /** A suppressed sibling is shown with its carrier's status. */
     private static boolean isOpen(TaskRow task) {
         return (task.status() == TaskStatus.PENDING || task.status() == TaskStatus.FAILED)
-                && !task.payment().isSibling();
+                && !task.payment().booking().isSibling();
     }
 
     private static boolean isHeld(TaskRow task) {
@@ -543,7 +543,7 @@ final class MoneyWorld {
 
     /** The operator books what each resolved task carries, unless the receiver has it already. */
     private void bookResolved() {
-        tasks(task -> resolved.contains(task.id()) && !task.payment().isSibling())
+        tasks(task -> resolved.contains(task.id()) && !task.payment().booking().isSibling())
                 .forEach(task -> receiver(task.route()).receive(delivery(task)));
     }
 
@@ -570,7 +570,7 @@ final class MoneyWorld {
     private void decideHeld(TaskRow task, boolean rejectsDuplicates) {
         boolean isSuspect = task.suspicion() == Suspicion.SUSPECT;
         boolean isForged = task.eventId().equals(SimulatedPayment.FORGED.eventId())
-                && (isSuspect || !task.payment().isOnAdditionalRoute());
+                && (isSuspect || !task.payment().route().isOnAdditionalRoute());
         if (isForged
                 || (rejectsDuplicates
                         && !isSuspect
@@ -656,8 +656,8 @@ final class MoneyWorld {
             return;
         }
         for (TaskRow task : tasks(task -> task.eventId().equals(SimulatedPayment.FORGED.eventId())
-                && !task.payment().isOnAdditionalRoute()
-                && !task.payment().awaitsBooking())) {
+                && !task.payment().route().isOnAdditionalRoute()
+                && !task.payment().booking().awaitsBooking())) {
             approvals.request(new OperatorAction.VoidEvent(task.id()), OPERATOR, "forged");
         }
     }

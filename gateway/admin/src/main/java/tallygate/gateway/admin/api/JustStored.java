@@ -35,7 +35,7 @@ final class JustStored {
 
     private static Stream<TaskId> unbooked(List<TaskRow> tasks) {
         return tasks.stream()
-                .filter(task -> task.payment().awaitsBooking()
+                .filter(task -> task.payment().booking().awaitsBooking()
                         && task.status() == TaskStatus.PENDING
                         && task.waitReason() == WaitReason.NONE
                         && task.lastError().isEmpty())

@@ -119,7 +119,7 @@ public record TaskView(
                 copies.map(Copies::of),
                 approval,
                 task.carrierStatus().isPresent(),
-                task.payment().isTest(),
+                task.payment().event().isTest(),
                 deltaMinor(task),
                 ProbeParameter.PAYMENT.valueIn(task),
                 ProbeParameter.ORDER.valueIn(task).isPresent(),
@@ -136,7 +136,7 @@ public record TaskView(
         boolean lacksAmount = !task.effectKey().isEmpty()
                 && task.effectOf().isEmpty()
                 && task.amountMinor().isEmpty();
-        return task.deltaMinor() == 0 && (task.payment().awaitsBooking() || lacksAmount)
+        return task.deltaMinor() == 0 && (task.payment().booking().awaitsBooking() || lacksAmount)
                 ? OptionalLong.empty()
                 : OptionalLong.of(task.deltaMinor());
     }

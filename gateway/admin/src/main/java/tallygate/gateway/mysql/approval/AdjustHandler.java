@@ -88,7 +88,7 @@ final class AdjustHandler extends ActionHandler<Adjust> {
                         action.order(),
                         action.time().toString())
                 .append(delivery);
-        if (plan.tasks().getFirst().payment().isRestored()) {
+        if (plan.tasks().getFirst().payment().booking().isRestored()) {
             summary = summary.append(
                     Sentence.of("effect.adjust-restores", plan.booking().effect()));
         }

@@ -1,5 +1,6 @@
 package tallygate.gateway.mysql.approval;
 
+import tallygate.gateway.task.PaymentFlag;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -253,7 +254,7 @@ final class ErasePayloadHandler extends ActionHandler<ErasePayload> {
                     .addBlob(payload.bytes())
                     .addAll(
                             payload.key(),
-                            PaymentInfo.Flag.SHARED_REQUEST.when(true),
+                            PaymentFlag.SHARED_REQUEST.when(true),
                             other.binding().id())
                     .update();
         }

@@ -1,5 +1,6 @@
 package tallygate.gateway.mysql.operations;
 
+import tallygate.gateway.task.PaymentFlag;
 import java.nio.charset.StandardCharsets;
 import java.sql.SQLException;
 import java.time.Instant;
@@ -63,7 +64,7 @@ final class TaskIndexScan {
             conditions.add(OperationsSql.NO_SIBLING);
         }
         if (search.isDeliveriesOnly() || filter.status().equals(Optional.of(TaskStatus.COMPENSATED))) {
-            add(" AND t.payment_flags & {flag.ignored} = ?", PaymentInfo.Flag.IGNORED.when(filter.isIgnored()));
+            add(" AND t.payment_flags & {flag.ignored} = ?", PaymentFlag.IGNORED.when(filter.isIgnored()));
         }
         if (!isByStatus) {
             filter.route().ifPresent(route -> add(" AND t.route = ?", route));

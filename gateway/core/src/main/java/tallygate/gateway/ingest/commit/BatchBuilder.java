@@ -90,7 +90,7 @@ final class BatchBuilder {
         PaymentInfo payment = pending.row.routed().payment();
         boolean isPayment =
                 !pending.row.routed().effectKey().isEmpty() || !payment.ids().isEmpty();
-        if (payment.isIgnored() || (isPayment && handOver.booksPayments())) {
+        if (payment.route().isIgnored() || (isPayment && handOver.booksPayments())) {
             return new Start.Due();
         }
         return reserveCapacity(pending.route()) ? new Start.Leased() : new Start.Due();

@@ -69,7 +69,7 @@ public final class BatchRequests {
     /** The task as its own row stores it. */
     public static NewTask withoutRequest(NewTask task) {
         byte[] content =
-                task.payment().sharesContent() ? new byte[0] : task.event().content();
+                task.payment().event().sharesContent() ? new byte[0] : task.event().content();
         return task.withPayload(reduced(task.request(), content), content);
     }
 
@@ -90,7 +90,7 @@ public final class BatchRequests {
         NewTask first = tasks.getFirst();
         String batchId = first.payment().batchId();
         Optional<byte[]> content = Optional.of(first.event().content())
-                .filter(bytes -> first.payment().sharesContent()
+                .filter(bytes -> first.payment().event().sharesContent()
                         && !Arrays.equals(bytes, first.request().body()));
         PayloadCipher.Ciphertext ciphertext =
                 cipher.encrypt(PayloadCipher.pack(first.request(), content), aad(batchId));
@@ -105,7 +105,7 @@ public final class BatchRequests {
 
     /** Completes what a task's row holds. Returns it unchanged if there is no shared request, or it was erased. */
     public TaskContent restore(TaskContent own, PaymentInfo payment) throws SQLException, UnreadableException {
-        if (!payment.sharesRequest()) {
+        if (!payment.event().sharesRequest()) {
             return own;
         }
         return load(payment.batchId())

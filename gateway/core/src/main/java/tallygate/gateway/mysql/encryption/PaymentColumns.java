@@ -1,5 +1,6 @@
 package tallygate.gateway.mysql.encryption;
 
+import tallygate.gateway.task.PaymentFlag;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -92,7 +93,7 @@ public final class PaymentColumns {
         int flags = row.getInt(column);
         // Version 0.3.0 stored only the flag.
         Announcement announcement =
-                (flags & PaymentInfo.Flag.ANNOUNCES.bit()) == 0 ? Announcement.NOTHING : Announcement.UNKNOWN;
+                (flags & PaymentFlag.ANNOUNCES.bit()) == 0 ? Announcement.NOTHING : Announcement.UNKNOWN;
         boolean isOpeningFact = false;
         PaymentInfo.ByHand byHand = PaymentInfo.ByHand.NONE;
         String[] source = {"", ""};

@@ -76,7 +76,7 @@ public final class InsertConflictResolver {
         NewTask task = row.task();
         boolean outranks = stored.isCopy()
                 && !task.request().remoteAddress().startsWith(RecoveredRequests.MARK)
-                && !task.payment().isIgnored()
+                && !task.payment().route().isIgnored()
                 && stored.fallsShortOf(task);
         if (!outranks) {
             return duplicateOrConflict(task, stored);

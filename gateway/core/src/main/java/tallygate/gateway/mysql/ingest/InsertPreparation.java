@@ -46,7 +46,7 @@ final class InsertPreparation {
         Map<String, List<NewTask>> batches = new HashMap<>();
         for (NewTask given : RenamedAccounts.match(database, tasks)) {
             NewTask task = matchUntracked(applyOpening(applyEnvironment(given)));
-            if (task.payment().sharesRequest()) {
+            if (task.payment().event().sharesRequest()) {
                 batches.computeIfAbsent(task.payment().batchId(), _ -> new ArrayList<>())
                         .add(task);
                 task = BatchRequests.withoutRequest(task);
@@ -59,14 +59,14 @@ final class InsertPreparation {
 
     private NewTask applyEnvironment(NewTask task) {
         String account = task.payment().account(task.source());
-        if (task.payment().isTestUnlessAccountIsLive()) {
+        if (task.payment().event().isTestUnlessAccountIsLive()) {
             return task.asTest(
                     liveAccounts.assumeTest(database, account, task.payment().formerAccounts()));
         }
-        if (task.payment().mode() == PaymentFacts.Mode.LIVE) {
+        if (task.payment().event().mode() == PaymentFacts.Mode.LIVE) {
             liveAccounts.mark(database, account);
         }
-        return task.payment().isHeldIfAccountIsLive() && liveAccounts.isLive(database, account)
+        return task.payment().event().isHeldIfAccountIsLive() && liveAccounts.isLive(database, account)
                 ? task.held(
                         "test event on an account that receives live events; set the endpoint's environment to allow"
                                 + " it")
@@ -106,8 +106,8 @@ final class InsertPreparation {
         }
         // Earlier versions stored no effect keys for every-event routes, so their payments look missing to
         // reconciliation.
-        if (task.payment().isRecovered()
-                && task.payment().deliversEveryEvent()
+        if (task.payment().event().isRecovered()
+                && task.payment().route().deliversEveryEvent()
                 && !event.providerTxnId().isEmpty()
                 && exists(WITHOUT_EFFECT, IdColumns.column(task.source()), IdColumns.column(event.providerTxnId()))) {
             return task.held(

@@ -53,7 +53,7 @@ public record InsertRow(
     private static final int KEY_PADDING_MAX = 256;
 
     public static InsertRow of(NewTask given, int lane, long owner, Duration lease) {
-        boolean isIgnored = given.payment().isIgnored();
+        boolean isIgnored = given.payment().route().isIgnored();
         if (given.start() instanceof NewTask.Start.Held held) {
             NewTask task = given.needsBooking() ? given.awaitingBooking() : given;
             // The ledger counts ignored events too, so an operator must decide about their money.
@@ -174,7 +174,7 @@ public record InsertRow(
         }
         bindPayment(to);
         to.addBlob(
-                task.payment().awaitsBooking()
+                task.payment().booking().awaitsBooking()
                         ? cipher.keys().customers().of(event.facts().customer()).column()
                         : null);
     }
@@ -183,7 +183,7 @@ public record InsertRow(
         PaymentInfo payment = task.payment();
         List<String> otherIds = PaymentColumns.otherIds(payment, task.event().providerTxnId());
         // A held event is not in the booking lane, but the ledger must know of it.
-        boolean needsRecheck = waitReason == WaitReason.HELD && payment.awaitsBooking();
+        boolean needsRecheck = waitReason == WaitReason.HELD && payment.booking().awaitsBooking();
         to.add(payment.flags())
                 .addBlob(PaymentColumns.facts(payment))
                 .addBlob(otherIds.isEmpty() ? null : IdColumns.column(otherIds.getFirst()))

@@ -75,14 +75,14 @@ record StoredRow(
      * by hand.
      */
     boolean fallsShortOf(NewTask webhook) {
-        if (payment.isIgnored()) {
+        if (payment.route().isIgnored()) {
             // A copy that was booked unsent has the flags of one that select has declined.
-            return !payment.isDeclinedBySelect() || (payment.isRecovered() && payment.forwardsOriginal());
+            return !payment.route().isDeclinedBySelect() || (payment.event().isRecovered() && payment.route().forwardsOriginal());
         }
-        if (webhook.payment().forwardsOriginal()) {
-            return payment.isRecovered() || isHeld || status == TaskStatus.FAILED.code() || !hasContentOf(webhook);
+        if (webhook.payment().route().forwardsOriginal()) {
+            return payment.event().isRecovered() || isHeld || status == TaskStatus.FAILED.code() || !hasContentOf(webhook);
         }
-        return payment.isRecovered() && payment.isSibling() && webhook.payment().deliversSiblings();
+        return payment.event().isRecovered() && payment.booking().isSibling() && webhook.payment().route().deliversSiblings();
     }
 
     /** The result if an earlier call stored this row under the same id. */

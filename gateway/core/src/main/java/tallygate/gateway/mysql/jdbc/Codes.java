@@ -1,5 +1,6 @@
 package tallygate.gateway.mysql.jdbc;
 
+import tallygate.gateway.task.PaymentFlag;
 import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
@@ -31,7 +32,7 @@ public final class Codes {
         add("suspicion", Suspicion.values(), Suspicion::code);
         add("end", TaskState.StoredEnd.values(), TaskState.StoredEnd::code);
         add("outcome", LastOutcome.values(), LastOutcome::code);
-        add("flag", PaymentInfo.Flag.values(), PaymentInfo.Flag::bit);
+        add("flag", PaymentFlag.values(), PaymentFlag::bit);
         add("cause", ProbeStore.Cause.values(), ProbeStore.Cause::code);
         add("answer", ProbeStore.Answer.values(), ProbeStore.Answer::code);
         ServiceLoader.load(ModuleCodes.class, Codes.class.getClassLoader()).forEach(module -> module.addTo(this));

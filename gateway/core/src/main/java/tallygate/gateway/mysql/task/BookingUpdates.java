@@ -1,5 +1,6 @@
 package tallygate.gateway.mysql.task;
 
+import tallygate.gateway.task.PaymentFlag;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
@@ -205,7 +206,7 @@ public final class BookingUpdates {
                 session,
                 task,
                 TaskState.StoredEnd.RESOLVED,
-                PaymentInfo.Flag.AWAITS_BOOKING.bit(),
+                PaymentFlag.AWAITS_BOOKING.bit(),
                 actor,
                 TaskStates.BOOKED_BY_HAND + reason);
     }

@@ -36,7 +36,7 @@ public final class LeasedRows {
 
         boolean needsBooking() {
             return task.payment()
-                    .needsBooking(effectOf != 0 || !task.effectKey().isEmpty());
+                    .booking().needsBooking(effectOf != 0 || !task.effectKey().isEmpty());
         }
     }
 

@@ -345,16 +345,16 @@ final class RouteRefusals {
 
     private static Delivery read(Row row) throws SQLException {
         PaymentInfo payment = payment(row);
-        boolean movesMoney = !payment.isTracked()
-                || payment.announcesMoney()
-                || payment.isFollowUp()
+        boolean movesMoney = !payment.event().isTracked()
+                || payment.event().announcesMoney()
+                || payment.event().isFollowUp()
                 || row.getString("biz_type").equals("dispute")
                 || EffectKeys.kind(":" + payment.ledger().effect())
                         .map(kind -> kind.sign() != 0)
                         .orElse(row.getBoolean("has_effect"));
         List<Instant> refusals = new ArrayList<>();
         // A route's events setting does not apply to the tasks that a shop inserts.
-        if (payment.isTracked()) {
+        if (payment.event().isTracked()) {
             row.optionalInstant("first_refused").ifPresent(refusals::add);
             row.optionalInstant("last_refused").ifPresent(refusals::add);
         }
@@ -362,7 +362,7 @@ final class RouteRefusals {
                 row.getLong("id"),
                 row.getString("event_type"),
                 row.text("provider_txn_id"),
-                payment.forwardsOriginal(),
+                payment.route().forwardsOriginal(),
                 row.instant("next_retry_time"),
                 row.getBoolean("is_failed"),
                 row.getBoolean("is_blocked"),

@@ -1,5 +1,6 @@
 package tallygate.gateway.mysql.task;
 
+import tallygate.gateway.task.PaymentFlag;
 import java.sql.SQLException;
 import java.util.OptionalLong;
 import tallygate.callback.EffectKind;
@@ -18,7 +19,7 @@ public final class TaskEffects {
     private TaskEffects() {}
 
     public static boolean isTest(Row task) throws SQLException {
-        return (task.getInt("payment_flags") & PaymentInfo.Flag.TEST.when(true)) != 0;
+        return (task.getInt("payment_flags") & PaymentFlag.TEST.when(true)) != 0;
     }
 
     /** Signed; 0 unless the task carries an entry. A damaged row carries none. */
@@ -29,7 +30,7 @@ public final class TaskEffects {
             int sign = EffectKeys.kind(task.text("effect_key"))
                     .map(EffectKind::sign)
                     .orElse(0);
-            return info.isBooked(amount) ? sign * info.countedMinor(amount) : 0;
+            return info.booking().isBooked(amount) ? sign * info.booking().countedMinor(amount) : 0;
         } catch (IllegalArgumentException _) {
             return 0;
         }

@@ -17,7 +17,7 @@ import tallygate.gateway.mysql.jdbc.Row;
 import tallygate.gateway.task.AttemptHistory;
 import tallygate.gateway.task.LastOutcome;
 import tallygate.gateway.task.PaymentInfo;
-import tallygate.gateway.task.PaymentInfo.Flag;
+import tallygate.gateway.task.PaymentFlag;
 import tallygate.gateway.task.StoreException;
 import tallygate.gateway.task.Suspicion;
 import tallygate.gateway.task.TaskContent;
@@ -67,8 +67,8 @@ public final class TaskRows {
         PaymentInfo payment = PaymentColumns.read(row);
         TaskState state = TaskStates.read(row, payment);
         boolean suppressed = state == TaskState.SUPPRESSED && row.has("carrier_status");
-        if (suppressed && (row.getInt("carrier_flags") & Flag.NOT_SELECTED.bit()) != 0) {
-            payment = payment.with(Flag.IGNORED);
+        if (suppressed && (row.getInt("carrier_flags") & PaymentFlag.NOT_SELECTED.bit()) != 0) {
+            payment = payment.route().asIgnored();
             suppressed = false;
         }
 
@@ -81,7 +81,7 @@ public final class TaskRows {
                 LongIds.text(row, "biz_id"),
                 LongIds.text(row, "event_id"),
                 LongIds.text(row, "event_type"),
-                payment.isIgnored() ? "" : payment.publicKey(effectKey),
+                payment.route().isIgnored() ? "" : payment.publicKey(effectKey),
                 row.optionalLong("amount_minor"),
                 row.getString("currency"),
                 payment);
@@ -94,7 +94,7 @@ public final class TaskRows {
                 row.taskId("id"),
                 subject,
                 LongIds.text(row, "provider_txn_id"),
-                effectOf == 0 || payment.isIgnored() ? Optional.empty() : Optional.of(new TaskId(effectOf)),
+                effectOf == 0 || payment.route().isIgnored() ? Optional.empty() : Optional.of(new TaskId(effectOf)),
                 state,
                 row.getBoolean("may_be_applied"),
                 history,

@@ -2,7 +2,7 @@ package tallygate.gateway.mysql.task;
 
 import java.util.Collections;
 import tallygate.gateway.mysql.jdbc.MultiRowSql;
-import tallygate.gateway.task.PaymentInfo.Flag;
+import tallygate.gateway.task.PaymentFlag;
 
 /**
  * SQL that leases and completes tasks. Locking scans follow k_due. Updates force the primary key: with few tasks in
@@ -87,7 +87,7 @@ public final class WorkSql {
     /** For a statement that holds, releases or ends a task outside an attempt: makes the ledger look at it again. */
     static final String RECHECK =
             "link_due = IF(payment_flags & %d <> 0 OR effect_key IS NOT NULL, UTC_TIMESTAMP(3), link_due)"
-                    .formatted(Flag.LEDGER.bit());
+                    .formatted(PaymentFlag.LEDGER.bit());
 
     /**
      * Assignments that hold a suspect; the parameters are the wait and the error. The hold is no verdict, so it sets no

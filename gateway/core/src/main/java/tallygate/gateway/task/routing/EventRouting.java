@@ -14,7 +14,7 @@ import tallygate.gateway.task.DedupKey;
 import tallygate.gateway.task.EffectKeys;
 import tallygate.gateway.task.ErrorCause;
 import tallygate.gateway.task.PaymentInfo;
-import tallygate.gateway.task.PaymentInfo.Flag;
+import tallygate.gateway.task.PaymentFlag;
 
 /**
  * Decides which tasks an endpoint's events become. Webhooks and recovered events follow the same rules.
@@ -51,11 +51,17 @@ public record EventRouting(
     /**
      * How a group of events arrived.
      *
-     * @param flags bits of {@link PaymentInfo.Flag} for all of their tasks
+     * @param flags bits of {@link PaymentFlag} for all of their tasks
      */
     public record Origin(int flags, String batchId) {
         public static final Origin SINGLE = new Origin(0, "");
-        public static final Origin RECONSTRUCTED = new Origin(Flag.RECONSTRUCTED.when(true), "");
+        public static final Origin RECONSTRUCTED = recovered(true, "");
+
+ public static Origin recovered(boolean isRecovered, String batchId) { return new Origin(PaymentFlag.RECONSTRUCTED.when(isRecovered), batchId); }
+
+ /** For the events of one request. */
+ public static Origin batch(String batchId, boolean sharesRequest, boolean sharesContent) {
+   return new Origin(PaymentFlag.SHARED_REQUEST.when(sharesRequest) | PaymentFlag.SHARED_CONTENT.when(sharesContent), batchId); }
     }
 
     public EventRouting {
@@ -153,7 +159,7 @@ public record EventRouting(
         List<Routed> tasks = new ArrayList<>(1 + additional.size());
         String key = effectKey(ignored ? EffectKeys.ignoredScope(account) : account, event);
         tasks.add(new Routed(
-                account, main.route(), decided, key, info(main, event, key, origin, Flag.IGNORED.when(ignored)), hold));
+                account, main.route(), decided, key, info(main, event, key, origin, PaymentFlag.IGNORED.when(ignored)), hold));
         for (Subscription route : additional) {
             if (isNews && route.events().selects(event)) {
                 String scope = EffectKeys.routeScope(account, route.route());
@@ -163,7 +169,7 @@ public record EventRouting(
                         route.route(),
                         decided,
                         routeKey,
-                        info(route, event, routeKey, origin, Flag.ADDITIONAL_ROUTE.when(true)),
+                        info(route, event, routeKey, origin, PaymentFlag.ADDITIONAL_ROUTE.when(true)),
                         ""));
             }
         }
@@ -190,20 +196,20 @@ public record EventRouting(
         boolean test = facts.mode() == PaymentFacts.Mode.TEST;
         int flags = role
                 | origin.flags()
-                | Flag.TRACKED.when(true)
-                | Flag.BOOKED.when(selfContained || !movesMoney)
-                | Flag.EVERY_EVENT.when(route.everyEvent())
-                | Flag.ORIGINAL_FORMAT.when(route.originalFormat())
-                | PaymentInfo.bitOf(facts.basis())
-                | Flag.DISPUTE.when(
+                | PaymentFlag.TRACKED.when(true)
+                | PaymentFlag.BOOKED.when(selfContained || !movesMoney)
+                | PaymentFlag.EVERY_EVENT.when(route.everyEvent())
+                | PaymentFlag.ORIGINAL_FORMAT.when(route.originalFormat())
+                | PaymentFlag.bitOf(facts.basis())
+                | PaymentFlag.DISPUTE.when(
                         event.bizType().equals("dispute") && route.events().selectsType(event))
-                | Flag.ANNOUNCES.when(facts.announcement().isOfMoney())
-                | Flag.TEST.when(test || trial)
-                | Flag.HOLD_IF_LIVE.when(!trial
+                | PaymentFlag.ANNOUNCES.when(facts.announcement().isOfMoney())
+                | PaymentFlag.TEST.when(test || trial)
+                | PaymentFlag.HOLD_IF_LIVE.when(!trial
                         && (test
                                 ? !statesEnvironment
                                 : isSandbox && !event.eventId().startsWith(DedupKey.ADJUSTMENT_PREFIX)))
-                | Flag.LIVE.when(facts.mode() == PaymentFacts.Mode.LIVE && !trial);
+                | PaymentFlag.LIVE.when(facts.mode() == PaymentFacts.Mode.LIVE && !trial);
         String paymentId =
                 facts.paymentId().isEmpty() && collects ? EffectKeys.reference(effectKey) : facts.paymentId();
         return new PaymentInfo(

@@ -20,7 +20,7 @@ public enum ProbeParameter {
     public Optional<String> valueIn(StoredTask task) {
         PaymentInfo payment = task.payment();
         boolean namesOrder =
-                payment.ledger().orderRank() != PaymentFacts.PROVISIONAL_RANK || payment.hasOrderOfPayment();
+                payment.ledger().orderRank() != PaymentFacts.PROVISIONAL_RANK || payment.booking().hasOrderOfPayment();
         String value = switch (this) {
             case ORDER -> namesOrder ? task.bizId() : "";
             case PAYMENT -> payment.paymentId();

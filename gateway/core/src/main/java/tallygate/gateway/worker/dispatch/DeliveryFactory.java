@@ -52,6 +52,6 @@ public final class DeliveryFactory {
                 task.content(),
                 task.effect(),
                 task.carriedEffectKey().isEmpty() ? task.effectKey() : "",
-                task.payment().isTest());
+                task.payment().event().isTest());
     }
 }

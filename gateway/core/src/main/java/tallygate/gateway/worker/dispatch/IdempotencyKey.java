@@ -15,7 +15,7 @@ public final class IdempotencyKey {
 
     /** The effect key, else the event identity {@code account:event:id}; no effect kind is named {@code event}. */
     public static String of(StoredTask task) {
-        if (!task.payment().isKeyedByEffect()) {
+        if (!task.payment().booking().isKeyedByEffect()) {
             return of(task.source(), "", task.eventId());
         }
         return of(task.source(), task.effectKey(), task.eventId());

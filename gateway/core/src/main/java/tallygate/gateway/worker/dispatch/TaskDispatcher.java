@@ -186,7 +186,7 @@ public final class TaskDispatcher {
     private boolean isUnwanted(InFlightTask inFlight, Outcome outcome) {
         LeasedTask task = inFlight.task();
         return outcome instanceof Outcome.Permanent
-                && task.payment().has(PaymentInfo.Flag.TRACKED)
+                && task.payment().event().isTracked()
                 && task.effect().isEmpty()
                 && inFlightTasks.inspect(task.route(), queue -> queue.types.acceptsOnlyOthers(task.eventType()), false);
     }

@@ -38,7 +38,7 @@ public final class EventTypeHistory {
         boolean looksBroken = everAccepted.contains(type)
                 && (failure.status() >= 500 || signal == ReceiverSignal.MISCONFIGURED)
                 && (task.attempts() == 1 || !isBreakerClosed);
-        return looksBroken || !task.payment().forwardsOriginal() ? signal : ReceiverSignal.NONE;
+        return looksBroken || !task.payment().route().forwardsOriginal() ? signal : ReceiverSignal.NONE;
     }
 
     public boolean acceptsOnlyOthers(String type) {

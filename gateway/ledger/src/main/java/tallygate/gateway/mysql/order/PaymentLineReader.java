@@ -1,5 +1,6 @@
 package tallygate.gateway.mysql.order;
 
+import tallygate.gateway.task.PaymentFlag;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -138,7 +139,7 @@ final class PaymentLineReader {
         Map<TaskId, RouteDelivery> tasks = new HashMap<>();
         Batches.forEach(session, TASKS, ids, row -> {
             Delivery delivery = MySqlLedgerStore.delivery(row);
-            boolean isOriginal = (row.getInt("payment_flags") & PaymentInfo.Flag.ORIGINAL_FORMAT.bit()) != 0;
+            boolean isOriginal = (row.getInt("payment_flags") & PaymentFlag.ORIGINAL_FORMAT.bit()) != 0;
             tasks.put(
                     row.taskId("id"),
                     new RouteDelivery(row.getString("route"), delivery, isOriginal && delivery != Delivery.IGNORED));

@@ -174,7 +174,7 @@ final class BookingTransaction {
     /** @param mayHaveHistory whether tasks of earlier versions may be missing from the ledger */
     List<TaskChange> plan(List<PaymentTask> given, boolean mayHaveHistory) throws SQLException {
         given.forEach(task -> tasks.put(task.id(), task));
-        if (mayHaveHistory || given.stream().anyMatch(task -> task.info().isFromEarlierVersion())) {
+        if (mayHaveHistory || given.stream().anyMatch(task -> task.info().booking().isFromEarlierVersion())) {
             addRelated(given);
         }
         Collection<Group> groups = groups();
@@ -326,7 +326,7 @@ final class BookingTransaction {
             String cause = e instanceof IllegalArgumentException ? String.valueOf(e.getMessage()) : e.toString();
             for (PaymentTask task : group.tasks) {
                 if (task.progress().trigger() != PaymentTask.Trigger.NONE
-                        || task.info().isFromEarlierVersion()) {
+                        || task.info().booking().isFromEarlierVersion()) {
                     damaged.put(task.id(), new Damage(task.event().account(), cause));
                 }
             }

@@ -82,7 +82,7 @@ public final class Corrections {
      */
     public static boolean isOutdatedWebhook(JdbcSession session, TaskId id) throws SQLException {
         for (PaymentTask task : PaymentTaskRows.withoutPayloads(session).read(List.of(id))) {
-            if (task.info().forwardsOriginal() && !task.info().isFromEarlierVersion()) {
+            if (task.info().route().forwardsOriginal() && !task.info().booking().isFromEarlierVersion()) {
                 return BookingTransaction.tryDryRun(session, false, task)
                         .filter(payment ->
                                 new PluginRule(payment).isOutdated(task.event().id()))
@@ -113,8 +113,8 @@ public final class Corrections {
         PaymentTaskRows rows = PaymentTaskRows.withoutPayloads(session);
         return (locks ? rows.lock(List.of(id)) : rows.read(List.of(id)))
                 .stream()
-                        .filter(task -> !task.info().isFromEarlierVersion()
-                                || task.info().needsBooking(task.fact().report().isPresent()))
+                        .filter(task -> !task.info().booking().isFromEarlierVersion()
+                                || task.info().booking().needsBooking(task.fact().report().isPresent()))
                         .findFirst();
     }
 
@@ -122,7 +122,7 @@ public final class Corrections {
         if (correction instanceof Correction.Assign) {
             return Optional.empty();
         }
-        if (task.info().isFollowUp()) {
+        if (task.info().event().isFollowUp()) {
             return Optional.of("was created by the ledger; name the task of the provider's event instead");
         }
         if (task.fact().isAdjustment() && task.fact().report().isEmpty()) {

@@ -67,7 +67,7 @@ public final class CustomerIndex {
                 byPayment.stream().flatMap(CustomerIndex::byPeriod).toList()) {
             Set<Long> seen = new HashSet<>();
             for (PaymentTask task : tasks) {
-                if (task.info().awaitsBooking()) {
+                if (task.info().booking().awaitsBooking()) {
                     Digests digests = customers.apply(task);
                     for (long digest : digests.values()) {
                         if (seen.add(digest)) {

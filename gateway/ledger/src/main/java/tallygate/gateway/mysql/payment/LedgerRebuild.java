@@ -119,7 +119,7 @@ public final class LedgerRebuild {
 
     /** The correction of a movement that names no payment has no id but its effect key. */
     private boolean correctsOwnEffect(PaymentTask task) {
-        return task.info().isFollowUp()
+        return task.info().event().isFollowUp()
                 && task.carriedKey()
                         .filter(key -> keys.contains(PaymentRows.key(
                                 task.fact().account(),

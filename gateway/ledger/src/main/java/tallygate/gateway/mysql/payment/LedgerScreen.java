@@ -166,7 +166,7 @@ final class LedgerScreen {
     private boolean isWanted(PaymentTask task) {
         boolean hasEndedHeld = task.isRejected();
         boolean isCarrier = !task.booking().effectKey().isEmpty();
-        return (isCarrier || !(task.info().isFromEarlierVersion() || hasEndedHeld))
+        return (isCarrier || !(task.info().booking().isFromEarlierVersion() || hasEndedHeld))
                 && period.contains(task.event().time());
     }
 

@@ -24,7 +24,7 @@ import tallygate.gateway.payment.Payment;
 import tallygate.gateway.payment.query.LedgerRow;
 import tallygate.gateway.payment.query.LedgerStore;
 import tallygate.gateway.task.EffectKeys;
-import tallygate.gateway.task.PaymentInfo.Flag;
+import tallygate.gateway.task.PaymentFlag;
 import tallygate.gateway.task.TaskId;
 import tallygate.gateway.task.TaskStatus;
 import tallygate.gateway.task.WaitReason;
@@ -255,7 +255,7 @@ public final class MySqlLedgerStore implements LedgerStore {
         if (!row.has("status")) {
             return LedgerRow.Delivery.EXPIRED;
         }
-        if ((row.getInt("payment_flags") & Flag.IGNORED.bit()) != 0) {
+        if ((row.getInt("payment_flags") & PaymentFlag.IGNORED.bit()) != 0) {
             return LedgerRow.Delivery.IGNORED;
         }
         return switch (TaskStatus.of(row.getInt("status"))) {

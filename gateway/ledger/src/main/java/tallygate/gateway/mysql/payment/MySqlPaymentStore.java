@@ -121,7 +121,7 @@ public final class MySqlPaymentStore implements PaymentStore {
         Map<TaskId, PaymentInfo> candidates = new HashMap<>();
         for (TaskChange change : changes) {
             if (change.action() == TaskChange.Action.DELIVER
-                    && change.booking().info().forwardsOriginal()
+                    && change.booking().info().route().forwardsOriginal()
                     && !growing.contains(change.booking().order())) {
                 candidates.put(change.task().id(), change.booking().info());
             }

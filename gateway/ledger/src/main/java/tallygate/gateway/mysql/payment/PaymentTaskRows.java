@@ -184,7 +184,7 @@ final class PaymentTaskRows {
 
     /** Version 0.1.0 stored no payment ids and misread some amounts, so its webhooks are read again. */
     private Optional<PaymentEvent> readAgain(Locked row) throws SQLException {
-        if (row.booking().info().isTracked() || row.event().endpoint().isEmpty()) {
+        if (row.booking().info().event().isTracked() || row.event().endpoint().isEmpty()) {
             return Optional.empty();
         }
         String eventId = row.event().id();

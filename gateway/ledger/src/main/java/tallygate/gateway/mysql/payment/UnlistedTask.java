@@ -49,10 +49,10 @@ record UnlistedTask(PaymentTask task, List<String> payments) {
     private static boolean wasBooked(PaymentTask task, long historyEnd) {
         boolean isCarrier = !task.booking().effectKey().isEmpty();
         boolean isDue = task.progress().trigger() != PaymentTask.Trigger.NONE;
-        if (task.info().isFromEarlierVersion()) {
+        if (task.info().booking().isFromEarlierVersion()) {
             return isCarrier && !isDue && task.id().value() <= historyEnd;
         }
         // A task that an operator resolves before its first booking loses the flag, but stays due.
-        return !task.info().awaitsBooking() && (isCarrier || !isDue);
+        return !task.info().booking().awaitsBooking() && (isCarrier || !isDue);
     }
 }

@@ -53,7 +53,7 @@ final class EntryEvidence {
         Set<EffectKey> keys = new LinkedHashSet<>();
         record.entries().forEach(entry -> keys.add(entry.key()));
         tasks.stream()
-                .filter(task -> task.info().hasFinalAmount())
+                .filter(task -> task.info().booking().hasFinalAmount())
                 .flatMap(task -> task.carriedKey().stream())
                 .forEach(keys::add);
         for (StoredEntry row : rows) {
@@ -149,7 +149,7 @@ final class EntryEvidence {
                         task -> task.booking().amountMinor().orElse(0)
                                 == Math.abs(entry.amount().minor()),
                         task -> task.fact().keys().contains(entry.paymentId()),
-                        task -> task.info().isTest() == entry.isTest(),
+                        task -> task.info().event().isTest() == entry.isTest(),
                         task -> Duration.between(task.event().time(), entry.time())
                                         .abs()
                                         .compareTo(CLOCK_TOLERANCE)
@@ -161,7 +161,7 @@ final class EntryEvidence {
     List<PaymentTask> carriers(EffectKey key) {
         return tasks.stream()
                 .filter(task ->
-                        task.info().hasFinalAmount() && task.carriedKey().equals(Optional.of(key)))
+                        task.info().booking().hasFinalAmount() && task.carriedKey().equals(Optional.of(key)))
                 .toList();
     }
 
@@ -199,7 +199,7 @@ final class EntryEvidence {
                         .orElse(carrier.info().paymentId()),
                 position.map(Position::source).orElse(carrier.fact()).time(),
                 "",
-                balance.isTest() || carrier.info().isTest(),
+                balance.isTest() || carrier.info().event().isTest(),
                 false);
     }
 }

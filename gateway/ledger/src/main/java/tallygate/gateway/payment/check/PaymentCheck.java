@@ -193,8 +193,8 @@ public final class PaymentCheck {
         var facts = new FactSet(payment.facts());
         for (PaymentTask task : tasks) {
             // A held recovered event stays held in the ledger when its webhook comes and ends its task.
-            boolean isSuperseded = task.info().isRecovered() && task.info().isSibling();
-            if (!task.info().isFromEarlierVersion() && !isSuperseded) {
+            boolean isSuperseded = task.info().event().isRecovered() && task.info().booking().isSibling();
+            if (!task.info().booking().isFromEarlierVersion() && !isSuperseded) {
                 facts.update(task, Payment.isRepetition(payment.members(), task));
             }
         }
@@ -210,7 +210,7 @@ public final class PaymentCheck {
 
     private void checkDeliveries(String scope, List<PaymentTask> tasks) {
         if (scope.equals(Payment.IGNORED)
-                || tasks.stream().anyMatch(task -> task.info().forwardsOriginal())) {
+                || tasks.stream().anyMatch(task -> task.info().route().forwardsOriginal())) {
             return;
         }
         String route = tasks.getLast().event().route();
@@ -264,20 +264,20 @@ public final class PaymentCheck {
         if (!EffectKeys.effect(row.effectKey()).equals(entry.key().toString())) {
             return false;
         }
-        if (task.info().isFromEarlierVersion()) {
-            return !task.info().hasFinalAmount()
+        if (task.info().booking().isFromEarlierVersion()) {
+            return !task.info().booking().hasFinalAmount()
                     || delta(task) == entry.amount().minor();
         }
-        return task.info().hasFinalAmount()
-                && !task.info().isSibling()
+        return task.info().booking().hasFinalAmount()
+                && !task.info().booking().isSibling()
                 && delta(task) == entry.amount().minor()
                 && (delta(task) == 0 || row.currency().equals(entry.amount().currency()))
                 && (entry.order().isEmpty() || entry.order().equals(row.order()));
     }
 
     private static boolean deliversMoney(PaymentTask task) {
-        return !task.info().isFromEarlierVersion()
-                && task.info().hasFinalAmount()
+        return !task.info().booking().isFromEarlierVersion()
+                && task.info().booking().hasFinalAmount()
                 && task.progress().status() != TaskStatus.COMPENSATED
                 && delta(task) != 0;
     }
@@ -286,7 +286,7 @@ public final class PaymentCheck {
         int sign = EffectKeys.kind(task.booking().effectKey())
                 .map(EffectKind::sign)
                 .orElse(0);
-        return sign * task.info().countedMinor(task.booking().amountMinor());
+        return sign * task.info().booking().countedMinor(task.booking().amountMinor());
     }
 
     private static Sentence describe(Entry entry) {

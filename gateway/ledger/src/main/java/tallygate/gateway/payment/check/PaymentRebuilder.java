@@ -187,7 +187,7 @@ public final class PaymentRebuilder {
     }
 
     private static String eventId(PaymentTask task) {
-        return task.info().isFollowUp() ? "" : task.event().id();
+        return task.info().event().isFollowUp() ? "" : task.event().id();
     }
 
     /** The record supplies only what it had from tasks that are gone. */
@@ -223,8 +223,8 @@ public final class PaymentRebuilder {
      */
     private static boolean wasVoidedAlone(PaymentTask carrier, PaymentTask sibling) {
         return carrier.fact().isAdjustment()
-                && carrier.info().isVoided()
-                && !sibling.info().isVoided();
+                && carrier.info().booking().isVoided()
+                && !sibling.info().booking().isVoided();
     }
 
     /** Deals with the standing entries that the facts do not call for, unless booking is to correct them. */
@@ -237,7 +237,7 @@ public final class PaymentRebuilder {
                         task.value() <= evidence.expiredThrough() && find(task).isEmpty());
         // Neither expired tasks nor those of earlier versions tell all that their entries were based on.
         boolean trustsEntries =
-                (hasExpired || tasks.stream().anyMatch(task -> task.info().isFromEarlierVersion()))
+                (hasExpired || tasks.stream().anyMatch(task -> task.info().booking().isFromEarlierVersion()))
                         && !EntryRules.enter(balance, entries).equals(entries);
         for (Entry entry : EntryRules.standing(entries).values()) {
             Optional<Report> known = facts.stream()
@@ -385,12 +385,12 @@ public final class PaymentRebuilder {
      */
     private boolean mayBeBookedByHand(PaymentTask task, Entry entry, Set<EffectKey> carried) {
         return !isStoppedAdjustment(task)
-                && task.info().hasFinalAmount()
+                && task.info().booking().hasFinalAmount()
                 && task.booking().order().equals(entry.order())
                 && !task.isRejected()
-                && !task.info().isFollowUp()
-                && !task.info().isIgnored()
-                && !task.info().isFromEarlierVersion()
+                && !task.info().event().isFollowUp()
+                && !task.info().route().isIgnored()
+                && !task.info().booking().isFromEarlierVersion()
                 && carried.stream()
                         .noneMatch(key -> !key.equals(entry.key())
                                 && EntryRules.correctedEffect(key).equals(entry.effect()));

@@ -40,14 +40,14 @@ public final class UnreportedCorrections {
                 .map(stored::get)
                 .filter(Objects::nonNull)
                 .toList();
-        if (tasks.stream().noneMatch(task -> task.info().forwardsOriginal())
+        if (tasks.stream().noneMatch(task -> task.info().route().forwardsOriginal())
                 || tasks.stream().anyMatch(task -> task.progress().trigger() != PaymentTask.Trigger.NONE)) {
             return List.of();
         }
         List<DiscrepancyFinding> findings = new ArrayList<>();
         var rule = new PluginRule(payment);
         tasks.stream()
-                .filter(task -> task.info().forwardsOriginal() || task.info().isFollowUp())
+                .filter(task -> task.info().route().forwardsOriginal() || task.info().event().isFollowUp())
                 .collect(Collectors.groupingBy(PaymentTask::scope, TreeMap::new, Collectors.toList()))
                 .forEach((scope, own) -> {
                     List<Entry> entries = rule.entriesToLeave(

@@ -73,8 +73,8 @@ public final class DeliveryPreparer {
 
     /** A reversal takes its amount from its target, so there is nothing to ask. */
     private static boolean needsAmount(LeasedTask task) {
-        return !task.payment().isBooked(task.amountMinor())
-                && !task.payment().isSibling()
+        return !task.payment().booking().isBooked(task.amountMinor())
+                && !task.payment().booking().isSibling()
                 && task.payment().reverses().isEmpty()
                 && EffectKeys.kind(task.effectKey()).isPresent();
     }
@@ -90,8 +90,8 @@ public final class DeliveryPreparer {
     private static boolean lacksOrder(LeasedTask task) {
         return task.bizId().isEmpty()
                 && !task.payment().paymentId().isEmpty()
-                && !task.payment().isSibling()
-                && !task.payment().isFollowUp();
+                && !task.payment().booking().isSibling()
+                && !task.payment().event().isFollowUp();
     }
 
     private static boolean isRepeatedWithoutOrder(LeasedTask task) {
@@ -235,7 +235,7 @@ public final class DeliveryPreparer {
     }
 
     private static boolean lacksRequest(LeasedTask task) {
-        return task.payment().sharesRequest() && task.request().target().isEmpty();
+        return task.payment().event().sharesRequest() && task.request().target().isEmpty();
     }
 
     private static Prepared park(String reason, Duration delay) {

@@ -149,7 +149,7 @@ public final class AdjustmentPlanner {
         List<HandPair> twins = twins(booking, movements, earlier);
         if (twins.isEmpty()) {
             tasks.stream()
-                    .filter(task -> !task.info().isIgnored() && !isDelivered(booking, task))
+                    .filter(task -> !task.info().route().isIgnored() && !isDelivered(booking, task))
                     .forEach(task -> actions.resolveAdjustment(booking, task));
         } else {
             tasks.forEach(actions::hold);
@@ -161,7 +161,7 @@ public final class AdjustmentPlanner {
 
     /** There is no request of the provider that {@code format: original} could forward. */
     public static boolean isDelivered(HandBooking booking, PaymentTask task) {
-        return !task.info().isIgnored() && !booking.isInShop() && !task.info().forwardsOriginal();
+        return !task.info().route().isIgnored() && !booking.isInShop() && !task.info().route().forwardsOriginal();
     }
 
     /** The webhook may have come since the statement was reconciled, also as another stage or in a running total. */

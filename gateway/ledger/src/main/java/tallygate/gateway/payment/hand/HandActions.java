@@ -50,7 +50,7 @@ public final class HandActions {
     }
 
     void resolve(PaymentTask task, PaymentInfo.ByHand byHand) {
-        take(task, task.info().isIgnored() ? Step.RELEASE : Step.RESOLVE, byHand);
+        take(task, task.info().route().isIgnored() ? Step.RELEASE : Step.RESOLVE, byHand);
     }
 
     /** Ends the task of an adjustment that its route does not get. */

@@ -212,8 +212,7 @@ final class HandDraft {
             actions.change(
                     task,
                     info -> info.enteredAs(fact.ids(), effect, "")
-                            .with(PaymentInfo.Flag.CAPTURED_FUNDS)
-                            .with(PaymentInfo.Flag.ORDER_OF_PAYMENT, effect.isEmpty() || info.hasOrderOfPayment()));
+                            .event().asSeparateAmount().booking().withOrderOfPayment( effect.isEmpty() || info.booking().hasOrderOfPayment()));
         }
     }
 

@@ -209,7 +209,7 @@ public final class HandPlanner {
         for (HandBooking booking : bookings(payment)) {
             for (PaymentTask task :
                     booking.standsFor(movement.effect()) ? payment.unsentTasksOf(movement) : List.<PaymentTask>of()) {
-                if (!task.info().isIgnored()
+                if (!task.info().route().isIgnored()
                         && actions.of(task).step() != HandActions.Step.RESOLVE
                         && payment.before().carriersOf(movement.effect()).stream()
                                 .noneMatch(carrier -> carrier.scope().equals(task.scope()))) {

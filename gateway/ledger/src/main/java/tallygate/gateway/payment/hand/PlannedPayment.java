@@ -102,7 +102,7 @@ public record PlannedPayment(Payment before, Payment after, List<PaymentTask> ta
     boolean isCorrecting() {
         return tasks.stream()
                         .anyMatch(task -> task.progress().status() == TaskStatus.PROCESSING
-                                && (task.fact().isAdjustment() || task.info().isFollowUp()))
+                                && (task.fact().isAdjustment() || task.info().event().isFollowUp()))
                 || before.entries().stream()
                         .filter(Entry::isReversal)
                         .anyMatch(reversal -> before.carriers().stream()
@@ -160,12 +160,12 @@ public record PlannedPayment(Payment before, Payment after, List<PaymentTask> ta
 
     /** A suppressed sibling, or an event that no route selects. */
     private static boolean isNeverSent(PaymentTask task, List<PaymentTask> all) {
-        return task.info().isIgnored()
+        return task.info().route().isIgnored()
                 ? all.stream()
                                 .filter(other ->
                                         other.event().id().equals(task.event().id()))
                                 .count()
                         == 1
-                : task.info().isSibling() && task.progress().attempts() == 0;
+                : task.info().booking().isSibling() && task.progress().attempts() == 0;
     }
 }

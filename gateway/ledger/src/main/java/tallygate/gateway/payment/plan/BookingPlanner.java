@@ -116,8 +116,8 @@ public final class BookingPlanner {
         for (PaymentTask task : tasks) {
             Fact assignment = carried.get(task.event().id());
             if (assignment != null
-                    && !task.info().isFromEarlierVersion()
-                    && !task.info().isFollowUp()) {
+                    && !task.info().booking().isFromEarlierVersion()
+                    && !task.info().event().isFollowUp()) {
                 PaymentInfo info = task.info()
                         .withAssignment(
                                 assignment.reference().order(),
@@ -186,7 +186,7 @@ public final class BookingPlanner {
     private boolean correctsHistory() {
         return tasks.stream()
                         .anyMatch(task ->
-                                newTasks.contains(task.id()) && task.info().isFromEarlierVersion())
+                                newTasks.contains(task.id()) && task.info().booking().isFromEarlierVersion())
                 && (tasks.stream().anyMatch(PaymentTask::hasCorrection)
                         || facts.all().stream().anyMatch(Fact::isCorrectingCapture));
     }
@@ -359,12 +359,12 @@ public final class BookingPlanner {
 
     private void reportIfUnbooked(TaskDraft draft, BookingContext.Route settings) {
         // A void has ended the task, so after its undo nothing asks for a missing amount.
-        boolean isRestored = draft.info().isRestored() && draft.isCancelled();
-        if (!(draft.info().awaitsBooking() || isRestored) || draft.info().isOnAdditionalRoute() || !admits(draft)) {
+        boolean isRestored = draft.info().booking().isRestored() && draft.isCancelled();
+        if (!(draft.info().booking().awaitsBooking() || isRestored) || draft.info().route().isOnAdditionalRoute() || !admits(draft)) {
             return;
         }
         // On other routes the carrier asks the provider for the amount first, and reports it if that fails.
-        boolean lacksAmount = (isRestored || draft.info().isIgnored() || settings.sendsOriginal())
+        boolean lacksAmount = (isRestored || draft.info().route().isIgnored() || settings.sendsOriginal())
                 && balance.counted().stream()
                         .filter(Position::lacksAmount)
                         .anyMatch(position -> draft.fact.reports(position.effect()));
@@ -395,7 +395,7 @@ public final class BookingPlanner {
                 .toList();
         if (!siblings.isEmpty()) {
             findings.add(LedgerFindings.withdrawn(draft.task, draft.order, siblings));
-        } else if (draft.fact.isAdjustment() && !draft.info().isOnAdditionalRoute()) {
+        } else if (draft.fact.isAdjustment() && !draft.info().route().isOnAdditionalRoute()) {
             facts.all().stream()
                     .filter(fact -> fact.admission().carrierEvent().equals(event))
                     .limit(1)
@@ -411,7 +411,7 @@ public final class BookingPlanner {
         String event = draft.fact.eventId();
         String voided = draft.fact.admission().carrierEvent();
         if (draft.fact.isVoided()
-                && !draft.info().isOnAdditionalRoute()
+                && !draft.info().route().isOnAdditionalRoute()
                 && draft.fact
                         .report()
                         .filter(report -> report.effect().sign() != 0)
@@ -529,7 +529,7 @@ public final class BookingPlanner {
      * reopens it.
      */
     boolean mayReopen(TaskDraft draft) {
-        if (draft.info().isTracked()) {
+        if (draft.info().event().isTracked()) {
             return hasNews();
         }
         return facts.all().stream()
@@ -563,7 +563,7 @@ public final class BookingPlanner {
         }
         Optional<PaymentTask> reporter = reporter(route, entry.effect())
                 .or(() -> tasks.stream()
-                        .filter(task -> !task.info().isFollowUp() && task.fact().reports(entry.effect()))
+                        .filter(task -> !task.info().event().isFollowUp() && task.fact().reports(entry.effect()))
                         .findFirst());
         boolean isFirst = purpose == FollowUp.Purpose.DELIVER
                 && (!entry.isCorrection()

@@ -59,7 +59,7 @@ final class CorrectionPlanner {
         boolean isRunning = draft.is(TaskStatus.PROCESSING);
         if (route.isPlugin()
                 && (isRunning || draft.task.isOpen())
-                && !draft.info().isIgnored()
+                && !draft.info().route().isIgnored()
                 && payment.pluginRule().namesAnotherOrder(draft.fact.eventId())) {
             if (isRunning) {
                 draft.action = Action.RECHECK;
@@ -125,7 +125,7 @@ final class CorrectionPlanner {
     /** The receiver has certainly not applied the entry, so neither it nor its reversal is delivered. */
     private void withdraw(TaskDraft carrier, Entry entry) {
         route.setCarrier(entry.key(), Optional.empty());
-        if (carrier.info().isFollowUp() || carrier.info().isDeclinedBySelect()) {
+        if (carrier.info().event().isFollowUp() || carrier.info().route().isDeclinedBySelect()) {
             carrier.cancel();
         } else if (!carrier.isCancelled()) {
             carrier.releaseKey();

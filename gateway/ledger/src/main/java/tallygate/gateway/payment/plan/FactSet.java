@@ -57,7 +57,7 @@ public final class FactSet {
      * @param isRepetition the event came again after its first task had expired, which changes nothing
      */
     public void update(PaymentTask task, boolean isRepetition) {
-        if (!task.info().isFollowUp()) {
+        if (!task.info().event().isFollowUp()) {
             updateEvent(task, isRepetition);
         }
         forgedEvent(task)
@@ -71,7 +71,7 @@ public final class FactSet {
     private static Optional<String> forgedEvent(PaymentTask task) {
         return task.isRejectedAsForged()
                 ? Optional.of(
-                        task.info().isFollowUp()
+                        task.info().event().isFollowUp()
                                 ? task.info().ledger().sourceEvent()
                                 : task.event().id())
                 : Optional.empty();
@@ -92,7 +92,7 @@ public final class FactSet {
                 && task.progress().trigger() == PaymentTask.Trigger.RECHECK
                 && !task.isHeld();
         // Except for a forgery, whether an event is held or rejected is decided on its main route.
-        if (!known.isVoided() && (!isRepetition || isReleased) && !task.info().isOnAdditionalRoute()) {
+        if (!known.isVoided() && (!isRepetition || isReleased) && !task.info().route().isOnAdditionalRoute()) {
             Admission before = known.admission();
             fact = fact.with(new Admission(state(task, before.state()), before.carrierEvent()));
         }
@@ -125,7 +125,7 @@ public final class FactSet {
         for (PaymentTask task : tasks) {
             assign(task);
             handOrder(task).ifPresent(claim -> facts.putIfAbsent(claim.eventId(), claim));
-            if (task.info().isRestored()) {
+            if (task.info().booking().isRestored()) {
                 // An adjustment can restore the movement that it reports.
                 all().stream()
                         .filter(fact -> fact.eventId().equals(task.event().id())
@@ -138,7 +138,7 @@ public final class FactSet {
         }
         all().stream().filter(fact -> fact.admission().coversMovement()).forEach(this::voidRestOfMovement);
         List<Fact> marked = tasks.stream()
-                .filter(task -> task.info().isVoided()
+                .filter(task -> task.info().booking().isVoided()
                         && !restored.contains(task.event().id()))
                 .flatMap(task -> find(task.event().id()).stream())
                 .toList();
@@ -358,7 +358,7 @@ public final class FactSet {
 
     /** Resolving a task that is not held means "booked by hand", and leaves its event as it is. */
     private static State state(PaymentTask task, State before) {
-        boolean wasHeldByEarlierVersion = task.info().isFromEarlierVersion() && before == State.HELD;
+        boolean wasHeldByEarlierVersion = task.info().booking().isFromEarlierVersion() && before == State.HELD;
         if (task.isRejected() || (wasHeldByEarlierVersion && task.progress().status() == TaskStatus.COMPENSATED)) {
             return State.VOIDED;
         }
@@ -368,8 +368,8 @@ public final class FactSet {
 
     /** Earlier versions did not record whether a cancelled task had been held, so it may be a rejected one. */
     private static boolean wasCancelledUntried(PaymentTask task) {
-        return task.info().isFromEarlierVersion()
-                && !task.info().isIgnored()
+        return task.info().booking().isFromEarlierVersion()
+                && !task.info().route().isIgnored()
                 && task.progress().status() == TaskStatus.COMPENSATED
                 && task.progress().epoch() == 0;
     }

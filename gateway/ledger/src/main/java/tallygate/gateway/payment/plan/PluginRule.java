@@ -92,7 +92,7 @@ public final class PluginRule {
 
     /** No webhook reports an adjustment, so the shop lacks it unless the operator has said that it is booked there. */
     public static boolean isLeftToOperator(HandBooking adjustment, PaymentTask task) {
-        return task.info().forwardsOriginal() && !task.info().isIgnored() && !adjustment.isInShop();
+        return task.info().route().forwardsOriginal() && !task.info().route().isIgnored() && !adjustment.isInShop();
     }
 
     /**
@@ -137,16 +137,16 @@ public final class PluginRule {
         return carrier.filter(own -> own.isLeftToOperator()
                         || tasks.stream()
                                 .anyMatch(task ->
-                                        task.info().isFollowUp() && own.task().equals(Optional.of(task.id()))))
+                                        task.info().event().isFollowUp() && own.task().equals(Optional.of(task.id()))))
                 .isPresent();
     }
 
     private static boolean isWebhookOf(PaymentTask task, EffectKey effect) {
         return task.fact().reports(effect)
                 && !task.fact().isAdjustment()
-                && !task.info().isFollowUp()
-                && !task.info().isIgnored()
-                && !task.info().isFromEarlierVersion();
+                && !task.info().event().isFollowUp()
+                && !task.info().route().isIgnored()
+                && !task.info().booking().isFromEarlierVersion();
     }
 
     /** A request with several events may be forwarded by the task of any of them. */

@@ -69,7 +69,7 @@ final class RoutePlanner {
         }
         boolean canGoOn = !draft.task.isHeld() && !draft.task.isSuspect() && !route.isPlugin();
         boolean deliversEntry =
-                draft.isCarrier() && draft.info().isBooked(draft.task.booking().amountMinor());
+                draft.isCarrier() && draft.info().booking().isBooked(draft.task.booking().amountMinor());
         if (draft.is(TaskStatus.PROCESSING)) {
             draft.action = Action.RECHECK;
         } else if (draft.task.isOpen() && (!canGoOn || !deliversEntry || !draft.mayBeApplied())) {
@@ -81,7 +81,7 @@ final class RoutePlanner {
                 .map(Report::effect)
                 .filter(effect -> draft.isCancelled() && !draft.wasResolved() && route.carrier(effect) == draft)
                 .filter(effect ->
-                        payment.entriesOf(effect).isEmpty() && !draft.info().isFromEarlierVersion())
+                        payment.entriesOf(effect).isEmpty() && !draft.info().booking().isFromEarlierVersion())
                 .ifPresent(effect -> {
                     draft.releaseKey();
                     route.forget(effect);
@@ -207,7 +207,7 @@ final class RoutePlanner {
 
     /** A held or cancelled carrier must not swallow a genuine event for the same effect. */
     private TaskDraft replaceIfExcluded(TaskDraft carrier, String account, EffectKey key, EffectKey effect) {
-        boolean isExcluded = !carrier.info().isFollowUp() && !payment.admits(carrier) && !carrier.mayBeApplied();
+        boolean isExcluded = !carrier.info().event().isFollowUp() && !payment.admits(carrier) && !carrier.mayBeApplied();
         TaskDraft free = isExcluded ? freeTask(effect) : null;
         if (free == null) {
             return carrier;

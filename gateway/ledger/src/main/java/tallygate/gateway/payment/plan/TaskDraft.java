@@ -12,7 +12,7 @@ import tallygate.gateway.payment.PaymentTask.Trigger;
 import tallygate.gateway.payment.TaskChange;
 import tallygate.gateway.payment.TaskChange.Action;
 import tallygate.gateway.task.PaymentInfo;
-import tallygate.gateway.task.PaymentInfo.Flag;
+import tallygate.gateway.task.PaymentFlag;
 import tallygate.gateway.task.TaskId;
 import tallygate.gateway.task.TaskStatus;
 
@@ -56,9 +56,9 @@ final class TaskDraft {
         this.effectKey = task.booking().effectKey();
         this.carrier = task.booking().carrier();
         this.info = info;
-        this.isUndecided = (info.awaitsBooking() && !task.isRejected())
+        this.isUndecided = (info.booking().awaitsBooking() && !task.isRejected())
                 || task.progress().trigger() == Trigger.BOOKING_LANE
-                || (past == Past.UNBOOKED && !info.isFromEarlierVersion() && wasResolved());
+                || (past == Past.UNBOOKED && !info.booking().isFromEarlierVersion() && wasResolved());
     }
 
     PaymentInfo info() {
@@ -89,14 +89,14 @@ final class TaskDraft {
 
     /** Whether an operator has ended the task as "booked by hand". The ledger ends only tasks that no longer count. */
     boolean wasResolved() {
-        if (!is(TaskStatus.COMPENSATED) || task.info().isIgnored() || task.isRejected()) {
+        if (!is(TaskStatus.COMPENSATED) || task.info().route().isIgnored() || task.isRejected()) {
             return false;
         }
         return switch (past) {
             case COUNTED -> true;
             // An earlier version's task shows no rejection.
-            case UNBOOKED -> !fact.isVoided() || task.info().isVoided();
-            case VOIDED -> isCarrier() && info.hasFinalAmount() && !info.isFromEarlierVersion();
+            case UNBOOKED -> !fact.isVoided() || task.info().booking().isVoided();
+            case VOIDED -> isCarrier() && info.booking().hasFinalAmount() && !info.booking().isFromEarlierVersion();
         };
     }
 
@@ -117,13 +117,13 @@ final class TaskDraft {
 
     /** Whether the effect would follow a delivery that lacked it. */
     boolean wasSentWithoutEffect() {
-        return info.withholdsEffect() && task.progress().attempts() > 0;
+        return info.booking().withholdsEffect() && task.progress().attempts() > 0;
     }
 
     void takeKey(String key) {
         effectKey = key;
         carrier = Optional.empty();
-        info = info.without(Flag.SIBLING);
+        info = info.booking().withSibling(false);
     }
 
     /**
@@ -131,29 +131,24 @@ final class TaskDraft {
      */
     void releaseKey() {
         effectKey = "";
-        info = info.with(Flag.WITHHELD, wasSentWithoutEffect())
-                .without(Flag.BOOKED)
-                .without(Flag.ALREADY_COUNTED);
+        info = info.booking().withoutEntry(wasSentWithoutEffect());
         isUndecided = true;
     }
 
     void inheritTestFlag() {
         if (fact.mode() == PaymentFacts.Mode.UNKNOWN) {
-            info = info.with(Flag.TEST);
+            info = info.event().asTest();
         }
     }
 
     /** The event goes out without its effect. */
-    void withholdEffect() {
-        info = info.with(Flag.WITHHELD);
+    void withholdEffect() { info = info.booking().withholdingEffect();
     }
 
     /** Ends the task for good, so that a later change of {@code select} does not bring it back either. */
     void cancel() {
         action = Action.CANCEL;
-        if (info.isDeclinedBySelect()) {
-            info = info.without(Flag.NOT_SELECTED).without(Flag.IGNORED);
-        }
+        info = info.route().withoutDecline();
     }
 
     /**
@@ -161,15 +156,15 @@ final class TaskDraft {
      * stays.
      */
     void book(Entry entry) {
-        if (!info.hasFinalAmount()) {
+        if (!info.booking().hasFinalAmount()) {
             boolean isKeyedByEffect = entry.isCorrection() || wasSentWithoutEffect();
-            info = info.with(Flag.WITHHELD, isKeyedByEffect).with(Flag.BOOKED);
-        } else if (!info.isFromEarlierVersion() && !hasNewKey()) {
+            info = info.booking().withFinalAmount(isKeyedByEffect);
+        } else if (!info.booking().isFromEarlierVersion() && !hasNewKey()) {
             return;
         }
         if (entry.amount().minor() == 0
                 && fact.report().map(Report::basis).equals(Optional.of(Report.Basis.WHOLE_PAYMENT))) {
-            info = info.with(Flag.ALREADY_COUNTED);
+            info = info.booking().asAlreadyCounted();
         } else if (entry.key().sign() != 0) {
             amountMinor = OptionalLong.of(Math.abs(entry.amount().minor()));
             currency = entry.amount().currency();
@@ -183,7 +178,7 @@ final class TaskDraft {
 
     /** The booked entry goes out under its own key, also on a route that gets every event under the event's. */
     void keyByEffect() {
-        info = info.with(Flag.WITHHELD);
+        info = info.booking().keyedByEffect();
     }
 
     boolean hasNewKey() {
@@ -192,7 +187,7 @@ final class TaskDraft {
 
     /** For an entry without an order: the task may have taken one from an event that no longer counts. */
     void dropOrderOfPayment() {
-        if (info.hasOrderOfPayment() && !is(TaskStatus.PROCESSING)) {
+        if (info.booking().hasOrderOfPayment() && !is(TaskStatus.PROCESSING)) {
             order = fact.reference().order();
         }
     }
@@ -200,24 +195,24 @@ final class TaskDraft {
     void follow(TaskId task, String key) {
         carrier = Optional.of(task);
         relatedKey = key;
-        info = info.with(Flag.SIBLING);
+        info = info.booking().withSibling(true);
     }
 
     /** Whether the route gets the task although another one carries its effect. */
     boolean isDeliveredSibling() {
-        return info.deliversSiblings() && !info.isRecovered();
+        return info.route().deliversSiblings() && !info.event().isRecovered();
     }
 
     /** Shows on the task whether its event is voided, once the operators' corrections are booked. */
     void showVerdict(boolean isMovementVoided) {
-        boolean isShown = info.isVoided() || (isMovementVoided && !info.isFromEarlierVersion());
-        info = info.with(Flag.VOIDED, fact.isVoided() && isShown).without(Flag.RESTORED);
+        boolean isShown = info.booking().isVoided() || (isMovementVoided && !info.booking().isFromEarlierVersion());
+        info = info.booking().withVoided(fact.isVoided() && isShown);
     }
 
     /** Empty if nothing changes. Rows of earlier versions stay as they are unless they are about to be delivered. */
     Optional<TaskChange> change() {
-        PaymentTask.Booking after = info.isFromEarlierVersion() && staysAsStored()
-                ? task.with(task.info().with(Flag.VOIDED, info.isVoided()).without(Flag.RESTORED))
+        PaymentTask.Booking after = info.booking().isFromEarlierVersion() && staysAsStored()
+                ? task.with(task.info().booking().withVoided(info.booking().isVoided()))
                         .booking()
                 : new PaymentTask.Booking(order, amountMinor, currency, effectKey, carrier, bookedInfo());
         return isUntouched() && after.equals(task.booking())
@@ -238,7 +233,7 @@ final class TaskDraft {
 
     private PaymentInfo bookedInfo() {
         PaymentInfo booked = info;
-        if (info.isFromEarlierVersion()) {
+        if (info.booking().isFromEarlierVersion()) {
             booked = info.enteredAs(
                     fact.ids(),
                     fact.report().map(report -> report.effect().toString()).orElse(""),
@@ -250,12 +245,11 @@ final class TaskDraft {
             booked = info.enteredAs(fact.ids(), info.ledger().effect(), info.reverses());
         }
         if (!order.equals(task.booking().order())) {
-            booked = booked.with(
-                    Flag.ORDER_OF_PAYMENT, !order.equals(fact.reference().order()));
+            booked = booked.booking().withOrderOfPayment( !order.equals(fact.reference().order()));
         }
         // A held task is booked again when it is released, and a rejected one is recognised by the flag.
         boolean isRestored = past == Past.VOIDED && !fact.isVoided();
         boolean staysHeld = task.isHeld() && action == Action.KEEP;
-        return booked.with(Flag.AWAITS_BOOKING, staysHeld || (task.isRejected() && !isRestored));
+        return booked.booking().withAwaitsBooking( staysHeld || (task.isRejected() && !isRestored));
     }
 }

@@ -40,8 +40,8 @@ final class TaskScheduler {
         boolean isSuppressed = isSibling && !draft.isDeliveredSibling() && !draft.mayBeApplied();
         if (draft.task.isHeld()) {
             // An operator need not look at a recovered event whose webhook has come after all.
-            draft.action = isSuppressed && draft.info().isRecovered() ? Action.SUPPRESS : Action.KEEP;
-        } else if (draft.info().isIgnored()) {
+            draft.action = isSuppressed && draft.info().event().isRecovered() ? Action.SUPPRESS : Action.KEEP;
+        } else if (draft.info().route().isIgnored()) {
             draft.action = Action.IGNORE;
         } else if (isSuppressed) {
             draft.action = Action.SUPPRESS;
@@ -57,7 +57,7 @@ final class TaskScheduler {
      */
     private static boolean takesPaymentsOrder(TaskDraft draft) {
         if (draft.isCarrier()) {
-            return !draft.info().hasFinalAmount();
+            return !draft.info().booking().hasFinalAmount();
         }
         return draft.order.isEmpty()
                 || (draft.fact.report().isEmpty() && draft.fact.reference().tier() == OrderReference.Tier.MODIFICATION);
@@ -91,7 +91,7 @@ final class TaskScheduler {
         return (draft.is(TaskStatus.SUCCESS) || draft.is(TaskStatus.FAILED))
                 && draft.action != Action.CANCEL
                 && draft.isCarrier()
-                && draft.info().hasFinalAmount();
+                && draft.info().booking().hasFinalAmount();
     }
 
     /** Makes the task a sibling of the latest carrier of the effect that it reports, if there is one. */
@@ -100,7 +100,7 @@ final class TaskScheduler {
             return false;
         }
         EffectKey effect = draft.fact.report().get().effect();
-        if (draft.task.isHeld() && !(draft.info().isRecovered() && isReportedByProvider(effect))) {
+        if (draft.task.isHeld() && !(draft.info().event().isRecovered() && isReportedByProvider(effect))) {
             return false;
         }
         List<Entry> entries = payment.entriesOf(effect);
@@ -139,7 +139,7 @@ final class TaskScheduler {
         if (hasOrder || route.isPassive || draft.fact.report().isEmpty()) {
             return Duration.ZERO;
         }
-        if (draft.isCarrier() && !draft.info().hasFinalAmount() && !draft.info().withholdsEffect()) {
+        if (draft.isCarrier() && !draft.info().booking().hasFinalAmount() && !draft.info().booking().withholdsEffect()) {
             // The provider's API may supply the order together with the amount.
             return Duration.ZERO;
         }

@@ -1,5 +1,6 @@
 package tallygate.gateway.mysql.forwarding;
 
+import tallygate.gateway.task.PaymentFlag;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.sql.Connection;
@@ -149,7 +150,7 @@ class RelativesTest {
         columns.put("status", status.code());
         columns.put("wait_reason", wait.code());
         columns.put("lease_epoch", isDone || words.contains("refused") ? 1 : 0);
-        columns.put("payment_flags", PaymentInfo.Flag.ORIGINAL_FORMAT.when(!words.contains("envelope")));
+        columns.put("payment_flags", PaymentFlag.ORIGINAL_FORMAT.when(!words.contains("envelope")));
         return columns;
     }
 

@@ -1,5 +1,6 @@
 package tallygate.gateway.mysql.payment;
 
+import tallygate.gateway.task.PaymentFlag;
 import static org.assertj.core.api.Assertions.assertThat;
 import static tallygate.gateway.payment.EventBuilder.event;
 
@@ -87,7 +88,7 @@ class BookingTest extends BookingRig<LedgerStoreRig> {
         payments.book(List.of(paid));
         rig.work().claim(WorkStore.Scan.DUE, Set.of("orders"), 1, 1, LEASE, true);
         rig.execute("UPDATE async_task SET next_retry_time = UTC_TIMESTAMP(3), payment_flags = payment_flags & ~"
-                + PaymentInfo.Flag.LEDGER.bit());
+                + PaymentFlag.LEDGER.bit());
 
         assertThat(rig.work().claim(WorkStore.Scan.EXPIRED, Set.of("orders"), 1, 1, LEASE, true))
                 .isEmpty();

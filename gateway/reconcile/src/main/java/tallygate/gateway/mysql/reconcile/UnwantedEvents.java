@@ -94,10 +94,10 @@ public final class UnwantedEvents implements DispensableTasks {
         /** Also true where that is unknown, as for a task from before payments were tracked. */
         boolean concernsMoney() {
             return !info.ledger().effect().isEmpty()
-                    || info.announcesMoney()
-                    || info.isFollowUp()
-                    || !info.isTracked()
-                    || info.has(PaymentInfo.Flag.DISPUTE);
+                    || info.event().announcesMoney()
+                    || info.event().isFollowUp()
+                    || !info.event().isTracked()
+                    || info.event().isDispute();
         }
 
         /** A refund may be only announced, as by a {@code TRADE_CLOSED} that names no amount. */

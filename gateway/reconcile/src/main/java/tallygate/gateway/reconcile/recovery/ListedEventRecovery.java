@@ -45,9 +45,9 @@ final class ListedEventRecovery {
         Set<String> withheld = new HashSet<>();
         Optional<String> cause = Optional.empty();
         for (EventRouting.Routed task : target.routing().route(source, event, EventRouting.Origin.SINGLE)) {
-            boolean isOriginal = task.payment().forwardsOriginal();
+            boolean isOriginal = task.payment().route().forwardsOriginal();
             // A receiver of envelopes adds up entries, in any order.
-            if (task.payment().isIgnored() || (!isOriginal && event.effect().isPresent())) {
+            if (task.payment().route().isIgnored() || (!isOriginal && event.effect().isPresent())) {
                 continue;
             }
             List<RelatedEvent> later = store.related(task).stream()

@@ -15,7 +15,7 @@ import tallygate.gateway.forwarding.OptionalNotices;
 import tallygate.gateway.reconcile.Account;
 import tallygate.gateway.task.ErrorCause;
 import tallygate.gateway.task.NewTask;
-import tallygate.gateway.task.PaymentInfo.Flag;
+import tallygate.gateway.task.PaymentFlag;
 import tallygate.gateway.task.RecoveredRequests;
 import tallygate.gateway.task.TaskId;
 import tallygate.gateway.task.intake.Insertion;
@@ -103,7 +103,7 @@ public final class Recovery {
                                 task.route(),
                                 task.event(),
                                 task.effectKey(),
-                                task.payment().with(Flag.RECONSTRUCTED, isOnlyBooked),
+                                task.payment().event().withRecovered(isOnlyBooked),
                                 task.hold()))
                         .toList();
         return insertAll(
@@ -119,7 +119,7 @@ public final class Recovery {
     synchronized void recoverState(String source, Account.Target target, PaymentEvent event) {
         List<EventRouting.Routed> tasks =
                 target.routing().route(source, event, EventRouting.Origin.RECONSTRUCTED).stream()
-                        .filter(task -> !task.payment().forwardsOriginal())
+                        .filter(task -> !task.payment().route().forwardsOriginal())
                         .toList();
         if (!tasks.isEmpty()) {
             insertAll(tasks, target, request(event.content(), target, RecoveredRequests.MARK + "query"), false);
@@ -203,9 +203,9 @@ public final class Recovery {
 
     private NewTask.Start start(EventRouting.Routed routed) {
         String hold = HoldRules.reason(routed, clock.instant(), dedupMemory);
-        boolean lacksWebhook = routed.payment().forwardsOriginal()
-                && !routed.payment().isIgnored()
-                && routed.payment().isRecovered();
+        boolean lacksWebhook = routed.payment().route().forwardsOriginal()
+                && !routed.payment().route().isIgnored()
+                && routed.payment().event().isRecovered();
         if (hold.isEmpty() && lacksWebhook) {
             return new NewTask.Start.Held(ErrorCause.COPY_LACKS_WEBHOOK.text());
         }

@@ -27,14 +27,14 @@ import tallygate.gateway.reconcile.run.Reconciliation;
 import tallygate.gateway.reconcile.run.RunReport;
 import tallygate.gateway.reconcile.statement.Period;
 import tallygate.gateway.reconcile.statement.StatementFixtures;
-import tallygate.gateway.task.PaymentInfo.Flag;
+import tallygate.gateway.task.PaymentFlag;
 
 /** The database's work grows linearly with the day, also with fresh statistics. */
 @Tag("ci")
 @Tag("mysql")
 class ReconcileScaleTest extends ReconcileRig {
     private static final Logger log = LoggerFactory.getLogger(ReconcileScaleTest.class);
-    private static final int BOOKED = Flag.TRACKED.bit() | Flag.LEDGER.bit() | Flag.BOOKED.bit();
+    private static final int BOOKED = PaymentFlag.TRACKED.bit() | PaymentFlag.LEDGER.bit() | PaymentFlag.BOOKED.bit();
 
     /** Writes what booking would, which is much quicker than booking a million events. */
     private static final String PAYMENTS = """

@@ -141,7 +141,7 @@ public final class MySqlSagaPaymentStore implements SagaPaymentStore {
     }
 
     private static boolean counts(JdbcSession session, LeasedTask task, Recipient recipient) throws SQLException {
-        return !task.payment().isTest() || OrderSagas.countsTestMoney(session, recipient.feed());
+        return !task.payment().event().isTest() || OrderSagas.countsTestMoney(session, recipient.feed());
     }
 
     /** Whether this route, or another one of the account, has already given the entry to a saga. */
@@ -190,7 +190,7 @@ public final class MySqlSagaPaymentStore implements SagaPaymentStore {
                         task.lease().id(),
                         effect.deltaMinor(),
                         effect.currency(),
-                        task.payment().isTest());
+                        task.payment().event().isTest());
         if (effect.deltaMinor() > 0) {
             for (OrderSagas.Saga saga : sagas) {
                 wake(order.session(), saga);

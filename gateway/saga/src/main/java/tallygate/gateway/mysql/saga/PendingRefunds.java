@@ -109,8 +109,8 @@ public final class PendingRefunds {
     /** A webhook that can no longer be read counts as begun. */
     private boolean isBegun(JdbcSession session, Event event) throws SQLException {
         return !hasEffect(event)
-                && !event.payment().announcesMoney()
-                && !event.payment().isVoided()
+                && !event.payment().event().announcesMoney()
+                && !event.payment().booking().isVoided()
                 && status(session, event)
                         .map(status ->
                                 BEGUN.matcher(event.type() + " " + status).find())
@@ -124,7 +124,7 @@ public final class PendingRefunds {
                 : session.prepare(OF_REFUND, IdColumns.column(begun.refund())).list(PendingRefunds::event);
         for (Event event : events) {
             if (event.account().equals(begun.account())
-                    && !event.payment().awaitsBooking()
+                    && !event.payment().booking().awaitsBooking()
                     && (hasEffect(event)
                             || ABANDONED
                                     .matcher(event.type() + " "

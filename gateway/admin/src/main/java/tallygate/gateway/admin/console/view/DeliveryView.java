@@ -41,8 +41,8 @@ public record DeliveryView(
     /** Whether it reports a movement itself, unlike a correction that the ledger has made. */
     public boolean canVoid() {
         PaymentInfo payment = row.payment();
-        return !payment.isFollowUp()
-                && !payment.isVoided()
+        return !payment.event().isFollowUp()
+                && !payment.booking().isVoided()
                 && (task.effectKey().isPresent() || !payment.ledger().effect().isEmpty());
     }
 
