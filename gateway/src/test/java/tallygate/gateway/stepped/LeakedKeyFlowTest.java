@@ -197,6 +197,42 @@ class LeakedKeyFlowTest {
     }
 
     @Test
+    void aResolvedSuspectWithoutMoneyLeavesTheList() throws Exception {
+        start(CONFIG);
+        gateway.receiver().respond("/orders", 503);
+        String event = """
+            {"id":"evt_customer","type":"customer.created","created":%d,"data":{"object":{"id":"cus_1","object":"customer"}}}\
+            """;
+        assertThat(gateway.stripe("shop", event.formatted(gateway.now().getEpochSecond())))
+                .isEqualTo(200);
+        gateway.runUntilIdle();
+        revoke();
+        assertThat(suspects()).contains("evt_customer");
+
+        run("deliveries resolve " + task("evt_customer") + " --reason forged");
+
+        assertThat(suspects()).contains("0 deliveries");
+    }
+
+    /** Version 0.10.0 left such a forgery booked, and the upgrade's steps revoke the key again before they void it. */
+    @Test
+    void aForgeryThatAnEarlierVersionRejectedOnOneRouteCanStillBeVoided() throws Exception {
+        start(CONFIG.replace("route: orders", "route: orders, additional-routes: [books]")
+                + "  books: { handler: { kind: http, url: 'RECEIVER/books' } }\n");
+        gateway.receiver().respond("/books", 503);
+        pay("A");
+        gateway.execute(
+                "UPDATE async_task SET status = 4, payment_flags = payment_flags | 2097152 WHERE route = 'books'");
+        revoke();
+
+        run("ledger void " + task("evt_A") + " --reason forged");
+
+        assertThat(gateway.ledger()).isEqualTo(Map.of("A", 0L));
+        assertThat(gateway.receiver().orders("/orders")).isEmpty();
+        run("ledger verify");
+    }
+
+    @Test
     void reportsAReleasedWebhookThatCannotBeSignedAgain() throws Exception {
         start(PLUGIN);
         gateway.receiver().respond("/orders", 503);

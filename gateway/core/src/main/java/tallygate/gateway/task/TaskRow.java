@@ -68,7 +68,13 @@ public record TaskRow(
     /** Whether it may be forged, and no operator has released, rejected or voided it yet. */
     public boolean awaitsVerdict() {
         boolean isRejected = status == TaskStatus.COMPENSATED && payment().awaitsBooking();
-        return suspicion == Suspicion.SUSPECT && !isRejected && !payment().isVoided();
+        boolean hasEndedWithoutMoney = status == TaskStatus.COMPENSATED
+                && effectKey().isEmpty()
+                && payment().ledger().effect().isEmpty();
+        return suspicion == Suspicion.SUSPECT
+                && !isRejected
+                && !hasEndedWithoutMoney
+                && !payment().isVoided();
     }
 
     /** Whether it was recovered without its webhook, and waits because its route has {@code format: original}. */

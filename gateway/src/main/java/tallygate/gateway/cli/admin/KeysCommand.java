@@ -10,11 +10,13 @@ import java.util.Map;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
+import tallygate.callback.EffectKind;
 import tallygate.gateway.admin.api.TaskView;
 import tallygate.gateway.admin.web.LocalUrls;
 import tallygate.gateway.cli.support.AdminApiMixin;
 import tallygate.gateway.cli.support.Table;
 import tallygate.gateway.ledger.Money;
+import tallygate.gateway.task.EffectKeys;
 
 /** Lists, tests and revokes endpoint keys without revealing key material. */
 @Command(name = "keys", mixinStandardHelpOptions = true)
@@ -109,7 +111,12 @@ public final class KeysCommand {
                 .column("storedAt", task -> task.path("createdAt").asText())
                 .fields("eventId", "bizId")
                 .amount(Money::text)
-                .fields("eventType", "route")
+                .column(
+                        "kind",
+                        task -> EffectKeys.kind(task.path("effectKey").asText(""))
+                                .map(EffectKind::code)
+                                .orElse(""))
+                .fields("paymentId", "eventType", "route")
                 .column(
                         "status",
                         task -> task.path("waits").asText().equals("held")

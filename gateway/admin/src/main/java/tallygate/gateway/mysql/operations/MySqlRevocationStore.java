@@ -45,14 +45,16 @@ public final class MySqlRevocationStore implements RevocationStore {
         """;
     /**
      * Leaves out what operators have caused: adjustments, corrections, and the entry that is repeated for a reversal. A
-     * task that is released already is marked again only if this revocation has not seen it yet.
+     * task that was ended while it was held must not turn into a rejected forgery afterwards. One that is released
+     * already is marked again only if this revocation has not seen it yet.
      */
     private static final String MARK =
             """
-            UPDATE async_task FORCE INDEX (PRIMARY)
-               SET suspect = {suspicion.suspect}
-             WHERE id > ? AND id <= ? AND endpoint = ? AND (suspect IS NULL OR id > ?) AND event_type NOT IN ('%s', '%s')
-               AND NOT (payment_flags & {flag.follow_up} <> 0 AND event_id LIKE '%%%s')
+             UPDATE async_task FORCE INDEX (PRIMARY)
+                SET suspect = {suspicion.suspect}
+              WHERE id > ? AND id <= ? AND endpoint = ? AND (suspect IS NULL OR id > ?) AND event_type NOT IN ('%s', '%s')
+                AND NOT (status = {task.compensated} AND payment_flags & {flag.awaits_booking} <> 0)
+            AND NOT (payment_flags & {flag.follow_up} <> 0 AND event_id LIKE '%%%s')
             """.formatted(AdjustmentTasks.EVENT_TYPE, FollowUp.CORRECTION_TYPE, FollowUp.REPEAT_SUFFIX);
 
     private static final String HOLD = """

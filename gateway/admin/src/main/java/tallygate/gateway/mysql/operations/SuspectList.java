@@ -25,9 +25,13 @@ final class SuspectList {
           FROM key_revocation WHERE endpoint = ? GROUP BY endpoint
         """;
 
-    /** Leaves out a sibling that its carrier stands for, and an ignored event that books nothing. */
+    /**
+     * Includes what a version before 0.11.0 has held without marking it. Leaves out a sibling that its carrier stands
+     * for, and an ignored event that books nothing.
+     */
     private static final String TASKS = AdminSql.tasks("""
-         WHERE t.id >= ? AND t.id <= ? AND t.endpoint = ? AND t.suspect = {suspicion.suspect}
+         WHERE t.id >= ? AND t.id <= ? AND t.endpoint = ?
+           AND (t.suspect = {suspicion.suspect} OR t.suspect IS NULL AND t.status = {task.pending} AND t.wait_reason = {wait.held})
            AND NOT (t.status = {task.success} AND t.lease_epoch = 0)
            AND NOT (t.payment_flags & {flag.ignored} <> 0 AND t.status = {task.compensated} AND t.effect_key IS NULL)
          ORDER BY t.status IN ({task.success}, {task.compensated}), t.id DESC
@@ -60,8 +64,10 @@ final class SuspectList {
         }
         List<TaskRow> found = TaskRows.read(
                 session.prepare(TASKS, span.get().firstId(), span.get().lastId(), endpoint, limit + 1));
-        List<TaskRow> tasks =
-                found.stream().limit(limit).filter(TaskRow::awaitsVerdict).toList();
+        List<TaskRow> tasks = found.stream()
+                .limit(limit)
+                .filter(task -> task.awaitsVerdict() || task.isHeld())
+                .toList();
         List<Saga> sagas = session.prepare(SAGAS, endpoint, endpoint)
                 .list(row -> new Saga(
                         row.getString("saga_id"), row.getString("saga_type"), row.text("biz_id"), row.taskId("task")));
@@ -86,6 +92,8 @@ final class SuspectList {
                         .forEach(member -> rejected.add(member.task()));
             }
         }
-        return tasks.stream().filter(task -> !rejected.contains(task.id())).toList();
+        return tasks.stream()
+                .filter(task -> task.isHeld() || !rejected.contains(task.id()))
+                .toList();
     }
 }
