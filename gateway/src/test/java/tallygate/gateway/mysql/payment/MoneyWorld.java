@@ -698,7 +698,7 @@ final class MoneyWorld {
         return String.join("\n", followed);
     }
 
-    /** Touches only the movements and orders of the entries that the discrepancy names. */
+    /** Touches only the movements that the discrepancy names, and other orders only if it says so. */
     private void follow(DiscrepancyFinding advice, SimulatedPlugin plugin) {
         List<LedgerRow> ledger = ledger();
         for (LedgerRow named : namedEntries(advice, ledger).toList()) {
@@ -707,8 +707,12 @@ final class MoneyWorld {
                 String shopOrder = SimulatedPlugin.shopOrder(named.order());
                 Predicate<EffectKey> isOfMovement =
                         effect -> plugin.movement(effect).equals(movement);
-                plugin.set(
-                        movement, shopOrder, pluginOrders(ledger, isOfMovement).getOrDefault(shopOrder, 0L));
+                Map<String, Long> page = pluginOrders(ledger, isOfMovement);
+                if (advice.detail().contains("on whichever order")) {
+                    plugin.setEverywhere(movement, page);
+                } else {
+                    plugin.set(movement, shopOrder, page.getOrDefault(shopOrder, 0L));
+                }
             } else {
                 plugin.bookByHand(key(named), named.order(), named.amount().minor());
             }

@@ -210,6 +210,7 @@ public final class BookingPlanner {
             }
         }
         return hasWaitingReversal()
+                || before.facts().stream().anyMatch(old -> old.source() == Fact.Source.OPERATOR)
                 || tasks.stream().anyMatch(task -> task.progress().suspicion() != Suspicion.NONE)
                 || newGaps().anyMatch(gap -> taskOf(gap).isEmpty())
                 || entries.subList(before.entries().size(), entries.size()).stream()
@@ -465,6 +466,15 @@ public final class BookingPlanner {
 
     PluginRule pluginRule() {
         return new PluginRule(facts.all(), balance, entries);
+    }
+
+    /** Whether the provider has only now named another order than an operator gave the effect earlier. */
+    boolean revealsMove(EffectKey effect) {
+        var earlier = new PluginRule(before);
+        return before.facts().stream()
+                .anyMatch(old -> old.reports(effect)
+                        && pluginRule().namesAnotherOrder(old.eventId())
+                        && !earlier.namesAnotherOrder(old.eventId()));
     }
 
     /** Whether this booking undoes a void or a rejection. */

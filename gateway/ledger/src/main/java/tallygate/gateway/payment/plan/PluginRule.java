@@ -12,6 +12,7 @@ import tallygate.gateway.ledger.EffectKey;
 import tallygate.gateway.ledger.Entry;
 import tallygate.gateway.ledger.EntryRules;
 import tallygate.gateway.ledger.Fact;
+import tallygate.gateway.ledger.Fact.Admission;
 import tallygate.gateway.ledger.HandBooking;
 import tallygate.gateway.ledger.Subscriptions;
 import tallygate.gateway.payment.Payment;
@@ -65,6 +66,8 @@ public final class PluginRule {
                         && !fact.reference().order().equals(order)) {
                     String named = Balance.of(period.stream()
                                     .filter(PluginRule::isOfProvider)
+                                    // A void does not change the order on which the shop has the payment.
+                                    .map(one -> one.isVoided() ? one.with(Admission.ADMITTED) : one)
                                     .toList())
                             .orders()
                             .getOrDefault(eventId, "");

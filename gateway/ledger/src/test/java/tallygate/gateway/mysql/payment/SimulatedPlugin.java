@@ -114,6 +114,11 @@ final class SimulatedPlugin extends SimulatedReceiver {
         amounts(movement).put(order, minor);
     }
 
+    /** The same on all orders. */
+    void setEverywhere(String movement, Map<String, Long> amounts) {
+        movements.put(movement, new HashMap<>(amounts));
+    }
+
     @Override
     Map<String, Long> orders() {
         Map<String, Long> orders = new TreeMap<>();
