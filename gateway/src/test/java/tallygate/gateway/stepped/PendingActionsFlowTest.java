@@ -283,6 +283,27 @@ class PendingActionsFlowTest {
         assertThat(gateway.ledger()).isEqualTo(Map.of("A", 0L));
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void theLaterOfAVoidAndItsUndoCountsIfTheyNameDifferentEvents(boolean endsVoided) throws Exception {
+        gateway.stripe("shop", gateway.payment("A", 5000));
+        gateway.stripe("shop", gateway.payment("A", 5000).replace("evt_A", "evt_again"));
+        gateway.advance(MINUTE);
+        String sibling = "/api/v1/tasks/" + gateway.number("SELECT MAX(id) FROM async_task");
+        succeeds(gateway.post(firstTask() + "/void", REASON));
+        if (endsVoided) {
+            gateway.advance(MINUTE);
+        }
+
+        succeeds(gateway.post(sibling + "/undo-void", REASON));
+        if (endsVoided) {
+            succeeds(gateway.post(firstTask() + "/void", REASON));
+        }
+        gateway.advance(MINUTE);
+
+        assertThat(gateway.ledger()).isEqualTo(Map.of("A", endsVoided ? 0L : 5000L));
+    }
+
     private void payForARefusedSaga(String endpoint) throws Exception {
         gateway.receiver().respond("/ship", 409);
         assertThat(gateway.stripe(endpoint, gateway.payment("A", 5000))).isEqualTo(200);

@@ -592,10 +592,8 @@ final class MoneyWorld {
     }
 
     private void undoVoid(TaskRow task) {
-        bookDue();
         approvals.request(new OperatorAction.UndoVoid(task.id()), OPERATOR, "simulated");
         voided.remove(movement(task));
-        bookDue();
     }
 
     /** Assignments are ordered by the database's clock, so the next one must not share this one's millisecond. */

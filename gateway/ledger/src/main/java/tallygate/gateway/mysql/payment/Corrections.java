@@ -63,17 +63,53 @@ public final class Corrections {
     /** Makes the task due for booking. Returns false, with nothing done, if the correction does not apply to it. */
     public static boolean record(JdbcSession session, TaskId id, Correction correction) throws SQLException {
         Optional<PaymentTask> task = task(session, true, id);
-        if (task.isEmpty()
-                || obstacle(task.get(), BookingTransaction.dryRun(session, true, task.get()), correction)
-                        .isPresent()) {
+        if (task.isEmpty()) {
             return false;
         }
-        PaymentInfo info = correction.recordedOn(task.get().info(), now(session));
-        int changed = session.prepare(RECORD, info.flags())
-                .addBlob(PaymentColumns.facts(info))
-                .addAll(id, task.get().info().flags())
-                .update();
-        return changed == 1;
+        Payment payment = BookingTransaction.dryRun(session, true, task.get());
+        if (obstacle(task.get(), payment, correction).isPresent()
+                || !store(session, task.get(), correction.recordedOn(task.get().info(), now(session)))) {
+            return false;
+        }
+        supersede(session, task.get(), payment, correction);
+        return true;
+    }
+
+    private static boolean store(JdbcSession session, PaymentTask task, PaymentInfo info) throws SQLException {
+        return session.prepare(RECORD, info.flags())
+                        .addBlob(PaymentColumns.facts(info))
+                        .addAll(task.id(), task.info().flags())
+                        .update()
+                == 1;
+    }
+
+    /**
+     * Takes back the opposite correction from the movement's other tasks. A booking that finds both a void and an undo
+     * cannot tell which came last.
+     */
+    private static void supersede(JdbcSession session, PaymentTask named, Payment payment, Correction correction)
+            throws SQLException {
+        if (correction instanceof Correction.Assign) {
+            return;
+        }
+        String voidedWith = payment.facts().stream()
+                .filter(fact -> fact.eventId().equals(named.event().id()))
+                .map(fact -> fact.admission().carrierEvent())
+                .findFirst()
+                .orElse("");
+        List<TaskId> others =
+                payment.taskIds().stream().filter(id -> !id.equals(named.id())).toList();
+        for (PaymentTask other : PaymentTaskRows.withoutPayloads(session).lock(others)) {
+            boolean isSameEvent = other.event().id().equals(named.event().id());
+            if (correction instanceof Correction.UndoVoid) {
+                if (other.info().isVoided()
+                        && (isSameEvent || other.event().id().equals(voidedWith))) {
+                    store(session, other, other.info().without(PaymentInfo.Flag.VOIDED));
+                }
+            } else if (other.info().isRestored() && (isSameEvent || named.fact().isSameMovement(other.fact()))) {
+                store(session, other, other.info().without(PaymentInfo.Flag.RESTORED));
+            }
+        }
     }
 
     /**
