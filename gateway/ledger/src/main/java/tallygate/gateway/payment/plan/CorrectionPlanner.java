@@ -79,7 +79,8 @@ final class CorrectionPlanner {
                 route.drafts.stream().anyMatch(draft -> draft.task.id().equals(task.id()) && draft.isCancelled());
         for (Entry entry :
                 payment.pluginRule().entriesToLeave(tasks, isCancelled, route::decision, payment.restoresEvent())) {
-            if ((undecided.contains(entry) || payment.revealsMove(entry.effect())) && !waitsForAttempt(entry.effect())) {
+            if ((undecided.contains(entry) || payment.revealsMove(entry.effect()))
+                    && !waitsForAttempt(entry.effect())) {
                 leaveToOperator(entry);
             }
         }
