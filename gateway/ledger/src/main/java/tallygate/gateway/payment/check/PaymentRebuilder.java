@@ -109,7 +109,29 @@ public final class PaymentRebuilder {
         }
         requireKnownCorrections(payment, recordedDue);
         requireOrdersOfTasks(payment);
+        requireProvidersOrders(payment);
         return payment;
+    }
+
+    /**
+     * A move can overwrite the provider's order on the task that a fact is read from. Without that order, later webhooks
+     * would be forwarded to a plugin although they name it.
+     */
+    private void requireProvidersOrders(Payment payment) throws Refusal {
+        Balance balance = Balance.of(payment.facts());
+        boolean isAssigned = payment.facts().stream().anyMatch(fact -> fact.source() == Fact.Source.OPERATOR);
+        for (PaymentTask task : isAssigned ? tasks : List.<PaymentTask>of()) {
+            String named = task.fact().reference().order();
+            boolean isLost = payment.factOf(task.id().value())
+                    .filter(fact -> fact.reference().order().isEmpty())
+                    .isPresent();
+            if (task.info().forwardsOriginal()
+                    && isLost
+                    && !named.isEmpty()
+                    && !named.equals(balance.orders().get(task.event().id()))) {
+                throw new Refusal("rebuild.providers-order-lost", task.event().id(), named);
+            }
+        }
     }
 
     /**

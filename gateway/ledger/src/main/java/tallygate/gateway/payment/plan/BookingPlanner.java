@@ -468,15 +468,6 @@ public final class BookingPlanner {
         return new PluginRule(facts.all(), balance, entries);
     }
 
-    /** Whether the provider has only now named another order than an operator gave the effect earlier. */
-    boolean revealsMove(EffectKey effect) {
-        var earlier = new PluginRule(before);
-        return before.facts().stream()
-                .anyMatch(old -> old.reports(effect)
-                        && pluginRule().namesAnotherOrder(old.eventId())
-                        && !earlier.namesAnotherOrder(old.eventId()));
-    }
-
     /** Whether this booking undoes a void or a rejection. */
     boolean restoresEvent() {
         return before.facts().stream().anyMatch(old -> old.isVoided() && balance.admits(old.eventId()));

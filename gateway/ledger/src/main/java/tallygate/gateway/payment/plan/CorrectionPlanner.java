@@ -54,22 +54,24 @@ final class CorrectionPlanner {
                 .toList();
     }
 
-    /** Keeps a webhook from a plugin if it names the order that an operator has taken its payment from. */
-    void stopIfMoved(TaskDraft draft) {
-        boolean isRunning = draft.is(TaskStatus.PROCESSING);
-        if (route.isPlugin()
-                && (isRunning || draft.task.isOpen())
-                && !draft.info().isIgnored()
-                && payment.pluginRule().namesAnotherOrder(draft.fact.eventId())) {
-            if (isRunning) {
-                draft.action = Action.RECHECK;
-            } else {
-                draft.cancel();
-            }
+    /**
+     * Keeps a webhook from a plugin if it names the order that an operator has taken its payment from. While an outdated
+     * webhook is being sent, nothing is reported yet, or it could arrive after the operator has corrected the shop.
+     */
+    void stopIfOutdated(TaskDraft draft) {
+        if (!route.isPlugin() || draft.info().isIgnored()) {
+            return;
+        }
+        String event = draft.fact.eventId();
+        if (draft.is(TaskStatus.PROCESSING) && payment.pluginRule().isOutdated(event)) {
+            draft.action = Action.RECHECK;
+            draft.fact.report().ifPresent(report -> waiting.add(report.effect()));
+        } else if (draft.task.isOpen() && payment.pluginRule().namesAnotherOrder(event)) {
+            draft.cancel();
         }
     }
 
-    /** Applies {@link PluginRule} once the carriers are chosen. What earlier bookings have missed is left to the check. */
+    /** Applies {@link PluginRule} once the carriers are chosen, also to entries that were forwarded before it applied. */
     void leaveWhatNoWebhookSays() {
         if (!route.isPlugin()) {
             return;
@@ -77,19 +79,29 @@ final class CorrectionPlanner {
         List<PaymentTask> tasks = route.drafts.stream().map(draft -> draft.task).toList();
         Predicate<PaymentTask> isCancelled = task ->
                 route.drafts.stream().anyMatch(draft -> draft.task.id().equals(task.id()) && draft.isCancelled());
+        List<Entry> missed = new ArrayList<>();
         for (Entry entry :
                 payment.pluginRule().entriesToLeave(tasks, isCancelled, route::decision, payment.restoresEvent())) {
-            if ((undecided.contains(entry) || payment.revealsMove(entry.effect()))
-                    && !waitsForAttempt(entry.effect())) {
-                leaveToOperator(entry);
+            if (waitsForAttempt(entry.effect())) {
+                continue;
             }
+            if (undecided.contains(entry)) {
+                leaveToOperator(entry);
+            } else {
+                route.leaveToOperator(entry.key());
+                missed.add(entry);
+            }
+        }
+        // The check may have reported these already, and a discrepancy that is resolved must not swallow a new entry.
+        if (!missed.isEmpty()) {
+            payment.reportUndelivered(route, missed);
         }
     }
 
     /** Plans a reversal that is new to the route. If the route never got the reversed entry, nothing is needed. */
     void reverse(Entry reversal) {
         EffectKey reversed = EffectKey.parse(reversal.reverses());
-        if (!route.reachesReceiver(reversed)) {
+        if (!route.reachesReceiver(reversed) || (route.isPlugin() && waitsForAttempt(reversal.effect()))) {
             return;
         }
         TaskDraft carrier = route.carrier(reversed);

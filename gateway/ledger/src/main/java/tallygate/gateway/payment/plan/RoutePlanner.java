@@ -29,7 +29,7 @@ final class RoutePlanner {
 
     void plan() {
         route.drafts.forEach(this::stopIfVoided);
-        route.drafts.forEach(corrections::stopIfMoved);
+        route.drafts.forEach(corrections::stopIfOutdated);
         // Reversals come first, because they can free a task for the entry that replaces the reversed one.
         for (Entry entry : payment.entries()) {
             if (entry.isReversal() && !route.isDecided(entry.key())) {
