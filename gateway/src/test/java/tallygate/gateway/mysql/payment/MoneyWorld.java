@@ -591,8 +591,17 @@ final class MoneyWorld {
         isCorrected = true;
     }
 
+    /** Until its first booking, a task knows nothing of a void that names another task, and refuses the undo. */
     private void undoVoid(TaskRow task) {
-        approvals.request(new OperatorAction.UndoVoid(task.id()), OPERATOR, "simulated");
+        try {
+            approvals.request(new OperatorAction.UndoVoid(task.id()), OPERATOR, "simulated");
+        } catch (StoreException e) {
+            if (!task.payment().awaitsBooking() || task.payment().isVoided()) {
+                throw e;
+            }
+            assertThat(e).hasMessageContaining("is not voided; nothing was done");
+            return;
+        }
         voided.remove(movement(task));
     }
 
