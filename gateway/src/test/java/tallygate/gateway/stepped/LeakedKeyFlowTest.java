@@ -203,8 +203,7 @@ class LeakedKeyFlowTest {
         String event = """
             {"id":"evt_customer","type":"customer.created","created":%d,"data":{"object":{"id":"cus_1","object":"customer"}}}\
             """;
-        assertThat(gateway.stripe("shop", event.formatted(gateway.now().getEpochSecond())))
-                .isEqualTo(200);
+        assertThat(gateway.stripe("shop", event)).isEqualTo(200);
         gateway.runUntilIdle();
         revoke();
         assertThat(suspects()).contains("evt_customer");

@@ -69,6 +69,6 @@ public final class UnreportedCorrections {
                                     && PluginRule.isLeftToOperator(adjustment, task))
                             .forEach(task -> findings.add(LedgerFindings.unknownToPlugin(task, adjustment))));
         }
-        return findings;
+        return List.copyOf(findings);
     }
 }

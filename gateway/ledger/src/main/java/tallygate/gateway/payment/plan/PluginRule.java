@@ -132,7 +132,7 @@ public final class PluginRule {
                 found.add(entry);
             }
         }
-        return found;
+        return List.copyOf(found);
     }
 
     /** A task of the ledger's own has carried the entry if the route had another format at that time. */
