@@ -86,8 +86,13 @@ public record TaskRow(
 
     /** Whether it may be forged, and no operator has released, rejected or voided it yet. */
     public boolean awaitsVerdict() {
+        
+        boolean hasEndedWithoutMoney = status() == TaskStatus.COMPENSATED
+                && effectKey().isEmpty()
+                && payment().ledger().effect().isEmpty();
         return suspicion == Suspicion.SUSPECT
                 && state != TaskState.REJECTED
+                && !hasEndedWithoutMoney
                 && !payment().booking().isVoided();
     }
 

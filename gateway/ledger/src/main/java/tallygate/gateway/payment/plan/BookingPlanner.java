@@ -210,6 +210,7 @@ public final class BookingPlanner {
             }
         }
         return hasWaitingReversal()
+                || before.facts().stream().anyMatch(old -> old.source() == Fact.Source.OPERATOR)
                 || tasks.stream().anyMatch(task -> task.progress().suspicion() != Suspicion.NONE)
                 || newGaps().anyMatch(gap -> taskOf(gap).isEmpty())
                 || entries.subList(before.entries().size(), entries.size()).stream()
