@@ -202,7 +202,7 @@ class LeakedKeyFlowTest {
         gateway.receiver().respond("/orders", 503);
         String event = """
             {"id":"evt_customer","type":"customer.created","created":%d,"data":{"object":{"id":"cus_1","object":"customer"}}}\
-            """;
+            """.formatted(gateway.now().getEpochSecond());
         assertThat(gateway.stripe("shop", event)).isEqualTo(200);
         gateway.runUntilIdle();
         revoke();
