@@ -1,6 +1,5 @@
 package tallygate.gateway.stepped;
 
-import tallygate.gateway.task.PaymentFlag;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -30,7 +29,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import tallygate.gateway.stepped.StubReceiver.Reply;
 import tallygate.gateway.task.ErrorCause;
-import tallygate.gateway.task.PaymentInfo;
+import tallygate.gateway.task.PaymentFlag;
 
 /** The books of an Alipay shop under {@code format: original}. It responds {@code failure} to {@code TRADE_CLOSED}. */
 @Tag("mysql")

@@ -1,6 +1,5 @@
 package tallygate.gateway.stepped;
 
-import tallygate.gateway.task.PaymentFlag;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -18,7 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 import tallygate.gateway.audit.Actor;
 import tallygate.gateway.operations.ApprovalStore;
 import tallygate.gateway.operations.OperatorAction;
-import tallygate.gateway.task.PaymentInfo;
+import tallygate.gateway.task.PaymentFlag;
 import tallygate.gateway.task.TaskId;
 
 /** "Did this customer pay?", with Stripe Checkout, where only the Session has the address. */

@@ -72,6 +72,9 @@ public final class SteppedGateway implements AutoCloseable {
     /** Real time. A write of outcomes that has lost a deadlock would wait for a clock that stands still. */
     private static final Duration RETRY_OUTCOMES_AFTER = Duration.ofSeconds(1);
 
+    /** Racing nodes can deadlock now and then. More than this in one test points to a changed order of locks. */
+    private static final int DEADLOCKS_MAX = 5;
+
     public record Response(int status, String body) {
         public JsonNode json() {
             try {
@@ -436,6 +439,13 @@ public final class SteppedGateway implements AutoCloseable {
         return nodes.getFirst();
     }
 
+    /** The writes of outcomes that have lost a deadlock, and that {@link #runDueJobs} has retried. */
+    public long outcomeDeadlocks() {
+        return log().lines()
+                .filter(line -> line.contains("not written") && line.contains("error 1213"))
+                .count();
+    }
+
     public List<SteppedNode> nodes() {
         return List.copyOf(nodes);
     }
@@ -467,6 +477,7 @@ public final class SteppedGateway implements AutoCloseable {
 
     @Override
     public void close() throws SQLException {
+        long deadlocks = outcomeDeadlocks();
         receiver.close();
         client.shutdownNow();
         try (log;
@@ -478,5 +489,11 @@ public final class SteppedGateway implements AutoCloseable {
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }
+        if (deadlocks > 0) {
+            System.out.println("Outcome writes that lost a deadlock: " + deadlocks);
+        }
+        assertThat(deadlocks)
+                .as("outcome writes that lost a deadlock; has the order of locks changed?")
+                .isLessThanOrEqualTo(DEADLOCKS_MAX);
     }
 }

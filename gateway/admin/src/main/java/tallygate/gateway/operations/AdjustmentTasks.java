@@ -68,10 +68,11 @@ public final class AdjustmentTasks {
     }
 
     private static PaymentInfo info(PaymentInfo routed, boolean restores) {
- PaymentInfo separate = routed.event().asSeparateAmount();
- return restores ? separate.booking().asRestored() : separate; }
+        PaymentInfo separate = routed.event().asSeparateAmount();
+        return restores ? separate.booking().asRestored() : separate;
+    }
 
- private static PaymentEvent event(OperatorAction.Adjust adjustment, String id) {
+    private static PaymentEvent event(OperatorAction.Adjust adjustment, String id) {
         String reference = adjustment.reference().isEmpty() ? id : adjustment.reference();
         byte[] content = JsonNodeFactory.instance
                 .objectNode()

@@ -27,8 +27,8 @@ import tallygate.gateway.operations.ApprovalStore.Outcome;
 import tallygate.gateway.operations.OperatorAction.ErasePayload;
 import tallygate.gateway.operations.OperatorAction.ReencryptPayloads;
 import tallygate.gateway.task.NewTask;
-import tallygate.gateway.task.PaymentInfo;
 import tallygate.gateway.task.PaymentFlag;
+import tallygate.gateway.task.PaymentInfo;
 import tallygate.gateway.task.Samples;
 import tallygate.gateway.task.TaskContent;
 import tallygate.gateway.task.TaskId;
@@ -172,7 +172,8 @@ class BatchPayloadTest {
     }
 
     private List<TaskId> deliver(AdminStores stores, Layout layout, String batch) {
-        int flags = PaymentFlag.SHARED_REQUEST.when(layout.isShared) | PaymentFlag.SHARED_CONTENT.when(layout == Layout.SHARED_BODY);
+        int flags = PaymentFlag.SHARED_REQUEST.when(layout.isShared)
+                | PaymentFlag.SHARED_CONTENT.when(layout == Layout.SHARED_BODY);
         var payment = new PaymentInfo(flags, List.of(), "", 0, batch.repeat(64), List.of(), PaymentInfo.Ledger.NONE);
         List<NewTask> tasks = new ArrayList<>();
         for (int i = 0; i < EVENTS.size(); i++) {

@@ -12,7 +12,6 @@ import tallygate.callback.provider.read.EventDraft;
 import tallygate.gateway.ingest.commit.PendingEvent;
 import tallygate.gateway.ingest.endpoint.Endpoint;
 import tallygate.gateway.privacy.CvvRedactor;
-import tallygate.gateway.task.PaymentFlag;
 import tallygate.gateway.task.ThinEvents;
 import tallygate.gateway.task.routing.EventRouting;
 import tallygate.gateway.task.routing.HoldRules;

@@ -58,7 +58,10 @@ public record NewTask(
 
     /** Whether the event belongs to a payment, so that the ledger decides what its task delivers. */
     public boolean needsBooking() {
-        return !payment.event().isFollowUp() && (!effectKey.isEmpty() || !payment.ids().isEmpty() || payment.event().announcesMoney());
+        return !payment.event().isFollowUp()
+                && (!effectKey.isEmpty()
+                        || !payment.ids().isEmpty()
+                        || payment.event().announcesMoney());
     }
 
     /** Whether the event is no test and reports a movement of money, or might have. */
@@ -73,7 +76,8 @@ public record NewTask(
     /** The task as it is stored until it is booked: it reports its effect but does not carry it yet. */
     public NewTask awaitingBooking() {
         PaymentInfo waiting = payment.enteredAs(payment.ids(), EffectKeys.effect(effectKey), payment.reverses())
-                .booking().withAwaitsBooking(true);
+                .booking()
+                .withAwaitsBooking(true);
         return new NewTask(id, source, endpoint, provider, route, event, "", request, start, waiting);
     }
 
@@ -114,8 +118,7 @@ public record NewTask(
 
     /** Settles {@link EventFacts#isTestUnlessAccountIsLive}. */
     public NewTask asTest(boolean isTest) {
-        PaymentInfo settled =
-                isTest ? payment.event().asTest() : payment.with(PaymentFlag.HOLD_IF_LIVE, false);
+        PaymentInfo settled = isTest ? payment.event().asTest() : payment.with(PaymentFlag.HOLD_IF_LIVE, false);
         return new NewTask(id, source, endpoint, provider, route, event, effectKey, request, start, settled);
     }
 

@@ -5,7 +5,6 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import tallygate.callback.Announcement;
 import tallygate.callback.PaymentFacts;
-import tallygate.gateway.task.routing.Sandboxes;
 
 /**
  * What is stored with a task so that it can be linked to its payment and booked. Absent texts are empty.
@@ -27,7 +26,6 @@ public record PaymentInfo(
         List<String> formerAccounts,
         Ledger ledger) {
     public static final PaymentInfo NONE = new PaymentInfo(0, List.of(), "", 0, "", List.of(), Ledger.NONE);
-
 
     /**
      * What only the ledger reads.
@@ -145,22 +143,41 @@ public record PaymentInfo(
     }
 
     /** For a task that the ledger creates to deliver an entry. */
-    public static PaymentInfo ofFollowUp(Ledger ledger, List<String> ids, List<String> formerAccounts, boolean isOnAdditionalRoute, boolean isKeyedByEvent, boolean isTest) {
-        int flags = PaymentFlag.TRACKED.bit() | PaymentFlag.LEDGER.bit() | PaymentFlag.FOLLOW_UP.bit() | PaymentFlag.BOOKED.bit()
-                | PaymentFlag.ADDITIONAL_ROUTE.when(isOnAdditionalRoute) | PaymentFlag.EVERY_EVENT.when(isKeyedByEvent) | PaymentFlag.TEST.when(isTest);
+    public static PaymentInfo ofFollowUp(
+            Ledger ledger,
+            List<String> ids,
+            List<String> formerAccounts,
+            boolean isOnAdditionalRoute,
+            boolean isKeyedByEvent,
+            boolean isTest) {
+        int flags = PaymentFlag.TRACKED.bit()
+                | PaymentFlag.LEDGER.bit()
+                | PaymentFlag.FOLLOW_UP.bit()
+                | PaymentFlag.BOOKED.bit()
+                | PaymentFlag.ADDITIONAL_ROUTE.when(isOnAdditionalRoute)
+                | PaymentFlag.EVERY_EVENT.when(isKeyedByEvent)
+                | PaymentFlag.TEST.when(isTest);
         return new PaymentInfo(flags, ids, "", 0, "", formerAccounts, ledger);
     }
 
     /** What the event says. */
-    public EventFacts event() { return new EventFacts(this); }
+    public EventFacts event() {
+        return new EventFacts(this);
+    }
 
     /** How the route delivers it. */
-    public RouteFacts route() { return new RouteFacts(this); }
+    public RouteFacts route() {
+        return new RouteFacts(this);
+    }
 
     /** What booking and operators have decided about it. */
-    public BookingFacts booking() { return new BookingFacts(this); }
+    public BookingFacts booking() {
+        return new BookingFacts(this);
+    }
 
-    boolean has(PaymentFlag flag) { return (flags & flag.bit()) != 0; }
+    boolean has(PaymentFlag flag) {
+        return (flags & flag.bit()) != 0;
+    }
 
     PaymentInfo with(PaymentFlag flag, boolean isSet) {
         return has(flag) == isSet ? this : withFlags(flags ^ flag.bit());

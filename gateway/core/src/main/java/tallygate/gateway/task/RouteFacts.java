@@ -1,30 +1,42 @@
 package tallygate.gateway.task;
 
-import java.util.List;
-import java.util.OptionalLong;
-import tallygate.callback.PaymentFacts;
-
 /** How a task's route delivers it, by the route's settings when the task was stored. */
 public record RouteFacts(PaymentInfo info) {
-public boolean isOnAdditionalRoute() { return info.has(PaymentFlag.ADDITIONAL_ROUTE); }
+    public boolean isOnAdditionalRoute() {
+        return info.has(PaymentFlag.ADDITIONAL_ROUTE);
+    }
 
-/** The route does not take the event, by its {@code events} or its {@code select}. */
-public boolean isIgnored() { return info.has(PaymentFlag.IGNORED); }
+    /** The route does not take the event, by its {@code events} or its {@code select}. */
+    public boolean isIgnored() {
+        return info.has(PaymentFlag.IGNORED);
+    }
 
-/** It is ignored only until a later event or configuration makes {@code select} match. */
-public boolean isDeclinedBySelect() { return info.has(PaymentFlag.NOT_SELECTED); }
+    /** It is ignored only until a later event or configuration makes {@code select} match. */
+    public boolean isDeclinedBySelect() {
+        return info.has(PaymentFlag.NOT_SELECTED);
+    }
 
-public boolean deliversEveryEvent() { return info.has(PaymentFlag.EVERY_EVENT); }
+    public boolean deliversEveryEvent() {
+        return info.has(PaymentFlag.EVERY_EVENT);
+    }
 
-public boolean forwardsOriginal() { return info.has(PaymentFlag.ORIGINAL_FORMAT); }
+    public boolean forwardsOriginal() {
+        return info.has(PaymentFlag.ORIGINAL_FORMAT);
+    }
 
+    /** Whether the route gets an event although another task carries its effect. Each step of a dispute is news. */
+    public boolean deliversSiblings() {
+        return deliversEveryEvent() || forwardsOriginal() || info.event().isDispute();
+    }
 
- /** Whether the route gets an event although another task carries its effect. Each step of a dispute is news. */
- public boolean deliversSiblings() { return deliversEveryEvent() || forwardsOriginal() || info.event().isDispute(); }
+    public PaymentInfo asIgnored() {
+        return info.with(PaymentFlag.IGNORED, true);
+    }
 
- public PaymentInfo asIgnored() { return info.with(PaymentFlag.IGNORED, true); }
-
- /** So that no change of {@code select} brings the task back. */
- public PaymentInfo withoutDecline() {
-   return isDeclinedBySelect() ? info.with(PaymentFlag.NOT_SELECTED, false).with(PaymentFlag.IGNORED, false) : info; }
+    /** So that no change of {@code select} brings the task back. */
+    public PaymentInfo withoutDecline() {
+        return isDeclinedBySelect()
+                ? info.with(PaymentFlag.NOT_SELECTED, false).with(PaymentFlag.IGNORED, false)
+                : info;
+    }
 }

@@ -70,13 +70,13 @@ public enum TaskEvent {
             move(List.of(PENDING, HELD, FAILED, IGNORED, RESOLVED, CANCELLED, WITHDRAWN), WITHDRAWN),
             move(REJECTED, REJECTED)),
     /** Its money may be booked by hand, so an operator is asked. Ending it may have answered an earlier question. */
-    ASK(Cause.BOOKING, move(States.PENDING_OR_ENDED, HELD)),
+    ASK(Cause.BOOKING, move(List.of(PENDING, HELD, REJECTED), HELD)),
     /** The answer says that it is to be delivered. */
-    ANSWER_DELIVER(Cause.BOOKING, move(States.PENDING_OR_ENDED, PENDING)),
+    ANSWER_DELIVER(Cause.BOOKING, move(List.of(PENDING, HELD, REJECTED), PENDING)),
     /** The answer says that the receiver has its money by hand. */
-    ANSWER_BOOKED(Cause.BOOKING, move(States.PENDING_OR_ENDED, RESOLVED)),
+    ANSWER_BOOKED(Cause.BOOKING, move(List.of(PENDING, HELD, REJECTED), RESOLVED)),
     /** The answer says that the ledger has its money already. */
-    ANSWER_DUPLICATE(Cause.BOOKING, move(States.PENDING_OR_ENDED, REJECTED)),
+    ANSWER_DUPLICATE(Cause.BOOKING, move(List.of(PENDING, HELD, REJECTED), REJECTED)),
 
     // Operators. A void or a move changes the payment, and reaches the task through booking
 
@@ -105,11 +105,6 @@ public enum TaskEvent {
         RECEIVER,
         BOOKING,
         OPERATOR
-    }
-
-    private static final class States {
-        static final List<TaskState> PENDING_OR_ENDED =
-                List.of(PENDING, HELD, RESOLVED, CANCELLED, REJECTED, WITHDRAWN, IGNORED);
     }
 
     private final Cause cause;

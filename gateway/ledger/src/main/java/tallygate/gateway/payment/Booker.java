@@ -191,7 +191,8 @@ public final class Booker {
         Map<String, Integer> siblings = new HashMap<>();
         for (TaskChange change : booked.changes()) {
             due += change.action() == Action.DELIVER || change.action() == Action.REOPEN ? 1 : 0;
-            if (change.booking().info().booking().isSibling() && !change.task().info().booking().isSibling()) {
+            if (change.booking().info().booking().isSibling()
+                    && !change.task().info().booking().isSibling()) {
                 siblings.merge(change.task().event().endpoint(), 1, Integer::sum);
             }
         }

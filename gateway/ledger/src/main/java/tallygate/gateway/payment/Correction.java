@@ -3,7 +3,6 @@ package tallygate.gateway.payment;
 import java.util.List;
 import tallygate.gateway.ledger.Entry;
 import tallygate.gateway.task.PaymentInfo;
-import tallygate.gateway.task.PaymentFlag;
 
 /**
  * An operator's change to the payment of a task. It is recorded on the task, and the next booking enters what follows.

@@ -11,7 +11,6 @@ import tallygate.callback.provider.read.BusinessDigest;
 import tallygate.gateway.ledger.Entry;
 import tallygate.gateway.task.NewTask;
 import tallygate.gateway.task.PaymentInfo;
-import tallygate.gateway.task.PaymentFlag;
 import tallygate.gateway.task.TaskId;
 import tallygate.signature.RawRequest;
 
@@ -47,11 +46,15 @@ public record FollowUp(
     public NewTask task() {
         PaymentTask.Event event = source.orElse(model).event();
         boolean isAdditional = !route.scope().equals(Payment.MAIN);
-        boolean isKeyedByEvent =
-                purpose == Purpose.REPEAT && !source.orElseThrow().info().booking().isKeyedByEffect();
-var ledger = PaymentInfo.Ledger.followUp(entry.effect().toString(), source.map(PaymentTask::id), source.map(task -> task.event().id()).orElse(""));
- List<String> ids = entry.paymentId().isEmpty() ? List.of() : List.of(entry.paymentId());
- var info = PaymentInfo.ofFollowUp(ledger, ids, model.info().formerAccounts(), isAdditional, isKeyedByEvent, entry.isTest());
+        boolean isKeyedByEvent = purpose == Purpose.REPEAT
+                && !source.orElseThrow().info().booking().isKeyedByEffect();
+        var ledger = PaymentInfo.Ledger.followUp(
+                entry.effect().toString(),
+                source.map(PaymentTask::id),
+                source.map(task -> task.event().id()).orElse(""));
+        List<String> ids = entry.paymentId().isEmpty() ? List.of() : List.of(entry.paymentId());
+        var info = PaymentInfo.ofFollowUp(
+                ledger, ids, model.info().formerAccounts(), isAdditional, isKeyedByEvent, entry.isTest());
         String eventId = EVENT_ID_PREFIX
                 + entry.key()
                 + switch (purpose) {

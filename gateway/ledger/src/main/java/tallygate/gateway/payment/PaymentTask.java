@@ -50,7 +50,11 @@ public record PaymentTask(TaskId id, Event event, Booking booking, Progress prog
             String currency,
             String effectKey,
             Optional<TaskId> carrier,
-            PaymentInfo info) {}
+            PaymentInfo info) {
+        Booking with(PaymentInfo other) {
+            return new Booking(order, amountMinor, currency, effectKey, carrier, other);
+        }
+    }
 
     /**
      * How far the delivery has come.
@@ -127,8 +131,10 @@ public record PaymentTask(TaskId id, Event event, Booking booking, Progress prog
             Progress progress,
             String carrierKey,
             Optional<PaymentEvent> current) {
-        return new PaymentTask(
-                id, event, booking, progress, new FactReader(event, booking, progress, carrierKey, current).read());
+        Fact fact = booking.info().booking().isFromEarlierVersion()
+                ? new EarlierVersionFacts(event, booking, progress, current).read(carrierKey)
+                : new FactReader(event, booking, current).read();
+        return new PaymentTask(id, event, booking, progress, fact);
     }
 
     public PaymentInfo info() {
@@ -229,8 +235,6 @@ public record PaymentTask(TaskId id, Event event, Booking booking, Progress prog
     }
 
     public PaymentTask with(PaymentInfo other) {
-        var changed = new Booking(
-                booking.order, booking.amountMinor, booking.currency, booking.effectKey, booking.carrier, other);
-        return new PaymentTask(id, event, changed, progress, fact);
+        return new PaymentTask(id, event, booking.with(other), progress, fact);
     }
 }

@@ -158,7 +158,8 @@ public final class StuckEntries {
                 && task.payment().event().isRecovered()
                 && !task.payment().route().isOnAdditionalRoute()
                 && !OptionalNotices.include(task.provider(), effect.kindCode())
-                && (task.payment().route().isIgnored() || !task.payment().route().forwardsOriginal())
+                && (task.payment().route().isIgnored()
+                        || !task.payment().route().forwardsOriginal())
                 && endpoint.routing().mayForward(effect.kindCode(), task.eventType())
                 && payment.facts().stream()
                         .noneMatch(fact -> fact.source() == Fact.Source.WEBHOOK && fact.reports(effect))
@@ -249,8 +250,8 @@ public final class StuckEntries {
         boolean isReleased = false;
         for (Payment.Member member : stuck.payment().members()) {
             Optional<TaskRow> task = payments.task(member.task())
-                    .filter(row ->
-                            !row.payment().event().isFollowUp() && !stuck.payment().isVoided(member.eventId()));
+                    .filter(row -> !row.payment().event().isFollowUp()
+                            && !stuck.payment().isVoided(member.eventId()));
             Optional<TaskContent> content = task.flatMap(row -> payments.content(row.id()));
             if (task.isEmpty() || content.isEmpty()) {
                 continue;
@@ -310,13 +311,14 @@ public final class StuckEntries {
                 .findFirst()
                 .flatMap(fact -> store.digest(task.id()).map(digest -> event(task, fact, digest, content)));
         // As a webhook, a second report of a direct debit would be a new collection.
-        boolean isRecovered = task.payment().event().isRecovered() || task.payment().event().basis() == PaymentFacts.Basis.LATEST_STATE;
+        boolean isRecovered = task.payment().event().isRecovered()
+                || task.payment().event().basis() == PaymentFacts.Basis.LATEST_STATE;
         var origin = EventRouting.Origin.recovered(isRecovered, task.payment().batchId());
         List<EventRouting.Routed> selected = event.stream()
                 .flatMap(stored ->
                         stuck.endpoint().routing().route(stuck.endpoint().account(), stored, origin).stream())
-                .filter(routed ->
-                        !routed.payment().route().isIgnored() && !(routed.payment().route().forwardsOriginal() && isCopy(content)))
+                .filter(routed -> !routed.payment().route().isIgnored()
+                        && !(routed.payment().route().forwardsOriginal() && isCopy(content)))
                 .toList();
         for (EventRouting.Routed routed : selected) {
             var again = new NewTask(
@@ -332,7 +334,9 @@ public final class StuckEntries {
                     routed.payment());
             var key = new DedupKey(routed.source(), RecoveredRequests.idAfterCopy(task.eventId()));
             intake.insert(
-                    List.of(routed.payment().route().isOnAdditionalRoute() ? again : again.withKey(key)), 0, Duration.ZERO);
+                    List.of(routed.payment().route().isOnAdditionalRoute() ? again : again.withKey(key)),
+                    0,
+                    Duration.ZERO);
         }
         return !selected.isEmpty();
     }

@@ -9,8 +9,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import tallygate.gateway.task.PaymentInfo;
 import tallygate.gateway.task.PaymentFlag;
+import tallygate.gateway.task.PaymentInfo;
 import tallygate.gateway.task.TaskId;
 import tallygate.gateway.task.TaskStatus;
 import tallygate.gateway.task.WaitReason;
@@ -63,7 +63,9 @@ class QueuedTaskTest {
                 named(words, Stream.of("refund", "dispute"), "payment"),
                 "type",
                 Optional.empty(),
-                PaymentInfo.NONE.withFlags(PaymentFlag.IGNORED.when(words.contains("ignored")) | PaymentFlag.RECONSTRUCTED.when(words.contains("recovered")) | PaymentFlag.ORIGINAL_FORMAT.when(words.contains("plugin"))),
+                PaymentInfo.NONE.withFlags(PaymentFlag.IGNORED.when(words.contains("ignored"))
+                        | PaymentFlag.RECONSTRUCTED.when(words.contains("recovered"))
+                        | PaymentFlag.ORIGINAL_FORMAT.when(words.contains("plugin"))),
                 new QueuedTask.Progress(
                         named(words, Stream.of(TaskStatus.values()), TaskStatus.PENDING),
                         named(words, Stream.of(WaitReason.values()), WaitReason.NONE),

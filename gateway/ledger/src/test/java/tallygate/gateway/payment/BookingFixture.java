@@ -240,7 +240,9 @@ public final class BookingFixture implements BookingContext {
         if (!row.booking.effectKey().isEmpty()) {
             words.add(EffectKeys.effect(row.booking.effectKey()).replaceAll(":[a-z-]+-correction-", "/"));
             words.add(
-                    row.deliversEntry() ? Long.toString(row.deltaMinor()) : info.booking().withholdsEffect() ? "withheld" : "?");
+                    row.deliversEntry()
+                            ? Long.toString(row.deltaMinor())
+                            : info.booking().withholdsEffect() ? "withheld" : "?");
         }
         words.add(row.booking.order());
         row.booking.carrier().ifPresent(task -> words.add("follows " + names.get(task)));

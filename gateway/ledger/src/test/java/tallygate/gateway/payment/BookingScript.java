@@ -17,8 +17,8 @@ import tallygate.gateway.ledger.Report;
 import tallygate.gateway.payment.BookingFixture.Row;
 import tallygate.gateway.payment.PaymentTask.Trigger;
 import tallygate.gateway.task.NewTask;
-import tallygate.gateway.task.PaymentInfo;
 import tallygate.gateway.task.PaymentFlag;
+import tallygate.gateway.task.PaymentInfo;
 import tallygate.gateway.task.TaskStatus;
 import tallygate.gateway.task.WaitReason;
 import tallygate.gateway.task.routing.EventRouting;
@@ -141,7 +141,10 @@ public final class BookingScript {
                 case "v0.1" -> fixture.insert(name, task).setInfo(PaymentInfo.NONE);
                 case "v0.2" ->
                     fixture.insert(name, task)
-                            .setInfo(task.payment().withFlags((task.payment().flags() & ~PaymentFlag.BOOKED.bit()) | PaymentFlag.BOOKED.when(task.event().amountMinor().isPresent())));
+                            .setInfo(task.payment()
+                                    .withFlags((task.payment().flags() & ~PaymentFlag.BOOKED.bit())
+                                            | PaymentFlag.BOOKED.when(
+                                                    task.event().amountMinor().isPresent())));
                 default -> {
                     Row row = fixture.insert(name, task.awaitingBooking());
                     row.trigger = Trigger.BOOKING_LANE;
@@ -192,7 +195,8 @@ public final class BookingScript {
                 row.isUncertain = true;
             }
             case "decline" -> {
-                row.setInfo(row.info().withFlags(row.info().flags() | PaymentFlag.IGNORED.bit() | PaymentFlag.NOT_SELECTED.bit()));
+                row.setInfo(row.info()
+                        .withFlags(row.info().flags() | PaymentFlag.IGNORED.bit() | PaymentFlag.NOT_SELECTED.bit()));
                 row.setState(TaskStatus.COMPENSATED, WaitReason.NONE);
             }
             case "hold" -> decide(row, TaskStatus.PENDING, WaitReason.HELD);
@@ -249,7 +253,10 @@ public final class BookingScript {
         String event = info.event().isFollowUp()
                 ? info.ledger().sourceEvent()
                 : row.inserted.event().id();
-        String key = info.booking().isKeyedByEffect() && !row.booking.effectKey().isEmpty() ? row.booking.effectKey() : event;
+        String key =
+                info.booking().isKeyedByEffect() && !row.booking.effectKey().isEmpty()
+                        ? row.booking.effectKey()
+                        : event;
         if (!row.booking.order().isEmpty() && idempotencyKeys.add(route + " " + key) && row.deliversEntry()) {
             received.get(route).merge(row.booking.order(), row.deltaMinor(), Long::sum);
         }

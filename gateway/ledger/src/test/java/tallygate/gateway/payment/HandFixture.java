@@ -20,7 +20,6 @@ import tallygate.gateway.payment.hand.HandAnswers;
 import tallygate.gateway.payment.hand.HandPlanner;
 import tallygate.gateway.payment.hand.PlannedPayment;
 import tallygate.gateway.payment.plan.BookingPlanner;
-import tallygate.gateway.task.PaymentFlag;
 import tallygate.gateway.task.TaskId;
 import tallygate.gateway.task.TaskStatus;
 import tallygate.gateway.task.WaitReason;

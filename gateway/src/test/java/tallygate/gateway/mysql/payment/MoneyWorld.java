@@ -596,7 +596,8 @@ final class MoneyWorld {
         try {
             approvals.request(new OperatorAction.UndoVoid(task.id()), OPERATOR, "simulated");
         } catch (StoreException e) {
-            if (!task.payment().booking().awaitsBooking() || task.payment().booking().isVoided()) {
+            if (!task.payment().booking().awaitsBooking()
+                    || task.payment().booking().isVoided()) {
                 throw e;
             }
             assertThat(e).hasMessageContaining("is not voided; nothing was done");

@@ -1,6 +1,5 @@
 package tallygate.gateway.mysql.approval;
 
-import tallygate.gateway.task.PaymentFlag;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -21,7 +20,7 @@ import tallygate.gateway.mysql.jdbc.JdbcSession;
 import tallygate.gateway.mysql.jdbc.TextColumns;
 import tallygate.gateway.mysql.payment.CustomerIndex;
 import tallygate.gateway.operations.OperatorAction.ErasePayload;
-import tallygate.gateway.task.PaymentInfo;
+import tallygate.gateway.task.PaymentFlag;
 import tallygate.gateway.task.StoreException;
 import tallygate.gateway.task.TaskId;
 import tallygate.signature.RawRequest;

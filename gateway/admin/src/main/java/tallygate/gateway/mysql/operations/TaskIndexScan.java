@@ -1,6 +1,5 @@
 package tallygate.gateway.mysql.operations;
 
-import tallygate.gateway.task.PaymentFlag;
 import java.nio.charset.StandardCharsets;
 import java.sql.SQLException;
 import java.time.Instant;
@@ -20,7 +19,7 @@ import tallygate.gateway.operations.FailureGroups;
 import tallygate.gateway.operations.FoundTasks;
 import tallygate.gateway.operations.InvalidArgumentException;
 import tallygate.gateway.operations.TaskSearch;
-import tallygate.gateway.task.PaymentInfo;
+import tallygate.gateway.task.PaymentFlag;
 import tallygate.gateway.task.TaskId;
 import tallygate.gateway.task.TaskIds;
 import tallygate.gateway.task.TaskRow;

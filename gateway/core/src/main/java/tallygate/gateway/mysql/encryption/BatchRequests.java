@@ -68,8 +68,9 @@ public final class BatchRequests {
 
     /** The task as its own row stores it. */
     public static NewTask withoutRequest(NewTask task) {
-        byte[] content =
-                task.payment().event().sharesContent() ? new byte[0] : task.event().content();
+        byte[] content = task.payment().event().sharesContent()
+                ? new byte[0]
+                : task.event().content();
         return task.withPayload(reduced(task.request(), content), content);
     }
 

@@ -1,6 +1,5 @@
 package tallygate.gateway.mysql.encryption;
 
-import tallygate.gateway.task.PaymentFlag;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -12,6 +11,7 @@ import tallygate.callback.Announcement;
 import tallygate.callback.PaymentFacts;
 import tallygate.gateway.mysql.jdbc.Row;
 import tallygate.gateway.mysql.jdbc.RowValues;
+import tallygate.gateway.task.PaymentFlag;
 import tallygate.gateway.task.PaymentInfo;
 import tallygate.gateway.task.TaskId;
 import tallygate.signature.Header;

@@ -183,7 +183,8 @@ public record InsertRow(
         PaymentInfo payment = task.payment();
         List<String> otherIds = PaymentColumns.otherIds(payment, task.event().providerTxnId());
         // A held event is not in the booking lane, but the ledger must know of it.
-        boolean needsRecheck = waitReason == WaitReason.HELD && payment.booking().awaitsBooking();
+        boolean needsRecheck =
+                waitReason == WaitReason.HELD && payment.booking().awaitsBooking();
         to.add(payment.flags())
                 .addBlob(PaymentColumns.facts(payment))
                 .addBlob(otherIds.isEmpty() ? null : IdColumns.column(otherIds.getFirst()))

@@ -77,12 +77,18 @@ record StoredRow(
     boolean fallsShortOf(NewTask webhook) {
         if (payment.route().isIgnored()) {
             // A copy that was booked unsent has the flags of one that select has declined.
-            return !payment.route().isDeclinedBySelect() || (payment.event().isRecovered() && payment.route().forwardsOriginal());
+            return !payment.route().isDeclinedBySelect()
+                    || (payment.event().isRecovered() && payment.route().forwardsOriginal());
         }
         if (webhook.payment().route().forwardsOriginal()) {
-            return payment.event().isRecovered() || isHeld || status == TaskStatus.FAILED.code() || !hasContentOf(webhook);
+            return payment.event().isRecovered()
+                    || isHeld
+                    || status == TaskStatus.FAILED.code()
+                    || !hasContentOf(webhook);
         }
-        return payment.event().isRecovered() && payment.booking().isSibling() && webhook.payment().route().deliversSiblings();
+        return payment.event().isRecovered()
+                && payment.booking().isSibling()
+                && webhook.payment().route().deliversSiblings();
     }
 
     /** The result if an earlier call stored this row under the same id. */

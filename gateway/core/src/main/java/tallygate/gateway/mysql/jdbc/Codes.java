@@ -1,6 +1,5 @@
 package tallygate.gateway.mysql.jdbc;
 
-import tallygate.gateway.task.PaymentFlag;
 import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
@@ -8,7 +7,7 @@ import java.util.ServiceLoader;
 import java.util.function.ToIntFunction;
 import java.util.regex.Pattern;
 import tallygate.gateway.task.LastOutcome;
-import tallygate.gateway.task.PaymentInfo;
+import tallygate.gateway.task.PaymentFlag;
 import tallygate.gateway.task.Suspicion;
 import tallygate.gateway.task.TaskState;
 import tallygate.gateway.task.TaskStatus;

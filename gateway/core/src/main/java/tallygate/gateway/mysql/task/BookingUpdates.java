@@ -1,6 +1,5 @@
 package tallygate.gateway.mysql.task;
 
-import tallygate.gateway.task.PaymentFlag;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
@@ -14,6 +13,7 @@ import tallygate.gateway.mysql.jdbc.JdbcSession;
 import tallygate.gateway.mysql.jdbc.MultiRowSql;
 import tallygate.gateway.mysql.jdbc.Params;
 import tallygate.gateway.task.NewTask;
+import tallygate.gateway.task.PaymentFlag;
 import tallygate.gateway.task.PaymentInfo;
 import tallygate.gateway.task.StoreException;
 import tallygate.gateway.task.TaskEvent;
@@ -62,14 +62,14 @@ public final class BookingUpdates {
         UPDATE async_task
            SET status = {task.pending}, wait_reason = {wait.held}, last_error = ?, end_reason = NULL,
                next_retry_time = UTC_TIMESTAMP(3) + INTERVAL ? MICROSECOND, state_version = state_version + 1, %s
-         WHERE id = ? AND status IN ({task.pending}, {task.compensated})
+         WHERE id = ? AND (status = {task.pending} OR status = {task.compensated} AND payment_flags & {flag.awaits_booking} <> 0)
         """.formatted(JdbcSession.TOUCH);
 
     private static final String ANSWER = """
         UPDATE async_task
            SET status = ?, end_reason = ?, payment_flags = payment_flags & ~?, wait_reason = {wait.none}, last_error = NULL,
                next_retry_time = UTC_TIMESTAMP(3), state_version = state_version + 1, %s
-         WHERE id = ? AND status IN ({task.pending}, {task.compensated})
+         WHERE id = ? AND (status = {task.pending} OR status = {task.compensated} AND payment_flags & {flag.awaits_booking} <> 0)
         """.formatted(JdbcSession.TOUCH);
 
     /** The row as booking has read it. A decision is written only if the row is still the same. */

@@ -36,7 +36,8 @@ public final class LeasedRows {
 
         boolean needsBooking() {
             return task.payment()
-                    .booking().needsBooking(effectOf != 0 || !task.effectKey().isEmpty());
+                    .booking()
+                    .needsBooking(effectOf != 0 || !task.effectKey().isEmpty());
         }
     }
 

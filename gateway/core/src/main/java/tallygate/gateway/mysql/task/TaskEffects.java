@@ -1,12 +1,12 @@
 package tallygate.gateway.mysql.task;
 
-import tallygate.gateway.task.PaymentFlag;
 import java.sql.SQLException;
 import java.util.OptionalLong;
 import tallygate.callback.EffectKind;
 import tallygate.gateway.mysql.encryption.PaymentColumns;
 import tallygate.gateway.mysql.jdbc.Row;
 import tallygate.gateway.task.EffectKeys;
+import tallygate.gateway.task.PaymentFlag;
 import tallygate.gateway.task.PaymentInfo;
 
 /**

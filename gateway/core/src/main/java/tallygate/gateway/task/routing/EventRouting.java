@@ -13,8 +13,8 @@ import tallygate.callback.PaymentFacts;
 import tallygate.gateway.task.DedupKey;
 import tallygate.gateway.task.EffectKeys;
 import tallygate.gateway.task.ErrorCause;
-import tallygate.gateway.task.PaymentInfo;
 import tallygate.gateway.task.PaymentFlag;
+import tallygate.gateway.task.PaymentInfo;
 
 /**
  * Decides which tasks an endpoint's events become. Webhooks and recovered events follow the same rules.
@@ -57,11 +57,16 @@ public record EventRouting(
         public static final Origin SINGLE = new Origin(0, "");
         public static final Origin RECONSTRUCTED = recovered(true, "");
 
- public static Origin recovered(boolean isRecovered, String batchId) { return new Origin(PaymentFlag.RECONSTRUCTED.when(isRecovered), batchId); }
+        public static Origin recovered(boolean isRecovered, String batchId) {
+            return new Origin(PaymentFlag.RECONSTRUCTED.when(isRecovered), batchId);
+        }
 
- /** For the events of one request. */
- public static Origin batch(String batchId, boolean sharesRequest, boolean sharesContent) {
-   return new Origin(PaymentFlag.SHARED_REQUEST.when(sharesRequest) | PaymentFlag.SHARED_CONTENT.when(sharesContent), batchId); }
+        /** For the events of one request. */
+        public static Origin batch(String batchId, boolean sharesRequest, boolean sharesContent) {
+            return new Origin(
+                    PaymentFlag.SHARED_REQUEST.when(sharesRequest) | PaymentFlag.SHARED_CONTENT.when(sharesContent),
+                    batchId);
+        }
     }
 
     public EventRouting {
@@ -159,7 +164,12 @@ public record EventRouting(
         List<Routed> tasks = new ArrayList<>(1 + additional.size());
         String key = effectKey(ignored ? EffectKeys.ignoredScope(account) : account, event);
         tasks.add(new Routed(
-                account, main.route(), decided, key, info(main, event, key, origin, PaymentFlag.IGNORED.when(ignored)), hold));
+                account,
+                main.route(),
+                decided,
+                key,
+                info(main, event, key, origin, PaymentFlag.IGNORED.when(ignored)),
+                hold));
         for (Subscription route : additional) {
             if (isNews && route.events().selects(event)) {
                 String scope = EffectKeys.routeScope(account, route.route());

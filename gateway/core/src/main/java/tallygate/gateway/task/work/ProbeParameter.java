@@ -19,8 +19,8 @@ public enum ProbeParameter {
     /** Empty if the event lacks it. The provider's own id can stand in for an order, but the shop would not know it. */
     public Optional<String> valueIn(StoredTask task) {
         PaymentInfo payment = task.payment();
-        boolean namesOrder =
-                payment.ledger().orderRank() != PaymentFacts.PROVISIONAL_RANK || payment.booking().hasOrderOfPayment();
+        boolean namesOrder = payment.ledger().orderRank() != PaymentFacts.PROVISIONAL_RANK
+                || payment.booking().hasOrderOfPayment();
         String value = switch (this) {
             case ORDER -> namesOrder ? task.bizId() : "";
             case PAYMENT -> payment.paymentId();

@@ -10,7 +10,6 @@ import tallygate.callback.FailedCall;
 import tallygate.callback.Outcome;
 import tallygate.gateway.runtime.RuntimeContext;
 import tallygate.gateway.task.LeasedTask;
-import tallygate.gateway.task.PaymentInfo;
 import tallygate.gateway.task.work.LeasedHandler;
 import tallygate.gateway.task.work.Ordering;
 import tallygate.gateway.task.work.TaskTransition;

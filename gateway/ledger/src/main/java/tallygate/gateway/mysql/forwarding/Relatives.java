@@ -217,7 +217,8 @@ public final class Relatives {
     /** True if the shop can have had no newer event of this payment. The caller checks subscriptions. */
     boolean isNewest(QueuedTask task) {
         return Collections.disjoint(longKeys, keys.getOrDefault(task.id(), Set.of()))
-                && of(task).stream().noneMatch(other -> other.flags().route().forwardsOriginal() && other.mayOvertake(task));
+                && of(task).stream()
+                        .noneMatch(other -> other.flags().route().forwardsOriginal() && other.mayOvertake(task));
     }
 
     /** An id is one task's object and another's payment, so it is looked for in both indexes. */

@@ -1,6 +1,5 @@
 package tallygate.gateway.mysql.order;
 
-import tallygate.gateway.task.PaymentFlag;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -32,7 +31,7 @@ import tallygate.gateway.order.PaymentSummary.Movement;
 import tallygate.gateway.payment.Payment;
 import tallygate.gateway.payment.query.LedgerRow.Delivery;
 import tallygate.gateway.task.EffectKeys;
-import tallygate.gateway.task.PaymentInfo;
+import tallygate.gateway.task.PaymentFlag;
 import tallygate.gateway.task.TaskId;
 
 /** Completes some entries to the payments that they belong to. */

@@ -174,7 +174,8 @@ final class BookingTransaction {
     /** @param mayHaveHistory whether tasks of earlier versions may be missing from the ledger */
     List<TaskChange> plan(List<PaymentTask> given, boolean mayHaveHistory) throws SQLException {
         given.forEach(task -> tasks.put(task.id(), task));
-        if (mayHaveHistory || given.stream().anyMatch(task -> task.info().booking().isFromEarlierVersion())) {
+        if (mayHaveHistory
+                || given.stream().anyMatch(task -> task.info().booking().isFromEarlierVersion())) {
             addRelated(given);
         }
         Collection<Group> groups = groups();

@@ -106,7 +106,8 @@ public final class Corrections {
                         && (isSameEvent || other.event().id().equals(voidedWith))) {
                     store(session, other, other.info().booking().withVoided(false));
                 }
-            } else if (other.info().booking().isRestored() && (isSameEvent || named.fact().isSameMovement(other.fact()))) {
+            } else if (other.info().booking().isRestored()
+                    && (isSameEvent || named.fact().isSameMovement(other.fact()))) {
                 store(session, other, other.info().booking().withVoided(false));
             }
         }
@@ -150,7 +151,9 @@ public final class Corrections {
         return (locks ? rows.lock(List.of(id)) : rows.read(List.of(id)))
                 .stream()
                         .filter(task -> !task.info().booking().isFromEarlierVersion()
-                                || task.info().booking().needsBooking(task.fact().report().isPresent()))
+                                || task.info()
+                                        .booking()
+                                        .needsBooking(task.fact().report().isPresent()))
                         .findFirst();
     }
 

@@ -160,8 +160,8 @@ final class EntryEvidence {
 
     List<PaymentTask> carriers(EffectKey key) {
         return tasks.stream()
-                .filter(task ->
-                        task.info().booking().hasFinalAmount() && task.carriedKey().equals(Optional.of(key)))
+                .filter(task -> task.info().booking().hasFinalAmount()
+                        && task.carriedKey().equals(Optional.of(key)))
                 .toList();
     }
 

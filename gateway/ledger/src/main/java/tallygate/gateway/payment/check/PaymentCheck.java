@@ -193,7 +193,8 @@ public final class PaymentCheck {
         var facts = new FactSet(payment.facts());
         for (PaymentTask task : tasks) {
             // A held recovered event stays held in the ledger when its webhook comes and ends its task.
-            boolean isSuperseded = task.info().event().isRecovered() && task.info().booking().isSibling();
+            boolean isSuperseded =
+                    task.info().event().isRecovered() && task.info().booking().isSibling();
             if (!task.info().booking().isFromEarlierVersion() && !isSuperseded) {
                 facts.update(task, Payment.isRepetition(payment.members(), task));
             }

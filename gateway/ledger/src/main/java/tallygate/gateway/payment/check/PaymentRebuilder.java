@@ -258,9 +258,9 @@ public final class PaymentRebuilder {
                 .anyMatch(task ->
                         task.value() <= evidence.expiredThrough() && find(task).isEmpty());
         // Neither expired tasks nor those of earlier versions tell all that their entries were based on.
-        boolean trustsEntries =
-                (hasExpired || tasks.stream().anyMatch(task -> task.info().booking().isFromEarlierVersion()))
-                        && !EntryRules.enter(balance, entries).equals(entries);
+        boolean trustsEntries = (hasExpired
+                        || tasks.stream().anyMatch(task -> task.info().booking().isFromEarlierVersion()))
+                && !EntryRules.enter(balance, entries).equals(entries);
         for (Entry entry : EntryRules.standing(entries).values()) {
             Optional<Report> known = facts.stream()
                     .filter(fact -> fact.reports(entry.effect()))

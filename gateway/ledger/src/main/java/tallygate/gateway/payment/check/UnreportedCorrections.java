@@ -47,7 +47,8 @@ public final class UnreportedCorrections {
         List<DiscrepancyFinding> findings = new ArrayList<>();
         var rule = new PluginRule(payment);
         tasks.stream()
-                .filter(task -> task.info().route().forwardsOriginal() || task.info().event().isFollowUp())
+                .filter(task -> task.info().route().forwardsOriginal()
+                        || task.info().event().isFollowUp())
                 .collect(Collectors.groupingBy(PaymentTask::scope, TreeMap::new, Collectors.toList()))
                 .forEach((scope, own) -> {
                     List<Entry> entries = rule.entriesToLeave(

@@ -140,7 +140,8 @@ public final class ProviderAmounts {
     private static Optional<PaymentEvent> match(LeasedTask task, String transactionId, List<PaymentEvent> events) {
         List<PaymentEvent> priced = events.stream()
                 .filter(event -> event.amountMinor().orElse(-1) >= 0
-                        && isRunningTotal(event) == (task.payment().event().basis() == PaymentFacts.Basis.RUNNING_TOTAL))
+                        && isRunningTotal(event)
+                                == (task.payment().event().basis() == PaymentFacts.Basis.RUNNING_TOTAL))
                 .toList();
         Optional<String> key = Optional.of(EffectKeys.effect(task.effectKey()));
         return priced.stream()

@@ -161,7 +161,9 @@ public final class AdjustmentPlanner {
 
     /** There is no request of the provider that {@code format: original} could forward. */
     public static boolean isDelivered(HandBooking booking, PaymentTask task) {
-        return !task.info().route().isIgnored() && !booking.isInShop() && !task.info().route().forwardsOriginal();
+        return !task.info().route().isIgnored()
+                && !booking.isInShop()
+                && !task.info().route().forwardsOriginal();
     }
 
     /** The webhook may have come since the statement was reconciled, also as another stage or in a running total. */

@@ -12,7 +12,6 @@ import tallygate.gateway.ledger.Report;
 import tallygate.gateway.payment.Correction;
 import tallygate.gateway.payment.Payment;
 import tallygate.gateway.payment.PaymentTask;
-import tallygate.gateway.task.PaymentInfo;
 
 /** A hand booking while {@link HandPlanner} decides about it. It keeps an adjustment's row, fact and tasks in step. */
 final class HandDraft {
@@ -212,7 +211,11 @@ final class HandDraft {
             actions.change(
                     task,
                     info -> info.enteredAs(fact.ids(), effect, "")
-                            .event().asSeparateAmount().booking().withOrderOfPayment( effect.isEmpty() || info.booking().hasOrderOfPayment()));
+                            .event()
+                            .asSeparateAmount()
+                            .booking()
+                            .withOrderOfPayment(
+                                    effect.isEmpty() || info.booking().hasOrderOfPayment()));
         }
     }
 

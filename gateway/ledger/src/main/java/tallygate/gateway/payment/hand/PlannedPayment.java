@@ -102,7 +102,8 @@ public record PlannedPayment(Payment before, Payment after, List<PaymentTask> ta
     boolean isCorrecting() {
         return tasks.stream()
                         .anyMatch(task -> task.progress().status() == TaskStatus.PROCESSING
-                                && (task.fact().isAdjustment() || task.info().event().isFollowUp()))
+                                && (task.fact().isAdjustment()
+                                        || task.info().event().isFollowUp()))
                 || before.entries().stream()
                         .filter(Entry::isReversal)
                         .anyMatch(reversal -> before.carriers().stream()

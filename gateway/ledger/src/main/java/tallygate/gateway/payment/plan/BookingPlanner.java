@@ -185,8 +185,8 @@ public final class BookingPlanner {
     /** What an earlier version delivered must be entered first, or a correction would have nothing to reverse. */
     private boolean correctsHistory() {
         return tasks.stream()
-                        .anyMatch(task ->
-                                newTasks.contains(task.id()) && task.info().booking().isFromEarlierVersion())
+                        .anyMatch(task -> newTasks.contains(task.id())
+                                && task.info().booking().isFromEarlierVersion())
                 && (tasks.stream().anyMatch(PaymentTask::hasCorrection)
                         || facts.all().stream().anyMatch(Fact::isCorrectingCapture));
     }
@@ -361,7 +361,9 @@ public final class BookingPlanner {
     private void reportIfUnbooked(TaskDraft draft, BookingContext.Route settings) {
         // A void has ended the task, so after its undo nothing asks for a missing amount.
         boolean isRestored = draft.info().booking().isRestored() && draft.isCancelled();
-        if (!(draft.info().booking().awaitsBooking() || isRestored) || draft.info().route().isOnAdditionalRoute() || !admits(draft)) {
+        if (!(draft.info().booking().awaitsBooking() || isRestored)
+                || draft.info().route().isOnAdditionalRoute()
+                || !admits(draft)) {
             return;
         }
         // On other routes the carrier asks the provider for the amount first, and reports it if that fails.
@@ -564,7 +566,8 @@ public final class BookingPlanner {
         }
         Optional<PaymentTask> reporter = reporter(route, entry.effect())
                 .or(() -> tasks.stream()
-                        .filter(task -> !task.info().event().isFollowUp() && task.fact().reports(entry.effect()))
+                        .filter(task ->
+                                !task.info().event().isFollowUp() && task.fact().reports(entry.effect()))
                         .findFirst());
         boolean isFirst = purpose == FollowUp.Purpose.DELIVER
                 && (!entry.isCorrection()

@@ -3,14 +3,11 @@ package tallygate.gateway.payment.plan;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Predicate;
-import org.jspecify.annotations.Nullable;
 import tallygate.gateway.ledger.EffectKey;
 import tallygate.gateway.ledger.Entry;
 import tallygate.gateway.payment.FollowUp;
 import tallygate.gateway.payment.FollowUp.Purpose;
 import tallygate.gateway.payment.Payment;
-import tallygate.gateway.payment.PaymentTask;
 import tallygate.gateway.payment.TaskChange.Action;
 import tallygate.gateway.task.TaskId;
 import tallygate.gateway.task.TaskStatus;
@@ -43,99 +40,82 @@ final class CorrectionPlanner {
 
     private final List<Entry> leftToOperator = new ArrayList<>();
 
-    /** The entries about which an earlier booking has decided nothing for this route. */
-    private final List<Entry> undecided;
-
     CorrectionPlanner(BookingPlanner payment, RouteTasks route) {
         this.payment = payment;
         this.route = route;
-        this.undecided = payment.entries().stream()
-                .filter(entry -> !route.isDecided(entry.key()))
-                .toList();
     }
 
-    /**
-     * Keeps a webhook from a plugin if it names the order that an operator has taken its payment from. While an outdated
-     * webhook is being sent, nothing is reported yet, or it could arrive after the operator has corrected the shop.
-     */
-    void stopIfOutdated(TaskDraft draft) {
-        if (!route.isPlugin() || draft.info().route().isIgnored()) {
-            return;
-        }
-        String event = draft.fact.eventId();
-        if (draft.is(TaskStatus.PROCESSING) && payment.pluginRule().isOutdated(event)) {
-            draft.action = Action.RECHECK;
-            draft.fact.report().ifPresent(report -> waiting.add(report.effect()));
-        } else if (draft.task.isOpen() && payment.pluginRule().namesAnotherOrder(event)) {
-            draft.cancel();
-        }
-    }
-
-    /** Applies {@link PluginRule} once the carriers are chosen, also to entries that were forwarded before it applied. */
-    void leaveWhatNoWebhookSays() {
-        if (!route.isPlugin()) {
-            return;
-        }
-        List<PaymentTask> tasks = route.drafts.stream().map(draft -> draft.task).toList();
-        Predicate<PaymentTask> isCancelled = task ->
-                route.drafts.stream().anyMatch(draft -> draft.task.id().equals(task.id()) && draft.isCancelled());
-        List<Entry> missed = new ArrayList<>();
-        for (Entry entry :
-                payment.pluginRule().entriesToLeave(tasks, isCancelled, route::decision, payment.restoresEvent())) {
-            if (waitsForAttempt(entry.effect())) {
-                continue;
-            }
-            if (undecided.contains(entry)) {
-                leaveToOperator(entry);
-            } else {
-                route.leaveToOperator(entry.key());
-                missed.add(entry);
-            }
-        }
-        // The check may have reported these already, and a discrepancy that is resolved must not swallow a new entry.
-        if (!missed.isEmpty()) {
-            payment.reportUndelivered(route, missed);
-        }
+    /** What a route needs when one of its entries is reversed. */
+    private enum Remedy {
+        /** The entry is being sent. The payment is booked again when that attempt has ended. */
+        WAIT,
+        /** The receiver has certainly not applied the entry, so it gets neither the entry nor the reversal. */
+        WITHDRAW,
+        /** The reversal would tell the receiver nothing. */
+        SKIP,
+        /** The route cannot take the reversal, or it might hit the wrong order. */
+        LEAVE_TO_OPERATOR,
+        DELIVER
     }
 
     /** Plans a reversal that is new to the route. If the route never got the reversed entry, nothing is needed. */
     void reverse(Entry reversal) {
-        EffectKey reversed = EffectKey.parse(reversal.reverses());
-        if (!route.reachesReceiver(reversed) || (route.isPlugin() && waitsForAttempt(reversal.effect()))) {
+        EffectKey key = EffectKey.parse(reversal.reverses());
+        if (!route.reachesReceiver(key) || (route.isPlugin() && waitsForAttempt(reversal.effect()))) {
             return;
         }
-        TaskDraft carrier = route.carrier(reversed);
-        if (carrier != null && carrier.is(TaskStatus.PROCESSING)) {
-            carrier.action = Action.RECHECK;
-            waiting.add(reversal.effect());
-        } else if (carrier != null && (!carrier.mayBeApplied() || carrier.wasSentWithoutEffect())) {
-            withdraw(carrier, payment.entry(reversed));
-            route.setCarrier(reversal.key(), Optional.empty());
-        } else if (reversal.amount().minor() == 0 || needsNoReversal(reversal)) {
-            route.setCarrier(reversal.key(), Optional.empty());
-        } else if (route.isLeftToOperator(reversed)
-                || isOrderInDoubt(carrier, reversal)
-                || !takesWholeCorrection(reversal)) {
-            leaveToOperator(reversal);
-        } else {
-            if (carrier != null) {
-                ensureDelivered(carrier, payment.entry(reversed));
+        // Empty if the task has expired, or an operator was asked to book the entry.
+        Optional<TaskDraft> carrier = Optional.ofNullable(route.carrier(key));
+        switch (remedy(reversal, carrier)) {
+            case WAIT -> {
+                carrier.orElseThrow().action = Action.RECHECK;
+                waitForAttempt(reversal.effect());
             }
-            payment.deliver(Purpose.DELIVER, reversal, route, null);
+            case WITHDRAW -> {
+                withdraw(carrier.orElseThrow(), payment.entry(key));
+                route.setCarrier(reversal.key(), Optional.empty());
+            }
+            case SKIP -> route.setCarrier(reversal.key(), Optional.empty());
+            case LEAVE_TO_OPERATOR -> leaveToOperator(reversal);
+            case DELIVER -> {
+                carrier.ifPresent(task -> ensureDelivered(task, payment.entry(key)));
+                payment.deliver(Purpose.DELIVER, reversal, route, null);
+            }
         }
+    }
+
+    /** @param carrier the task of the reversed entry */
+    private Remedy remedy(Entry reversal, Optional<TaskDraft> carrier) {
+        if (carrier.filter(task -> task.is(TaskStatus.PROCESSING)).isPresent()) {
+            return Remedy.WAIT;
+        }
+        if (carrier.filter(task -> !task.mayBeApplied() || task.wasSentWithoutEffect())
+                .isPresent()) {
+            return Remedy.WITHDRAW;
+        }
+        if (reversal.amount().minor() == 0 || needsNoReversal(reversal)) {
+            return Remedy.SKIP;
+        }
+        boolean needsOperator = route.isLeftToOperator(EffectKey.parse(reversal.reverses()))
+                || carrier.filter(task -> isOrderInDoubt(task, reversal)).isPresent()
+                || !takesWholeCorrection(reversal);
+        return needsOperator ? Remedy.LEAVE_TO_OPERATOR : Remedy.DELIVER;
     }
 
     /**
      * Whether a person booked the movement in the receiver on another order than the reversal's, or on one that the
      * provider has not confirmed. The reversal could then take the money from the wrong order.
      */
-    private static boolean isOrderInDoubt(@Nullable TaskDraft carrier, Entry reversal) {
-        return carrier != null
-                && (carrier.info().ledger().byHand().isOrderInDoubt()
-                        || !List.of("", reversal.order()).contains(carrier.handOrder()));
+    private static boolean isOrderInDoubt(TaskDraft carrier, Entry reversal) {
+        String bookedOn = carrier.handOrder();
+        return carrier.info().ledger().byHand().isOrderInDoubt()
+                || (!bookedOn.isEmpty() && !bookedOn.equals(reversal.order()));
     }
 
-    /** The receiver has certainly not applied the entry, so neither it nor its reversal is delivered. */
+    /**
+     * A task that exists only for the entry is cancelled. An event's own task is freed, so that it can carry the
+     * replacement. An ended task then keeps the first entry's key taken, for the sake of older nodes.
+     */
     private void withdraw(TaskDraft carrier, Entry entry) {
         route.setCarrier(entry.key(), Optional.empty());
         if (carrier.info().event().isFollowUp() || carrier.info().route().isDeclinedBySelect()) {
@@ -200,6 +180,10 @@ final class CorrectionPlanner {
                 && !route.isPassive
                 && !(route.settings.isSaga() && hasReceived(entry.effect()))
                 && route.settings.selectsCorrection(entry);
+    }
+
+    void waitForAttempt(EffectKey effect) {
+        waiting.add(effect);
     }
 
     boolean waitsForAttempt(EffectKey effect) {

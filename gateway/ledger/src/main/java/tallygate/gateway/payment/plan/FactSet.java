@@ -92,7 +92,9 @@ public final class FactSet {
                 && task.progress().trigger() == PaymentTask.Trigger.RECHECK
                 && !task.isHeld();
         // Except for a forgery, whether an event is held or rejected is decided on its main route.
-        if (!known.isVoided() && (!isRepetition || isReleased) && !task.info().route().isOnAdditionalRoute()) {
+        if (!known.isVoided()
+                && (!isRepetition || isReleased)
+                && !task.info().route().isOnAdditionalRoute()) {
             Admission before = known.admission();
             fact = fact.with(new Admission(state(task, before.state()), before.carrierEvent()));
         }

@@ -139,8 +139,8 @@ public final class PluginRule {
     private static boolean isSettled(Optional<Carrier> carrier, List<PaymentTask> tasks) {
         return carrier.filter(own -> own.isLeftToOperator()
                         || tasks.stream()
-                                .anyMatch(task ->
-                                        task.info().event().isFollowUp() && own.task().equals(Optional.of(task.id()))))
+                                .anyMatch(task -> task.info().event().isFollowUp()
+                                        && own.task().equals(Optional.of(task.id()))))
                 .isPresent();
     }
 

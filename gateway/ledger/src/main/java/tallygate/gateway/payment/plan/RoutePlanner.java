@@ -18,18 +18,20 @@ final class RoutePlanner {
     private final BookingPlanner payment;
     private final RouteTasks route;
     private final CorrectionPlanner corrections;
+    private final PluginPlanner plugin;
     private final TaskScheduler scheduler;
 
     RoutePlanner(BookingPlanner payment, RouteTasks route) {
         this.payment = payment;
         this.route = route;
         this.corrections = new CorrectionPlanner(payment, route);
+        this.plugin = new PluginPlanner(payment, route, corrections);
         this.scheduler = new TaskScheduler(payment, route);
     }
 
     void plan() {
         route.drafts.forEach(this::stopIfVoided);
-        route.drafts.forEach(corrections::stopIfOutdated);
+        route.drafts.forEach(plugin::stopIfOutdated);
         // Reversals come first, because they can free a task for the entry that replaces the reversed one.
         for (Entry entry : payment.entries()) {
             if (entry.isReversal() && !route.isDecided(entry.key())) {
@@ -54,7 +56,7 @@ final class RoutePlanner {
                 reserveKey(position);
             }
         }
-        corrections.leaveWhatNoWebhookSays();
+        plugin.leaveWhatNoWebhookSays();
         route.drafts.forEach(scheduler::schedule);
         corrections.report();
     }
@@ -68,8 +70,8 @@ final class RoutePlanner {
             return;
         }
         boolean canGoOn = !draft.task.isHeld() && !draft.task.isSuspect() && !route.isPlugin();
-        boolean deliversEntry =
-                draft.isCarrier() && draft.info().booking().isBooked(draft.task.booking().amountMinor());
+        boolean deliversEntry = draft.isCarrier()
+                && draft.info().booking().isBooked(draft.task.booking().amountMinor());
         if (draft.is(TaskStatus.PROCESSING)) {
             draft.action = Action.RECHECK;
         } else if (draft.task.isOpen() && (!canGoOn || !deliversEntry || !draft.mayBeApplied())) {
@@ -80,8 +82,8 @@ final class RoutePlanner {
                 .report()
                 .map(Report::effect)
                 .filter(effect -> draft.isCancelled() && !draft.wasResolved() && route.carrier(effect) == draft)
-                .filter(effect ->
-                        payment.entriesOf(effect).isEmpty() && !draft.info().booking().isFromEarlierVersion())
+                .filter(effect -> payment.entriesOf(effect).isEmpty()
+                        && !draft.info().booking().isFromEarlierVersion())
                 .ifPresent(effect -> {
                     draft.releaseKey();
                     route.forget(effect);
@@ -207,7 +209,8 @@ final class RoutePlanner {
 
     /** A held or cancelled carrier must not swallow a genuine event for the same effect. */
     private TaskDraft replaceIfExcluded(TaskDraft carrier, String account, EffectKey key, EffectKey effect) {
-        boolean isExcluded = !carrier.info().event().isFollowUp() && !payment.admits(carrier) && !carrier.mayBeApplied();
+        boolean isExcluded =
+                !carrier.info().event().isFollowUp() && !payment.admits(carrier) && !carrier.mayBeApplied();
         TaskDraft free = isExcluded ? freeTask(effect) : null;
         if (free == null) {
             return carrier;

@@ -12,7 +12,6 @@ import tallygate.gateway.payment.PaymentTask.Trigger;
 import tallygate.gateway.payment.TaskChange;
 import tallygate.gateway.payment.TaskChange.Action;
 import tallygate.gateway.task.PaymentInfo;
-import tallygate.gateway.task.PaymentFlag;
 import tallygate.gateway.task.TaskId;
 import tallygate.gateway.task.TaskStatus;
 
@@ -96,7 +95,10 @@ final class TaskDraft {
             case COUNTED -> true;
             // An earlier version's task shows no rejection.
             case UNBOOKED -> !fact.isVoided() || task.info().booking().isVoided();
-            case VOIDED -> isCarrier() && info.booking().hasFinalAmount() && !info.booking().isFromEarlierVersion();
+            case VOIDED ->
+                isCarrier()
+                        && info.booking().hasFinalAmount()
+                        && !info.booking().isFromEarlierVersion();
         };
     }
 
@@ -142,7 +144,8 @@ final class TaskDraft {
     }
 
     /** The event goes out without its effect. */
-    void withholdEffect() { info = info.booking().withholdingEffect();
+    void withholdEffect() {
+        info = info.booking().withholdingEffect();
     }
 
     /** Ends the task for good, so that a later change of {@code select} does not bring it back either. */
@@ -205,7 +208,8 @@ final class TaskDraft {
 
     /** Shows on the task whether its event is voided, once the operators' corrections are booked. */
     void showVerdict(boolean isMovementVoided) {
-        boolean isShown = info.booking().isVoided() || (isMovementVoided && !info.booking().isFromEarlierVersion());
+        boolean isShown = info.booking().isVoided()
+                || (isMovementVoided && !info.booking().isFromEarlierVersion());
         info = info.booking().withVoided(fact.isVoided() && isShown);
     }
 
@@ -245,11 +249,12 @@ final class TaskDraft {
             booked = info.enteredAs(fact.ids(), info.ledger().effect(), info.reverses());
         }
         if (!order.equals(task.booking().order())) {
-            booked = booked.booking().withOrderOfPayment( !order.equals(fact.reference().order()));
+            booked = booked.booking()
+                    .withOrderOfPayment(!order.equals(fact.reference().order()));
         }
         // A held task is booked again when it is released, and a rejected one is recognised by the flag.
         boolean isRestored = past == Past.VOIDED && !fact.isVoided();
         boolean staysHeld = task.isHeld() && action == Action.KEEP;
-        return booked.booking().withAwaitsBooking( staysHeld || (task.isRejected() && !isRestored));
+        return booked.booking().withAwaitsBooking(staysHeld || (task.isRejected() && !isRestored));
     }
 }

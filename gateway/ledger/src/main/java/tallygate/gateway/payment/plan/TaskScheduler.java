@@ -139,7 +139,9 @@ final class TaskScheduler {
         if (hasOrder || route.isPassive || draft.fact.report().isEmpty()) {
             return Duration.ZERO;
         }
-        if (draft.isCarrier() && !draft.info().booking().hasFinalAmount() && !draft.info().booking().withholdsEffect()) {
+        if (draft.isCarrier()
+                && !draft.info().booking().hasFinalAmount()
+                && !draft.info().booking().withholdsEffect()) {
             // The provider's API may supply the order together with the amount.
             return Duration.ZERO;
         }

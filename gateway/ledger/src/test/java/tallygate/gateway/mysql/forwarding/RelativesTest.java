@@ -1,6 +1,5 @@
 package tallygate.gateway.mysql.forwarding;
 
-import tallygate.gateway.task.PaymentFlag;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.sql.Connection;
@@ -21,6 +20,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import tallygate.gateway.mysql.TestDatabases;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
 import tallygate.gateway.mysql.task.KnownRefusals;
+import tallygate.gateway.task.PaymentFlag;
 import tallygate.gateway.task.PaymentInfo;
 import tallygate.gateway.task.TaskId;
 import tallygate.gateway.task.TaskStatus;

@@ -1,6 +1,5 @@
 package tallygate.gateway.mysql.payment;
 
-import tallygate.gateway.task.PaymentFlag;
 import static org.assertj.core.api.Assertions.assertThat;
 import static tallygate.gateway.payment.EventBuilder.event;
 
@@ -27,7 +26,7 @@ import tallygate.gateway.payment.query.LedgerRow;
 import tallygate.gateway.task.LastOutcome;
 import tallygate.gateway.task.LeasedTask;
 import tallygate.gateway.task.NewTask;
-import tallygate.gateway.task.PaymentInfo;
+import tallygate.gateway.task.PaymentFlag;
 import tallygate.gateway.task.StoreException;
 import tallygate.gateway.task.TaskId;
 import tallygate.gateway.task.TaskStatus;

@@ -47,7 +47,8 @@ final class ListedEventRecovery {
         for (EventRouting.Routed task : target.routing().route(source, event, EventRouting.Origin.SINGLE)) {
             boolean isOriginal = task.payment().route().forwardsOriginal();
             // A receiver of envelopes adds up entries, in any order.
-            if (task.payment().route().isIgnored() || (!isOriginal && event.effect().isPresent())) {
+            if (task.payment().route().isIgnored()
+                    || (!isOriginal && event.effect().isPresent())) {
                 continue;
             }
             List<RelatedEvent> later = store.related(task).stream()

@@ -15,7 +15,6 @@ import tallygate.gateway.forwarding.OptionalNotices;
 import tallygate.gateway.reconcile.Account;
 import tallygate.gateway.task.ErrorCause;
 import tallygate.gateway.task.NewTask;
-import tallygate.gateway.task.PaymentFlag;
 import tallygate.gateway.task.RecoveredRequests;
 import tallygate.gateway.task.TaskId;
 import tallygate.gateway.task.intake.Insertion;

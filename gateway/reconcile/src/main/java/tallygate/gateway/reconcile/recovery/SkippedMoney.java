@@ -25,9 +25,12 @@ import tallygate.gateway.reconcile.recovery.SkippedStore.Interval;
 import tallygate.gateway.reconcile.recovery.SkippedStore.Movement;
 
 /**
- * Reports the movements of {@link SkippedStore} as one {@code before-switch} discrepancy per account. Either the shop
- * got those webhooks directly or they were lost, and only an operator can tell. If the operator resolves it at three
- * movements and a statement later shows a fourth, it reopens.
+ * Reports the payments and refunds between the gateway's first start and an account's opening, as one
+ * {@code before-switch} discrepancy. Example: the gateway starts on 1 May, and the shop switches its webhook URL on 4
+ * May. The shop has either had a payment of 2 May directly or lost it, and only an operator can tell which.
+ *
+ * <p>Resolving the discrepancy accepts the movements that it counted. If that was three, and a statement later shows a
+ * fourth, it reopens.
  */
 public final class SkippedMoney {
     private static final String KIND = DiscrepancyKind.BEFORE_SWITCH.code();
@@ -66,48 +69,67 @@ public final class SkippedMoney {
     public void report(Optional<Interval> interval, Consumer<DiscrepancyFinding> open) {
         List<Movement> movements = interval.map(this::movements).orElse(List.of());
         if (movements.isEmpty()) {
-            if (isOpen()) {
-                discrepancies.explain(
-                        source, REFERENCE, KIND, "no unknown movement is left between the first start and the opening");
-            }
+            resolve();
             return;
         }
         Optional<DiscrepancyRow> accepted = find().filter(DiscrepancyRow::isAccepted);
-        if (accepted.isPresent()) {
-            // Every sale adds a movement until the webhook URL is switched, so the operator is asked again only then.
-            if (interval.orElseThrow().awaitsSwitch()
-                    || !reportedFewerThan(movements.size(), accepted.get().finding())) {
-                return;
-            }
-            discrepancies.move(
-                    accepted.get().id(),
-                    accepted.get().version(),
-                    new DiscrepancyMove.Reopen("more movements were found since it was accepted"),
-                    DiscrepancyStore.RECONCILE);
+        if (accepted.isEmpty() || asksAgain(accepted.get(), interval.orElseThrow(), movements)) {
+            accepted.ifPresent(this::reopen);
+            open.accept(finding(interval.orElseThrow(), movements));
         }
-        open.accept(finding(interval.orElseThrow(), movements));
     }
 
-    /** Oldest first. A statement may have a listed movement under another id, so equal amounts count once too. */
+    private void resolve() {
+        if (isOpen()) {
+            discrepancies.explain(
+                    source, REFERENCE, KIND, "no unknown movement is left between the first start and the opening");
+        }
+    }
+
+    /** Every sale adds a movement until the webhook URL is switched, so the operator is asked again only after that. */
+    private static boolean asksAgain(DiscrepancyRow accepted, Interval interval, List<Movement> movements) {
+        return !interval.awaitsSwitch() && reportedFewerThan(movements.size(), accepted.finding());
+    }
+
+    private void reopen(DiscrepancyRow accepted) {
+        var move = new DiscrepancyMove.Reopen("more movements were found since it was accepted");
+        discrepancies.move(accepted.id(), accepted.version(), move, DiscrepancyStore.RECONCILE);
+    }
+
+    /** Those of the statements and of the provider's event list, each once, oldest first. */
     private List<Movement> movements(Interval interval) {
-        Map<String, Movement> listed = new LinkedHashMap<>();
-        store.listed(source, interval).forEach(movement -> listed.put(movement.effect(), movement));
+        List<Movement> listed = store.listed(source, interval);
         List<Movement> all = new ArrayList<>(store.rows(source, interval));
-        Map<Optional<Money>, Integer> unpaired = new HashMap<>();
-        for (Movement row : all) {
-            if (listed.remove(row.effect()) == null) {
-                unpaired.merge(row.amount(), 1, Integer::sum);
-            }
-        }
-        for (Movement movement : listed.values()) {
-            if (unpaired.merge(movement.amount(), -1, Integer::sum) < 0) {
-                all.add(movement);
-            }
-        }
+        all.addAll(onlyInEventList(listed, all));
         all.sort(Comparator.comparing(Movement::time).thenComparing(Movement::effect));
         return all;
     }
 
+    /**
+     * A statement row stands for the listed movement with its effect key. A statement may use another id, so each row that
+     * is left stands for one listed movement of the same amount.
+     */
+    private static List<Movement> onlyInEventList(List<Movement> listed, List<Movement> statementRows) {
+        Map<String, Movement> unpaired = new LinkedHashMap<>();
+        listed.forEach(movement -> unpaired.put(movement.effect(), movement));
+        List<Optional<Money>> spareAmounts = new ArrayList<>();
+        for (Movement row : statementRows) {
+            if (unpaired.remove(row.effect()) == null) {
+                spareAmounts.add(row.amount());
+            }
+        }
+        Map<Optional<Money>, Long> spare = spareAmounts.stream()
+                .collect(Collectors.groupingBy(amount -> amount, HashMap::new, Collectors.counting()));
+        List<Movement> only = new ArrayList<>();
+        for (Movement movement : unpaired.values()) {
+            if (spare.merge(movement.amount(), -1L, Long::sum) < 0) {
+                only.add(movement);
+            }
+        }
+        return only;
+    }
+
+    /** The count that an operator has accepted is stored only in the discrepancy's own text. */
     private static boolean reportedFewerThan(int count, DiscrepancyFinding finding) {
         Sentence sentence = finding.sentence();
         if (sentence.key().equals(MESSAGE)) {

@@ -1,0 +1,74 @@
+package tallygate.gateway.payment.plan;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Predicate;
+import tallygate.gateway.ledger.Entry;
+import tallygate.gateway.payment.PaymentTask;
+import tallygate.gateway.payment.TaskChange.Action;
+import tallygate.gateway.task.TaskStatus;
+
+/** Applies {@link PluginRule} to one route during a booking. It does nothing unless that has {@code format: original}. */
+final class PluginPlanner {
+    private final BookingPlanner payment;
+    private final RouteTasks route;
+    private final CorrectionPlanner corrections;
+
+    /** The entries about which an earlier booking has decided nothing for this route. */
+    private final List<Entry> undecided;
+
+    PluginPlanner(BookingPlanner payment, RouteTasks route, CorrectionPlanner corrections) {
+        this.payment = payment;
+        this.route = route;
+        this.corrections = corrections;
+        this.undecided = route.isPlugin()
+                ? payment.entries().stream()
+                        .filter(entry -> !route.isDecided(entry.key()))
+                        .toList()
+                : List.of();
+    }
+
+    /**
+     * Keeps a webhook from a plugin if it names the order that an operator has taken its payment from. While an outdated
+     * webhook is being sent, nothing is reported yet, or it could arrive after the operator has corrected the shop.
+     */
+    void stopIfOutdated(TaskDraft draft) {
+        if (!route.isPlugin() || draft.info().route().isIgnored()) {
+            return;
+        }
+        String event = draft.fact.eventId();
+        if (draft.is(TaskStatus.PROCESSING) && payment.pluginRule().isOutdated(event)) {
+            draft.action = Action.RECHECK;
+            draft.fact.report().ifPresent(report -> corrections.waitForAttempt(report.effect()));
+        } else if (draft.task.isOpen() && payment.pluginRule().namesAnotherOrder(event)) {
+            draft.cancel();
+        }
+    }
+
+    /** Applies {@link PluginRule} once the carriers are chosen, also to entries that were forwarded before it applied. */
+    void leaveWhatNoWebhookSays() {
+        if (!route.isPlugin()) {
+            return;
+        }
+        List<PaymentTask> tasks = route.drafts.stream().map(draft -> draft.task).toList();
+        Predicate<PaymentTask> isCancelled = task ->
+                route.drafts.stream().anyMatch(draft -> draft.task.id().equals(task.id()) && draft.isCancelled());
+        List<Entry> missed = new ArrayList<>();
+        for (Entry entry :
+                payment.pluginRule().entriesToLeave(tasks, isCancelled, route::decision, payment.restoresEvent())) {
+            if (corrections.waitsForAttempt(entry.effect())) {
+                continue;
+            }
+            if (undecided.contains(entry)) {
+                corrections.leaveToOperator(entry);
+            } else {
+                route.leaveToOperator(entry.key());
+                missed.add(entry);
+            }
+        }
+        // The check may have reported these already, and a discrepancy that is resolved must not swallow a new entry.
+        if (!missed.isEmpty()) {
+            payment.reportUndelivered(route, missed);
+        }
+    }
+}
