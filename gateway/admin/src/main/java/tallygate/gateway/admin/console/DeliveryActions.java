@@ -85,7 +85,6 @@ public final class DeliveryActions {
 
     /** A hold leaves the version as it is, but pages offer only its end during one. */
     private static boolean isOutdated(AdminRequest call, TaskRow task, String action) {
-
         return !TaskView.of(task).version().equals(call.requiredField("version"))
                 || (call.formPage().isPresent()
                         && DeliveryView.offersOnlyRelease(task) != action.matches("release|shop-has-it"));

@@ -56,7 +56,9 @@ public final class BookingUpdates {
         """, "?");
 
     private static final MultiRowSql MARK_WITHDRAWN = MultiRowSql.fineGrained(
-            "UPDATE async_task FORCE INDEX (PRIMARY) SET end_reason = {end.withdrawn} WHERE id IN ((…))", "?");
+            "UPDATE async_task FORCE INDEX (PRIMARY) SET end_reason = {end.withdrawn}, end_epoch = lease_epoch WHERE"
+                    + " id IN ((…))",
+            "?");
 
     private static final String HOLD = """
         UPDATE async_task
@@ -67,8 +69,8 @@ public final class BookingUpdates {
 
     private static final String ANSWER = """
         UPDATE async_task
-           SET status = ?, end_reason = ?, payment_flags = payment_flags & ~?, wait_reason = {wait.none}, last_error = NULL,
-               next_retry_time = UTC_TIMESTAMP(3), state_version = state_version + 1, %s
+           SET status = ?, end_reason = ?, end_epoch = lease_epoch, payment_flags = payment_flags & ~?, wait_reason = {wait.none},
+               last_error = NULL, next_retry_time = UTC_TIMESTAMP(3), state_version = state_version + 1, %s
          WHERE id = ? AND (status = {task.pending} OR status = {task.compensated} AND payment_flags & {flag.awaits_booking} <> 0)
         """.formatted(JdbcSession.TOUCH);
 

@@ -46,6 +46,7 @@ public final class OperatorUpdates {
         UPDATE async_task
            SET end_reason = CASE WHEN wait_reason = {wait.held} THEN {end.rejected}
                                  WHEN status = {task.failed} THEN {end.resolved} ELSE {end.cancelled} END,
+               end_epoch = lease_epoch,
                payment_flags = CASE WHEN wait_reason <> {wait.held} THEN payment_flags & ~{flag.awaits_booking}
                                     WHEN suspect = {suspicion.suspect} AND payment_flags & {flag.ledger} <> 0
                                          THEN payment_flags | {flag.awaits_booking}

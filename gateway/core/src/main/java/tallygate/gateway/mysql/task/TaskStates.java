@@ -31,10 +31,14 @@ public final class TaskStates {
     /** Begins the reason with which booking ends a task whose money is booked by hand. */
     static final String BOOKED_BY_HAND = "booked by hand: ";
 
-    /** A {@link TaskState.StoredEnd}. For a task that an earlier version has ended, its last audit entry tells. */
+    /**
+     * A {@link TaskState.StoredEnd}. For a task that an earlier version has ended, its last audit entry tells. Such a
+     * version leaves a stored reason when it reopens a task, but it starts a new epoch.
+     */
     static final String END_REASON = """
         CASE WHEN t.status <> {task.compensated} THEN NULL
-             WHEN t.end_reason IS NOT NULL OR t.payment_flags & ({flag.ignored} | {flag.awaits_booking}) <> 0 THEN t.end_reason
+             WHEN t.end_reason IS NOT NULL AND t.end_epoch = t.lease_epoch THEN t.end_reason
+             WHEN t.payment_flags & ({flag.ignored} | {flag.awaits_booking}) <> 0 THEN NULL
              ELSE (SELECT CASE WHEN a.actor = '%s' AND a.origin = '%s' AND a.reason = '%s' THEN {end.withdrawn}
                                WHEN a.action = 'task-settle' OR a.reason LIKE '%s%%' THEN {end.resolved}
                                WHEN a.before_state LIKE '%%wait_reason=HELD' THEN {end.rejected}

@@ -105,8 +105,9 @@ class TaskEventTest {
         """)
     void readsWhyAnEarlierVersionEndedATask(
             String actor, String origin, String action, String before, String reason, TaskState expected) {
-        store(TaskState.CANCELLED);
-        set("end_reason = NULL");
+        store(TaskState.WITHDRAWN);
+        // That version has reopened the task in between, and left the stored reason.
+        set("lease_epoch = lease_epoch + 1");
         run(session -> {
             AuditSql.write(
                     session,
@@ -170,10 +171,10 @@ class TaskEventTest {
                     case DELIVERED -> "status = 2";
                     case SUPPRESSED -> "status = 2, attempts = 0, lease_epoch = 0, last_outcome = 0, effect_of = 999";
                     case FAILED -> "status = 3";
-                    case RESOLVED -> "status = 4, end_reason = 1";
-                    case CANCELLED -> "status = 4, end_reason = 2";
+                    case RESOLVED -> "status = 4, end_reason = 1, end_epoch = 1";
+                    case CANCELLED -> "status = 4, end_reason = 2, end_epoch = 1";
                     case REJECTED -> "status = 4, payment_flags = payment_flags | 2097152";
-                    case WITHDRAWN -> "status = 4, end_reason = 4";
+                    case WITHDRAWN -> "status = 4, end_reason = 4, end_epoch = 1";
                     case IGNORED -> "status = 4, payment_flags = payment_flags | 2 | 268435456";
                 });
     }
