@@ -86,7 +86,6 @@ public record TaskRow(
 
     /** Whether it may be forged, and no operator has released, rejected or voided it yet. */
     public boolean awaitsVerdict() {
-
         boolean hasEndedWithoutMoney = status() == TaskStatus.COMPENSATED
                 && effectKey().isEmpty()
                 && payment().ledger().effect().isEmpty();

@@ -131,7 +131,7 @@ public record DeliveryView(
                     context.text(requiresApproval ? "order.resend-approval" : "order.same-key"),
                     requiresApproval));
         }
-        return actions;
+        return List.copyOf(actions);
     }
 
     /** Whether the task waits for a release: it is held, or a suspect whose release would let it run. */
