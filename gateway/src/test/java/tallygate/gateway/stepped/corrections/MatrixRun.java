@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import org.slf4j.LoggerFactory;
 import tallygate.gateway.stepped.SteppedGateway;
 import tallygate.gateway.stepped.corrections.Case.Subject;
 import tallygate.gateway.stepped.corrections.Snapshot.Delivery;
@@ -51,7 +52,7 @@ final class MatrixRun implements AutoCloseable {
                 if (play.story.isWrong()) {
                     wrong.add(line);
                 } else if (IS_VERBOSE) {
-                    System.out.println(line);
+                    LoggerFactory.getLogger(MatrixRun.class).warn("{}", line);
                 }
             }
             return wrong;
