@@ -32,6 +32,7 @@ import java.util.function.IntSupplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.slf4j.LoggerFactory;
 import tallygate.blackbox.StripeCallback;
 import tallygate.gateway.admin.Management;
 import tallygate.gateway.cli.TestCommands;
@@ -490,7 +491,7 @@ public final class SteppedGateway implements AutoCloseable {
             Thread.currentThread().interrupt();
         }
         if (deadlocks > 0) {
-            System.out.println("Outcome writes that lost a deadlock: " + deadlocks);
+            LoggerFactory.getLogger(SteppedGateway.class).warn("outcome writes that lost a deadlock: {}", deadlocks);
         }
         assertThat(deadlocks)
                 .as("outcome writes that lost a deadlock; has the order of locks changed?")
