@@ -20,6 +20,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import tallygate.gateway.audit.Actor;
 import tallygate.gateway.mysql.Numbers;
+import tallygate.gateway.mysql.discrepancy.MySqlDiscrepancyStore;
 import tallygate.gateway.mysql.encryption.PayloadKeys;
 import tallygate.gateway.mysql.encryption.WrappingKeys;
 import tallygate.gateway.mysql.jdbc.ConnectionFactory;
@@ -310,7 +311,8 @@ class LargeLedgerTest {
         gateway.execute("UPDATE payment SET state = 0x" + older + record);
 
         long before = rowsRead();
-        RebuildPreview preview = new MySqlLedgerCheckStore(connection).previewRebuild("shop:pi_Moved-A", "");
+        RebuildPreview preview = new MySqlLedgerCheckStore(connection, MySqlDiscrepancyStore::open)
+                .previewRebuild("shop:pi_Moved-A", "");
         long read = rowsRead() - before;
         // The other tests expect a ledger without corrections.
         gateway.execute("DELETE FROM ledger_entry WHERE payment_id = 'pi_Moved-A'");

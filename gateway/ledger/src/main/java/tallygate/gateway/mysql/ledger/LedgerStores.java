@@ -131,7 +131,7 @@ public class LedgerStores extends CoreStores {
     }
 
     public LedgerCheckStore ledgerCheck() {
-        return new MySqlLedgerCheckStore(pool);
+        return new MySqlLedgerCheckStore(pool, MySqlDiscrepancyStore::open);
     }
 
     public StuckEntryStore stuckEntries() {

@@ -7,7 +7,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Gatherers;
-import tallygate.gateway.mysql.discrepancy.MySqlDiscrepancyStore;
 import tallygate.gateway.mysql.jdbc.Transactor;
 import tallygate.gateway.mysql.task.LaneIds;
 import tallygate.gateway.payment.query.LedgerCheckStore;
@@ -41,9 +40,11 @@ public final class MySqlLedgerCheckStore implements LedgerCheckStore {
         """.formatted(LaneIds.BOOKING);
 
     private final Transactor database;
+    private final DiscrepancyWriter.Opener discrepancies;
 
-    public MySqlLedgerCheckStore(Transactor database) {
+    public MySqlLedgerCheckStore(Transactor database, DiscrepancyWriter.Opener discrepancies) {
         this.database = database;
+        this.discrepancies = discrepancies;
     }
 
     @Override
@@ -114,7 +115,7 @@ public final class MySqlLedgerCheckStore implements LedgerCheckStore {
         return database.transaction("check payment", session -> {
             var ledger = new LockedLedger(session, payment, order);
             Optional<Difference> damage = ledger.check();
-            return damage.isPresent() ? damage : ledger.reportCorrections(MySqlDiscrepancyStore::open);
+            return damage.isPresent() ? damage : ledger.reportCorrections(discrepancies);
         });
     }
 

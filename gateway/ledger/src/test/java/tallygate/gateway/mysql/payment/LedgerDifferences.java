@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import tallygate.callback.PaymentFacts.Mode;
 import tallygate.gateway.discrepancy.Sentence;
+import tallygate.gateway.mysql.discrepancy.MySqlDiscrepancyStore;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
 import tallygate.gateway.mysql.jdbc.Transactor;
 import tallygate.gateway.payment.query.LedgerCheckStore;
@@ -37,7 +38,7 @@ public final class LedgerDifferences {
                     }
                 }
             };
-            return in(new MySqlLedgerCheckStore(database)).stream()
+            return in(new MySqlLedgerCheckStore(database, MySqlDiscrepancyStore::open)).stream()
                     .map(found -> found.payment() + ": "
                             + Sentence.clauses(found.details()).english())
                     .toList();
