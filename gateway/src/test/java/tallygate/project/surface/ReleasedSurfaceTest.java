@@ -108,6 +108,7 @@ class ReleasedSurfaceTest {
     void aNewCauseIsStoredAsACode() throws Exception {
         List<String> withSentences = new ArrayList<>(Files.readAllLines(SNAPSHOTS.resolve("0.9.0.txt")));
         withSentences.addAll(Files.readAllLines(SNAPSHOTS.resolve("0.9.0-addendum.txt")));
+        withSentences.addAll(Files.readAllLines(SNAPSHOTS.resolve("0.10.0-addendum.txt")));
 
         assertThat(StoredSurface.causes())
                 .filteredOn(line -> !withSentences.contains(line))
