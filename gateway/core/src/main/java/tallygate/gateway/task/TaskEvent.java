@@ -52,7 +52,9 @@ public enum TaskEvent {
     /** The receiver reports that the latest attempt has failed, and a retry is left. */
     LATE_FAILURE(Cause.RECEIVER, move(List.of(PENDING, PROCESSING), PENDING)),
 
-    // Booking. It ends only a revocation's hold, which the next claim restores, or that of a copy whose webhook came
+    // Booking, which turns a payment's events into ledger entries and chooses the task that delivers each entry.
+    // It keeps most holds. It ends that of a recovered copy once the webhook has come, and that of a booked suspect,
+    // which the next claim holds again.
 
     /** The task is booked, and becomes due now or when the wait for its order ends. */
     SCHEDULE(Cause.BOOKING, move(List.of(PENDING, HELD), PENDING)),
@@ -62,7 +64,7 @@ public enum TaskEvent {
     SUPPRESS(Cause.BOOKING, move(List.of(PENDING, HELD), SUPPRESSED)),
     /** The route's {@code events} leave it out, or an operator has said that the shop has it. */
     IGNORE(Cause.BOOKING, move(List.of(PENDING, HELD), IGNORED)),
-    /** Its entry has got an order, or a reversal needs the entry to have arrived. It starts with all its retries. */
+    /** Its entry has got an order, or may be applied and must arrive before its reversal. It gets all its retries. */
     REOPEN(Cause.BOOKING, move(List.of(PENDING, HELD, DELIVERED, FAILED), PENDING)),
     /** Its entry was voided or moved. */
     WITHDRAW(
