@@ -20,7 +20,7 @@ public record StateChange(TaskId task, TaskStatus from, TaskStatus to, Actor act
                         .filter(state -> state.status() == from)
                         .flatMap(state -> event.after(state).stream())
                         .noneMatch(next -> next.status() == to)) {
-            throw new IllegalStateException(from + " -> " + to + " is not a legal transition for an operator");
+            throw new IllegalStateException(from + " -> " + to + " is not a legal transition");
         }
         if (reason.isBlank() || reason.length() > 1000) {
             throw new IllegalArgumentException("a reason has 1..1000 characters, got " + reason.length());
