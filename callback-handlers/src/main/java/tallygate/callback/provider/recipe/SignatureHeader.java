@@ -1,11 +1,12 @@
 package tallygate.callback.provider.recipe;
 
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.StringJoiner;
+import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import tallygate.callback.provider.read.UnreadableException;
@@ -89,16 +90,20 @@ record SignatureHeader(String name, String text, SignatureForm form, ParsedSigna
             String bare, SignatureForm.Shape.Match shape, String signature, Map<String, String> changed) {
         Map<String, String> groups = new HashMap<>(changed);
         groups.put("sig", signature);
-        return shape.pattern().matcher(bare).replaceAll(match -> {
-            var written = new StringBuilder(match.group());
-            groups.entrySet().stream()
-                    .filter(group -> match.start(group.getKey()) >= 0)
-                    .sorted(Comparator.comparingInt(group -> -match.start(group.getKey())))
-                    .forEach(group -> written.replace(
-                            match.start(group.getKey()) - match.start(),
-                            match.end(group.getKey()) - match.start(),
-                            group.getValue()));
-            return Matcher.quoteReplacement(written.toString());
-        });
+        // A group in a lookahead lies outside its match, so the positions are those in the whole text.
+        NavigableMap<Integer, Replacement> byStart = new TreeMap<>();
+        for (Matcher match = shape.pattern().matcher(bare); match.find(); ) {
+            for (Map.Entry<String, String> group : groups.entrySet()) {
+                if (match.start(group.getKey()) >= 0) {
+                    byStart.put(
+                            match.start(group.getKey()), new Replacement(match.end(group.getKey()), group.getValue()));
+                }
+            }
+        }
+        var written = new StringBuilder(bare);
+        byStart.descendingMap().forEach((start, group) -> written.replace(start, group.end(), group.text()));
+        return written.toString();
     }
+
+    private record Replacement(int end, String text) {}
 }

@@ -20,6 +20,7 @@ import tallygate.callback.provider.catalog.Providers;
 import tallygate.callback.provider.query.ApiQueries;
 import tallygate.callback.provider.recipe.ProviderNotes;
 import tallygate.gateway.cli.support.Terminal;
+import tallygate.gateway.cli.support.TrialCredentials;
 
 /**
  * The keys of a new endpoint: those that the user has supplied, and stand-ins for the required ones that are missing.

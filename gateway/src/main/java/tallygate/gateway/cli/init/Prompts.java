@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import tallygate.callback.provider.CredentialKey;
+import tallygate.gateway.cli.support.TrialCredentials;
 
 /** Asks the person at the terminal for what {@code init} lacks. Secrets are not echoed. */
 record Prompts(Console console) {

@@ -24,6 +24,7 @@ import tallygate.gateway.cli.support.ConfigFiles;
 import tallygate.gateway.cli.support.Distribution;
 import tallygate.gateway.cli.support.Secrets;
 import tallygate.gateway.cli.support.Terminal;
+import tallygate.gateway.cli.support.TrialCredentials;
 import tallygate.gateway.task.routing.EventSelector;
 
 /** The files that {@code init} writes: a configuration with one endpoint and route per provider, and its secrets. */

@@ -24,6 +24,7 @@ import tallygate.callback.provider.Judgement;
 import tallygate.callback.provider.SampleEvent;
 import tallygate.callback.provider.catalog.Providers;
 import tallygate.callback.provider.offline.SampleLifecycle;
+import tallygate.gateway.cli.support.TrialCredentials;
 import tallygate.project.Repository;
 import tallygate.signature.RawRequest;
 

@@ -1,4 +1,4 @@
-package tallygate.gateway.cli.init;
+package tallygate.gateway.cli.support;
 
 import java.security.SecureRandom;
 import java.time.Instant;
@@ -9,14 +9,13 @@ import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
 import tallygate.callback.provider.Binding;
 import tallygate.callback.provider.CredentialKey;
 import tallygate.callback.provider.CredentialKey.Kind;
 import tallygate.callback.provider.Credentials;
 import tallygate.callback.provider.ProviderDefinition;
 import tallygate.callback.provider.catalog.Providers;
-import tallygate.gateway.cli.support.KeyPairs;
-import tallygate.gateway.cli.support.Secrets;
 
 /**
  * Generated stand-ins for the credentials that a provider issues, so that an endpoint can be tried with {@code sign}
@@ -24,10 +23,24 @@ import tallygate.gateway.cli.support.Secrets;
  *
  * @param values blank if none was accepted, for the user to fill in
  */
-record TrialCredentials(Map<CredentialKey, String> values) {
-    static final String KEY_ID = "PUB_KEY_ID_0000000000000000000000000001";
+public record TrialCredentials(Map<CredentialKey, String> values) {
+    public static final String KEY_ID = "PUB_KEY_ID_0000000000000000000000000001";
 
-    static TrialCredentials generate(Providers providers, ProviderDefinition definition, SecureRandom random) {
+    public static TrialCredentials generate(Providers providers, ProviderDefinition definition, SecureRandom random) {
+        return generate(providers, definition, random, () -> CommonKeyPairs.ALL);
+    }
+
+    /** Quicker, because it tries only RSA for a provider that needs a key pair. */
+    public static TrialCredentials generateWithRsa(
+            Providers providers, ProviderDefinition definition, SecureRandom random) {
+        return generate(providers, definition, random, () -> List.of(RsaKeyPair.PAIR));
+    }
+
+    private static TrialCredentials generate(
+            Providers providers,
+            ProviderDefinition definition,
+            SecureRandom random,
+            Supplier<List<KeyPairs.PemPair>> common) {
         List<List<CredentialKey>> keySets = keySets(definition.keys());
         List<String> secrets = List.of(
                 Secrets.hex(random, 16),
@@ -36,7 +49,7 @@ record TrialCredentials(Map<CredentialKey, String> values) {
                 Base64.getEncoder().encodeToString(HexFormat.of().parseHex(Secrets.hex(random, 32))),
                 // WeChat's EncodingAESKey.
                 Secrets.hex(random, 22).substring(1));
-        List<KeyPairs.PemPair> pairs = keyPairs(definition, random);
+        List<KeyPairs.PemPair> pairs = keyPairs(definition, random, common);
         for (List<CredentialKey> keys : keySets) {
             for (KeyPairs.PemPair pair : pairs) {
                 for (String secret : secrets) {
@@ -54,7 +67,8 @@ record TrialCredentials(Map<CredentialKey, String> values) {
         return new TrialCredentials(blank);
     }
 
-    private static List<KeyPairs.PemPair> keyPairs(ProviderDefinition definition, SecureRandom random) {
+    private static List<KeyPairs.PemPair> keyPairs(
+            ProviderDefinition definition, SecureRandom random, Supplier<List<KeyPairs.PemPair>> common) {
         if (definition.keys().stream().noneMatch(TrialCredentials::isPublicKey)) {
             return List.of(new KeyPairs.PemPair("", ""));
         }
@@ -70,14 +84,18 @@ record TrialCredentials(Map<CredentialKey, String> values) {
                     List.of("1.2.840.113635.100.6.11.1", "1.2.840.113635.100.6.2.1"),
                     Instant.now()));
         }
-        return CommonKeyPairs.ALL;
+        return common.get();
     }
 
     /** Generated once for all endpoints of a command, because an RSA key takes about a second. */
+    private static final class RsaKeyPair {
+        static final KeyPairs.PemPair PAIR = KeyPairs.keyPair(new SecureRandom(), "RSA", 2048);
+    }
+
     private static final class CommonKeyPairs {
         private static final SecureRandom RANDOM = new SecureRandom();
         static final List<KeyPairs.PemPair> ALL = List.of(
-                KeyPairs.keyPair(RANDOM, "RSA", 2048),
+                RsaKeyPair.PAIR,
                 KeyPairs.keyPair(RANDOM, "EC", 256),
                 KeyPairs.keyPair(RANDOM, "Ed25519", 255),
                 KeyPairs.sm2KeyPair(RANDOM));
@@ -104,7 +122,7 @@ record TrialCredentials(Map<CredentialKey, String> values) {
         return sets;
     }
 
-    static boolean isPublicKey(CredentialKey key) {
+    public static boolean isPublicKey(CredentialKey key) {
         return key.kind() == Kind.PUBLIC_KEY || key.kind() == Kind.PUBLIC_KEYS_BY_ID || key.kind() == Kind.CERTIFICATE;
     }
 
@@ -119,7 +137,7 @@ record TrialCredentials(Map<CredentialKey, String> values) {
         };
     }
 
-    static Credentials credentials(Map<CredentialKey, String> values, Map<CredentialKey, String> ids) {
+    public static Credentials credentials(Map<CredentialKey, String> values, Map<CredentialKey, String> ids) {
         Map<String, Credentials.Value> byName = new HashMap<>();
         values.forEach((key, text) -> byName.put(
                 key.name(),
