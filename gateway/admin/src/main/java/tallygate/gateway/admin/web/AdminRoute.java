@@ -1,7 +1,6 @@
 package tallygate.gateway.admin.web;
 
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -251,27 +250,6 @@ public record AdminRoute(String method, String pattern, Access access, Doc doc, 
 
     public boolean isWrite() {
         return !method.equals("GET");
-    }
-
-    /** The path parameters; empty if the path does not match. */
-    Optional<Map<String, String>> match(String path) {
-        String[] wanted = pattern.split("/", -1);
-        String[] given = path.split("/", -1);
-        if (wanted.length != given.length) {
-            return Optional.empty();
-        }
-        Map<String, String> values = new HashMap<>();
-        for (int i = 0; i < wanted.length; i++) {
-            if (wanted[i].startsWith("{")) {
-                if (given[i].isEmpty()) {
-                    return Optional.empty();
-                }
-                values.put(wanted[i].substring(1, wanted[i].length() - 1), FormFields.segment(given[i]));
-            } else if (!wanted[i].equals(given[i])) {
-                return Optional.empty();
-            }
-        }
-        return Optional.of(values);
     }
 
     /** Names in the pattern, from left to right. */

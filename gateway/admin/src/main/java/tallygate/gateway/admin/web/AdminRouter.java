@@ -2,9 +2,9 @@ package tallygate.gateway.admin.web;
 
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import tallygate.gateway.http.codec.HttpReply;
@@ -13,7 +13,32 @@ import tallygate.signature.RawRequest;
 
 /** Matches requests to routes; literal paths win over patterns. */
 public final class AdminRouter {
-    private final List<AdminRoute> all;
+    /** Each request is matched several times, so the patterns are split once and grouped by their length. */
+    private final Map<Integer, List<Candidate>> bySegments = new HashMap<>();
+
+    private record Candidate(AdminRoute route, List<String> segments) {
+        boolean fits(String[] given) {
+            // From the end, because most routes start alike.
+            for (int i = given.length - 1; i >= 0; i--) {
+                String wanted = segments.get(i);
+                if (wanted.startsWith("{") ? given[i].isEmpty() : !wanted.equals(given[i])) {
+                    return false;
+                }
+            }
+            return true;
+        }
+
+        Map<String, String> values(String[] given) {
+            Map<String, String> values = new HashMap<>();
+            for (int i = 0; i < given.length; i++) {
+                String wanted = segments.get(i);
+                if (wanted.startsWith("{")) {
+                    values.put(wanted.substring(1, wanted.length() - 1), FormFields.segment(given[i]));
+                }
+            }
+            return values;
+        }
+    }
 
     /** @throws IllegalArgumentException when two have the same method and pattern */
     public AdminRouter(List<AdminRoute> routes) {
@@ -25,8 +50,9 @@ public final class AdminRouter {
             if (!seen.add(shape)) {
                 throw new IllegalArgumentException("duplicate route: " + shape);
             }
+            List<String> segments = List.of(route.pattern().split("/", -1));
+            bySegments.computeIfAbsent(segments.size(), _ -> new ArrayList<>()).add(new Candidate(route, segments));
         }
-        this.all = List.copyOf(sorted);
     }
 
     sealed interface Match {
@@ -65,13 +91,14 @@ public final class AdminRouter {
     Match match(String method, String path) {
         String asked = method.equals("HEAD") ? "GET" : method;
         Set<String> allowed = new TreeSet<>();
-        for (AdminRoute route : all) {
-            Optional<Map<String, String>> values = route.match(path);
-            if (values.isPresent() && route.method().equals(asked)) {
-                return new Match.Found(route, values.get());
-            }
-            if (values.isPresent()) {
-                allowed.add(route.method());
+        String[] given = path.split("/", -1);
+        for (Candidate candidate : bySegments.getOrDefault(given.length, List.of())) {
+            if (candidate.fits(given)) {
+                Map<String, String> values = candidate.values(given);
+                if (candidate.route().method().equals(asked)) {
+                    return new Match.Found(candidate.route(), values);
+                }
+                allowed.add(candidate.route().method());
             }
         }
         return allowed.isEmpty() ? new Match.Nothing() : new Match.OtherMethod(allowed);

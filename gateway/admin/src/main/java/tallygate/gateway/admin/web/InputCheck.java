@@ -77,10 +77,7 @@ public final class InputCheck {
         this.route = route;
         this.call = call;
         this.query = FormFields.read(call.request().query());
-        this.fields = route.doc()
-                .body()
-                .map(type -> List.of(type.getRecordComponents()))
-                .orElse(List.of());
+        this.fields = route.doc().body().map(JsonBody::fields).orElse(List.of());
         this.body = route.isWrite() ? fieldsOf(call.request().body()) : Map.of();
     }
 

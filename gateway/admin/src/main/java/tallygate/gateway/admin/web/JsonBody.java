@@ -35,7 +35,19 @@ final class JsonBody {
             Instant.class, ValueType.INSTANT,
             GivenTime.class, ValueType.TIME.filter(time -> !time.lacksOffset()));
 
+    /** Reflection makes new components at each call, and would parse their types and annotations again. */
+    private static final ClassValue<List<RecordComponent>> FIELDS = new ClassValue<>() {
+        @Override
+        protected List<RecordComponent> computeValue(Class<?> type) {
+            return List.of(type.getRecordComponents());
+        }
+    };
+
     private JsonBody() {}
+
+    static List<RecordComponent> fields(Class<?> type) {
+        return FIELDS.get(type);
+    }
 
     /**
      * A missing text or list that is not optional becomes null, which the action checks.
@@ -84,7 +96,7 @@ final class JsonBody {
         if (!json.hasToken(JsonToken.START_OBJECT)) {
             throw ProblemException.badRequest(name, "error.not-an-object");
         }
-        List<RecordComponent> fields = List.of(type.getRecordComponents());
+        List<RecordComponent> fields = fields(type);
         Map<String, Object> values = new HashMap<>();
         for (String given = json.nextFieldName(); given != null; given = json.nextFieldName()) {
             json.nextToken();

@@ -14,11 +14,13 @@ final class Synonyms {
 
     /** The name itself, then its synonyms. */
     static List<String> of(String name) {
-        return Stream.concat(
-                        Stream.of(name),
-                        GROUPS.stream().filter(group -> group.contains(name)).flatMap(List::stream))
-                .distinct()
-                .toList();
+        return GROUPS.stream()
+                .filter(group -> group.contains(name))
+                .findFirst()
+                .map(group -> Stream.concat(Stream.of(name), group.stream())
+                        .distinct()
+                        .toList())
+                .orElseGet(() -> List.of(name));
     }
 
     /** Many clients add {@code order=desc} to every list. That names no order. */

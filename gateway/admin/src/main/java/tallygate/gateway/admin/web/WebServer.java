@@ -13,6 +13,7 @@ import com.linecorp.armeria.server.Server;
 import com.linecorp.armeria.server.ServerBuilder;
 import com.linecorp.armeria.server.ServerTlsConfig;
 import com.linecorp.armeria.server.ServiceRequestContext;
+import io.micrometer.core.instrument.composite.CompositeMeterRegistry;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -85,6 +86,8 @@ public final class WebServer implements AutoCloseable {
                 .idleTimeout(IDLE_MAX)
                 .gracefulShutdownTimeoutMillis(0, 500)
                 .disableServerHeader()
+                // Armeria's own meters are not exported, and those of two servers would clash.
+                .meterRegistry(new CompositeMeterRegistry())
                 .errorHandler(new ServerErrorResponses(securityHeaders))
                 .serviceUnder("/", this::serve);
         tls.ifPresentOrElse(
