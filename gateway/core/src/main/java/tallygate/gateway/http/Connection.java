@@ -103,7 +103,7 @@ final class Connection {
             case LINGER -> deadlines.linger();
         };
         phase = next;
-        phaseStartedAt = loop.now();
+        phaseStartedAt = next == Phase.ANSWER ? loop.turnStartedAt() : loop.now();
         deadline = phaseStartedAt + limit.toNanos();
         bodyBytes = 0;
     }
@@ -111,6 +111,11 @@ final class Connection {
     /** True if no complete request head has arrived since the last response and no response is pending. */
     boolean isEvictable() {
         return writes == 0 && channel.isActive() && (phase == Phase.IDLE || phase == Phase.HEAD);
+    }
+
+    /** Whether the request has spent half of its time waiting for the event loop. */
+    boolean isLate() {
+        return loop.now() - phaseStartedAt > (deadline - phaseStartedAt) / 2;
     }
 
     long phaseStartedAt() {

@@ -177,6 +177,9 @@ public final class HttpListener implements AutoCloseable {
                 .group(loops.group())
                 .channel(transport.serverChannel())
                 .option(ChannelOption.SO_BACKLOG, config.loops().backlog())
+                .option(
+                        ChannelOption.RECVBUF_ALLOCATOR,
+                        new AcceptAll(config.loops().backlog()))
                 .option(ChannelOption.SO_REUSEADDR, true)
                 .childOption(ChannelOption.TCP_NODELAY, true)
                 .childOption(ChannelOption.SO_KEEPALIVE, true)

@@ -40,8 +40,11 @@ final class LoopState {
     private final List<Connection> connections = new ArrayList<>();
     private final Deque<Orphan> orphans = new ArrayDeque<>();
     private final UnusedConnections unused;
+    private boolean isInTurn;
     private long dateSecond = Long.MIN_VALUE;
     private AsciiString date = AsciiString.EMPTY_STRING;
+    private final Runnable endTurn = () -> isInTurn = false;
+    private long turnStartedAt;
     private volatile long tickedAt;
     private volatile long lagNanos;
 
@@ -71,6 +74,19 @@ final class LoopState {
 
     long now() {
         return nanos.getAsLong();
+    }
+
+    /**
+     * When the loop took the first of the requests that it is working through. All of them had arrived by then. The loop
+     * runs its tasks only after them, so a task ends the turn.
+     */
+    long turnStartedAt() {
+        if (!isInTurn) {
+            isInTurn = true;
+            turnStartedAt = now();
+            loop.execute(endTurn);
+        }
+        return turnStartedAt;
     }
 
     void add(Connection connection) {

@@ -65,6 +65,12 @@ final class RequestDispatchHandler extends ChannelInboundHandlerAdapter {
     }
 
     private void dispatch(RequestHead head, byte[] body) {
+        if (connection.isLate()) {
+            // Refusing is cheap, so the loop soon gets to its responses and deadlines again.
+            listener.bodyBytes().release(body.length);
+            reject(HttpRejection.ANSWER_TIMEOUT, Optional.of(head), false);
+            return;
+        }
         if (!listener.inFlight().tryAcquire(1, connection.config().requests().inFlight())) {
             listener.bodyBytes().release(body.length);
             reject(HttpRejection.IN_FLIGHT, Optional.of(head), false);
