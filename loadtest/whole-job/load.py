@@ -2,6 +2,7 @@
 import argparse
 import itertools
 import os
+import statistics
 import subprocess
 import sys
 import time
@@ -18,6 +19,7 @@ WARM_GAIN = 0.95  # a round that costs less CPU than this share of the best one 
 WARM_COMPILER_SHARE = 0.1  # of its CPU time; a JVM that compiles more is not warm, even if a round brings no gain
 FIRST_SENDING_SHARE = 0.1
 SENDING_SECONDS_MIN = 0.5
+FIRST_SECONDS = 20  # after a restart
 QUIET_SECONDS = 0.2  # twice the delay of nginx's log
 
 
@@ -104,7 +106,7 @@ def measure(servers: Servers, service: Service, label: str, amounts: dict[int, i
     # nginx writes its log with a delay.
     wait_until(lambda: servers.amount_booked(service) == service.amount_sent,
                lambda: f'{service.name}: the amount sent is {service.amount_sent}, but the receiver has {servers.amount_booked(service)}')
-    print(f'{label:11}{service.name:10}{sent / elapsed:7.0f} done/s {sent / sending:7.0f} ACK/s  ACK p99 {p99:4.0f} ms  '
+    print(f'{label:11}{service.name:12}{sent / elapsed:7.0f} done/s {sent / sending:7.0f} ACK/s  ACK p99 {p99:4.0f} ms  '
           f'CPU per event {cpu / sent * 1e6:.0f} µs ({compiler_share:.0%} JIT) + database {database_cpu / sent * 1e6:.0f} µs  sum {service.amount_sent} ok', flush=True)
     return Round(sent / elapsed, sent / sending, sent, cpu / sent, compiler_share)
 
@@ -119,6 +121,21 @@ def warm_up(service: Service, cold: Round, next_round: Callable[[int], Round], o
         if steady == options.warm_up:
             return last
     sys.exit(f'{service.name} is still gaining speed after {WARM_UP_ROUNDS_MAX} rounds')
+
+
+def after_restarts(gateways: list[Service], warm: dict[str, float], write: Callable[[Service, int], dict[int, int]],
+                   servers: Servers, options: argparse.Namespace) -> None:
+    """Restarts the gateways in turn, and measures each from the moment when it is ready."""
+    results: dict[str, list[tuple[float, float]]] = {gateway.name: [] for gateway in gateways}
+    for _ in range(options.restarts):
+        for gateway in gateways:
+            amounts = write(gateway, int(1.5 * FIRST_SECONDS * warm[gateway.name]))
+            ready = gateway.restart()
+            results[gateway.name].append((ready, measure(servers, gateway, 'restarted', amounts, FIRST_SECONDS).done_per_second))
+    for name, rounds in results.items():
+        if rounds:
+            ready, rate = map(statistics.median, zip(*rounds))
+            print(f'{name}: ready after {ready:.1f} s, then {rate:.0f}/s for {FIRST_SECONDS} s = {rate / warm[name]:.2f} x its warm rate')
 
 
 def request_count(rounds: list[Round], options: argparse.Namespace) -> int:

@@ -21,13 +21,14 @@ import costly
 import fixed_rate
 import guarantees
 import products
+import rolling
 import sagas
 import webhooks
-from load import Round, measure, request_count, warm_up, write_requests
+from load import Round, after_restarts, measure, request_count, warm_up, write_requests
 from servers import DRAIN_TIMEOUT_SECONDS, HERE, Servers, Service
 
 FIXED_RATE = {'latency': fixed_rate.latency, 'slow-receiver': fixed_rate.slow_receiver, 'slow-handler': fixed_rate.slow_handler,
-              'costly-requests': costly.beside_payments}
+              'costly-requests': costly.beside_payments, 'rolling-update': rolling.update}
 SAGAS = {'paid-sagas': sagas.from_webhooks, 'api-sagas': sagas.from_api}
 CHECKOUTS = {'paid-carts': checkouts.paid, 'expired-carts': checkouts.expired}
 RIVALS = {'node': 'Node', 'spring': 'Spring with db-scheduler', 'init': 'the route that init writes', 'aged': 'the aged database',
@@ -73,7 +74,7 @@ def configuration(servers: Servers, name: str, options: argparse.Namespace) -> s
     """The sections in which the gateways differ."""
     if name == 'init':
         return servers.init_route(name)
-    if name == 'original':
+    if name == 'original' or options.original:
         return servers.default_route(name, handler={'kind': 'http', 'url': servers.receiver_url(name), 'format': 'original'})
     if options.handler:
         return servers.handler_route(name, options.pool_size)
@@ -90,6 +91,9 @@ def throughput(servers: Servers, options: argparse.Namespace) -> None:
     if options.handler:
         servers.install_handlers()
     rivals = [start_rival(servers, name, scenario, options) for name in options.against if name in RIVALS]
+    if options.earlier:
+        servers.empty_schema('earlier')
+        rivals.append(servers.gateway('earlier', scenario.endpoint, configuration(servers, 'earlier', options), home=options.earlier))
     rivals += products.start(servers, options)
     if options.rounds == 0:
         return
@@ -126,18 +130,20 @@ def throughput(servers: Servers, options: argparse.Namespace) -> None:
         for name, other in ((name, rates[name]) for name in options.against if name in RIVALS):
             print(f'  {rate / other:.2f} x {RIVALS[name]} ({other:.0f}/s)' if name in ('node', 'spring')
                   else f'  {other / rate:.2f} x on {RIVALS[name]} ({other:.0f}/s)')
+        if options.earlier:
+            print(f"  {rate / rates['earlier']:.2f} x the earlier version ({rates['earlier']:.0f}/s)")
         products.report(rate, rates, options)
+    after_restarts([service for service in services if service.name in ('tallygate', 'earlier')], rates,
+                   lambda _, count: write_requests(lifecycles, count), servers, options)
     if options.restart:
         after_restart(servers, gateway, write_requests(lifecycles, request_count(rounds, options)), options.seconds)
 
 
 def after_restart(servers: Servers, gateway: Service, amounts: dict[int, int], seconds: float) -> None:
     """Sends new events to a gateway that has just started, restarts it, and sends the same events again."""
-    gateway.stop(signal.SIGTERM)
-    gateway.start()
+    gateway.restart()
     new = measure(servers, gateway, 'new', amounts, seconds)
-    gateway.stop(signal.SIGTERM)
-    gateway.start()
+    gateway.restart()
     repeated = measure(servers, gateway, 'duplicates', amounts, DRAIN_TIMEOUT_SECONDS, repeat=new.requests)
     print(f'Duplicates after a restart: {repeated.done_per_second / new.done_per_second:.2f} x new events done, '
           f'{repeated.acks_per_second / new.acks_per_second:.2f} x new events acknowledged')
@@ -157,7 +163,12 @@ def parse_options() -> argparse.Namespace:
     parser.add_argument('--expiry-seconds', type=int, default=60, help='the time over which the carts of expired-carts expire; 0 for all at once')
     parser.add_argument('--idle-seconds', type=int, default=60, help='how long to count the idle statements with and without carts; 0 skips that')
     parser.add_argument('--kinds', nargs='+', choices=brokers.HANDLERS, default=brokers.HANDLERS, help='the handlers that brokers measures')
-    parser.add_argument('--earlier', type=lambda text: Path(text).resolve(), help='for brokers, an earlier distribution that takes turns with this one')
+    parser.add_argument('--earlier', type=lambda text: Path(text).resolve(), help='for events, sagas and brokers, an earlier distribution that takes turns with this one')
+    parser.add_argument('--original', action='store_true', help='give the route format: original')
+    parser.add_argument('--restarts', type=int, default=0, help='finally restart each gateway so many times, and measure its first 20 s')
+    parser.add_argument('--rate', type=int, default=200, help='payments per second in rolling-update')
+    parser.add_argument('--settle-seconds', type=int, default=60, help='traffic before rolling-update; half as much follows it')
+    parser.add_argument('--busy', type=int, default=0, help='processes that compete for the CPU during rolling-update')
     parser.add_argument('--restart', action='store_true', help='finally compare duplicates with new events, each after a restart')
     parser.add_argument('--distant', action='store_true', help='add 1 ms to each database round trip and 3 ms to each disk sync')
     parser.add_argument('--connections', type=int, default=64, help='webhooks in flight')
@@ -183,7 +194,11 @@ def parse_options() -> argparse.Namespace:
         parser.error('--carts must be at least 2, --processes and --partitions at least 1, and --expiry-seconds at least 0')
     if products.chosen(options) and options.distant:
         parser.error('--distant delays only MariaDB, so it cannot be used against bullmq or restate')
+    if options.original and (options.handler or not is_stripe):
+        parser.error('--original takes Stripe events, and no --handler')
     if options.handler:
+        if options.earlier:
+            parser.error('--handler takes no --earlier; run that version with --home')
         if options.scenario not in ('stripe', 'wechatpay-v3') or set(options.against) - {'spring'}:
             parser.error('--handler takes stripe or wechatpay-v3, and no rival but spring')
     elif options.scenario in SAGAS:

@@ -13,6 +13,7 @@ from collections.abc import Callable, Sequence
 from contextlib import ExitStack, suppress
 from dataclasses import dataclass
 from pathlib import Path
+from urllib.parse import urlsplit
 from urllib.request import Request, urlopen
 
 import pymysql
@@ -46,6 +47,10 @@ class Service:
     def pid(self) -> int:
         assert self.process
         return self.process.pid
+
+    @property
+    def management_port(self) -> int:
+        return urlsplit(self.ready_url).port or 0
 
     def cpu_seconds(self) -> float:
         if self.nodes:
@@ -85,6 +90,13 @@ class Service:
             except OSError:
                 time.sleep(0.1)
         sys.exit(f'{self.name} did not start:\n{log.read_text()}')
+
+    def restart(self) -> float:
+        """Returns the seconds from the stop until it is ready."""
+        self.stop(signal.SIGTERM)
+        stopped = time.monotonic()
+        self.start()
+        return time.monotonic() - stopped
 
     def stop(self, how: signal.Signals = signal.SIGKILL) -> None:
         if self.process and self.process.poll() is None:
@@ -201,12 +213,14 @@ class Servers:
         return next(section for section in Path('written.yaml').read_text().split('\n\n') if section.startswith('routes:'))
 
     def gateway(self, name: str, endpoint: dict[str, object], routes: str, others: Sequence[dict[str, object]] = (),
-                schema: str = '', home: Path | None = None) -> Service:
+                schema: str = '', home: Path | None = None, is_behind_haproxy: bool = False) -> Service:
         """Starts a gateway, by default on the schema of that name. Its route is called stripe, as `init` calls it."""
         port, management = unused_port(), unused_port()
         self.sql.execute(f"GRANT ALL ON *.* TO {name} IDENTIFIED BY 'bench'")
+        proxy = {'proxy-protocol': 'required', 'trusted-proxies': ['127.0.0.1']} if is_behind_haproxy else {}
         sections = {
-            'server': {'callbacks': {'bind': f'127.0.0.1:{port}'}, 'management': {'bind': f'127.0.0.1:{management}'}, 'drain': {'delay': '0s'}},
+            'server': {'callbacks': {'bind': f'127.0.0.1:{port}', **proxy}, 'management': {'bind': f'127.0.0.1:{management}'},
+                       **({} if is_behind_haproxy else {'drain': {'delay': '0s'}})},
             'data-dir': name + '-data',
             'database': {'url': f'jdbc:mysql://127.0.0.1:{self.database.port}/{schema or name}', 'username': name, 'password': 'bench'},
             'endpoints': [{'name': 'shop', 'route': 'stripe', **each} for each in (endpoint, *others)]}
