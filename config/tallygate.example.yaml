@@ -51,7 +51,7 @@ server:
       operator-groups: [payments-oncall]
       finance-groups: [finance]
       viewer-groups: []
-  # warm-up: 5s                                # before /readyz passes; 0s in development mode
+  # warm-up: 9s                                # before /readyz passes; 0s in development mode
   drain:
     delay: 5s                                  # after SIGTERM: not ready, still accepting
     wait: 10s                                  # then wait for in-flight work

@@ -113,7 +113,7 @@ public record GatewayConfig(
 
     /** The time limit of the warm-up; with zero it ends at its first delivery. */
     public Duration warmUp() {
-        return server.warmUp().orElse(mode == Mode.PRODUCTION ? Duration.ofSeconds(5) : Duration.ZERO);
+        return server.warmUp().orElse(mode == Mode.PRODUCTION ? Duration.ofSeconds(9) : Duration.ZERO);
     }
 
     /** Returns the endpoint's main route. */

@@ -130,7 +130,7 @@ class DefaultsTest {
     @Test
     void onlyProductionModeWarmsUpByDefault() {
         String database = "database: { url: 'jdbc:mysql://db/tallygate', username: u, password: p }\n";
-        assertThat(Yaml.config(database).warmUp()).hasSeconds(5);
+        assertThat(Yaml.config(database).warmUp()).hasSeconds(9);
         assertThat(Yaml.config(database + "server: { warm-up: 0s }").warmUp()).isZero();
         assertThat(Yaml.config("mode: development").warmUp()).isZero();
         assertThat(Yaml.config("server: { warm-up: 2s }").warmUp()).hasSeconds(2);

@@ -409,7 +409,7 @@ public final class Gateway {
                                 WorkRouteFactory.of(config.routes(), tools, route -> inProcessHandler(route, config)),
                                 config,
                                 intake::endpoint,
-                                stores,
+                                ForwardingFactory.Stores.of(stores),
                                 runtime),
                         config,
                         bookingContext,

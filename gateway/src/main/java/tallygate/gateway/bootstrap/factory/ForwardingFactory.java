@@ -15,13 +15,18 @@ import tallygate.config.HttpHandlerConfig;
 import tallygate.config.ResignConfig;
 import tallygate.config.RouteConfig;
 import tallygate.config.SuccessConfig;
+import tallygate.gateway.discrepancy.DiscrepancyStore;
 import tallygate.gateway.forwarding.ForwardingHandler;
+import tallygate.gateway.forwarding.LateState;
 import tallygate.gateway.forwarding.LateStateHandler;
 import tallygate.gateway.forwarding.RefusalWatch;
 import tallygate.gateway.forwarding.RevokedSignatures;
+import tallygate.gateway.forwarding.StaleSignatures;
 import tallygate.gateway.ingest.endpoint.Endpoint;
 import tallygate.gateway.mysql.MySqlStores;
 import tallygate.gateway.runtime.RuntimeContext;
+import tallygate.gateway.task.LeasedTask;
+import tallygate.gateway.task.admin.AdminStore;
 import tallygate.gateway.worker.policy.WorkRoute;
 import tallygate.signature.SigningKey;
 import tallygate.signature.UnusableKeyException;
@@ -30,12 +35,23 @@ import tallygate.signature.UnusableKeyException;
 public final class ForwardingFactory {
     private ForwardingFactory() {}
 
+    /** What a forwarded webhook needs only if it is late, or lacks a current signature. */
+    public record Stores(
+            StaleSignatures staleSignatures,
+            Function<LeasedTask, Optional<LateState>> lateStates,
+            AdminStore tasks,
+            DiscrepancyStore discrepancies) {
+        public static Stores of(MySqlStores stores) {
+            return new Stores(stores.stuckEntries(), stores.lateStates(), stores.admin(), stores.discrepancies());
+        }
+    }
+
     /** @param endpoints the endpoints in force at each call, with their downloaded certificates */
     public static List<WorkRoute> wrap(
             List<WorkRoute> routes,
             GatewayConfig config,
             Function<String, Optional<Endpoint>> endpoints,
-            MySqlStores stores,
+            Stores stores,
             RuntimeContext runtime) {
         Function<String, Optional<ForwardingHandler.Source>> sources = name -> endpoints
                 .apply(name)
@@ -58,11 +74,11 @@ public final class ForwardingFactory {
                             sender,
                             signing(http.resign()),
                             sources,
-                            stores.stuckEntries(),
+                            stores.staleSignatures(),
                             new RevokedSignatures(stores.discrepancies()),
                             runtime.clock());
                     return route.withHandler(
-                            new LateStateHandler(handler, stores.lateStates(), stores.admin(), stores.discrepancies()));
+                            new LateStateHandler(handler, stores.lateStates(), stores.tasks(), stores.discrepancies()));
                 })
                 .toList();
     }

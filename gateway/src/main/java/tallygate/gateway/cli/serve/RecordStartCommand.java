@@ -32,6 +32,7 @@ import tallygate.gateway.cli.support.BaseCommand;
 import tallygate.gateway.cli.support.Exit;
 import tallygate.gateway.cli.support.StripeSigner;
 import tallygate.gateway.cli.warmup.WarmUp;
+import tallygate.gateway.cli.warmup.WarmUpPlan;
 import tallygate.gateway.embedded.FreePorts;
 import tallygate.gateway.embedded.Trees;
 import tallygate.gateway.runtime.RuntimeContext;
@@ -44,7 +45,7 @@ import tallygate.gateway.runtime.RuntimeContext;
 public final class RecordStartCommand extends BaseCommand implements Callable<Integer> {
     private static final String SECRET = "whsec_record0123456789abcdef";
     private static final Duration START_MAX = Duration.ofMinutes(2);
-    private static final Duration TRAINING = Duration.ofSeconds(5);
+    private static final Duration TRAINING = Duration.ofSeconds(10);
     private static final Clock CLOCK = Clock.systemUTC();
     private static final List<String> PAGES = List.of("/readyz", "/metrics", "/", "/login", "/api/v1/openapi.json");
 
@@ -109,7 +110,7 @@ public final class RecordStartCommand extends BaseCommand implements Callable<In
             return fail(Exit.UNAVAILABLE, message("record-start.failed"));
         }
         new WarmUp(new RuntimeContext(CLOCK, System::nanoTime, new SecureRandom(), new SimpleMeterRegistry()))
-                .run(TRAINING, () -> false);
+                .run(WarmUpPlan.GENERAL, TRAINING, () -> false);
         loadDatabaseClasses();
         return Exit.OK;
     }

@@ -56,6 +56,7 @@ import tallygate.gateway.cli.support.ManagementToken;
 import tallygate.gateway.cli.support.StartProgress;
 import tallygate.gateway.cli.support.Terminal;
 import tallygate.gateway.cli.warmup.WarmUp;
+import tallygate.gateway.cli.warmup.WarmUpPlan;
 import tallygate.gateway.embedded.DataDirLock;
 import tallygate.gateway.embedded.EmbeddedException;
 import tallygate.gateway.mysql.MySqlStores;
@@ -230,6 +231,7 @@ final class ServerRunner {
                 // Real webhooks warm the JVM up as well, and must not compete with generated ones.
                 new WarmUp(runtime)
                         .run(
+                                WarmUpPlan.of(loaded.config()),
                                 loaded.config().warmUp(),
                                 () -> stopRequested.getCount() == 0
                                         || gateway.intake().hasAcknowledgedAny());

@@ -19,10 +19,10 @@ import tallygate.gateway.task.TaskIds;
 import tallygate.gateway.task.intake.HandOver;
 
 /** Books each batch of generated events as if its payments were new, and keeps nothing. */
-record DiscardingLedger(TaskIds ids) implements BookingStore {
+record DiscardingLedger(TaskIds ids, BookingContext context) implements BookingStore {
     /** Books on intake's thread. */
-    static HandOver before(HandOver worker, Duration lease, RuntimeContext runtime) {
-        var store = new DiscardingLedger(new TaskIds(1, 0, runtime.clock()));
+    static HandOver before(HandOver worker, BookingContext context, Duration lease, RuntimeContext runtime) {
+        var store = new DiscardingLedger(new TaskIds(1, 0, runtime.clock()), context);
         var booker = new Booker(store, store, new Booker.Delivery(worker, 1, lease), runtime);
         return new BookingHandOver(worker, tasks -> {
             synchronized (booker) {
@@ -41,10 +41,11 @@ record DiscardingLedger(TaskIds ids) implements BookingStore {
         }
         List<TaskChange> handedOver = new ArrayList<>();
         for (List<PaymentTask> own : payments.values()) {
-            for (TaskChange change : new BookingPlanner(Payment.EMPTY, own, BookingContext.NONE, ids::next)
+            for (TaskChange change : new BookingPlanner(Payment.EMPTY, own, context, ids::next)
                     .plan()
                     .changes()) {
-                if (change.action() == TaskChange.Action.DELIVER && lease.reserve(change, false)) {
+                boolean isInOrder = change.booking().info().route().forwardsOriginal();
+                if (change.action() == TaskChange.Action.DELIVER && lease.reserve(change, isInOrder)) {
                     handedOver.add(change);
                 }
             }

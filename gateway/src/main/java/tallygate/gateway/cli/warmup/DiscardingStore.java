@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.Set;
 import tallygate.callback.handler.LateResults;
 import tallygate.gateway.audit.Actor;
+import tallygate.gateway.forwarding.StaleSignatures;
 import tallygate.gateway.task.Lease;
 import tallygate.gateway.task.LeasedTask;
 import tallygate.gateway.task.NewTask;
@@ -22,7 +23,7 @@ import tallygate.gateway.task.work.WorkStore;
 import tallygate.signature.Reason;
 
 /** Reports every write as successful and keeps nothing. Only generated webhooks may ever reach it. */
-final class DiscardingStore implements IntakeStore, WorkStore, RejectedStore {
+final class DiscardingStore implements IntakeStore, WorkStore, RejectedStore, StaleSignatures {
     @Override
     public List<Insertion> insert(List<NewTask> batch, long owner, Duration lease) {
         return batch.stream()
@@ -110,6 +111,12 @@ final class DiscardingStore implements IntakeStore, WorkStore, RejectedStore {
     public boolean markVerifiedAgain(long id, String result, Actor actor) {
         return false;
     }
+
+    @Override
+    public void add(TaskId task) {}
+
+    @Override
+    public void remove(TaskId task, String account) {}
 
     @Override
     public int purge(int limit) {

@@ -4,54 +4,77 @@ import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.URI;
 import java.nio.file.Path;
-import java.security.SecureRandom;
 import java.time.Duration;
-import java.util.Base64;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.StringJoiner;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import tallygate.callback.handler.HandlerTools;
+import tallygate.callback.outbound.HttpTarget;
+import tallygate.callback.provider.BoundProvider;
 import tallygate.callback.provider.catalog.Providers;
 import tallygate.config.GatewayConfig;
 import tallygate.config.Loading;
+import tallygate.config.SagaHandlerConfig;
+import tallygate.gateway.bootstrap.factory.ConfiguredBookingContext;
 import tallygate.gateway.bootstrap.factory.EndpointBindings;
 import tallygate.gateway.bootstrap.factory.EndpointFactory;
+import tallygate.gateway.bootstrap.factory.ForwardingFactory;
 import tallygate.gateway.bootstrap.factory.WorkRouteFactory;
+import tallygate.gateway.discrepancy.DiscrepancyStore;
 import tallygate.gateway.http.HttpListener;
 import tallygate.gateway.http.ListenerConfig;
 import tallygate.gateway.http.RequestHandler;
 import tallygate.gateway.http.codec.HttpReply;
 import tallygate.gateway.ingest.CallbackIntake;
 import tallygate.gateway.ingest.commit.NodeIdentity;
+import tallygate.gateway.ingest.endpoint.EndpointTable;
 import tallygate.gateway.ingest.rejection.CertificateRequests;
 import tallygate.gateway.runtime.RuntimeContext;
 import tallygate.gateway.runtime.TimeLeft;
 import tallygate.gateway.task.TaskIds;
+import tallygate.gateway.task.admin.AdminStore;
 import tallygate.gateway.task.intake.DuplicateStore;
 import tallygate.gateway.worker.Worker;
 import tallygate.gateway.worker.policy.WorkConfig;
+import tallygate.gateway.worker.policy.WorkRoute;
 
 /**
- * Runs generated webhooks through a private listener, intake, ledger and worker, so that the JVM loads and compiles
- * that code before the providers' retries arrive. It has its own secret, metrics and loopback receiver, and is given
- * neither the database nor the operator's configuration, so it cannot store or deliver anything.
+ * Runs generated webhooks and sagas through a private listener, intake, ledger and workers, so that the JVM loads and
+ * compiles that code before the providers' retries arrive. It has its own keys, metrics and loopback receiver, and is
+ * given neither the database nor the operator's configuration, so it cannot store or deliver anything.
  */
 public final class WarmUp {
     private static final Logger log = LoggerFactory.getLogger(WarmUp.class);
 
-    /** Several times the calls after which the JIT compiler optimises a method. */
+    /** For each flow. Several times the calls after which the JIT compiler optimises a method. */
     private static final int DELIVERIES_MAX = 50_000;
 
     private static final int CONNECTIONS = 32;
     private static final Duration FIRST_DELIVERY_MAX = Duration.ofSeconds(20);
     private static final Duration DRAIN_TIMEOUT = Duration.ofSeconds(1);
+    private static final InetSocketAddress LOOPBACK = new InetSocketAddress(InetAddress.ofLiteral("127.0.0.1"), 0);
 
     private final RuntimeContext runtime;
-    private final AtomicInteger deliveries = new AtomicInteger();
+    private final DiscardingStore store = new DiscardingStore();
+    private final Map<String, AtomicInteger> deliveries = new ConcurrentHashMap<>();
+    private final AtomicInteger total = new AtomicInteger();
+
+    /** A flow's endpoint and route, which both have this name. */
+    private record Lane(String name, TrialProvider provider, WarmUpPlan.Target target) {}
 
     /** @param shared only its clocks and randomness are used */
     public WarmUp(RuntimeContext shared) {
@@ -62,27 +85,23 @@ public final class WarmUp {
     /**
      * Returns once {@code shouldStop} is true, or after about {@code limit} and at least one delivery: loading the
      * classes takes the first webhook most of its deadline on a busy machine. A failure is only logged.
+     *
+     * @param limit with zero, one Stripe payment is run instead of the plan
      */
-    public void run(Duration limit, BooleanSupplier shouldStop) throws InterruptedException {
+    public void run(WarmUpPlan plan, Duration limit, BooleanSupplier shouldStop) throws InterruptedException {
         if (shouldStop.getAsBoolean()) {
             return;
         }
         var left = new TimeLeft(runtime.nanos(), limit);
         var leftForFirst = new TimeLeft(runtime.nanos(), limit.plus(FIRST_DELIVERY_MAX));
-        RequestHandler acceptAll = (_, reply) -> {
-            deliveries.incrementAndGet();
-            reply.send(HttpReply.empty(200));
-        };
-        try (HttpListener receiver = listen("warm-up-receiver", acceptAll)) {
+        try {
             runPipeline(
-                    receiver.boundAddress().getPort(),
+                    limit.isZero() ? WarmUpPlan.MINIMAL : plan,
                     limit.isZero() ? 1 : CONNECTIONS,
-                    () -> !(deliveries.get() == 0 ? leftForFirst : left)
-                                    .remaining()
-                                    .isPositive()
-                            || deliveries.get() >= DELIVERIES_MAX
+                    () -> !(total.get() == 0 ? leftForFirst : left).remaining().isPositive()
+                            || total.get() >= DELIVERIES_MAX * Math.max(1, deliveries.size())
                             || shouldStop.getAsBoolean());
-            log.info("events={} warm-up finished", deliveries.get());
+            log.info("events={} warm-up finished: {}", total.get(), new TreeMap<>(deliveries));
         } catch (RuntimeException e) {
             log.warn("Warm-up failed; the first webhooks will be slower", e);
         } finally {
@@ -90,30 +109,112 @@ public final class WarmUp {
         }
     }
 
-    private void runPipeline(int receiverPort, int connections, BooleanSupplier isDone) throws InterruptedException {
-        byte[] key = new byte[24];
-        new SecureRandom().nextBytes(key);
-        String secret = "whsec_" + Base64.getEncoder().encodeToString(key);
-        GatewayConfig config = config(secret, receiverPort);
-        var store = new DiscardingStore();
-        Worker worker = worker(config, store);
-        CallbackIntake intake = intake(config, store, worker);
+    /** How many requests the private receiver got of a flow; all saga steps count as {@code steps}. */
+    int deliveries(String flow) {
+        return deliveries.getOrDefault(flow, new AtomicInteger()).get();
+    }
+
+    private void runPipeline(WarmUpPlan plan, int connections, BooleanSupplier isDone) throws InterruptedException {
+        Map<String, Lane> lanes = lanes(plan);
+        try (HttpListener receiver = listen("warm-up-receiver", receiver(lanes))) {
+            GatewayConfig config =
+                    config(lanes.values(), receiver.boundAddress().getPort());
+            Optional<WarmUpSagas> sagas =
+                    plan.runsSagas() ? Optional.of(new WarmUpSagas(config, LOOPBACK, runtime)) : Optional.empty();
+            try {
+                send(config, lanes, sagas, plan.usesSagaApi(), connections, isDone);
+            } finally {
+                if (sagas.isPresent()) {
+                    sagas.get().drain(DRAIN_TIMEOUT);
+                }
+            }
+        }
+    }
+
+    private Map<String, Lane> lanes(WarmUpPlan plan) {
+        Map<String, TrialProvider> providers = new HashMap<>();
+        Map<String, Lane> lanes = new LinkedHashMap<>();
+        for (WarmUpPlan.Flow flow : plan.flows()) {
+            TrialProvider provider = providers.computeIfAbsent(
+                    flow.provider(),
+                    name -> TrialProvider.of(name, runtime.clock().instant()));
+            String name = provider.name() + "-" + flow.target().name().toLowerCase(Locale.ROOT);
+            lanes.put(name, new Lane(name, provider, flow.target()));
+        }
+        return lanes;
+    }
+
+    private RequestHandler receiver(Map<String, Lane> lanes) {
+        return (request, reply) -> {
+            String name = request.path().split("/", 3)[1];
+            deliveries.computeIfAbsent(name, _ -> new AtomicInteger()).incrementAndGet();
+            total.incrementAndGet();
+            Lane lane = lanes.get(name);
+            reply.send(
+                    lane != null && lane.target() == WarmUpPlan.Target.ORIGINAL
+                            ? lane.provider().success()
+                            : HttpReply.empty(200));
+        };
+    }
+
+    private void send(
+            GatewayConfig config,
+            Map<String, Lane> lanes,
+            Optional<WarmUpSagas> sagas,
+            boolean usesSagaApi,
+            int connections,
+            BooleanSupplier isDone)
+            throws InterruptedException {
+        Map<String, BoundProvider> bound = new HashMap<>();
+        lanes.forEach((name, lane) -> bound.put(name, lane.provider().bound()));
+        var bindings = new EndpointBindings(bound, Map.of(), Providers.builtIn());
+        EndpointTable endpoints = EndpointFactory.table(config, bindings);
+        Worker worker = worker(config, endpoints, sagas);
+        CallbackIntake intake = intake(config, endpoints, bindings, worker);
         try (HttpListener listener = listen("warm-up", intake)) {
             worker.start();
             intake.start();
-            new WarmUpSender(listener.boundAddress().getPort(), secret, runtime).sendUntil(connections, isDone);
+            List<WarmUpSender.Source> sources = new ArrayList<>();
+            String url = "http://127.0.0.1:" + listener.boundAddress().getPort() + "/callbacks/";
+            lanes.forEach((name, lane) -> sources.add(
+                    lane.provider().webhooks(HttpTarget.of(URI.create(url + name)), intake::databaseChanged, runtime)));
+            sagas.filter(_ -> usesSagaApi).map(WarmUpSagas::apiCalls).ifPresent(sources::add);
+            new WarmUpSender(sources, runtime).sendUntil(connections, isDone);
         } finally {
             intake.drain(DRAIN_TIMEOUT);
             worker.drain(DRAIN_TIMEOUT);
         }
     }
 
-    private static GatewayConfig config(String secret, int receiverPort) {
+    private static GatewayConfig config(Collection<Lane> lanes, int receiverPort) {
+        String receiver = "secret: whsec_%s, url: http://127.0.0.1:%s/".formatted("A".repeat(32), receiverPort);
+        var endpoints = new StringJoiner(", ");
+        var routes = new StringJoiner(", ");
+        for (Lane lane : lanes) {
+            endpoints.add("{ name: %1$s, provider: %2$s, route: %1$s }"
+                    .formatted(lane.name(), lane.provider().name()));
+            routes.add(lane.name() + ": "
+                    + switch (lane.target()) {
+                        case ENVELOPE -> "{ handler: { kind: http, " + receiver + lane.name() + " } }";
+                        case ORIGINAL ->
+                            "{ handler: { kind: http, format: original, " + receiver + lane.name() + " } }";
+                        case SAGA ->
+                            "{ events: [effect:paid], handler: { kind: saga, saga: " + WarmUpSagas.NAME + " } }";
+                    });
+        }
         String yaml = """
-            endpoints: [{ name: warm-up, provider: stripe, secrets: ["%1$s"], route: warm-up }]
-            routes: { warm-up: { handler: { kind: http, url: "http://127.0.0.1:%2$d/", secret: "%1$s" } } }
+            endpoints: [%s]
+            routes: { %s }
             dedup: { cache-bytes: 1MiB }
-            """.formatted(secret, receiverPort);
+            sagas:
+              participants: { shop: { %ssteps } }
+              definitions:
+                %s:
+                  steps:
+                    - { name: order, participant: shop, action: /order, compensation: /order/undo }
+                    - { name: stock, participant: shop, action: /stock, compensation: /stock/undo }
+                    - { name: ship, participant: shop, action: /ship, compensation: /ship/undo }
+            """.formatted(endpoints, routes, receiver, WarmUpSagas.NAME);
         return switch (GatewayConfig.parse(yaml, Path.of("."), Map.of())) {
             case Loading.Loaded loaded -> loaded.config();
             case Loading.Broken broken ->
@@ -121,30 +222,47 @@ public final class WarmUp {
         };
     }
 
-    private Worker worker(GatewayConfig config, DiscardingStore store) {
+    private Worker worker(GatewayConfig config, EndpointTable endpoints, Optional<WarmUpSagas> sagas) {
         var tools = new HandlerTools(runtime.clock(), runtime.nanos(), runtime.random());
-        var routes = WorkRouteFactory.of(config.routes(), tools, _ -> Optional.empty());
+        List<WorkRoute> routes = ForwardingFactory.wrap(
+                WorkRouteFactory.of(
+                        config.routes(),
+                        tools,
+                        route -> sagas.filter(_ -> route.handler() instanceof SagaHandlerConfig)
+                                .map(WarmUpSagas::handler)),
+                config,
+                name -> endpoints.endpoints().stream()
+                        .filter(endpoint -> endpoint.name().equals(name))
+                        .findFirst(),
+                new ForwardingFactory.Stores(
+                        store,
+                        _ -> Optional.empty(),
+                        Absent.store(AdminStore.class),
+                        Absent.store(DiscrepancyStore.class)),
+                runtime);
         return Worker.of(store, new WorkConfig(1, config.work().lease(), routes), runtime);
     }
 
-    private CallbackIntake intake(GatewayConfig config, DiscardingStore store, Worker worker) {
+    private CallbackIntake intake(
+            GatewayConfig config, EndpointTable endpoints, EndpointBindings bindings, Worker worker) {
         Optional<NodeIdentity> identity = Optional.of(new NodeIdentity(new TaskIds(0, 0, runtime.clock()), 1));
+        var context = ConfiguredBookingContext.of(() -> config, () -> bindings);
         return new CallbackIntake(
                 () -> store,
                 store,
                 DuplicateStore.NONE,
-                DiscardingLedger.before(worker.handOver(), config.work().lease(), runtime),
+                DiscardingLedger.before(
+                        worker.handOver(), context, config.work().lease(), runtime),
                 () -> identity,
                 CertificateRequests.NONE,
                 runtime,
                 EndpointFactory.limits(config),
                 EndpointFactory.rejectionLimits(config),
-                EndpointFactory.table(config, EndpointBindings.of(config.endpoints(), Providers.builtIn())));
+                endpoints);
     }
 
     private HttpListener listen(String name, RequestHandler handler) {
-        ListenerConfig config =
-                ListenerConfig.plain(name, new InetSocketAddress(InetAddress.ofLiteral("127.0.0.1"), 0), 1);
-        return HttpListener.start(config, handler, runtime.meters(), runtime.clock(), runtime.nanos());
+        return HttpListener.start(
+                ListenerConfig.plain(name, LOOPBACK, 1), handler, runtime.meters(), runtime.clock(), runtime.nanos());
     }
 }

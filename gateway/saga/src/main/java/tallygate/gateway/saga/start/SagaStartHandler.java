@@ -27,12 +27,17 @@ import tallygate.gateway.task.work.LeasedHandler;
 
 /** Starts a saga for a task and ends the task in the same transaction. A retried task finds its saga again. */
 public final class SagaStartHandler implements LeasedHandler {
-    private static final Logger log = LoggerFactory.getLogger(SagaStartHandler.class);
-
     private final String type;
     private final SagaWorker worker;
+    private final Logger log;
 
     public SagaStartHandler(String type, SagaWorker worker) {
+        this(type, worker, LoggerFactory.getLogger(SagaStartHandler.class));
+    }
+
+    /** @param log gets a line for each saga that starts */
+    public SagaStartHandler(String type, SagaWorker worker, Logger log) {
+        this.log = log;
         this.type = type;
         this.worker = worker;
     }
