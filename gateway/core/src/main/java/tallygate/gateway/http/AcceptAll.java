@@ -30,10 +30,9 @@ final class AcceptAll extends DefaultMaxMessagesRecvByteBufAllocator {
                 return ++accepted < maxMessagesPerRead();
             }
 
-            /** Accepting needs no buffer. */
             @Override
             public int guess() {
-                return 0;
+                return 0; // accepting needs no buffer
             }
         };
     }

@@ -43,7 +43,6 @@ final class LoopState {
     private boolean isInTurn;
     private long dateSecond = Long.MIN_VALUE;
     private AsciiString date = AsciiString.EMPTY_STRING;
-    private final Runnable endTurn = () -> isInTurn = false;
     private long turnStartedAt;
     private volatile long tickedAt;
     private volatile long lagNanos;
@@ -84,7 +83,7 @@ final class LoopState {
         if (!isInTurn) {
             isInTurn = true;
             turnStartedAt = now();
-            loop.execute(endTurn);
+            loop.execute(() -> isInTurn = false);
         }
         return turnStartedAt;
     }
