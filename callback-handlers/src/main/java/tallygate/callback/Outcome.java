@@ -9,6 +9,22 @@ public sealed interface Outcome {
     record Done(String detail) implements Outcome {
         private static final String CONFIRMED = ", whose body confirms it";
 
+        private static final String DOUBTED = ", whose body may report an error: ";
+
+        /** @param sign what suggests the error, such as {@code code 500}; never the receiver's own text */
+        public Done doubted(String sign) {
+            return new Done(detail + DOUBTED + sign);
+        }
+
+        public boolean isDoubted() {
+            return detail.contains(DOUBTED);
+        }
+
+        /** The same, whatever the response's body says. */
+        public Done byStatusOnly() {
+            return isDoubted() ? new Done(detail.substring(0, detail.indexOf(DOUBTED))) : withoutConfirmation();
+        }
+
         /** The same, for a response whose body says that it has succeeded. */
         public Done confirmed() {
             return new Done(detail + CONFIRMED);

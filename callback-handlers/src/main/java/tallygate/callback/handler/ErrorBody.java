@@ -24,7 +24,31 @@ public final class ErrorBody {
     private static final Pattern MESSAGE_FIELD =
             Pattern.compile("(?i).*(msg|messages?)|err|errors?|error.?desc(ription)?|detail|reason");
 
+    /** A field and its value, which some applications also send with a success. */
+    private static final Pattern DOUBTFUL =
+            Pattern.compile("(?i)(code|status|err_?code|errno) ([45][0-9]{2}|-[1-9][0-9]{0,8})|(success|ok) false");
+
     private ErrorBody() {}
+
+    /** Names a field that suggests an error but does not prove one, such as {@code code -1}. */
+    static Optional<String> doubt(Called.Answered answer) {
+        if (!mayReportError(answer.body())) {
+            return Optional.empty();
+        }
+        try (JsonParser json = JSON.createParser(ResponseClassifier.trimmedBody(answer))) {
+            boolean isObject = json.nextToken() == JsonToken.START_OBJECT;
+            while (isObject && json.nextToken() == JsonToken.FIELD_NAME) {
+                String field = json.currentName() + " " + (json.nextToken().isScalarValue() ? json.getText() : "");
+                if (DOUBTFUL.matcher(field).matches()) {
+                    return Optional.of(field);
+                }
+                json.skipChildren();
+            }
+            return Optional.empty();
+        } catch (IOException _) {
+            return Optional.empty();
+        }
+    }
 
     /**
      * Names the code but never quotes the body; empty if the body reports no error. A message may be null, as an
@@ -75,6 +99,8 @@ public final class ErrorBody {
     private static boolean mayReportError(byte[] body) {
         for (int i = 0; i + 2 < body.length; i++) {
             if (((body[i] == '4' || body[i] == '5') && isDigit(body[i + 1]) && isDigit(body[i + 2]))
+                    || (body[i] == '-' && isDigit(body[i + 1]))
+                    || startsWith(body, i, "fal")
                     || startsWith(body, i, "fai")
                     || startsWith(body, i, "err")) {
                 return true;

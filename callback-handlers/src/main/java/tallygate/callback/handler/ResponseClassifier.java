@@ -80,6 +80,10 @@ final class ResponseClassifier {
         if (error.isPresent()) {
             return Optional.of(new Outcome.Unknown(error.get()));
         }
+        Optional<String> doubt = success.retriesErrorBody() ? ErrorBody.doubt(answer) : Optional.empty();
+        if (doubt.isPresent()) {
+            return doubt.map(new Outcome.Done("HTTP " + status)::doubted);
+        }
         return success.retriesHtmlPage() && HtmlPage.matches(trimmedBody(answer))
                 ? Optional.of(new Outcome.Unknown(describe(answer) + ", an HTML page, such as a maintenance page"))
                 : done;

@@ -81,13 +81,13 @@ class ErrorBodyTest {
                 "{\"code\":200}",
                 "{\"code\":0,\"msg\":\"ok\"}",
                 "{\"status\":\"paid\",\"message\":\"ok\"}",
-                "{\"code\":500}",
                 "{\"code\":399,\"msg\":\"x\"}",
                 "{\"code\":600,\"msg\":\"x\"}",
                 "{\"code\":5000,\"msg\":\"x\"}",
                 "{\"code\":[500],\"msg\":\"x\"}",
                 "{\"amount\":500,\"msg\":\"x\"}",
-                "{\"code\":500,\"data\":{\"msg\":\"x\"}}",
+                "{\"success\":true,\"duplicate\":false,\"day\":\"2026-01-05\"}",
+                "{\"errcode\":0,\"balance\":-500}",
                 "{\"msg\":\"ok\",\"data\":{\"code\":500,\"msg\":\"x\"}}",
                 "[{\"code\":500,\"msg\":\"x\"}]",
                 "{\"code\":"
@@ -116,6 +116,19 @@ class ErrorBodyTest {
                                 unknown -> assertThat(unknown.error())
                                         .contains(cause)
                                         .doesNotContain("private")));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        {"code":500}                         | code 500
+        {"code":500,"data":{"msg":"secret"}} | code 500
+        {"code":-1,"msg":"secret"}           | code -1
+        {"errmsg":"secret","errcode":"-40"}  | errcode -40
+        {"list":[1],"success":false}         | success false
+        {"Status":404}                       | Status 404
+        """)
+    void aBodyThatOnlySuggestsAnErrorIsDoneButDoubted(String body, String sign) {
+        assertThat(outcome(body)).isEqualTo(new Outcome.Done("HTTP 200, whose body may report an error: " + sign));
     }
 
     @Test

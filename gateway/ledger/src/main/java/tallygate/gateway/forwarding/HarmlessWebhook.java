@@ -18,6 +18,8 @@ import tallygate.signature.RawRequest;
  * otherwise the smallest payment for an order that does not exist.
  */
 public final class HarmlessWebhook {
+    private static final String BIZ_TYPE = "check";
+
     private final String endpoint;
     private final String provider;
     private final String route;
@@ -54,6 +56,10 @@ public final class HarmlessWebhook {
                                 new RawRequest("POST", "http", "localhost", target(), List.of(), new byte[0], "")));
     }
 
+    static boolean isOne(Delivery delivery) {
+        return delivery.bizType().equals(BIZ_TYPE);
+    }
+
     private String target() {
         return "/callbacks/" + endpoint;
     }
@@ -66,7 +72,7 @@ public final class HarmlessWebhook {
                 endpoint,
                 provider,
                 route,
-                "check",
+                BIZ_TYPE,
                 "",
                 id,
                 "",

@@ -55,7 +55,7 @@ public final class RefusalWatch extends HandlerDecorator {
     public Outcome forward(Delivery delivery, Optional<Predicate<String>> successTest) throws InterruptedException {
         Outcome outcome = delegate.forward(delivery, successTest);
         return outcome instanceof Outcome.Done done
-                ? refusal(done.withoutConfirmation(), delivery).orElse(outcome)
+                ? refusal(done.byStatusOnly(), delivery).orElse(outcome)
                 : outcome;
     }
 
@@ -94,6 +94,6 @@ public final class RefusalWatch extends HandlerDecorator {
         // The response is no part of the task's attempt.
         return ScopedValue.where(FailedCall.LISTENER, _ -> {}).call(() -> delegate.forward(forged, successTest))
                         instanceof Outcome.Done done
-                && done.withoutConfirmation().equals(outcome);
+                && done.byStatusOnly().equals(outcome);
     }
 }

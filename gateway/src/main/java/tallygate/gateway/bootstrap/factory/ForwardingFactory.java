@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 import tallygate.callback.handler.Handler;
+import tallygate.callback.handler.NonBlockingHandler;
 import tallygate.callback.provider.Resigner;
 import tallygate.config.GatewayConfig;
 import tallygate.config.HttpHandlerConfig;
@@ -16,6 +17,7 @@ import tallygate.config.ResignConfig;
 import tallygate.config.RouteConfig;
 import tallygate.config.SuccessConfig;
 import tallygate.gateway.discrepancy.DiscrepancyStore;
+import tallygate.gateway.forwarding.DoubtedSuccesses;
 import tallygate.gateway.forwarding.ForwardingHandler;
 import tallygate.gateway.forwarding.LateState;
 import tallygate.gateway.forwarding.LateStateHandler;
@@ -31,11 +33,11 @@ import tallygate.gateway.worker.policy.WorkRoute;
 import tallygate.signature.SigningKey;
 import tallygate.signature.UnusableKeyException;
 
-/** Adds {@link ForwardingHandler} to the routes with {@code format: original}. */
+/** Adds {@link DoubtedSuccesses} to the HTTP routes, and {@link ForwardingHandler} under {@code format: original}. */
 public final class ForwardingFactory {
     private ForwardingFactory() {}
 
-    /** What a forwarded webhook needs only if it is late, or lacks a current signature. */
+    /** What a delivery needs only if it is late, lacks a current signature, or gets a doubtful response. */
     public record Stores(
             StaleSignatures staleSignatures,
             Function<LeasedTask, Optional<LateState>> lateStates,
@@ -60,16 +62,21 @@ public final class ForwardingFactory {
                 .map(route -> {
                     RouteConfig settings =
                             Objects.requireNonNull(config.routes().get(route.name()));
-                    if (!settings.sendsOriginal() || !(settings.handler() instanceof HttpHandlerConfig http)) {
+                    if (!(settings.handler() instanceof HttpHandlerConfig http)
+                            || !(route.handler() instanceof NonBlockingHandler client)) {
                         return route;
+                    }
+                    Handler watched = new DoubtedSuccesses(client, stores.discrepancies());
+                    if (!settings.sendsOriginal()) {
+                        return route.withHandler(watched);
                     }
                     Handler sender = acceptsAny2xx(http)
                             ? new RefusalWatch(
-                                    route.handler(),
+                                    watched,
                                     name -> endpoints.apply(name).map(Endpoint::bound),
                                     runtime.clock(),
                                     doubts204(http))
-                            : route.handler();
+                            : watched;
                     var handler = new ForwardingHandler(
                             sender,
                             signing(http.resign()),

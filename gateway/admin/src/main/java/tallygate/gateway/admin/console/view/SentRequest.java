@@ -12,9 +12,14 @@ public record SentRequest(String task, String method, String url, List<String> h
     private static final List<String> SIGNATURE_HEADERS =
             List.of("webhook-id: $id", "webhook-timestamp: $time", "webhook-signature: v1,$signature");
 
+    /** The null command, because an interactive zsh takes no comments. It travels with the copied text. */
+    private static final String WARNING =
+            ": 'Change the URL to a test system. Tallygate does not know of a request that you"
+                    + " send, so your shop can book it twice.'\n";
+
     public static SentRequest of(
             String task, String method, String url, List<String> headers, String body, boolean isSigned) {
-        var curl = new StringBuilder("body=" + quoted(body) + "\n");
+        var curl = new StringBuilder(WARNING + "body=" + quoted(body) + "\n");
         curl.append(isSigned ? signing(task) : "")
                 .append("curl -sS -i -X ")
                 .append(quoted(method))

@@ -1,0 +1,68 @@
+package tallygate.gateway.stepped;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import tallygate.gateway.stepped.StubReceiver.Reply;
+
+/** A receiver responds 200 with a body that suggests an error. */
+@Tag("slow")
+class DoubtedSuccessFlowTest {
+    private static final String CONFIG = """
+        endpoints:
+          - { name: shop, provider: stripe, secrets: [SECRET], route: orders, additional-routes: [plugin, told, healthy] }
+        routes:
+          orders: { handler: { kind: http, url: "RECEIVER/orders" } }
+          plugin: { handler: { kind: http, url: "RECEIVER/plugin", format: original } }
+          told: { handler: { kind: http, url: "RECEIVER/told", success-when: { status: 200 } } }
+          healthy: { handler: { kind: http, url: "RECEIVER/healthy" } }
+        """;
+
+    @TempDir
+    private Path folder;
+
+    private SteppedGateway gateway;
+
+    @AfterEach
+    void stop() throws Exception {
+        gateway.close();
+    }
+
+    @Test
+    void reportsTheRouteOnceAndRepeatsNoDelivery() throws Exception {
+        gateway = new SteppedGateway(folder, CONFIG);
+        gateway.receiver().respond("/", _ -> Reply.json("{\"code\":0,\"msg\":\"ok\"}"));
+        pay("A");
+        assertThat(reportedRoutes()).isEmpty();
+
+        for (String path : List.of("/orders", "/plugin", "/told")) {
+            gateway.receiver().respond(path, _ -> Reply.json("{\"code\":500}"));
+        }
+        pay("B");
+        pay("C");
+        gateway.restart();
+        pay("D");
+        gateway.advance(Duration.ofMinutes(1));
+
+        assertThat(reportedRoutes()).containsExactly("orders", "plugin");
+        for (String path : List.of("/orders", "/plugin", "/told", "/healthy")) {
+            assertThat(gateway.receiver().requests(path)).as(path).hasSize(4);
+        }
+    }
+
+    private void pay(String order) throws Exception {
+        assertThat(gateway.stripe("shop", gateway.payment(order, 5000))).isEqualTo(200);
+        gateway.runUntilIdle();
+    }
+
+    private List<String> reportedRoutes() throws Exception {
+        return gateway.column(
+                "SELECT CONVERT(reference USING utf8mb4) FROM discrepancy WHERE kind = 'success-doubted' ORDER BY 1");
+    }
+}
