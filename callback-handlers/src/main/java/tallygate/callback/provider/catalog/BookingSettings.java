@@ -70,6 +70,10 @@ public final class BookingSettings {
                 warnings.add(WARNINGS.getString(needed.message()));
             }
         }
+        String limit = definition.name() + ".always";
+        if (WARNINGS.containsKey(limit)) {
+            warnings.add(WARNINGS.getString(limit));
+        }
         return warnings;
     }
 

@@ -55,6 +55,8 @@ page:
   booking-en: "Your receiver must still call `transaction/verify`. To book a refund, pass this endpoint as its `urlStatus`, with a new `refundsUuid`."
   booking-zh: "接收方仍须调用 `transaction/verify`。退款要入账，请把此端点作为退款的 `urlStatus`，并使用新的 `refundsUuid`。"
   key-secrets-zh: "账户的 CRC 密钥"
+  limit-en: "Your receiver must call `transaction/verify` for each payment. Tallygate books it at its notification and does not make that call, without which Przelewy24 returns the money."
+  limit-zh: "接收方必须为每笔支付调用 `transaction/verify`。Tallygate 收到通知即入账，不会发起该调用；不调用时 Przelewy24 会退回款项。"
   dashboard-en: urlStatus of each transaction; the CRC key is in the panel under My data › API data. Call transaction/verify afterwards, otherwise the payment is returned.
   dashboard-zh: 在每笔交易的 urlStatus 中填写；CRC 位于面板的 API 数据。之后必须调用 transaction/verify，否则款项会退回。
   retries-en: not documented

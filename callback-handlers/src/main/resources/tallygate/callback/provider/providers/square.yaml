@@ -84,6 +84,8 @@ page:
   booking-zh: "入账金额含小费。退款沿用原支付的订单号。在账户启用之前请款的银行卡支付，以及更早的现金和外部支付，其 `payment.updated` 不入账。切换前请款、切换后才重发成功的回调也是如此，因此请与商城核对切换前的最后几笔支付。更早的 Cash App 支付若有更新，会被当作新的支付入账，请将其作废。"
   key-secrets-zh: "webhook 订阅的签名密钥"
   retries-for: 72h
+  statements-en: "Square lists a sale with several tenders as one row. If the ledger's entries for its payments add up to it, a run turns it into one row for each; otherwise, or beyond eight tenders, it is reported as not understood. A preview or dry run counts it as not understood until then. Its fee is not compared with the agreed one. If it names several deposits, it counts for none of them, so those payouts stay unchecked."
+  statements-zh: "Square 把分多次付款的一笔销售列为一行。如果账本中各笔支付的合计与该行相等，对账时会把它拆成每笔支付一行；否则（或付款超过八次时）报告为无法识别。拆分之前，预览和试运行都把它计为无法识别。其手续费不与约定费率比较。该行列出多笔结算时不计入其中任何一笔，这些结算因此保持未核对。"
   dashboard-en: Developer Dashboard › the application › Webhooks › Subscriptions; the URL must be written exactly as under public-url here. To recover lost webhooks, set access-token to the personal access token of the application (an OAuth token cannot search events), and enable the Events API once with PUT /v2/events/enable. Events from before that call cannot be recovered.
   dashboard-zh: 在 Developer Dashboard 的应用 › Webhooks › Subscriptions 中添加；URL 必须与此处 public-url 完全一致。要补回丢失的回调，请把 access-token 设为该应用的个人访问令牌（personal access token，OAuth 令牌无法搜索事件），并调用一次 PUT /v2/events/enable 以启用 Events API。启用之前的事件无法补回。
   retries-en: after 1, 2, 4, 8, 16, 32 minutes, then hourly, up to 72 hours; the endpoint is disabled after 3 weeks of failures

@@ -70,6 +70,14 @@ class EndpointSettingsTest {
                 .hasMessageContaining(key + ": must be");
     }
 
+    @Test
+    void warnsThatAnOpayoEndpointServesOneTransaction() {
+        assertThat(ProviderFixture.of(endpoint("opayo")).provider().warnings())
+                .singleElement()
+                .asString()
+                .contains("verifies only one");
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"xendit", "midtrans", "chargebee", "payjp", "phonepe", "novalnet", "zen"})
     void booksUnsignedFieldsOnlyAfterOptIn(String provider) {

@@ -30,6 +30,7 @@ record PageText(Language language, ProviderNotes notes) {
     String of(ProviderDefinition definition) {
         StringBuilder out = new StringBuilder("# " + (text("title").isEmpty() ? definition.title() : text("title"))
                 + " (`" + definition.name() + "`)\n\n");
+        out.append(text("limit").isEmpty() ? "" : "**" + text("limit") + "**\n\n");
         out.append(support());
         out.append("\n\n");
         dashboard(out);
@@ -43,6 +44,10 @@ record PageText(Language language, ProviderNotes notes) {
             written(out);
         }
         retries(out);
+        if (!text("statements").isEmpty()) {
+            heading(out, "Statements", "账单");
+            out.append(text("statements")).append("\n\n");
+        }
         proof(out);
         return out.toString();
     }

@@ -39,6 +39,8 @@ class SupportTableTest {
     private static final Map<String, String> CHINESE = Map.of(
             "booked",
             "入账",
+            "only one",
+            "仅限一笔",
             "key only",
             "仅有键",
             "reported",
@@ -130,6 +132,7 @@ class SupportTableTest {
         String payments = notes.support() != ProviderNotes.Support.SIGNATURE_ONLY
                 ? "booked"
                 : observed(provider, "payments").contains(Handling.KEY_ONLY) ? "key only" : "delivered";
+        payments = provider.equals("opayo") ? "only one" : payments;
         List<String> cells =
                 new ArrayList<>(List.of("[`" + provider + "`](" + provider + ".md)", translate(payments, language)));
         List<String> sampled = new ArrayList<>();
