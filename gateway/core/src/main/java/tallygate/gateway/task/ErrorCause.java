@@ -5,7 +5,8 @@ import tallygate.callback.Outcome;
 
 /**
  * The causes of a failed attempt or a hold on which decisions depend. Errors are stored as English text, also by
- * earlier versions, and this is their one reader: a cause is known by how the text begins. So these texts never change.
+ * earlier versions: a cause is known by how the text begins. So these texts never change. Two causes are read elsewhere:
+ * an early delivery by {@code Outcome.Park}, and a quarantined one by {@code MySqlAuditChainStore}.
  * The text of a new cause begins with a code, and only that code is listed here.
  */
 public enum ErrorCause {

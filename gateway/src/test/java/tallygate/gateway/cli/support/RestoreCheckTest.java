@@ -251,7 +251,7 @@ class RestoreCheckTest {
                 .contains("[cards] last event evt_1")
                 .contains("gap check")
                 .contains("--audit-head");
-        assertThat(check("--lang", "zh").out()).contains("[cards] 最后事件 evt_1").contains("缺口检查");
+        assertThat(check("--lang", "zh").out()).contains("[cards] 最后事件 evt_1").contains("掉单检查");
     }
 
     @Test
