@@ -120,7 +120,7 @@ class BalancerFilesTest {
     @Test
     void haproxyRejectsAnInvalidFile() throws IOException {
         Path broken = folder.resolve("broken.cfg");
-        Files.writeString(broken, Deployment.text("haproxy/haproxy.cfg").replace("fall 2", "falls 2"));
+        Files.writeString(broken, Deployment.text("haproxy/haproxy.cfg").replace("fall 3", "falls 3"));
         assertThat(haproxy(broken).exit()).isNotZero();
     }
 
