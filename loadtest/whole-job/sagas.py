@@ -10,7 +10,7 @@ from secrets import token_hex
 import guarantees
 import products
 import webhooks
-from load import Round, after_restarts, measure, request_count, warm_up, write_requests
+from load import FIRST_SENDING_SHARE, Round, after_restarts, measure, request_count, warm_up, write_requests
 from servers import Servers, Service
 
 STEPS = ('order', 'stock', 'ship')
@@ -59,7 +59,7 @@ def start(servers: Servers, options: argparse.Namespace) -> list[Service]:
         servers.empty_schema(name)
         sections = f"routes: {json.dumps({'stripe': ROUTE})}\nsagas: {json.dumps(definitions(servers, name))}"
         service = servers.gateway(name, webhooks.STRIPE_ENDPOINT, sections, home=home)
-        service.steps = STEPS
+        service.steps, service.sending_share = STEPS, FIRST_SENDING_SHARE
         service.unfinished += (UNFINISHED,)
         return service
 

@@ -5,17 +5,14 @@ import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.StringJoiner;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -27,7 +24,6 @@ import tallygate.callback.outbound.HttpTarget;
 import tallygate.callback.provider.BoundProvider;
 import tallygate.callback.provider.catalog.Providers;
 import tallygate.config.GatewayConfig;
-import tallygate.config.Loading;
 import tallygate.config.SagaHandlerConfig;
 import tallygate.gateway.bootstrap.factory.ConfiguredBookingContext;
 import tallygate.gateway.bootstrap.factory.EndpointBindings;
@@ -73,9 +69,6 @@ public final class WarmUp {
     private final Map<String, AtomicInteger> deliveries = new ConcurrentHashMap<>();
     private final AtomicInteger total = new AtomicInteger();
 
-    /** A flow's endpoint and route, which both have this name. */
-    private record Lane(String name, TrialProvider provider, WarmUpPlan.Target target) {}
-
     /** @param shared only its clocks and randomness are used */
     public WarmUp(RuntimeContext shared) {
         this.runtime = new RuntimeContext(
@@ -115,14 +108,14 @@ public final class WarmUp {
     }
 
     private void runPipeline(WarmUpPlan plan, int connections, BooleanSupplier isDone) throws InterruptedException {
-        Map<String, Lane> lanes = lanes(plan);
-        try (HttpListener receiver = listen("warm-up-receiver", receiver(lanes))) {
+        Map<String, WarmUpFlow> flows = flows(plan);
+        try (HttpListener receiver = listen("warm-up-receiver", receiver(flows))) {
             GatewayConfig config =
-                    config(lanes.values(), receiver.boundAddress().getPort());
+                    WarmUpFlow.config(flows.values(), receiver.boundAddress().getPort());
             Optional<WarmUpSagas> sagas =
                     plan.runsSagas() ? Optional.of(new WarmUpSagas(config, LOOPBACK, runtime)) : Optional.empty();
             try {
-                send(config, lanes, sagas, plan.usesSagaApi(), connections, isDone);
+                send(config, flows, sagas, plan.usesSagaApi(), connections, isDone);
             } finally {
                 if (sagas.isPresent()) {
                     sagas.get().drain(DRAIN_TIMEOUT);
@@ -131,42 +124,42 @@ public final class WarmUp {
         }
     }
 
-    private Map<String, Lane> lanes(WarmUpPlan plan) {
+    private Map<String, WarmUpFlow> flows(WarmUpPlan plan) {
         Map<String, TrialProvider> providers = new HashMap<>();
-        Map<String, Lane> lanes = new LinkedHashMap<>();
-        for (WarmUpPlan.Flow flow : plan.flows()) {
+        Map<String, WarmUpFlow> flows = new LinkedHashMap<>();
+        for (WarmUpPlan.Flow planned : plan.flows()) {
             TrialProvider provider = providers.computeIfAbsent(
-                    flow.provider(),
+                    planned.provider(),
                     name -> TrialProvider.of(name, runtime.clock().instant()));
-            String name = provider.name() + "-" + flow.target().name().toLowerCase(Locale.ROOT);
-            lanes.put(name, new Lane(name, provider, flow.target()));
+            String name = provider.name() + "-" + planned.target().name().toLowerCase(Locale.ROOT);
+            flows.put(name, new WarmUpFlow(name, provider, planned.target()));
         }
-        return lanes;
+        return flows;
     }
 
-    private RequestHandler receiver(Map<String, Lane> lanes) {
+    private RequestHandler receiver(Map<String, WarmUpFlow> flows) {
         return (request, reply) -> {
             String name = request.path().split("/", 3)[1];
             deliveries.computeIfAbsent(name, _ -> new AtomicInteger()).incrementAndGet();
             total.incrementAndGet();
-            Lane lane = lanes.get(name);
+            WarmUpFlow flow = flows.get(name);
             reply.send(
-                    lane != null && lane.target() == WarmUpPlan.Target.ORIGINAL
-                            ? lane.provider().success()
+                    flow != null && flow.target() == WarmUpPlan.Target.ORIGINAL
+                            ? flow.provider().success()
                             : HttpReply.empty(200));
         };
     }
 
     private void send(
             GatewayConfig config,
-            Map<String, Lane> lanes,
+            Map<String, WarmUpFlow> flows,
             Optional<WarmUpSagas> sagas,
             boolean usesSagaApi,
             int connections,
             BooleanSupplier isDone)
             throws InterruptedException {
         Map<String, BoundProvider> bound = new HashMap<>();
-        lanes.forEach((name, lane) -> bound.put(name, lane.provider().bound()));
+        flows.forEach((name, flow) -> bound.put(name, flow.provider().bound()));
         var bindings = new EndpointBindings(bound, Map.of(), Providers.builtIn());
         EndpointTable endpoints = EndpointFactory.table(config, bindings);
         Worker worker = worker(config, endpoints, sagas);
@@ -176,50 +169,14 @@ public final class WarmUp {
             intake.start();
             List<WarmUpSender.Source> sources = new ArrayList<>();
             String url = "http://127.0.0.1:" + listener.boundAddress().getPort() + "/callbacks/";
-            lanes.forEach((name, lane) -> sources.add(
-                    lane.provider().webhooks(HttpTarget.of(URI.create(url + name)), intake::databaseChanged, runtime)));
+            flows.forEach((name, flow) -> sources.add(
+                    flow.provider().webhooks(HttpTarget.of(URI.create(url + name)), intake::databaseChanged, runtime)));
             sagas.filter(_ -> usesSagaApi).map(WarmUpSagas::apiCalls).ifPresent(sources::add);
             new WarmUpSender(sources, runtime).sendUntil(connections, isDone);
         } finally {
             intake.drain(DRAIN_TIMEOUT);
             worker.drain(DRAIN_TIMEOUT);
         }
-    }
-
-    private static GatewayConfig config(Collection<Lane> lanes, int receiverPort) {
-        String receiver = "secret: whsec_%s, url: http://127.0.0.1:%s/".formatted("A".repeat(32), receiverPort);
-        var endpoints = new StringJoiner(", ");
-        var routes = new StringJoiner(", ");
-        for (Lane lane : lanes) {
-            endpoints.add("{ name: %1$s, provider: %2$s, route: %1$s }"
-                    .formatted(lane.name(), lane.provider().name()));
-            routes.add(lane.name() + ": "
-                    + switch (lane.target()) {
-                        case ENVELOPE -> "{ handler: { kind: http, " + receiver + lane.name() + " } }";
-                        case ORIGINAL ->
-                            "{ handler: { kind: http, format: original, " + receiver + lane.name() + " } }";
-                        case SAGA ->
-                            "{ events: [effect:paid], handler: { kind: saga, saga: " + WarmUpSagas.NAME + " } }";
-                    });
-        }
-        String yaml = """
-            endpoints: [%s]
-            routes: { %s }
-            dedup: { cache-bytes: 1MiB }
-            sagas:
-              participants: { shop: { %ssteps } }
-              definitions:
-                %s:
-                  steps:
-                    - { name: order, participant: shop, action: /order, compensation: /order/undo }
-                    - { name: stock, participant: shop, action: /stock, compensation: /stock/undo }
-                    - { name: ship, participant: shop, action: /ship, compensation: /ship/undo }
-            """.formatted(endpoints, routes, receiver, WarmUpSagas.NAME);
-        return switch (GatewayConfig.parse(yaml, Path.of("."), Map.of())) {
-            case Loading.Loaded loaded -> loaded.config();
-            case Loading.Broken broken ->
-                throw new IllegalStateException("invalid warm-up configuration: " + broken.problems());
-        };
     }
 
     private Worker worker(GatewayConfig config, EndpointTable endpoints, Optional<WarmUpSagas> sagas) {
