@@ -44,6 +44,7 @@ class ServeIT {
     static void stop() throws Exception {
         try {
             assertThat(gateway.stop()).as("exit code after SIGTERM").isIn(0, 143);
+            assertThat(gateway.wholeLog()).contains("left after the drain");
             assertThat(gateway.wholeLog()).as("the secret canary").doesNotContain(SECRET);
         } finally {
             gateway.close();

@@ -2,6 +2,8 @@ package tallygate.gateway.cli.serve;
 
 import static tallygate.gateway.cli.support.Terminal.message;
 
+import ch.qos.logback.classic.LoggerContext;
+import ch.qos.logback.core.CoreConstants;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.binder.jvm.ClassLoaderMetrics;
 import io.micrometer.core.instrument.binder.jvm.JvmGcMetrics;
@@ -100,7 +102,11 @@ final class ServerRunner {
     }
 
     private int run(Serving serving) throws InterruptedException {
-        Thread hook = Thread.ofPlatform().name("stop").unstarted(this::stopAndWait);
+        Optional<Thread> stopLogging = takeLoggingHook();
+        Thread hook = Thread.ofPlatform().name("stop").unstarted(() -> {
+            stopAndWait();
+            stopLogging.ifPresent(Runnable::run);
+        });
         Runtime.getRuntime().addShutdownHook(hook);
         try {
             return serving.untilStopped();
@@ -111,6 +117,15 @@ final class ServerRunner {
             err.flush();
             stopped.countDown();
         }
+    }
+
+    /** Shutdown hooks run side by side, so Logback's own would end the log while the gateway drains. */
+    private static Optional<Thread> takeLoggingHook() {
+        return LoggerFactory.getILoggerFactory() instanceof LoggerContext logging
+                        && logging.getObject(CoreConstants.SHUTDOWN_HOOK_THREAD) instanceof Thread hook
+                        && Runtime.getRuntime().removeShutdownHook(hook)
+                ? Optional.of(hook)
+                : Optional.empty();
     }
 
     /** Requests a graceful shutdown. */
