@@ -20,6 +20,13 @@ public sealed interface Outcome {
             return detail.contains(DOUBTED);
         }
 
+        /** The sign given to {@link #doubted}; empty for none. */
+        public String doubt() {
+            return isDoubted()
+                    ? withoutConfirmation().detail().substring(detail.indexOf(DOUBTED) + DOUBTED.length())
+                    : "";
+        }
+
         /** The same, whatever the response's body says. */
         public Done byStatusOnly() {
             return isDoubted() ? new Done(detail.substring(0, detail.indexOf(DOUBTED))) : withoutConfirmation();

@@ -66,12 +66,13 @@ public final class DoubtedSuccesses extends HandlerDecorator implements NonBlock
     }
 
     private Outcome watched(Delivery delivery, Outcome outcome) {
-        if (needsReport(delivery, outcome)) {
+        if (outcome instanceof Outcome.Done done && needsReport(delivery, done)) {
             Sentence detail = Sentence.of(
                     "webhook.success-doubted",
                     delivery.route(),
                     Long.toString(delivery.taskId()),
-                    delivery.bizId().isEmpty() ? "–" : delivery.bizId());
+                    delivery.bizId().isEmpty() ? "–" : delivery.bizId(),
+                    done.doubt());
             String kind = DiscrepancyKind.SUCCESS_DOUBTED.code();
             try {
                 discrepancies.open(DiscrepancyFinding.of(kind, delivery.source(), delivery.route(), "delivery", detail)
