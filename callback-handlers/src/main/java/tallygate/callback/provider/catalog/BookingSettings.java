@@ -3,6 +3,7 @@ package tallygate.callback.provider.catalog;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.ResourceBundle;
 import tallygate.callback.provider.Credentials;
 import tallygate.callback.provider.Problem;
@@ -70,11 +71,14 @@ public final class BookingSettings {
                 warnings.add(WARNINGS.getString(needed.message()));
             }
         }
-        String limit = definition.name() + ".always";
-        if (WARNINGS.containsKey(limit)) {
-            warnings.add(WARNINGS.getString(limit));
-        }
         return warnings;
+    }
+
+    /** The warning of a provider that cannot work, whatever is set. */
+    static Optional<String> limit(ProviderDefinition definition) {
+        return Optional.of(definition.name() + ".always")
+                .filter(WARNINGS::containsKey)
+                .map(WARNINGS::getString);
     }
 
     /** A provider's warning in English or Chinese. One that is not about these settings stays as it is. */

@@ -189,7 +189,12 @@ public final class Providers {
         var events = new EventSettings(OrderField.read(credentials, problems), options.environment());
         // An operator's own definition may give the same key names another meaning.
         boolean isBuiltIn = BuiltInRecipes.NAMES.contains(definition.name()) || CODED.contains(definition);
-        List<String> warnings = isBuiltIn ? BookingSettings.check(definition, credentials, problems) : List.of();
+        List<String> warnings = isBuiltIn
+                ? Stream.concat(
+                                BookingSettings.limit(definition).stream(),
+                                BookingSettings.check(definition, credentials, problems).stream())
+                        .toList()
+                : List.of();
         Queries queries = ApiQueries.bind(definition.name(), credentials, options, problems);
         if (!problems.isEmpty()) {
             return new Binding.Refused(problems);
