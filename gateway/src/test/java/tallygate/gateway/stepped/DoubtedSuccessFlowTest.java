@@ -52,7 +52,7 @@ class DoubtedSuccessFlowTest {
 
         assertThat(reportedRoutes()).containsExactly("orders", "plugin");
         assertThat(gateway.column("SELECT detail FROM discrepancy WHERE kind = 'success-doubted'"))
-                .allMatch(detail -> detail.contains("order B") && detail.contains("an error: code 500."));
+                .allMatch(detail -> detail.contains("order D") && detail.contains("an error: code 500."));
         for (String path : List.of("/orders", "/plugin", "/told", "/healthy")) {
             assertThat(gateway.receiver().requests(path)).as(path).hasSize(4);
         }
