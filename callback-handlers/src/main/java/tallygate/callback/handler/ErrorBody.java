@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import tallygate.callback.outbound.Called;
@@ -32,10 +33,16 @@ public final class ErrorBody {
 
     /** Names a field that suggests an error but does not prove one, such as {@code code -1}. */
     static Optional<String> doubt(Called.Answered answer) {
-        if (!mayReportError(answer.body())) {
-            return Optional.empty();
-        }
-        try (JsonParser json = JSON.createParser(ResponseClassifier.trimmedBody(answer))) {
+        return mayReportError(answer.body()) ? doubtfulField(ResponseClassifier.trimmedBody(answer)) : Optional.empty();
+    }
+
+    /** The same for the result of a saga's step. */
+    public static Optional<String> doubt(String result) {
+        return mayReportError(result.getBytes(StandardCharsets.UTF_8)) ? doubtfulField(result) : Optional.empty();
+    }
+
+    private static Optional<String> doubtfulField(String body) {
+        try (JsonParser json = JSON.createParser(body)) {
             boolean isObject = json.nextToken() == JsonToken.START_OBJECT;
             while (isObject && json.nextToken() == JsonToken.FIELD_NAME) {
                 String field = json.currentName() + " " + (json.nextToken().isScalarValue() ? json.getText() : "");

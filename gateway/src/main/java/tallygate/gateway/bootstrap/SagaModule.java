@@ -78,7 +78,10 @@ public final class SagaModule {
         this.jobs = runtime.newScheduler();
         var tokens = new ResultTokens(stores::resultKey);
         GatewayGauges.register(tokens, "step", runtime.meters());
-        this.participants = new ParticipantFactory(runtime, new AmqpParticipant.Answers(this::applyStepResult, tokens));
+        this.participants = new ParticipantFactory(
+                runtime,
+                new AmqpParticipant.Answers(this::applyStepResult, tokens),
+                finding -> stores.discrepancies().open(finding));
     }
 
     /** Returns AGAIN_LATER until the worker exists, so that the result is redelivered. */

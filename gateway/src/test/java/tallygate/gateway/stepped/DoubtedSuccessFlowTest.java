@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tallygate.gateway.stepped.StubReceiver.Reply;
 
-/** A receiver responds 200 with a body that suggests an error. */
+/** A receiver or a participant responds 200 with a body that suggests an error. */
 @Tag("slow")
 class DoubtedSuccessFlowTest {
     private static final String CONFIG = """
@@ -39,7 +39,7 @@ class DoubtedSuccessFlowTest {
         gateway = new SteppedGateway(folder, CONFIG);
         gateway.receiver().respond("/", _ -> Reply.json("{\"code\":0,\"msg\":\"ok\"}"));
         pay("A");
-        assertThat(reportedRoutes()).isEmpty();
+        assertThat(reported()).isEmpty();
 
         for (String path : List.of("/orders", "/plugin", "/told")) {
             gateway.receiver().respond(path, _ -> Reply.json("{\"code\":500}"));
@@ -50,7 +50,7 @@ class DoubtedSuccessFlowTest {
         pay("D");
         gateway.advance(Duration.ofMinutes(1));
 
-        assertThat(reportedRoutes()).containsExactly("orders", "plugin");
+        assertThat(reported()).containsExactly("orders", "plugin");
         assertThat(gateway.column("SELECT detail FROM discrepancy WHERE kind = 'success-doubted'"))
                 .allMatch(detail -> detail.contains("order D") && detail.contains("an error: code 500."));
         for (String path : List.of("/orders", "/plugin", "/told", "/healthy")) {
@@ -58,12 +58,48 @@ class DoubtedSuccessFlowTest {
         }
     }
 
+    @Test
+    void reportsAStepOnceAndCompletesItsSagas() throws Exception {
+        gateway = new SteppedGateway(folder, """
+            endpoints: [{ name: shop, provider: stripe, secrets: [SECRET], route: orders }]
+            routes:
+              orders: { events: ["effect:paid"], handler: { kind: saga, saga: order } }
+            sagas:
+              participants:
+                shop: { url: "RECEIVER/" }
+                told: { url: "RECEIVER/", success-when: { status: 200 } }
+              definitions:
+                order:
+                  steps:
+                    - { name: stock, participant: shop, action: /stock, compensation: /stock/undo }
+                    - { name: coupon, participant: told, action: /coupon, compensation: /coupon/undo }
+                    - { name: ship, participant: shop, action: /ship, pivot: true }
+            """);
+        gateway.receiver().respond("/", _ -> Reply.json("{\"coupon\":{\"code\":500}}"));
+        pay("A");
+        assertThat(reported()).isEmpty();
+
+        for (String path : List.of("/stock", "/coupon")) {
+            gateway.receiver().respond(path, _ -> Reply.json("{\"success\":false}"));
+        }
+        pay("B");
+        pay("C");
+
+        assertThat(reported()).containsExactly("order/stock");
+        assertThat(gateway.column("SELECT detail FROM discrepancy WHERE kind = 'success-doubted' AND biz_id = 'B'"))
+                .singleElement()
+                .asString()
+                .contains("of step stock", "an error: success false.");
+        assertThat(gateway.receiver().requests("/stock")).hasSize(3);
+        assertThat(gateway.receiver().requests("/ship")).hasSize(3);
+    }
+
     private void pay(String order) throws Exception {
         assertThat(gateway.stripe("shop", gateway.payment(order, 5000))).isEqualTo(200);
         gateway.runUntilIdle();
     }
 
-    private List<String> reportedRoutes() throws Exception {
+    private List<String> reported() throws Exception {
         return gateway.column(
                 "SELECT CONVERT(reference USING utf8mb4) FROM discrepancy WHERE kind = 'success-doubted' ORDER BY 1");
     }

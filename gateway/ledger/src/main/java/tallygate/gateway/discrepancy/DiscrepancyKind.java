@@ -60,7 +60,7 @@ public enum DiscrepancyKind {
     SIGNATURE_STALE("signature-stale", Group.ROUTES),
     /** A released webhook still has the signature of a revoked key, and the shop has not confirmed it. */
     SIGNATURE_REVOKED("signature-revoked", Group.ROUTES),
-    /** A receiver's response counted as success, although its body suggests an error. */
+    /** A receiver's or participant's response counted as success, although its body suggests an error. */
     SUCCESS_DOUBTED("success-doubted", Group.ROUTES),
     WEBHOOK_MISSING("webhook-missing", Group.ROUTES),
     /** A receiver or participant has done work that a person had resolved, cancelled, skipped or held. */

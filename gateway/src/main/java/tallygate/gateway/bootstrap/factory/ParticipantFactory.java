@@ -4,6 +4,7 @@ import java.net.URI;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import tallygate.callback.handler.AmqpConfig;
 import tallygate.callback.handler.DoneWhen;
 import tallygate.callback.handler.HttpConfig;
@@ -14,18 +15,22 @@ import tallygate.callback.saga.Participant;
 import tallygate.config.KafkaHandlerConfig;
 import tallygate.config.ParticipantConfig;
 import tallygate.config.ParticipantQueueConfig;
+import tallygate.gateway.discrepancy.DiscrepancyFinding;
 import tallygate.gateway.runtime.RuntimeContext;
 
 /** Builds saga participants. Unchanged ones are reused across reloads, with their connections. */
 public final class ParticipantFactory {
     private final RuntimeContext runtime;
     private final AmqpParticipant.Answers answers;
+    private final Consumer<DiscrepancyFinding> discrepancies;
     private Map<String, Cached> cached = Map.of();
 
     private record Cached(ParticipantConfig config, Participant participant) {}
 
-    public ParticipantFactory(RuntimeContext runtime, AmqpParticipant.Answers answers) {
+    public ParticipantFactory(
+            RuntimeContext runtime, AmqpParticipant.Answers answers, Consumer<DiscrepancyFinding> discrepancies) {
         this.runtime = runtime;
+        this.discrepancies = discrepancies;
         this.answers = answers;
     }
 
@@ -48,23 +53,27 @@ public final class ParticipantFactory {
 
     private Participant participant(ParticipantConfig config) {
         return switch (config.kind()) {
-            case HTTP ->
-                new HttpParticipant(
-                        config.url().orElseThrow(),
-                        config.secrets().stream().map(secret -> secret.reveal()).toList(),
-                        config.connectTimeout(),
-                        ClientOptionsLoader.load(config.client()).withDefaults(runtime.clientDefaults()),
-                        runtime.clock(),
-                        runtime.nanos(),
-                        config.success()
-                                .map(rule -> new HttpConfig.SuccessWhen(
-                                        HandlerFactory.statuses(rule.status()), rule.body(), true, false)));
+            case HTTP -> httpParticipant(config);
             case AMQP -> queueParticipant(config.queue().orElseThrow());
             case KAFKA ->
                 new KafkaParticipant(
                         HandlerFactory.kafka(config.kafka().orElseThrow()), answers.results(), answers.tokens());
             case LOCAL -> LocalSteps.participant();
         };
+    }
+
+    private Participant httpParticipant(ParticipantConfig config) {
+        var http = new HttpParticipant(
+                config.url().orElseThrow(),
+                config.secrets().stream().map(secret -> secret.reveal()).toList(),
+                config.connectTimeout(),
+                ClientOptionsLoader.load(config.client()).withDefaults(runtime.clientDefaults()),
+                runtime.clock(),
+                runtime.nanos(),
+                config.success()
+                        .map(rule -> new HttpConfig.SuccessWhen(
+                                HandlerFactory.statuses(rule.status()), rule.body(), true, false)));
+        return config.success().isPresent() ? http : new DoubtedSteps(http, discrepancies);
     }
 
     private Participant queueParticipant(ParticipantQueueConfig queue) {

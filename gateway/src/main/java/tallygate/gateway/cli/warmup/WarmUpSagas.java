@@ -73,7 +73,7 @@ final class WarmUpSagas {
                 runtime.spans(),
                 new SagaCatalog(
                         Map.of(new NewSaga.Kind(NAME, definition.version()), definition),
-                        new ParticipantFactory(runtime, noBroker)
+                        new ParticipantFactory(runtime, noBroker, _ -> {})
                                 .of(config.sagas().participants())),
                 new MeasuredTimeouts(Absent.store(MeasuredTimeouts.ChangeLog.class), runtime.alerts()),
                 runtime.newScheduler());
