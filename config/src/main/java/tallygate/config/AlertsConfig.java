@@ -88,9 +88,13 @@ public record AlertsConfig(
                 .isPresent()) {
             section.problem("heartbeat-url", "has a port above 65535");
         }
+        Optional<URI> consoleUrl = section.optional(CONSOLE_URL);
+        if (consoleUrl.map(URI::getRawPath).filter(path -> path.length() > 1).isPresent()) {
+            section.warning("console-url", "has a path, but the console works only at the root of a host name or port");
+        }
         return new AlertsConfig(
                 section.list("channels", AlertChannelConfig::from),
-                section.optional(CONSOLE_URL),
+                consoleUrl,
                 section.value(LANGUAGE),
                 section.value(REMIND),
                 section.value(FAILED_PERCENT),

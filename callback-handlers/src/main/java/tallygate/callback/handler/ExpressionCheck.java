@@ -35,6 +35,7 @@ final class ExpressionCheck {
     }
 
     private final Set<String> unknownFields = new LinkedHashSet<>();
+    private final Set<String> envelopeFields = new LinkedHashSet<>();
 
     private ExpressionCheck() {}
 
@@ -46,6 +47,13 @@ final class ExpressionCheck {
         var check = new ExpressionCheck();
         check.visit(expression, Scope.ENVELOPE, 0);
         return List.copyOf(check.unknownFields);
+    }
+
+    /** The top-level fields that the expression reads. */
+    static List<String> envelopeFields(JmespathExpression expression) {
+        var check = new ExpressionCheck();
+        check.visit(expression, Scope.ENVELOPE, 0);
+        return List.copyOf(check.envelopeFields);
     }
 
     private Scope visit(JmespathExpression expression, Scope scope, int depth) {
@@ -92,6 +100,9 @@ final class ExpressionCheck {
     }
 
     private Scope field(String name, Scope scope) {
+        if (scope == Scope.ENVELOPE) {
+            envelopeFields.add(name);
+        }
         if (scope == Scope.ENVELOPE && !Envelope.FIELDS.contains(name)) {
             unknownFields.add(name);
         } else if (scope == Scope.EFFECT && !Envelope.EFFECT_FIELDS.contains(name)) {

@@ -55,6 +55,13 @@ public final class SelectExpression {
         return ExpressionCheck.unknownFields(expression);
     }
 
+    /** The fields that the expression reads and that differ between the events of one payment. */
+    public List<String> fieldsOfOneEvent() {
+        return ExpressionCheck.envelopeFields(expression).stream()
+                .filter(List.of("eventType", "bizType")::contains)
+                .toList();
+    }
+
     /** @throws IllegalArgumentException if the expression fails */
     public Result test(Delivery delivery) {
         try {

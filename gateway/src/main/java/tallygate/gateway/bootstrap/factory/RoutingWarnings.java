@@ -2,6 +2,7 @@ package tallygate.gateway.bootstrap.factory;
 
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -15,6 +16,7 @@ import tallygate.callback.provider.catalog.Providers;
 import tallygate.config.EndpointConfig;
 import tallygate.config.GatewayConfig;
 import tallygate.config.HttpHandlerConfig;
+import tallygate.config.LogHandlerConfig;
 import tallygate.config.ResignConfig;
 import tallygate.config.RouteConfig;
 import tallygate.config.SagaConfig;
@@ -36,6 +38,13 @@ public final class RoutingWarnings {
     private static final Pattern REFUND_TYPE = Pattern.compile("(?i)\\*|refund|adjustment");
 
     private static final String REVOKE_FROM = "revoke-from";
+
+    private static final String NO_SUCH_FIELD =
+            "which no envelope has, so it is always null; the provider's fields begin with"
+                    + " payload., and text goes in single quotes";
+    private static final String FIELD_OF_ONE_EVENT =
+            "but select chooses whole payments, so the result depends on which event"
+                    + " arrives first; choose event types with events";
 
     private RoutingWarnings() {}
 
@@ -69,6 +78,15 @@ public final class RoutingWarnings {
                                             + key.id() + "\"")));
             unheardRefunds(endpoint, config)
                     .ifPresent(text -> warnings.add(endpoint.credentials().problem("route", text)));
+            if (reconcilesOnlyALog(endpoint, config)) {
+                warnings.add(endpoint.credentials()
+                        .problem(
+                                "route",
+                                "the main route " + endpoint.route()
+                                        + " only logs, and reconciliation looks at no other, so a day is"
+                                        + " complete even if a delivery has failed; make the route that books"
+                                        + " payments the main one"));
+            }
             for (RouteConfig route : config.routes().values()) {
                 if (endpoint.feeds(route.name())) {
                     about(route, endpoint.provider(), config.sagas())
@@ -102,6 +120,17 @@ public final class RoutingWarnings {
             }
         }
         return warnings;
+    }
+
+    /** A log with {@code select} drops some payments on purpose. */
+    private static boolean reconcilesOnlyALog(EndpointConfig endpoint, GatewayConfig config) {
+        Predicate<RouteConfig> isLog = route -> route.handler() instanceof LogHandlerConfig;
+        Collection<RouteConfig> routes = config.routes().values();
+        return routes.stream()
+                        .anyMatch(route -> route.name().equals(endpoint.route())
+                                && isLog.test(route)
+                                && route.select().isEmpty())
+                && routes.stream().anyMatch(route -> endpoint.feeds(route.name()) && !isLog.test(route));
     }
 
     /** A checkout's route hands money to the saga, which passes none of it on to the shop. */
@@ -216,23 +245,30 @@ public final class RoutingWarnings {
                 texts.add("selects the event type " + entry + "; for the effect kind, write effect:" + entry);
             }
         }
-        route.select()
-                .ifPresent(text -> texts.addAll(unknownFields(
-                        "select", () -> SelectExpression.compile(text).unknownFields())));
+        route.select().ifPresent(text -> {
+            texts.addAll(readFields(
+                    "select",
+                    NO_SUCH_FIELD,
+                    () -> SelectExpression.compile(text).unknownFields()));
+            texts.addAll(readFields(
+                    "select",
+                    FIELD_OF_ONE_EVENT,
+                    () -> SelectExpression.compile(text).fieldsOfOneEvent()));
+        });
         if (route.handler() instanceof HttpHandlerConfig http) {
             http.body()
-                    .ifPresent(text -> texts.addAll(unknownFields(
-                            "body", () -> BodyExpression.compile(text).unknownFields())));
+                    .ifPresent(text -> texts.addAll(readFields(
+                            "body",
+                            NO_SUCH_FIELD,
+                            () -> BodyExpression.compile(text).unknownFields())));
         }
         return texts;
     }
 
-    private static List<String> unknownFields(String setting, Supplier<List<String>> fields) {
+    private static List<String> readFields(String setting, String fault, Supplier<List<String>> fields) {
         try {
             return fields.get().stream()
-                    .map(field -> "has a " + setting + " that reads " + field
-                            + ", which no envelope has, so it is always null; the provider's fields begin with"
-                            + " payload., and text goes in single quotes")
+                    .map(field -> "has a " + setting + " that reads " + field + ", " + fault)
                     .toList();
         } catch (IllegalArgumentException _) {
             return List.of(); // reported as an error, with the route's other settings

@@ -10,6 +10,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
 import tallygate.config.text.Language;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
 import tallygate.gateway.mysql.jdbc.Params;
@@ -24,6 +26,9 @@ public final class DatabaseChecks {
     private static final Duration SKEW_WARNING = Duration.ofSeconds(2);
     private static final Duration SKEW_MAX = Duration.ofSeconds(30);
     private static final String MILLIS = "2026-02-28 23:59:59.678";
+    private static final Pattern NO_TLS = Pattern.compile("(?i)[?&](sslMode=DISABLED|useSSL=false)");
+    private static final Pattern SERVER_KEY =
+            Pattern.compile("(?i)[?&](allowPublicKeyRetrieval=true|serverRSAPublicKeyFile=)");
 
     private final JdbcSession session;
     private final Map<String, String> variables = new HashMap<>();
@@ -39,6 +44,8 @@ public final class DatabaseChecks {
         findings.add(version());
         durability(findings);
         findings.add(Replication.read(session, variables, language).lossWindow());
+        staleReads(variables).ifPresent(findings::add);
+        loginWithoutTls().ifPresent(findings::add);
         session(findings);
         findings.add(milliseconds());
         findings.add(skew(clock));
@@ -71,6 +78,35 @@ public final class DatabaseChecks {
         return isOn("read_only") || isOn("super_read_only") || isOn("innodb_read_only");
     }
 
+    private boolean isMariaDb() {
+        return value("version").contains("MariaDB") || value("version_comment").contains("MariaDB");
+    }
+
+    /** The lowest bit of {@code wsrep_sync_wait} makes a read wait for the cluster's earlier writes. */
+    static Optional<Finding> staleReads(Map<String, String> variables) {
+        String wait = variables.getOrDefault("wsrep_sync_wait", "");
+        return variables.getOrDefault("wsrep_on", "").equals("ON") && !wait.matches("[0-9]*[13579]")
+                ? Optional.of(Finding.warning(
+                        "wsrep_sync_wait",
+                        wait,
+                        "Set wsrep_sync_wait=1: after a failover, the check for duplicates can read stale data."))
+                : Optional.empty();
+    }
+
+    /** MySQL takes such a login only while it has the password in its cache. */
+    private Optional<Finding> loginWithoutTls() throws SQLException {
+        String url = session.url();
+        return !isMariaDb()
+                        && NO_TLS.matcher(url).find()
+                        && !SERVER_KEY.matcher(url).find()
+                ? Optional.of(Finding.warning(
+                        "sslMode",
+                        "DISABLED",
+                        "Turn TLS on, or add allowPublicKeyRetrieval=true to database.url: with MySQL's default"
+                                + " authentication, logins fail after the server restarts."))
+                : Optional.empty();
+    }
+
     private Finding binlogFormat() {
         String format = isOn("log_bin") ? value("binlog_format") : "log_bin=OFF";
         return format.equals("STATEMENT")
@@ -84,9 +120,7 @@ public final class DatabaseChecks {
 
     private Finding version() {
         String version = value("version");
-        boolean isMariaDb =
-                version.contains("MariaDB") || value("version_comment").contains("MariaDB");
-        int[] min = isMariaDb ? new int[] {10, 6, 0} : new int[] {8, 0, 13};
+        int[] min = isMariaDb() ? new int[] {10, 6, 0} : new int[] {8, 0, 13};
         return Finding.require(
                 Arrays.compare(numbers(version), min) >= 0,
                 "version",

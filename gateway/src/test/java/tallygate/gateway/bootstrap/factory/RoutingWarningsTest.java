@@ -76,6 +76,39 @@ class RoutingWarningsTest {
                 .hasSize(isWarned ? 1 : 0);
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
+        eventType == 'charge.refunded'                 | eventType
+        bizId != 'A' && !starts_with(bizType, 'ref')   | bizType
+        payload.eventType == 'charge.refunded'         |
+        payload.items[?eventType == 'a']               |
+        bizId == 'eventType'                           |
+        """)
+    void warnsOfASelectThatDependsOnTheFirstEvent(String select, String field) {
+        List<String> warnings = warnings("handler: { kind: log }, select: \"" + select + "\"");
+
+        assertThat(warnings)
+                .hasSize(field == null ? 0 : 1)
+                .allMatch(text -> text.contains("reads " + field + ", but select chooses whole payments"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"log, shop, true", "shop, log, false", "log, '', false", "log, drop, false", "drop, shop, false"})
+    void warnsOfAMainRouteThatOnlyLogsBesideOneThatBooks(String main, String additional, boolean isWarned) {
+        Loading loading = GatewayConfig.parse("""
+            endpoints: [{ name: shop, provider: stripe, route: %s, additional-routes: [%s] }]
+            routes:
+              log: { handler: { kind: log } }
+              drop: { handler: { kind: log }, select: "bizId == 'X'" }
+              shop: { handler: { kind: http, url: "http://127.0.0.1/" } }
+            """.formatted(main, additional), Path.of("/"), Map.of());
+        GatewayConfig config = ((Loading.Loaded) loading).config();
+
+        assertThat(RoutingWarnings.of(config, EndpointBindings.of(config.endpoints(), Providers.builtIn())))
+                .filteredOn(warning -> warning.toString().contains("only logs"))
+                .hasSize(isWarned ? 1 : 0);
+    }
+
     private static List<String> typeWarnings(Providers providers, String entry, String... names) {
         String endpoints = Stream.of(names)
                 .map("{ name: %1$s, provider: %1$s, route: r }"::formatted)

@@ -17,6 +17,8 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import tallygate.gateway.mysql.MySqlStores;
 import tallygate.gateway.mysql.TestDatabases;
 import tallygate.gateway.mysql.jdbc.DatabaseSettings;
@@ -69,6 +71,37 @@ class DatabaseChecksTest {
     @Tag("ci")
     void mysqlDefaultsAreSafe() {
         isSafe(TestDatabases.mysql(), TestDatabases.NO_MYSQL);
+    }
+
+    @Test
+    @Tag("ci")
+    void warnsOfALoginThatWillFailAfterMySqlRestarts() {
+        assumeTrue(TestDatabases.mysql().isPresent(), TestDatabases.NO_MYSQL);
+        TestDatabases.TestDatabase mysql = TestDatabases.mysql().orElseThrow();
+
+        assertThat(check(mysql, Clock.systemUTC())).extracting(Finding::what).doesNotContain("sslMode");
+        assertThat(checkWithoutServerKey(mysql)).extracting(Finding::what).contains("sslMode");
+    }
+
+    @Test
+    @DisabledIfSystemProperty(named = "tallygate.test.on-mysql", matches = "true")
+    void mariaDbNeedsNoServerKey() {
+        assertThat(checkWithoutServerKey(database)).extracting(Finding::what).doesNotContain("sslMode");
+    }
+
+    private static List<Finding> checkWithoutServerKey(TestDatabases.TestDatabase database) {
+        DatabaseSettings own = database.settings();
+        String url = own.url().replaceFirst("[?].*", "") + "?sslMode=DISABLED";
+        var settings = new DatabaseSettings(url, own.username(), own.password(), own.timeouts(), own.poolSize());
+        return check(new TestDatabases.TestDatabase(settings, database.root()), Clock.systemUTC());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"ON, 0, true", "ON, 2, true", "ON, 1, false", "ON, 15, false", "OFF, 0, false"})
+    void warnsOfStaleReadsOnGalera(String isOn, String wait, boolean isWarned) {
+        assertThat(DatabaseChecks.staleReads(Map.of("wsrep_on", isOn, "wsrep_sync_wait", wait))
+                        .isPresent())
+                .isEqualTo(isWarned);
     }
 
     private static void isSafe(Optional<TestDatabases.TestDatabase> server, String missing) {

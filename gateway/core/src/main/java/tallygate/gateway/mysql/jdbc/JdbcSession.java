@@ -38,6 +38,11 @@ public final class JdbcSession implements AutoCloseable {
         this.staysInTransactions = staysInTransactions;
     }
 
+    /** The JDBC URL, whose parameters may hold a password. */
+    public String url() throws SQLException {
+        return connection.getMetaData().getURL();
+    }
+
     /** @param sql must be a constant, since prepared statements are cached by text; may name {@link Codes} */
     public Params prepare(String sql) throws SQLException {
         return cached(sql, Statement.NO_GENERATED_KEYS);
