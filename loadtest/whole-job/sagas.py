@@ -10,7 +10,7 @@ from secrets import token_hex
 import guarantees
 import products
 import webhooks
-from load import FIRST_SENDING_SHARE, Round, after_restarts, measure, request_count, warm_up, write_requests
+from load import Round, after_restarts, measure, request_count, warm_up, write_requests
 from servers import Servers, Service
 
 STEPS = ('order', 'stock', 'ship')
@@ -59,7 +59,7 @@ def start(servers: Servers, options: argparse.Namespace) -> list[Service]:
         servers.empty_schema(name)
         sections = f"routes: {json.dumps({'stripe': ROUTE})}\nsagas: {json.dumps(definitions(servers, name))}"
         service = servers.gateway(name, webhooks.STRIPE_ENDPOINT, sections, home=home)
-        service.steps, service.sending_share = STEPS, FIRST_SENDING_SHARE
+        service.steps, service.sending_share = STEPS, 1  # the whole first round; later ones leave time for a drain, if it needs one
         service.unfinished += (UNFINISHED,)
         return service
 
@@ -74,7 +74,7 @@ def compare(servers: Servers, services: list[Service], starts: Starts, options: 
 
     cold, cold_seconds = [], options.cold_seconds or options.seconds
     for service in services:
-        cold.append(one_round('cold', service, min(options.requests, 2000 * cold_seconds), cold_seconds))
+        cold.append(one_round('cold', service, min(options.requests, 4000 * cold_seconds), cold_seconds))
         guarantees.send_again(servers, service, cold[-1])
     rounds = cold
     if options.warm_up:
