@@ -26,8 +26,17 @@ public final class ErrorBody {
             Pattern.compile("(?i).*(msg|messages?)|err|errors?|error.?desc(ription)?|detail|reason");
 
     /** A field and its value, which some applications also send with a success. */
-    private static final Pattern DOUBTFUL =
-            Pattern.compile("(?i)(code|status|err_?code|errno) ([45][0-9]{2}|-[1-9][0-9]{0,8})|(success|ok) false");
+    private static final Pattern DOUBTFUL = Pattern.compile("""
+        (?ix) (code|status) \\s ([45][0-9]{2} | [45][0-9]{4} | -[1-9][0-9]{0,8})
+            | (err_?code|errno) \\s (?!200$) -?[1-9][0-9]{0,8}
+            | (status|result) \\s (error|fail)
+            | (success|ok) \\s false
+        """);
+
+    private static final Pattern NO_ERROR = Pattern.compile("(?i)0*|200|null|false|ok|success|none|no.?errors?");
+
+    /** PHP sends status 200 with this text if it displays errors. */
+    private static final Pattern PHP_FAILURE = Pattern.compile("Fatal error(</b>)?: ");
 
     private ErrorBody() {}
 
@@ -42,12 +51,22 @@ public final class ErrorBody {
     }
 
     private static Optional<String> doubtfulField(String body) {
+        if (body.equals("false")) {
+            return Optional.of(body);
+        }
+        if (!body.startsWith("{") && PHP_FAILURE.matcher(body).find()) {
+            return Optional.of("Fatal error");
+        }
         try (JsonParser json = JSON.createParser(body)) {
             boolean isObject = json.nextToken() == JsonToken.START_OBJECT;
             while (isObject && json.nextToken() == JsonToken.FIELD_NAME) {
-                String field = json.currentName() + " " + (json.nextToken().isScalarValue() ? json.getText() : "");
+                String name = json.currentName();
+                String field = name + " " + (json.nextToken().isScalarValue() ? json.getText() : "");
                 if (DOUBTFUL.matcher(field).matches()) {
                     return Optional.of(field);
+                }
+                if (name.equalsIgnoreCase("error") && holdsError(json)) {
+                    return Optional.of(name);
                 }
                 json.skipChildren();
             }
@@ -55,6 +74,13 @@ public final class ErrorBody {
         } catch (IOException _) {
             return Optional.empty();
         }
+    }
+
+    /** Reads into an object or array, and so to the end of an empty one. */
+    private static boolean holdsError(JsonParser json) throws IOException {
+        return json.currentToken().isStructStart()
+                ? !json.nextToken().isStructEnd()
+                : !NO_ERROR.matcher(json.getText()).matches();
     }
 
     /**

@@ -80,13 +80,11 @@ final class ResponseClassifier {
         if (error.isPresent()) {
             return Optional.of(new Outcome.Unknown(error.get()));
         }
-        Optional<String> doubt = success.retriesErrorBody() ? ErrorBody.doubt(answer) : Optional.empty();
-        if (doubt.isPresent()) {
-            return doubt.map(new Outcome.Done("HTTP " + status)::doubted);
+        if (success.retriesHtmlPage() && HtmlPage.matches(trimmedBody(answer))) {
+            return Optional.of(new Outcome.Unknown(describe(answer) + ", an HTML page, such as a maintenance page"));
         }
-        return success.retriesHtmlPage() && HtmlPage.matches(trimmedBody(answer))
-                ? Optional.of(new Outcome.Unknown(describe(answer) + ", an HTML page, such as a maintenance page"))
-                : done;
+        Optional<String> doubt = success.retriesErrorBody() ? ErrorBody.doubt(answer) : Optional.empty();
+        return doubt.isPresent() ? doubt.map(new Outcome.Done("HTTP " + status)::doubted) : done;
     }
 
     /** Names what the body is, where that shows the cause: the setting is right to refuse a login wall. */

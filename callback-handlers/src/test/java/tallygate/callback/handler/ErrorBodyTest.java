@@ -89,6 +89,17 @@ class ErrorBodyTest {
                 "{\"success\":true,\"duplicate\":false,\"day\":\"2026-01-05\"}",
                 "{\"errcode\":0,\"balance\":-500}",
                 "{\"msg\":\"ok\",\"data\":{\"code\":500,\"msg\":\"x\"}}",
+                "{\"errcode\":200}",
+                "{\"errno\":\"0000\"}",
+                "{\"code\":\"10000\",\"error\":null}",
+                "{\"code\":20000,\"error\":{}}",
+                "{\"error\":\"\"}",
+                "{\"error\":0}",
+                "{\"error\":false}",
+                "{\"error\":\"ok\"}",
+                "{\"error\":\"No error\"}",
+                "{\"error\":[]}",
+                "{\"note\":\"Fatal error: none\"}",
                 "[{\"code\":500,\"msg\":\"x\"}]",
                 "{\"code\":"
             })
@@ -126,9 +137,29 @@ class ErrorBodyTest {
         {"errmsg":"secret","errcode":"-40"}  | errcode -40
         {"list":[1],"success":false}         | success false
         {"Status":404}                       | Status 404
+        {"code":50001,"msg":"secret"}        | code 50001
+        {"errcode":1,"errmsg":"secret"}      | errcode 1
+        {"status":"error"}                   | status error
+        {"result":"FAIL"}                    | result FAIL
+        {"error":"secret"}                   | error
+        {"id":7,"error":{"text":"secret"}}   | error
+        {"error":true}                       | error
+        false                                | false
+        <br /><b>Fatal error</b>:  secret    | Fatal error
+        Fatal error: Uncaught secret         | Fatal error
         """)
     void aBodyThatOnlySuggestsAnErrorIsDoneButDoubted(String body, String sign) {
         assertThat(outcome(body)).isEqualTo(new Outcome.Done("HTTP 200, whose body may report an error: " + sign));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"<html><b>Fatal error</b>: x</html>", "<!DOCTYPE html>Fatal error: x"})
+    void aDoubtDoesNotSaveAPageThatTheRouteRetries(String body) {
+        var classifier = new ResponseClassifier(HttpConfig.Answers.DEFAULT, InstantSource.system());
+        var answer = new Called.Answered(200, List.of(), body.getBytes(StandardCharsets.UTF_8), false);
+        var retriesPages = new HttpConfig.SuccessWhen(Set.of(200), Optional.empty(), true, true);
+
+        assertThat(classifier.ofEnvelope(answer, retriesPages)).isInstanceOf(Outcome.Unknown.class);
     }
 
     @Test

@@ -82,10 +82,8 @@ public final class RoutingWarnings {
                 warnings.add(endpoint.credentials()
                         .problem(
                                 "route",
-                                "the main route " + endpoint.route()
-                                        + " only logs, and reconciliation looks at no other, so a day is"
-                                        + " complete even if a delivery has failed; make the route that books"
-                                        + " payments the main one"));
+                                "the main route only logs, and reconciliation looks at no other, so it misses failed"
+                                        + " deliveries; make the route that books payments the main one"));
             }
             for (RouteConfig route : config.routes().values()) {
                 if (endpoint.feeds(route.name())) {

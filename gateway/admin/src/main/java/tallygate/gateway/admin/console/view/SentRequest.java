@@ -41,8 +41,8 @@ public record SentRequest(String task, String method, String url, List<String> h
         return """
             id=msg_%s time=$(date +%%s)
             key=$(printf %%s "${WEBHOOK_SECRET#whsec_}" | base64 -d | od -An -vtx1 | tr -d ' \\n')
-            signature=$(printf %%s "$id.$time.$body" | openssl dgst -sha256 -mac HMAC -macopt "hexkey:$key" -binary | base64)
             : "${WEBHOOK_SECRET:?must hold the secret of the route}" &&
+            signature=$(printf %%s "$id.$time.$body" | openssl dgst -sha256 -mac HMAC -macopt "hexkey:$key" -binary | base64) &&
             """.formatted(task);
     }
 

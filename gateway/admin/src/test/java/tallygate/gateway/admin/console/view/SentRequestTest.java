@@ -29,5 +29,6 @@ class SentRequestTest {
 
         assertThat(output.endsWith("sent\n")).as(output).isEqualTo(isSent);
         assertThat(output.contains("WEBHOOK_SECRET")).as(output).isNotEqualTo(isSent);
+        assertThat(output.lines()).hasSize(1);
     }
 }
