@@ -15,6 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
 import tallygate.gateway.mysql.Numbers;
 import tallygate.gateway.mysql.TestDatabases;
+import tallygate.gateway.mysql.jdbc.Codes;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
 import tallygate.gateway.mysql.task.AdminSql;
 
@@ -80,7 +81,7 @@ class OperationsPlansTest {
 
     private static void explain(Connection connection, String sql, String index, List<String> wrong)
             throws SQLException {
-        try (PreparedStatement statement = connection.prepareStatement(JdbcSession.EXPLAIN + sql)) {
+        try (PreparedStatement statement = connection.prepareStatement(JdbcSession.EXPLAIN + Codes.expand(sql))) {
             int parameters = statement.getParameterMetaData().getParameterCount();
             for (int i = 1; i <= parameters; i++) {
                 statement.setString(i, value(sql, i, parameters));
