@@ -164,7 +164,10 @@ public final class PlanChecks {
             // An optimizer rightly scans a small table that is joined to the first.
             isFullScan |=
                     (type.equalsIgnoreCase("ALL") || type.equals("index")) && (steps.size() == 1 || rows >= FEW_ROWS);
-            sorts |= extra.contains("filesort");
+            // MySQL sorts the few rows that a correlated subquery finds, although the index has them in order.
+            boolean isSmallLookup =
+                    "DEPENDENT SUBQUERY".equals(row.getString("select_type")) && type.equals("ref") && rows < FEW_ROWS;
+            sorts |= extra.contains("filesort") && !isSmallLookup;
         }
     }
 
