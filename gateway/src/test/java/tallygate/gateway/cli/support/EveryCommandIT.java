@@ -327,6 +327,7 @@ class EveryCommandIT {
 
         assertThat(runForText("payments", "show", "=1+1,x")).contains("net JPY 500");
         assertThat(runForText("payments", "list", "1+1,X")).contains("=1+1,x", "500");
+        assertThat(run("payments", "query", "A-1").err()).contains("account idle cannot be asked by order number");
         assertThat(runForText("ledger", "assign", "=1+1,x", "A-1", "--dry-run")).contains("A-1", "500");
         assertThat(runForText("ledger", "assign", task("evt_yen"), "A-1", "--reason", "typo"))
                 .contains("approv");
