@@ -94,6 +94,57 @@ class DoubtedSuccessFlowTest {
         assertThat(gateway.receiver().requests("/ship")).hasSize(3);
     }
 
+    @Test
+    void reportsAResultFromTheStatusPath() throws Exception {
+        gateway = new SteppedGateway(folder, """
+            endpoints: [{ name: shop, provider: stripe, secrets: [SECRET], route: orders }]
+            routes:
+              orders: { events: ["effect:paid"], handler: { kind: saga, saga: order } }
+            sagas:
+              participants: { shop: { url: "RECEIVER/" } }
+              definitions:
+                order: { steps: [{ name: ship, participant: shop, action: /ship, status: /state, pivot: true }] }
+            """);
+        gateway.receiver().respond("/ship", _ -> Reply.json("not JSON"));
+        gateway.receiver().respond("/state", _ -> Reply.json("{\"state\":\"done\",\"result\":{\"success\":false}}"));
+        pay("A");
+        gateway.advance(Duration.ofMinutes(1));
+
+        assertThat(gateway.receiver().requests("/state")).hasSize(1);
+        assertThat(reported()).containsExactly("order/ship");
+    }
+
+    @Test
+    void reportsAtTheNextResponseWhatTheDatabaseRefused() throws Exception {
+        gateway = new SteppedGateway(folder, """
+            endpoints:
+              - { name: shop, provider: stripe, secrets: [SECRET], route: orders, additional-routes: [plugin, saga] }
+            routes:
+              orders: { handler: { kind: http, url: "RECEIVER/orders" } }
+              plugin: { handler: { kind: http, url: "RECEIVER/plugin", format: original } }
+              saga: { events: ["effect:paid"], handler: { kind: saga, saga: order } }
+            sagas:
+              participants: { shop: { url: "RECEIVER/" } }
+              definitions:
+                order: { steps: [{ name: ship, participant: shop, action: /ship, pivot: true }] }
+            """);
+        gateway.execute("CREATE TRIGGER refuse BEFORE INSERT ON discrepancy FOR EACH ROW SIGNAL SQLSTATE '45000'");
+        gateway.receiver().respond("/", _ -> Reply.json("{\"success\":false}"));
+        pay("A");
+        assertThat(reported()).isEmpty();
+
+        gateway.execute("DROP TRIGGER refuse");
+        gateway.receiver().respond("/", _ -> Reply.json("{}"));
+        pay("B");
+
+        assertThat(reported()).containsExactly("order/ship", "orders", "plugin");
+        assertThat(gateway.column("SELECT biz_id FROM discrepancy WHERE kind = 'success-doubted'"))
+                .containsOnly("A");
+        for (String path : List.of("/orders", "/plugin", "/ship")) {
+            assertThat(gateway.receiver().requests(path)).as(path).hasSize(2);
+        }
+    }
+
     private void pay(String order) throws Exception {
         assertThat(gateway.stripe("shop", gateway.payment(order, 5000))).isEqualTo(200);
         gateway.runUntilIdle();

@@ -1,14 +1,10 @@
 package tallygate.gateway.forwarding;
 
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import tallygate.callback.Delivery;
 import tallygate.callback.FailedCall;
 import tallygate.callback.Outcome;
@@ -16,8 +12,8 @@ import tallygate.callback.handler.NonBlockingHandler;
 import tallygate.gateway.discrepancy.DiscrepancyFinding;
 import tallygate.gateway.discrepancy.DiscrepancyKind;
 import tallygate.gateway.discrepancy.DiscrepancyStore;
+import tallygate.gateway.discrepancy.OneTimeReports;
 import tallygate.gateway.discrepancy.Sentence;
-import tallygate.gateway.task.StoreException;
 import tallygate.gateway.worker.dispatch.HandlerDecorator;
 
 /**
@@ -25,16 +21,13 @@ import tallygate.gateway.worker.dispatch.HandlerDecorator;
  * delivery stays done, because a retry could book twice at a receiver for which that body means success.
  */
 public final class DoubtedSuccesses extends HandlerDecorator implements NonBlockingHandler {
-    private static final Logger log = LoggerFactory.getLogger(DoubtedSuccesses.class);
-
     private final NonBlockingHandler http;
-    private final DiscrepancyStore discrepancies;
-    private final Set<String> reportedSources = ConcurrentHashMap.newKeySet();
+    private final OneTimeReports reports;
 
     public DoubtedSuccesses(NonBlockingHandler http, DiscrepancyStore discrepancies) {
         super(http);
         this.http = http;
-        this.discrepancies = discrepancies;
+        this.reports = new OneTimeReports(discrepancies::open);
     }
 
     @Override
@@ -51,10 +44,11 @@ public final class DoubtedSuccesses extends HandlerDecorator implements NonBlock
     public CompletionStage<Optional<Outcome>> tryHandle(
             Delivery delivery, CompletionStage<?> cancelled, Consumer<FailedCall> onFailedCall) {
         return http.tryHandle(delivery, cancelled, onFailedCall)
-                .thenCompose(result -> result.isPresent() && needsReport(delivery, result.get())
-                        ? CompletableFuture.supplyAsync(
-                                () -> Optional.of(watched(delivery, result.get())), Thread::startVirtualThread)
-                        : CompletableFuture.completedFuture(result));
+                .thenCompose(result ->
+                        result.isPresent() && (reports.needsFlush() || needsReport(delivery, result.get()))
+                                ? CompletableFuture.supplyAsync(
+                                        () -> Optional.of(watched(delivery, result.get())), Thread::startVirtualThread)
+                                : CompletableFuture.completedFuture(result));
     }
 
     private boolean needsReport(Delivery delivery, Outcome outcome) {
@@ -62,7 +56,7 @@ public final class DoubtedSuccesses extends HandlerDecorator implements NonBlock
                 && done.isDoubted()
                 && !delivery.isTest()
                 && !HarmlessWebhook.isOne(delivery)
-                && !reportedSources.contains(delivery.source());
+                && !reports.has(delivery.source());
     }
 
     private Outcome watched(Delivery delivery, Outcome outcome) {
@@ -74,14 +68,12 @@ public final class DoubtedSuccesses extends HandlerDecorator implements NonBlock
                     delivery.bizId().isEmpty() ? "–" : delivery.bizId(),
                     done.doubt());
             String kind = DiscrepancyKind.SUCCESS_DOUBTED.code();
-            try {
-                discrepancies.open(DiscrepancyFinding.of(kind, delivery.source(), delivery.route(), "delivery", detail)
-                        .about(delivery.taskId(), delivery.bizId()));
-                reportedSources.add(delivery.source());
-            } catch (StoreException e) {
-                log.warn("task={} kind={} could not report a doubtful success", delivery.taskId(), e.kind());
-            }
+            reports.add(
+                    delivery.source(),
+                    DiscrepancyFinding.of(kind, delivery.source(), delivery.route(), "delivery", detail)
+                            .about(delivery.taskId(), delivery.bizId()));
         }
+        reports.flush();
         return outcome;
     }
 }
