@@ -25,6 +25,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import tallygate.callback.Announcement;
 import tallygate.callback.PaymentFacts;
 import tallygate.callback.PaymentFacts.Mode;
 import tallygate.gateway.ledger.Fact.Admission.State;
@@ -51,6 +52,10 @@ class BalanceTest {
         return effect(key, minor).basis(LATEST_STATE).at(second);
     }
 
+    private static FactBuilder denial(String reference) {
+        return notice("denial").announces(new Announcement(Announcement.Direction.NOTHING, reference, false, 0));
+    }
+
     static Stream<Case> amounts() {
         return Stream.of(
                 of(
@@ -71,6 +76,19 @@ class BalanceTest {
                         "paid:p 100; AMOUNT paid:p",
                         effect("paid:p", 100),
                         effect("paid:p", 1).id("b").at(1)),
+                of(
+                        "a denial of a booked movement is a conflict",
+                        "paid:p 100, refunded:r -30; AMOUNT refunded:r",
+                        effect("paid:p", 100),
+                        effect("refunded:r", 30),
+                        denial("r")),
+                of(
+                        "a denial agrees with a reversed movement",
+                        "refund-reversed:r 30, refunded:r -30",
+                        effect("refunded:r", 30),
+                        effect("refund-reversed:r").reverses("refunded:r"),
+                        denial("r")),
+                of("a denied authorisation is no conflict", "authorised:p 0", effect("authorised:p", 100), denial("p")),
                 of(
                         "running totals",
                         "refunded:1 -10, refunded:2 -20",

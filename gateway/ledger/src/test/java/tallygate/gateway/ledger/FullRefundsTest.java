@@ -45,6 +45,28 @@ class FullRefundsTest {
         assertThat(cover(effect("charged-back:a", 100))).isFalse();
     }
 
+    private static boolean isKept(State state, FactBuilder... others) {
+        Fact copy = COPY.with(new Fact.Admission(state, ""));
+        return FullRefunds.isKeptWithoutWebhook(
+                copy,
+                Stream.concat(Stream.of(copy), Stream.of(others).map(FactBuilder::build))
+                        .toList());
+    }
+
+    @Test
+    void aCopyIsKeptUntilItsWebhookOrItsFullRefundCounts() {
+        assertThat(isKept(State.ADMITTED)).isTrue();
+        assertThat(isKept(State.ADMITTED, effect("refunded:a", 99))).isTrue();
+        assertThat(isKept(State.ADMITTED, effect("paid:p", 100).id("w").state(State.HELD, "")))
+                .isTrue();
+        assertThat(isKept(State.ADMITTED, effect("paid:p", 100).id(Fact.ADJUSTMENT_PREFIX + "h")))
+                .isTrue();
+
+        assertThat(isKept(State.HELD)).isFalse();
+        assertThat(isKept(State.ADMITTED, effect("refunded:a", 100))).isFalse();
+        assertThat(isKept(State.ADMITTED, effect("paid:p", 100).id("w"))).isFalse();
+    }
+
     private static boolean coverByOrder(FactBuilder... records) {
         List<List<Fact>> others =
                 Stream.of(records).map(fact -> List.of(fact.build())).toList();

@@ -19,6 +19,7 @@ import tallygate.gateway.payment.PaymentTask.Trigger;
 import tallygate.gateway.task.NewTask;
 import tallygate.gateway.task.PaymentFlag;
 import tallygate.gateway.task.PaymentInfo;
+import tallygate.gateway.task.Suspicion;
 import tallygate.gateway.task.TaskStatus;
 import tallygate.gateway.task.WaitReason;
 import tallygate.gateway.task.routing.EventRouting;
@@ -200,8 +201,21 @@ public final class BookingScript {
                 row.setState(TaskStatus.COMPENSATED, WaitReason.NONE);
             }
             case "hold" -> decide(row, TaskStatus.PENDING, WaitReason.HELD);
-            case "release", "retry" -> decide(row, TaskStatus.PENDING, WaitReason.NONE);
-            case "reject" -> decide(row, TaskStatus.COMPENSATED, WaitReason.NONE);
+            case "suspect" -> {
+                row.suspicion = Suspicion.SUSPECT;
+                row.waitReason = row.status == TaskStatus.PENDING ? WaitReason.HELD : row.waitReason;
+            }
+            case "retry" -> decide(row, TaskStatus.PENDING, WaitReason.NONE);
+            case "release" -> {
+                row.suspicion = row.suspicion == Suspicion.SUSPECT ? Suspicion.RELEASED : row.suspicion;
+                decide(row, TaskStatus.PENDING, WaitReason.NONE);
+            }
+            case "reject" -> {
+                if (row.suspicion == Suspicion.SUSPECT) {
+                    row.setInfo(row.info().booking().withAwaitsBooking(true));
+                }
+                decide(row, TaskStatus.COMPENSATED, WaitReason.NONE);
+            }
             case "resolve" -> {
                 applyAtReceiver(row);
                 row.setInfo(row.info().booking().withAwaitsBooking(false));

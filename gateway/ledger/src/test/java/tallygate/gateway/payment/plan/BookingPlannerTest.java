@@ -15,7 +15,7 @@ import tallygate.gateway.payment.BookingScript;
 /** Plays the tables in the resource folder {@code booking}. docs/contributing/testing.md explains their notation. */
 public class BookingPlannerTest {
     static List<Named<List<String>>> tables() throws IOException {
-        return read("events", "corrections", "verdicts", "upgrades");
+        return read("events", "corrections", "verdicts", "suspects", "plugins", "upgrades");
     }
 
     public static List<Named<List<String>>> read(String... files) throws IOException {
