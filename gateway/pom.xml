@@ -268,6 +268,12 @@
     </profile>
     <profile>
       <id>full</id>
+      <dependencies>
+        <!-- The broker for IntermittentTableTest. -->
+        <dependency>
+          <groupId>org.apache.kafka</groupId><artifactId>kafka_2.13</artifactId><version>${kafka.version}</version><scope>test</scope>
+        </dependency>
+      </dependencies>
       <build>
         <plugins>
           <plugin>

@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -22,6 +23,8 @@ import tallygate.gateway.stepped.SteppedGateway;
 import tallygate.gateway.stepped.corrections.Case.Subject;
 import tallygate.gateway.stepped.corrections.Snapshot.Delivery;
 import tallygate.gateway.stepped.corrections.Story.Fault;
+import tallygate.gateway.task.TaskStatus;
+import tallygate.gateway.task.WaitReason;
 
 /** Plays cases together on one gateway. All take their first step, the gateway works, all take the next one. */
 final class MatrixRun implements AutoCloseable {
@@ -84,7 +87,7 @@ final class MatrixRun implements AutoCloseable {
                 plays, leakedAt, redis.map(RedisConsumer::handlerSettings).orElse(""));
     }
 
-    private void play() throws IOException {
+    private void play() throws IOException, SQLException {
         gateway.runUntilIdle();
         Instant first = gateway.now().truncatedTo(ChronoUnit.SECONDS);
         deliverRefundedPayments();
@@ -209,7 +212,7 @@ final class MatrixRun implements AutoCloseable {
         settle();
     }
 
-    private void judge(List<Operator> operators) {
+    private void judge(List<Operator> operators) throws SQLException {
         finishDeliveries();
         List<Operator> right = withoutFault(operators);
         right.forEach(one -> Oracle.checkAgreedOrReported(one.play));
@@ -232,10 +235,10 @@ final class MatrixRun implements AutoCloseable {
     }
 
     /** Lets every retry and every periodic check come due, until the deliveries stop changing. */
-    private void finishDeliveries() {
+    private void finishDeliveries() throws SQLException {
         List<String> before = List.of();
         for (int round = 0; round < RETRY_ROUNDS_MAX; round++) {
-            gateway.step(Configuration.RETRY_DELAY);
+            gateway.step(longestRetryDelay());
             settle();
             look();
             List<String> underWay = plays.all().stream()
@@ -248,6 +251,16 @@ final class MatrixRun implements AutoCloseable {
             }
             before = underWay;
         }
+    }
+
+    /** The route's own delay, unless a retry was put off because the shop has so far refused every event of its type. */
+    private Duration longestRetryDelay() throws SQLException {
+        Duration latest =
+                Duration.ofSeconds(gateway.number("""
+                    SELECT COALESCE(MAX(TIMESTAMPDIFF(SECOND, UTC_TIMESTAMP(3), next_retry_time)), 0)
+                      FROM async_task WHERE status = %d AND wait_reason = %d
+                    """.formatted(TaskStatus.PENDING.code(), WaitReason.NONE.code())));
+        return Collections.max(List.of(Configuration.RETRY_DELAY, latest));
     }
 
     private void verifyLedger() {
