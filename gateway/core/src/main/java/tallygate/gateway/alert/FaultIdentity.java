@@ -17,7 +17,8 @@ final class FaultIdentity {
     /** How our clients say that something is away or does not respond. */
     private static final Pattern UNAVAILABLE = Pattern.compile(
             "HTTP 50[234]|no connection|no complete answer|no response|timed out|cannot be reached|connection (was"
-                    + " )?(closed|lost|reset|broke)|CommunicationsException");
+                    + " )?(closed|lost|reset|broke)|CommunicationsException|did not respond|did not confirm the message"
+                    + "|brokers are unreachable");
 
     private static final Pattern STATUS = Pattern.compile("HTTP \\d{3}");
 

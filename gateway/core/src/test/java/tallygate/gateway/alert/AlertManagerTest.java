@@ -11,6 +11,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import tallygate.config.text.Language;
 
@@ -244,12 +245,18 @@ class AlertManagerTest {
                 .containsExactly("no connection", "HTTP 404");
     }
 
-    @Test
-    void anOutageThatReturnsForSomeDeliveriesOnlyIsTheSameIncident() throws Exception {
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        no connection | HTTP 502
+        Redis cannot be reached: Connection refused | Redis did not respond: Unexpected end of stream.
+        the broker cannot be reached: IOException | the broker did not confirm the message: IOException
+        no metadata for topic t: the brokers are unreachable or the topic does not exist | the brokers did not confirm the message
+        """)
+    void anOutageThatReturnsForSomeDeliveriesOnlyIsTheSameIncident(String error, String ofSome) throws Exception {
         alertManager.channels(List.of(channel), AlertIntervals.STANDARD);
-        Alert down = fault(AlertKind.ROUTE_FAILING, Alert.Severity.CRITICAL, "no connection");
+        Alert down = fault(AlertKind.ROUTE_FAILING, Alert.Severity.CRITICAL, error);
         lasts(down, Duration.ofMinutes(2));
-        lasts(fault(AlertKind.DELIVERY_FAILING, Alert.Severity.WARNING, "HTTP 502"), Duration.ofMinutes(2));
+        lasts(fault(AlertKind.DELIVERY_FAILING, Alert.Severity.WARNING, ofSome), Duration.ofMinutes(2));
         lasts(down, Duration.ofMinutes(2));
 
         assertThat(told()).containsExactly("raised", "resolved", "recurring");
