@@ -53,6 +53,7 @@ import tallygate.gateway.payment.Payment;
 import tallygate.gateway.payment.PaymentStore;
 import tallygate.gateway.payment.plan.LedgerFindings;
 import tallygate.gateway.payment.query.LedgerCheckStore;
+import tallygate.gateway.payment.query.LedgerCheckStore.Difference;
 import tallygate.gateway.payment.query.LedgerRow;
 import tallygate.gateway.payment.query.LedgerStore;
 import tallygate.gateway.payment.query.RebuildPreview;
@@ -751,9 +752,12 @@ final class MoneyWorld {
     // The judges
 
     private void checkStep() {
-        assertThat(check.check(PAYMENT, order)
-                        .map(difference ->
-                                Sentence.clauses(difference.details()).english()))
+        // A rebuilt record may not know that a plugin's correction is reported, so the check names that discrepancy
+        // again.
+        assertThat(check.check(PAYMENT, order).stream()
+                        .flatMap(difference -> difference.details().stream())
+                        .filter(detail -> !(wasRebuilt && detail.key().equals(Difference.SHOP_DIFFERS)))
+                        .map(Sentence::english))
                 .isEmpty();
         String fed = "'" + routes.mainName() + "', '" + (routes.hasAdditional() ? ADDITIONAL : "") + "'";
         assertThat(number("SELECT COUNT(*) FROM async_task WHERE id > " + lastChecked

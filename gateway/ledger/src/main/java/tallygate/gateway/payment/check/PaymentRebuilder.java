@@ -86,7 +86,7 @@ public final class PaymentRebuilder {
         List<Fact> facts = facts(members);
         entries = evidence.entries(Balance.of(facts));
         explainEntries(facts);
-        var rebuilt = new Payment(facts, entries, members, carriers());
+        var rebuilt = new Payment(facts, entries, members, carriers(facts));
 
         // A record that the tasks confirm knows more than they do, such as why a delivery ended.
         List<Entry> recordedDue = record.dueEntries();
@@ -325,7 +325,7 @@ public final class PaymentRebuilder {
                 Announcement.NOTHING);
     }
 
-    private List<Carrier> carriers() {
+    private List<Carrier> carriers(List<Fact> facts) {
         Map<String, Map<EffectKey, TaskId>> byScope = new TreeMap<>();
         for (PaymentTask task : tasks) {
             Map<EffectKey, TaskId> own = byScope.computeIfAbsent(task.scope(), _ -> new LinkedHashMap<>());
@@ -346,19 +346,30 @@ public final class PaymentRebuilder {
             }
         }
         List<Carrier> carriers = new ArrayList<>();
-        byScope.forEach((scope, own) -> carriers.addAll(carriers(scope, own)));
+        Set<String> withheld = withheldEvents(facts);
+        byScope.forEach((scope, own) -> carriers.addAll(carriers(scope, own, withheld)));
         return carriers;
+    }
+
+    /** The events that are held, or rejected while their effect stands. Their tasks tell a route nothing. */
+    private Set<String> withheldEvents(List<Fact> facts) {
+        Set<EffectKey> standing = EntryRules.standing(entries).keySet();
+        return facts.stream()
+                .filter(fact -> fact.admission().state() == Fact.Admission.State.HELD
+                        || (fact.isVoided() && standing.stream().anyMatch(fact::reports)))
+                .map(Fact::eventId)
+                .collect(Collectors.toSet());
     }
 
     /**
      * Where a route has tasks for an effect but none for one of its entries, that entry has expired or was booked by
      * hand.
      */
-    private Collection<Carrier> carriers(String scope, Map<EffectKey, TaskId> own) {
+    private Collection<Carrier> carriers(String scope, Map<EffectKey, TaskId> own, Set<String> withheld) {
         Map<EffectKey, Carrier> carriers = new LinkedHashMap<>();
         own.forEach((key, task) -> carriers.put(key, new Carrier(scope, key, Optional.of(task), false)));
         for (Entry entry : entries) {
-            if (scope.equals(Payment.IGNORED) || !hasHeardOf(scope, entry.effect(), own)) {
+            if (scope.equals(Payment.IGNORED) || !hasHeardOf(scope, entry.effect(), own, withheld)) {
                 continue;
             }
             Carrier reversed = carriers.get(EffectKey.parse(entry.reverses()));
@@ -378,12 +389,13 @@ public final class PaymentRebuilder {
         return carriers.values();
     }
 
-    private boolean hasHeardOf(String scope, EffectKey effect, Map<EffectKey, TaskId> own) {
+    private boolean hasHeardOf(String scope, EffectKey effect, Map<EffectKey, TaskId> own, Set<String> withheld) {
         return own.keySet().stream()
                         .anyMatch(key -> EntryRules.correctedEffect(key).equals(effect))
                 || tasks.stream()
-                        .anyMatch(task ->
-                                task.scope().equals(scope) && task.fact().reports(effect));
+                        .anyMatch(task -> task.scope().equals(scope)
+                                && task.fact().reports(effect)
+                                && !withheld.contains(task.event().id()));
     }
 
     /** An entry was withdrawn if it is reversed, no task has that reversal, and none that ran has the entry. */

@@ -57,6 +57,9 @@ class PaymentRebuilderTest {
         a typo that was entered again during its attempt | adjust h paid:p 100 B; start h; void h; adjust i paid:p 100 A; deliver h; settle | record rows | event r refunded:1 7 | A=93
         a lost void of an adjustment | route main saga, adjust h paid:p 100 A; settle; void h | record rows | settle | a correction of paid:p is lost, and may have been booked by hand already
         a route that was added later | event p paid:p 100 A; settle; route audit, event r refunded:1 7; settle | record | event q paid:p 100 A | A=93
+        a route that was added for a held event | event p paid:p 100 A; settle; route audit, held q paid:p 100 A | record | release q | A=100
+        the same for a refund | event p paid:p 100 A, event r refunded:1 7; settle; route audit, event q paid:p 100 A, held s refunded:1 7; settle | amounts | release s | A=93
+        the same for a rejected event | event p paid:p 100 A; settle; route audit, held q paid:p 100 A; reject q | record | event s paid:p 100 A | A=100
         a delivered sibling of a held carrier | route main every-event, event p paid:p 100 A, event q paid:p 100 A; settle; hold p | record | settle | A=100
         a partial capture | event p paid:p 100 A; settle; event c captured:c 60 basis=CORRECTS_PAYMENT; settle | record | event r refunded:1 7 | A=53
         an ignored refund | route main events=effect:paid, event p paid:p 100 A, event r refunded:1 7; settle | record | void r | A=100
