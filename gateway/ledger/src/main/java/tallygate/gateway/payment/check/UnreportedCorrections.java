@@ -5,6 +5,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import tallygate.gateway.discrepancy.DiscrepancyFinding;
@@ -53,6 +54,7 @@ public final class UnreportedCorrections {
                 .forEach((scope, own) -> {
                     List<Entry> entries = rule.entriesToLeave(
                             own,
+                            _ -> Set.of(),
                             task -> task.progress().status() == TaskStatus.COMPENSATED,
                             key -> payment.carrier(scope, key),
                             wasRestored);

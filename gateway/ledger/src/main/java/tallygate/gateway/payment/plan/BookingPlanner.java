@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tallygate.gateway.discrepancy.DiscrepancyFinding;
@@ -479,6 +480,15 @@ public final class BookingPlanner {
 
     PluginRule pluginRule() {
         return new PluginRule(facts.all(), balance, entries);
+    }
+
+    /** The events whose tasks on the route have expired. Valid only in a booking of all tasks. */
+    Set<String> expiredEvents(String scope) {
+        Set<TaskId> stored = tasks.stream().map(PaymentTask::id).collect(Collectors.toSet());
+        return members.values().stream()
+                .filter(member -> member.scope().equals(scope) && !stored.contains(member.task()))
+                .map(Member::eventId)
+                .collect(Collectors.toSet());
     }
 
     /** Whether this booking undoes a void or a rejection. */

@@ -2,6 +2,8 @@ package tallygate.gateway.payment.plan;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import tallygate.gateway.ledger.Entry;
 import tallygate.gateway.payment.PaymentTask;
@@ -40,7 +42,9 @@ final class PluginPlanner {
         if (draft.is(TaskStatus.PROCESSING) && payment.pluginRule().isOutdated(event)) {
             draft.action = Action.RECHECK;
             draft.fact.report().ifPresent(report -> corrections.waitForAttempt(report.effect()));
-        } else if (draft.task.isOpen() && payment.pluginRule().namesAnotherOrder(event)) {
+        } else if (draft.task.isOpen()
+                && (payment.admits(draft) || !draft.task.isHeld())
+                && payment.pluginRule().namesAnotherOrder(event)) {
             draft.cancel();
         }
     }
@@ -53,9 +57,12 @@ final class PluginPlanner {
         List<PaymentTask> tasks = route.drafts.stream().map(draft -> draft.task).toList();
         Predicate<PaymentTask> isCancelled = task ->
                 route.drafts.stream().anyMatch(draft -> draft.task.id().equals(task.id()) && draft.isCancelled());
+        // An earlier booking may have delivered an entry while the route had another format.
+        Function<Entry, Set<String>> expired =
+                entry -> undecided.contains(entry) ? payment.expiredEvents(route.scope) : Set.of();
         List<Entry> missed = new ArrayList<>();
-        for (Entry entry :
-                payment.pluginRule().entriesToLeave(tasks, isCancelled, route::decision, payment.restoresEvent())) {
+        for (Entry entry : payment.pluginRule()
+                .entriesToLeave(tasks, expired, isCancelled, route::decision, payment.restoresEvent())) {
             if (corrections.waitsForAttempt(entry.effect())) {
                 continue;
             }

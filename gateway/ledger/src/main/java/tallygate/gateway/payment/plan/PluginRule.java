@@ -5,6 +5,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import tallygate.gateway.ledger.Balance;
@@ -52,6 +53,14 @@ public final class PluginRule {
 
     /** Filling in an order that the provider never named contradicts no webhook. */
     boolean namesAnotherOrder(String eventId) {
+        if (facts.stream().anyMatch(fact -> isHeld(fact, eventId))) {
+            // An additional route can forward an event that is still held on the main one.
+            List<Fact> released = facts.stream()
+                    .map(fact -> isHeld(fact, eventId) ? fact.with(Admission.ADMITTED) : fact)
+                    .toList();
+            Balance after = Balance.of(released);
+            return new PluginRule(released, after, EntryRules.enter(after, entries)).namesAnotherOrder(eventId);
+        }
         String order = balance.orders().getOrDefault(eventId, "");
         if (facts.stream()
                 .noneMatch(
@@ -78,6 +87,10 @@ public final class PluginRule {
         return false;
     }
 
+    private static boolean isHeld(Fact fact, String eventId) {
+        return fact.eventId().equals(eventId) && fact.admission().state() == Admission.State.HELD;
+    }
+
     private static boolean isAssignment(Fact fact) {
         return fact.source() == Fact.Source.OPERATOR;
     }
@@ -102,12 +115,14 @@ public final class PluginRule {
      * The latest entry of each effect that the route's webhooks do not say, and that is not left to an operator yet.
      *
      * @param tasks the route's
+     * @param expired for an entry, the events whose tasks on the route have expired and may have been forwarded
      * @param isCancelled whether a task has ended without being delivered
      * @param carriers the route's, by entry key
      * @param wasRestored whether an operator has undone a void, of which the payment's facts keep no trace
      */
     public List<Entry> entriesToLeave(
             List<PaymentTask> tasks,
+            Function<Entry, Set<String>> expired,
             Predicate<PaymentTask> isCancelled,
             Function<EffectKey, Optional<Carrier>> carriers,
             boolean wasRestored) {
@@ -121,13 +136,19 @@ public final class PluginRule {
             if (entry.amount().minor() == 0 || isSettled(carriers.apply(entry.key()), tasks)) {
                 continue;
             }
+            List<String> events = eventsOfMovement(entry.effect());
             List<PaymentTask> webhooks = tasks.stream()
-                    .filter(task -> isWebhookOf(task, entry.effect()))
+                    .filter(task ->
+                            isWebhook(task) && events.contains(task.event().id()))
                     .toList();
+            List<String> gone =
+                    events.stream().filter(expired.apply(entry)::contains).toList();
             boolean differs = entry.isReversal()
                     ? webhooks.stream().anyMatch(this::isVoidedTooLate)
+                            || gone.stream().anyMatch(event -> Payment.isVoided(facts, event))
                     : webhooks.stream().anyMatch(this::isMoved)
-                            || (wasRestored && isLost(entry, webhooks, isCancelled, carriers));
+                            || gone.stream().anyMatch(this::namesAnotherOrder)
+                            || (wasRestored && isLost(entry, webhooks, gone, isCancelled, carriers));
             if (differs) {
                 found.add(entry);
             }
@@ -144,9 +165,19 @@ public final class PluginRule {
                 .isPresent();
     }
 
-    private static boolean isWebhookOf(PaymentTask task, EffectKey effect) {
-        return task.fact().reports(effect)
-                && !task.fact().isAdjustment()
+    /** A plugin books a payment from any of its stages, such as a capture, whichever of them has the entry. */
+    private List<String> eventsOfMovement(EffectKey effect) {
+        List<Fact> own = facts.stream().filter(fact -> fact.reports(effect)).toList();
+        return facts.stream()
+                .filter(fact -> isOfProvider(fact)
+                        && (fact.reports(effect)
+                                || own.stream().anyMatch(one -> one.isSameMovement(fact) || fact.isSameMovement(one))))
+                .map(Fact::eventId)
+                .toList();
+    }
+
+    private static boolean isWebhook(PaymentTask task) {
+        return !task.fact().isAdjustment()
                 && !task.info().event().isFollowUp()
                 && !task.info().route().isIgnored()
                 && !task.info().booking().isFromEarlierVersion();
@@ -170,10 +201,15 @@ public final class PluginRule {
     private boolean isLost(
             Entry entry,
             List<PaymentTask> webhooks,
+            List<String> gone,
             Predicate<PaymentTask> isCancelled,
             Function<EffectKey, Optional<Carrier>> carriers) {
-        return webhooks.stream().anyMatch(task -> balance.admits(task.event().id()))
-                && webhooks.stream().allMatch(isCancelled)
+        List<PaymentTask> own = webhooks.stream()
+                .filter(task -> task.fact().reports(entry.effect()))
+                .toList();
+        return (own.stream().anyMatch(task -> balance.admits(task.event().id()))
+                        || gone.stream().anyMatch(balance::admits))
+                && own.stream().allMatch(isCancelled)
                 && entries.stream()
                         .filter(other -> other.effect().equals(entry.effect()))
                         .noneMatch(other -> carriers.apply(other.key())
