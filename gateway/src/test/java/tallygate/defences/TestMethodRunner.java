@@ -25,6 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -102,6 +103,11 @@ record TestMethodRunner(Class<?> type, String method, Set<Field> assignedFields)
         if (test.isAnnotationPresent(ValueSource.class)) {
             return Arrays.stream(test.getAnnotation(ValueSource.class).strings())
                     .map(text -> new Object[] {text})
+                    .toList();
+        }
+        if (test.isAnnotationPresent(EnumSource.class)) {
+            return Arrays.stream(test.getParameterTypes()[0].getEnumConstants())
+                    .map(constant -> new Object[] {constant})
                     .toList();
         }
         if (test.isAnnotationPresent(MethodSource.class)) {

@@ -250,7 +250,7 @@ public final class AlertManager implements Alerts {
         return notifiers.isEmpty()
                 ? Incidents.isWorthSending(active, nowNanos)
                 : notifiers.stream()
-                        .anyMatch(notifier -> notifier.sentAbout(active.alert()).isPresent());
+                        .anyMatch(notifier -> notifier.sentAbout(active).isPresent());
     }
 
     private boolean isUnsent(ActiveAlert active, long nowNanos) {
@@ -260,7 +260,7 @@ public final class AlertManager implements Alerts {
         return Incidents.isWorthSending(active, nowNanos)
                 && !takers.isEmpty()
                 && takers.stream()
-                        .allMatch(notifier -> notifier.sentAbout(active.alert()).isEmpty());
+                        .allMatch(notifier -> notifier.sentAbout(active).isEmpty());
     }
 
     /** Whether, as of a recent round, every open alert has reached one of the channels that should take it. */

@@ -127,7 +127,7 @@ public enum AlertProblem {
                 }
                 yield error.startsWith("TLS handshake failed: the server's certificate ") ? SETUP : SHOP_DOWN;
             }
-            case DELIVERY_FAILING -> error.startsWith("no complete answer within ") ? LATE_DELIVERIES : SHOP_REFUSES;
+            case DELIVERY_FAILING -> error.startsWith(FaultIdentity.TIMEOUT) ? LATE_DELIVERIES : SHOP_REFUSES;
             default -> of(kind);
         };
     }

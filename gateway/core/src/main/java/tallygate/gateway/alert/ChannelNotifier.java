@@ -106,10 +106,12 @@ final class ChannelNotifier {
     /**
      * Sends what is due, and returns it.
      *
-     * @param mayResolve whether an alert that is missing from {@code active} is known to have ended
+     * @param mayResolve whether an alert that is missing from {@code open} is known to have ended
      */
-    SentBatch round(Map<String, ActiveAlert> active, Predicate<String> mayResolve, long nowNanos)
+    SentBatch round(Map<String, ActiveAlert> open, Predicate<String> mayResolve, long nowNanos)
             throws InterruptedException {
+        Map<String, ActiveAlert> active = new LinkedHashMap<>(open);
+        active.replaceAll((_, each) -> joinOutage(each));
         List<Alert> due = due(active, nowNanos);
         Set<String> openIncidents = active.values().stream()
                 .map(ActiveAlert::alert)
@@ -124,7 +126,8 @@ final class ChannelNotifier {
                         .toList(),
                 nowNanos);
         List<Alert> resolved = over.stream()
-                .map(sent -> asEnded.apply(sent.alert().withoutFacts(Recurrences.CAUSES, AlertWording.RECURRING)))
+                .map(sent -> asEnded.apply(
+                        sent.alert().withoutFacts(Recurrences.CAUSES, Recurrences.OF_OUTAGE, AlertWording.RECURRING)))
                 .toList();
         if ((due.isEmpty() && resolved.isEmpty())
                 || (failures > 0 && nowNanos - retryNanos < 0)
@@ -133,7 +136,7 @@ final class ChannelNotifier {
         }
         List<Alert> raised = due.stream()
                 .limit(intervals.alertsPerMessage())
-                .map(alert -> alert.withoutFacts(Recurrences.CAUSES))
+                .map(alert -> alert.withoutFacts(Recurrences.CAUSES, Recurrences.OF_OUTAGE))
                 .toList();
         var ended = resolved.subList(0, Math.min(resolved.size(), intervals.alertsPerMessage()));
         Map<String, Duration> ages = new HashMap<>();
@@ -164,6 +167,11 @@ final class ChannelNotifier {
                 yield SentBatch.NOTHING;
             }
         };
+    }
+
+    private ActiveAlert joinOutage(ActiveAlert active) {
+        return new ActiveAlert(
+                recurrences.joinOutage(active.alert(), active.sinceNanos(), sentAlerts.values()), active.sinceNanos());
     }
 
     /**
@@ -230,7 +238,7 @@ final class ChannelNotifier {
                     Comparator.comparing((ActiveAlert each) -> each.alert().severity())
                             .thenComparing(
                                     each -> sentAlerts.containsKey(each.alert().key())));
-            Optional<SentAlert> before = sentAbout(lead.alert());
+            Optional<SentAlert> before = sentAbout(lead);
             Alert alert = lead.alert();
             if (before.isEmpty() || isNews(alert, before.get(), nowNanos)) {
                 Alert marked =
@@ -298,7 +306,8 @@ final class ChannelNotifier {
     }
 
     /** The last message about this alert, or else about another of its incident. A less severe one does not count. */
-    Optional<SentAlert> sentAbout(Alert alert) {
+    Optional<SentAlert> sentAbout(ActiveAlert active) {
+        Alert alert = joinOutage(active).alert();
         String incident = Incidents.incidentOf(alert);
         Predicate<SentAlert> isAsSevere = sent -> sent.alert().severity().compareTo(alert.severity()) >= 0;
         return Optional.ofNullable(sentAlerts.get(alert.key()))

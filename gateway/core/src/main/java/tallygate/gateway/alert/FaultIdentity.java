@@ -9,6 +9,9 @@ import tallygate.signature.HashAlgorithm;
 
 /** Tells whether two openings of an alert have the same cause. One outage shows as many different errors. */
 final class FaultIdentity {
+    /** How the error of a call begins that got no response in time. */
+    static final String TIMEOUT = "no complete answer within ";
+
     private static final Pattern DATABASE_ERROR = Pattern.compile("\\(error (\\d+), SQLState (\\w+)\\)");
 
     /** The SQLStates of a connection that is refused, lost or killed. */
@@ -18,7 +21,7 @@ final class FaultIdentity {
     private static final Pattern UNAVAILABLE = Pattern.compile(
             "HTTP 50[234]|no connection|no complete answer|no response|timed out|cannot be reached|connection (was"
                     + " )?(closed|lost|reset|broke)|CommunicationsException|did not respond|did not confirm the message"
-                    + "|brokers are unreachable");
+                    + "|brokers are unreachable|message: TimeoutException");
 
     private static final Pattern STATUS = Pattern.compile("HTTP \\d{3}");
 
@@ -61,6 +64,10 @@ final class FaultIdentity {
 
     static boolean isUnavailable(Alert alert) {
         return UNAVAILABLE.matcher(alert.fact(AlertWording.ERROR)).find();
+    }
+
+    static boolean isTimeout(Alert alert) {
+        return alert.fact(AlertWording.ERROR).startsWith(TIMEOUT);
     }
 
     static boolean isErrorResponse(Alert alert) {

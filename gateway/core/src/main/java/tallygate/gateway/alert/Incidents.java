@@ -108,9 +108,9 @@ public final class Incidents {
             return "wrong clock";
         }
         // A receiver that is away for some attempts only. One that is merely slow has another problem.
+        boolean isPartlyAway = FaultIdentity.isUnavailable(alert) && !FaultIdentity.isTimeout(alert);
         if (alert.is(AlertKind.DELIVERY_FAILING)
-                && FaultIdentity.isUnavailable(alert)
-                && !AlertProblem.of(alert).equals(Optional.of(AlertProblem.LATE_DELIVERIES))) {
+                && (isPartlyAway || alert.facts().containsKey(Recurrences.OF_OUTAGE))) {
             return receiver.isEmpty()
                     ? Alert.key(AlertKind.ROUTE_FAILING.code(), alert.subject())
                     : AlertKind.ROUTE_FAILING.code() + " at " + receiver;

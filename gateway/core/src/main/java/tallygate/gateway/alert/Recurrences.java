@@ -20,6 +20,9 @@ final class Recurrences {
     /** The fact of a sent alert that lists the {@link FaultIdentity} of each message about its incident. */
     static final String CAUSES = "causes";
 
+    /** The fact of a {@code delivery-failing} that continues its route's outage. */
+    static final String OF_OUTAGE = "of_outage";
+
     private static final Duration RETURNS_WITHIN = Duration.ofMinutes(30);
     private static final Duration QUIET = Duration.ofMinutes(10);
     private static final int CAUSES_MAX = 20;
@@ -44,14 +47,31 @@ final class Recurrences {
         ended.put(sent.alert().key(), new SentAlert(sent.alert(), sent.incident(), nowNanos));
     }
 
+    /** Joins failing deliveries to their route's outage if that has returned, or has just ended, with the same cause. */
+    Alert joinOutage(Alert alert, long sinceNanos, Collection<SentAlert> unresolved) {
+        if (!alert.is(AlertKind.DELIVERY_FAILING)
+                || !about(Incidents.incidentOf(alert), unresolved.stream()).isEmpty()) {
+            return alert;
+        }
+        Alert joined = alert.withFact(OF_OUTAGE, "true");
+        Stream<SentAlert> outages =
+                Stream.concat(unresolved.stream().filter(sent -> isRecurring(sent.alert())), endedBefore(sinceNanos));
+        boolean hasSameCause = about(Incidents.incidentOf(joined), outages).stream()
+                .anyMatch(outage -> hasCause(outage, FaultIdentity.of(alert))
+                        && (!FaultIdentity.isTimeout(alert) || FaultIdentity.isTimeout(outage)));
+        return hasSameCause ? joined : alert;
+    }
+
+    private Stream<SentAlert> endedBefore(long sinceNanos) {
+        return ended.values().stream().filter(old -> sinceNanos - old.atNanos() <= RETURNS_WITHIN.toNanos());
+    }
+
     /** Adds the facts that a message about the alert, and its record, need. */
     Alert mark(Alert alert, long sinceNanos, Collection<SentAlert> unresolved) {
         String incident = Incidents.incidentOf(alert);
         String cause = FaultIdentity.of(alert);
         List<Alert> open = about(incident, unresolved.stream());
-        List<Alert> recent = about(
-                incident,
-                ended.values().stream().filter(old -> sinceNanos - old.atNanos() <= RETURNS_WITHIN.toNanos()));
+        List<Alert> recent = about(incident, endedBefore(sinceNanos));
         boolean isRecurring = (open.isEmpty() ? recent.stream() : open.stream().filter(Recurrences::isRecurring))
                 .anyMatch(earlier -> hasCause(earlier, cause));
         String causes = Stream.concat(

@@ -251,6 +251,9 @@ class AlertManagerTest {
         Redis cannot be reached: Connection refused | Redis did not respond: Unexpected end of stream.
         the broker cannot be reached: IOException | the broker did not confirm the message: IOException
         no metadata for topic t: the brokers are unreachable or the topic does not exist | the brokers did not confirm the message
+        no metadata for topic t: the brokers are unreachable or the topic does not exist | the brokers rejected the message: TimeoutException
+        HTTP 500 | HTTP 500
+        no complete answer within 5s | no complete answer within 5s
         """)
     void anOutageThatReturnsForSomeDeliveriesOnlyIsTheSameIncident(String error, String ofSome) throws Exception {
         alertManager.channels(List.of(channel), AlertIntervals.STANDARD);
@@ -260,6 +263,19 @@ class AlertManagerTest {
         lasts(down, Duration.ofMinutes(2));
 
         assertThat(told()).containsExactly("raised", "resolved", "recurring");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"HTTP 500, HTTP 422", "no connection, no complete answer within 5s"})
+    void deliveriesThatFailForAnotherReasonHideNoOutage(String error, String ofSome) throws Exception {
+        alertManager.channels(List.of(channel), AlertIntervals.STANDARD);
+        Alert down = fault(AlertKind.ROUTE_FAILING, Alert.Severity.CRITICAL, error);
+        lasts(down, Duration.ofMinutes(2));
+        alertManager.raise(fault(AlertKind.DELIVERY_FAILING, Alert.Severity.WARNING, ofSome));
+        pass(Duration.ofMinutes(5));
+        lasts(down, Duration.ZERO);
+
+        assertThat(told()).containsExactly("raised", "resolved", "raised", "recurring");
     }
 
     @Test

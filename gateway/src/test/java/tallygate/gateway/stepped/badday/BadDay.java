@@ -173,8 +173,8 @@ final class BadDay {
         softly.assertThat(names(channel.resolved())).containsExactlyInAnyOrderElementsOf(names(channel.raised()));
     }
 
+    /** The operator signs in only for the repair, since an older session would be asked for the password again. */
     private void meetFault(Form form) throws Exception {
-        console.signIn();
         form.play(new Form.Stage() {
             @Override
             public void setFault(boolean isOn) throws Exception {

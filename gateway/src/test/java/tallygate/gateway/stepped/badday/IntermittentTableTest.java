@@ -2,6 +2,7 @@ package tallygate.gateway.stepped.badday;
 
 import static org.junit.jupiter.params.provider.Arguments.argumentSet;
 
+import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -18,8 +19,10 @@ class IntermittentTableTest extends BadDayTable {
         return faults.flatMap(fault -> forms().stream().map(form -> argumentSet(fault + " " + form, fault, form)));
     }
 
+    /** An order that was delivered after the repair cannot be refused again. */
     static Stream<Arguments> behind() {
-        return inEachForm(faults().stream());
+        return inEachForm(faults().stream())
+                .filter(one -> !List.of(one.get()).equals(List.of(Fault.REFUSES_ONE_ORDER, Form.RETURNING)));
     }
 
     /** A relapse is a form already, and configurations that differ for less than 15 minutes are a rollout. */
