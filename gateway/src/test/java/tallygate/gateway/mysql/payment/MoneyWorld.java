@@ -592,12 +592,16 @@ final class MoneyWorld {
         isCorrected = true;
     }
 
-    /** Until its first booking, a task knows nothing of a void that names another task, and refuses the undo. */
+    /** Until both have had their first booking, a task knows nothing of a void that names another, and refuses the undo. */
     private void undoVoid(TaskRow task) {
         try {
             approvals.request(new OperatorAction.UndoVoid(task.id()), OPERATOR, "simulated");
         } catch (StoreException e) {
-            if (!task.payment().booking().awaitsBooking()
+            boolean isVoidUnbooked = !tasks(other -> other.payment().booking().isVoided()
+                            && other.payment().booking().awaitsBooking()
+                            && movement(other).equals(movement(task)))
+                    .isEmpty();
+            if (!(task.payment().booking().awaitsBooking() || isVoidUnbooked)
                     || task.payment().booking().isVoided()) {
                 throw e;
             }

@@ -1,10 +1,12 @@
 package tallygate.gateway.payment.plan;
 
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import tallygate.gateway.ledger.Entry;
 import tallygate.gateway.payment.PaymentTask;
 import tallygate.gateway.payment.TaskChange.Action;
@@ -41,7 +43,11 @@ final class PluginPlanner {
         String event = draft.fact.eventId();
         if (draft.is(TaskStatus.PROCESSING) && payment.pluginRule().isOutdated(event)) {
             draft.action = Action.RECHECK;
-            draft.fact.report().ifPresent(report -> corrections.waitForAttempt(report.effect()));
+            draft.fact.report().stream()
+                    .flatMap(report -> Stream.concat(
+                            Stream.of(draft.fact), payment.pluginRule().stagesOf(report.effect()).stream()))
+                    .flatMap(stage -> stage.report().stream())
+                    .forEach(report -> corrections.waitForAttempt(report.effect()));
         } else if (draft.task.isOpen()
                 && (payment.admits(draft) || !draft.task.isHeld())
                 && payment.pluginRule().namesAnotherOrder(event)) {
@@ -57,12 +63,15 @@ final class PluginPlanner {
         List<PaymentTask> tasks = route.drafts.stream().map(draft -> draft.task).toList();
         Predicate<PaymentTask> isCancelled = task ->
                 route.drafts.stream().anyMatch(draft -> draft.task.id().equals(task.id()) && draft.isCancelled());
+        Set<String> expiredOrResolved = new HashSet<>(payment.expiredEvents(route.scope));
+        route.drafts.stream()
+                .filter(TaskDraft::wasResolved)
+                .forEach(draft -> expiredOrResolved.add(draft.fact.eventId()));
         // An earlier booking may have delivered an entry while the route had another format.
-        Function<Entry, Set<String>> expired =
-                entry -> undecided.contains(entry) ? payment.expiredEvents(route.scope) : Set.of();
+        Function<Entry, Set<String>> unrecorded = entry -> undecided.contains(entry) ? expiredOrResolved : Set.of();
         List<Entry> missed = new ArrayList<>();
         for (Entry entry : payment.pluginRule()
-                .entriesToLeave(tasks, expired, isCancelled, route::decision, payment.restoresEvent())) {
+                .entriesToLeave(tasks, unrecorded, isCancelled, route::decision, payment.restoresEvent())) {
             if (corrections.waitsForAttempt(entry.effect())) {
                 continue;
             }

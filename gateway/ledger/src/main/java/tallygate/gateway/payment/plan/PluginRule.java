@@ -115,14 +115,14 @@ public final class PluginRule {
      * The latest entry of each effect that the route's webhooks do not say, and that is not left to an operator yet.
      *
      * @param tasks the route's
-     * @param expired for an entry, the events whose tasks on the route have expired and may have been forwarded
+     * @param unrecorded for an entry, the events that the shop may have although no task shows an attempt
      * @param isCancelled whether a task has ended without being delivered
      * @param carriers the route's, by entry key
      * @param wasRestored whether an operator has undone a void, of which the payment's facts keep no trace
      */
     public List<Entry> entriesToLeave(
             List<PaymentTask> tasks,
-            Function<Entry, Set<String>> expired,
+            Function<Entry, Set<String>> unrecorded,
             Predicate<PaymentTask> isCancelled,
             Function<EffectKey, Optional<Carrier>> carriers,
             boolean wasRestored) {
@@ -136,19 +136,20 @@ public final class PluginRule {
             if (entry.amount().minor() == 0 || isSettled(carriers.apply(entry.key()), tasks)) {
                 continue;
             }
-            List<String> events = eventsOfMovement(entry.effect());
+            List<String> events =
+                    stagesOf(entry.effect()).stream().map(Fact::eventId).toList();
             List<PaymentTask> webhooks = tasks.stream()
                     .filter(task ->
                             isWebhook(task) && events.contains(task.event().id()))
                     .toList();
-            List<String> gone =
-                    events.stream().filter(expired.apply(entry)::contains).toList();
+            List<String> others =
+                    events.stream().filter(unrecorded.apply(entry)::contains).toList();
             boolean differs = entry.isReversal()
                     ? webhooks.stream().anyMatch(this::isVoidedTooLate)
-                            || gone.stream().anyMatch(event -> Payment.isVoided(facts, event))
+                            || others.stream().anyMatch(event -> Payment.isVoided(facts, event))
                     : webhooks.stream().anyMatch(this::isMoved)
-                            || gone.stream().anyMatch(this::namesAnotherOrder)
-                            || (wasRestored && isLost(entry, webhooks, gone, isCancelled, carriers));
+                            || others.stream().anyMatch(this::namesAnotherOrder)
+                            || (wasRestored && isLost(entry, webhooks, others, isCancelled, carriers));
             if (differs) {
                 found.add(entry);
             }
@@ -166,13 +167,12 @@ public final class PluginRule {
     }
 
     /** A plugin books a payment from any of its stages, such as a capture, whichever of them has the entry. */
-    private List<String> eventsOfMovement(EffectKey effect) {
+    List<Fact> stagesOf(EffectKey effect) {
         List<Fact> own = facts.stream().filter(fact -> fact.reports(effect)).toList();
         return facts.stream()
                 .filter(fact -> isOfProvider(fact)
                         && (fact.reports(effect)
                                 || own.stream().anyMatch(one -> one.isSameMovement(fact) || fact.isSameMovement(one))))
-                .map(Fact::eventId)
                 .toList();
     }
 
@@ -201,14 +201,14 @@ public final class PluginRule {
     private boolean isLost(
             Entry entry,
             List<PaymentTask> webhooks,
-            List<String> gone,
+            List<String> others,
             Predicate<PaymentTask> isCancelled,
             Function<EffectKey, Optional<Carrier>> carriers) {
         List<PaymentTask> own = webhooks.stream()
                 .filter(task -> task.fact().reports(entry.effect()))
                 .toList();
         return (own.stream().anyMatch(task -> balance.admits(task.event().id()))
-                        || gone.stream().anyMatch(balance::admits))
+                        || others.stream().anyMatch(balance::admits))
                 && own.stream().allMatch(isCancelled)
                 && entries.stream()
                         .filter(other -> other.effect().equals(entry.effect()))
