@@ -41,6 +41,7 @@ import tallygate.gateway.task.EffectKeys;
 import tallygate.gateway.task.PaymentInfo;
 import tallygate.gateway.task.Suspicion;
 import tallygate.gateway.task.TaskId;
+import tallygate.gateway.task.TaskState;
 
 /**
  * Books tasks into one payment, without I/O: updates its facts, enters the balance and plans each route's deliveries.
@@ -183,13 +184,22 @@ public final class BookingPlanner {
         }
     }
 
-    /** What an earlier version delivered must be entered first, or a correction would have nothing to reverse. */
+    /**
+     * What an earlier version delivered, or an operator has booked in a plugin by hand, must be entered first, or a
+     * correction would have nothing to reverse.
+     */
     private boolean correctsHistory() {
         return tasks.stream()
                         .anyMatch(task -> newTasks.contains(task.id())
-                                && task.info().booking().isFromEarlierVersion())
+                                && (task.info().booking().isFromEarlierVersion() || isVoidedAfterHandBooking(task)))
                 && (tasks.stream().anyMatch(PaymentTask::hasCorrection)
                         || facts.all().stream().anyMatch(Fact::isCorrectingCapture));
+    }
+
+    private static boolean isVoidedAfterHandBooking(PaymentTask task) {
+        return task.info().route().forwardsOriginal()
+                && task.state() == TaskState.RESOLVED
+                && task.info().booking().isVoided();
     }
 
     private Balance balanceWithoutCaptures() {

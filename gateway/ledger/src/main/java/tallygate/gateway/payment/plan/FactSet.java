@@ -128,6 +128,8 @@ public final class FactSet {
             assign(task);
             handOrder(task).ifPresent(claim -> facts.putIfAbsent(claim.eventId(), claim));
             if (task.info().booking().isRestored()) {
+                // The undo may name an event that has arrived since the void.
+                extendVoids();
                 // An adjustment can restore the movement that it reports.
                 all().stream()
                         .filter(fact -> fact.eventId().equals(task.event().id())
@@ -138,7 +140,7 @@ public final class FactSet {
                         .forEach(fact -> restored.addAll(restore(fact)));
             }
         }
-        all().stream().filter(fact -> fact.admission().coversMovement()).forEach(this::voidRestOfMovement);
+        extendVoids();
         List<Fact> marked = tasks.stream()
                 .filter(task -> task.info().booking().isVoided()
                         && !restored.contains(task.event().id()))
@@ -154,6 +156,10 @@ public final class FactSet {
                 voidRestOfMovement(fact);
             }
         }
+    }
+
+    private void extendVoids() {
+        all().stream().filter(fact -> fact.admission().coversMovement()).forEach(this::voidRestOfMovement);
     }
 
     /**
