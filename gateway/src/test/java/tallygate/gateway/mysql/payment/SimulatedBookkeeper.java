@@ -142,7 +142,9 @@ final class SimulatedBookkeeper {
                 namesPayment(choice) ? "pay_1" : "",
                 typo == Typo.REFERENCE ? neighbour(effect.reference()) : reference,
                 choice % 2 == 0);
-        if (!request(action, "already has|booked on order")) {
+        // If the provider had confirmed a voided typo, a discrepancy then says to undo that void.
+        String causes = "already has|booked on order" + (voidedTypos.isEmpty() ? "" : "|is voided; undo that instead");
+        if (!request(action, causes)) {
             return "refused: " + action;
         }
         TaskId task = rig.admin().list(TaskQuery.newest(2)).stream()

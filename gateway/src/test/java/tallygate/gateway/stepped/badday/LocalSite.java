@@ -20,7 +20,7 @@ public final class LocalSite extends Site {
 
     private final TestDatabase database = TestDatabases.embedded();
     private final DatabaseGate gate;
-    private final CountDownLatch ended = new CountDownLatch(1);
+    private volatile CountDownLatch ended = new CountDownLatch(1);
     private final AtomicInteger hanging = new AtomicInteger();
 
     public static final class Handler implements CallbackHandler {
@@ -92,6 +92,7 @@ public final class LocalSite extends Site {
 
     @Override
     void begin(Fault next) throws Exception {
+        ended = new CountDownLatch(1);
         super.begin(next);
         gate.be(next == Fault.AWAY ? DatabaseGate.State.CLOSED : DatabaseGate.State.OPEN);
     }
