@@ -63,12 +63,8 @@ final class PluginPlanner {
         List<PaymentTask> tasks = route.drafts.stream().map(draft -> draft.task).toList();
         Predicate<PaymentTask> isCancelled = task ->
                 route.drafts.stream().anyMatch(draft -> draft.task.id().equals(task.id()) && draft.isCancelled());
-        Set<String> expiredOrResolved = new HashSet<>(payment.expiredEvents(route.scope));
-        route.drafts.stream()
-                .filter(TaskDraft::wasResolved)
-                .forEach(draft -> expiredOrResolved.add(draft.fact.eventId()));
         // An earlier booking may have delivered an entry while the route had another format.
-        Function<Entry, Set<String>> unrecorded = entry -> undecided.contains(entry) ? expiredOrResolved : Set.of();
+        Function<Entry, Set<String>> unrecorded = entry -> undecided.contains(entry) ? expiredOrResolved() : Set.of();
         List<Entry> missed = new ArrayList<>();
         for (Entry entry : payment.pluginRule()
                 .entriesToLeave(tasks, unrecorded, isCancelled, route::decision, payment.restoresEvent())) {
@@ -86,5 +82,11 @@ final class PluginPlanner {
         if (!missed.isEmpty()) {
             payment.reportUndelivered(route, missed);
         }
+    }
+
+    private Set<String> expiredOrResolved() {
+        Set<String> events = new HashSet<>(payment.expiredEvents(route.scope));
+        route.drafts.stream().filter(TaskDraft::wasResolved).forEach(draft -> events.add(draft.fact.eventId()));
+        return events;
     }
 }
