@@ -31,12 +31,16 @@ final class FaultIdentity {
     /** These facts name the money that an alert is about. */
     private static final List<String> MONEY = List.of("task", "biz_id", "discrepancy", "request");
 
+    private static final String WRONG_CLOCK = "clock";
     private static final int DIGEST_CHARS = 8;
 
     private FaultIdentity() {}
 
-    /** A short digest. */
+    /** A short digest, or one word for all that a wrong clock causes. */
     static String of(Alert alert) {
+        if (Incidents.isOfWrongClock(alert)) {
+            return WRONG_CLOCK;
+        }
         String reason = alert.fact(AlertWording.REASON).replace(AlertWording.SOME_FAIL, "");
         String money = isEndedByHand(alert)
                 ? Stream.concat(Stream.of(alert.summary()), MONEY.stream().map(alert::fact))

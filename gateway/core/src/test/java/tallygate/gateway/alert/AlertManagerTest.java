@@ -279,6 +279,21 @@ class AlertManagerTest {
     }
 
     @Test
+    void aWrongClockThatReturnsAtTheEndpointIsTheSameIncident() throws Exception {
+        alertManager.channels(List.of(channel), AlertIntervals.STANDARD);
+        String error = "HTTP 401 (empty); the receiver's clock and the gateway's differ by 7 min, so check NTP";
+        Alert refused = fault(AlertKind.ROUTE_FAILING, Alert.Severity.CRITICAL, error);
+        lasts(refused, Duration.ofMinutes(2));
+        lasts(
+                fault(AlertKind.ENDPOINT_REFUSES_EVERYTHING, Alert.Severity.CRITICAL, "")
+                        .withFact("reason", "timestamp-expired"),
+                Duration.ofMinutes(2));
+        lasts(refused, Duration.ofMinutes(2));
+
+        assertThat(told()).containsExactly("raised", "resolved", "recurring");
+    }
+
+    @Test
     void furtherMoneyThatNeedsAPersonIsNoRecurrence() throws Exception {
         alertManager.channels(List.of(channel), AlertIntervals.STANDARD);
         for (String task : List.of("1", "2", "3")) {
