@@ -154,7 +154,8 @@ final class MatrixRun implements AutoCloseable {
                 .forEach(route -> api.require("/lanes/" + route.name() + "/" + verb, REASON));
     }
 
-    private void takeSteps(List<Operator> operators, Function<Case, List<Step>> script) throws IOException {
+    private void takeSteps(List<Operator> operators, Function<Case, List<Step>> script)
+            throws IOException, SQLException {
         int turns = operators.stream()
                 .mapToInt(one -> script.apply(one.play.plan).size())
                 .max()
@@ -180,6 +181,10 @@ final class MatrixRun implements AutoCloseable {
             finishRevocations();
             for (Play play : beforeRevocation.keySet()) {
                 play.isRevoked = true;
+                // A stored saga has begun, although its first call may still wait for a participant that is
+                // unavailable.
+                play.sagas.addAll(
+                        gateway.column("SELECT saga_id FROM saga_instance WHERE biz_id = '" + play.firstOrder() + "'"));
                 play.subjectEvents.forEach(event -> play.suspects.add(event.eventId()));
             }
             settle();

@@ -25,7 +25,7 @@ final class Play {
     /** The ids of the events that a finished revocation covers, and that nobody has released. */
     final Set<String> suspects = ConcurrentHashMap.newKeySet();
 
-    /** The ids of the sagas that have made a call. */
+    /** The ids of the sagas that have made a call, or were stored before a revocation. */
     final Set<String> sagas = ConcurrentHashMap.newKeySet();
 
     /** The id of the endpoint's first key, once a step has needed it. */
