@@ -279,8 +279,8 @@ class AlertLedgerTest {
     @Tag("slow")
     void everyKindIsSentAgainWhenItGetsWorseOnAnyNodeAndWhenItReturns() throws Exception {
         for (AlertKind kind : AlertKind.values()) {
-            var warning = new Alert(kind, "subject", Alert.Severity.WARNING, "Bad.", Map.of());
-            var critical = new Alert(kind, "subject", Alert.Severity.CRITICAL, "Worse.", Map.of());
+            var warning = new Alert(kind, subjectOf(kind), Alert.Severity.WARNING, "Bad.", Map.of());
+            var critical = new Alert(kind, subjectOf(kind), Alert.Severity.CRITICAL, "Worse.", Map.of());
             sent.clear();
 
             one.alertManager.raise(warning);
@@ -332,9 +332,14 @@ class AlertLedgerTest {
         bothPass();
     }
 
+    /** On one route, failing deliveries would continue the outage that has just ended. */
+    private static String subjectOf(AlertKind kind) {
+        return "subject of " + kind.code();
+    }
+
     private void resolveOnBoth(AlertKind kind) throws InterruptedException {
-        one.alertManager.resolve(kind, "subject");
-        two.alertManager.resolve(kind, "subject");
+        one.alertManager.resolve(kind, subjectOf(kind));
+        two.alertManager.resolve(kind, subjectOf(kind));
         bothPass();
     }
 
