@@ -33,7 +33,7 @@ public final class OutageRules {
     private static final List<String> STORE_FAILURES =
             List.of("database", "stalled", "deadline", "unknown-commit", "row-refused", "fault");
 
-    private record UnreadQueue(long sinceNanos, double depth) {}
+    private record UnreadQueue(long sinceNanos, double depth, boolean isAbandoned) {}
 
     private final AlertManager alerts;
     private final MeterRegistry meters;
@@ -123,15 +123,19 @@ public final class OutageRules {
 
     /**
      * A broker that does not count consumers is judged by whether its queue ever shrinks. An unreachable one changes
-     * nothing.
+     * nothing. A busy consumer's queue may keep its depth, so a result or heartbeat postpones the alert.
      */
     private void checkQueues(long now) {
         Map<String, Double> consumers = readings("consumers");
+        Map<String, Double> silentSeconds = readings("consumer.silence.seconds");
         readings("ready").forEach((route, depth) -> {
-            UnreadQueue before = unreadQueues.getOrDefault(route, new UnreadQueue(now, depth));
+            UnreadQueue before = unreadQueues.getOrDefault(route, new UnreadQueue(now, depth, false));
             Double count = consumers.get(route);
             if (count == null ? depth > 0 && depth >= before.depth() : count == 0) {
-                unreadQueues.put(route, new UnreadQueue(before.sinceNanos(), depth));
+                boolean isAbandoned = now - before.sinceNanos() >= CONSUMER_GRACE.toNanos()
+                        && silentSeconds.getOrDefault(route, Double.MAX_VALUE) >= CONSUMER_GRACE.toSeconds();
+                unreadQueues.put(
+                        route, new UnreadQueue(before.sinceNanos(), depth, isAbandoned || before.isAbandoned()));
             } else {
                 unreadQueues.remove(route);
             }
@@ -146,7 +150,7 @@ public final class OutageRules {
         alerts.replace(
                 AlertKind.CONSUMERS_GONE,
                 unreadQueues.entrySet().stream()
-                        .filter(queue -> now - queue.getValue().sinceNanos() >= CONSUMER_GRACE.toNanos())
+                        .filter(queue -> queue.getValue().isAbandoned())
                         .map(queue -> new Alert(
                                 AlertKind.CONSUMERS_GONE,
                                 queue.getKey(),

@@ -61,6 +61,23 @@ class OutageRulesTest {
     }
 
     @Test
+    void acceptsAListThatDoesNotShrinkWhileItsConsumerIsHeard() {
+        gauge("tallygate.queue.oldest", 0, "route", "redis");
+        gauge("tallygate.handler.reading", 3, "route", "redis", "reading", "ready");
+        AtomicLong silence =
+                gauge("tallygate.handler.reading", 29, "route", "redis", "reading", "consumer.silence.seconds");
+        assertThat(alertsAfter(5)).isEmpty();
+        assertThat(alertsAfter(600)).isEmpty();
+
+        silence.set(60);
+        assertThat(alertsAfter(31)).containsExactly("consumers-gone redis");
+
+        // A reload starts the count of seconds again.
+        silence.set(0);
+        assertThat(alertsAfter(5)).containsExactly("consumers-gone redis");
+    }
+
+    @Test
     void alertsOnRepeatedStoreFailuresUntilACallbackIsAcknowledged() {
         for (int i = 0; i < 3; i++) {
             assertThat(alertsAfter(5)).isEmpty();
