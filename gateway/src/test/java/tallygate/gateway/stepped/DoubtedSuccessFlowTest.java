@@ -9,6 +9,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tallygate.gateway.mysql.RootSql;
 import tallygate.gateway.stepped.StubReceiver.Reply;
 
 /** A receiver or a participant responds 200 with a body that suggests an error. */
@@ -128,12 +129,14 @@ class DoubtedSuccessFlowTest {
               definitions:
                 order: { steps: [{ name: ship, participant: shop, action: /ship, pivot: true }] }
             """);
-        gateway.execute("CREATE TRIGGER refuse BEFORE INSERT ON discrepancy FOR EACH ROW SIGNAL SQLSTATE '45000'");
+        RootSql.execute(
+                gateway.database(),
+                "CREATE TRIGGER refuse BEFORE INSERT ON discrepancy FOR EACH ROW SIGNAL SQLSTATE '45000'");
         gateway.receiver().respond("/", _ -> Reply.json("{\"success\":false}"));
         pay("A");
         assertThat(reported()).isEmpty();
 
-        gateway.execute("DROP TRIGGER refuse");
+        RootSql.execute(gateway.database(), "DROP TRIGGER refuse");
         gateway.receiver().respond("/", _ -> Reply.json("{}"));
         pay("B");
 

@@ -25,6 +25,7 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import tallygate.gateway.mysql.RootSql;
 import tallygate.project.Repository;
 
 /**
@@ -73,7 +74,8 @@ class ExampleShopTest {
     }
 
     private void failAfter(String change) throws Exception {
-        gateway.execute("CREATE TRIGGER fault AFTER " + change + " FOR EACH ROW SIGNAL SQLSTATE '45000'");
+        RootSql.execute(
+                gateway.database(), "CREATE TRIGGER fault AFTER " + change + " FOR EACH ROW SIGNAL SQLSTATE '45000'");
     }
 
     @Test
@@ -109,7 +111,7 @@ class ExampleShopTest {
         gateway.runUntilIdle();
         assertThat(paid(order)).isZero();
 
-        gateway.execute("DROP TRIGGER fault");
+        RootSql.execute(gateway.database(), "DROP TRIGGER fault");
         gateway.advance(Duration.ofSeconds(6));
         assertThat(paid(order)).isEqualTo(1000);
 

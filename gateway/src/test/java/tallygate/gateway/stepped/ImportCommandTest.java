@@ -11,6 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import tallygate.gateway.mysql.RootSql;
 
 class ImportCommandTest {
     private static final String CONFIG = """
@@ -34,7 +35,9 @@ class ImportCommandTest {
                                 .mapToObj("txn_%1$s,2026-05-02 09:00:00,eur,%1$s.00,0,%1$s.00,charge,ch_1\n"::formatted)
                                 .collect(Collectors.joining()));
         try (var gateway = new SteppedGateway(folder, CONFIG.formatted("stripe"))) {
-            gateway.execute("CREATE TRIGGER slow_import AFTER INSERT ON statement_file FOR EACH ROW DO SLEEP(2)");
+            RootSql.execute(
+                    gateway.database(),
+                    "CREATE TRIGGER slow_import AFTER INSERT ON statement_file FOR EACH ROW DO SLEEP(2)");
             try {
                 var result = gateway.command("reconcile", "import", "--account", "shop", file.toString());
 
@@ -42,7 +45,7 @@ class ImportCommandTest {
                 assertThat(result.err()).containsPattern("(?m)^(Waiting for|Validating:|Importing:|等待|正在)");
                 assertThat(result.out() + result.err()).contains(exit == 0 ? "2 rows, 2 new" : "ch_1");
             } finally {
-                gateway.execute("DROP TRIGGER slow_import");
+                RootSql.execute(gateway.database(), "DROP TRIGGER slow_import");
             }
         }
     }

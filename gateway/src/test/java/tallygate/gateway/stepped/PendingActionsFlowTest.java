@@ -17,6 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import tallygate.gateway.mysql.RootSql;
 import tallygate.gateway.stepped.SteppedGateway.Response;
 import tallygate.gateway.task.admin.RetentionStore;
 
@@ -207,12 +208,14 @@ class PendingActionsFlowTest {
 
     /** The trigger stands for a run on another node, which stores its result between the two passes of this one. */
     private void whileAnotherRunDecidesEveryRow(Runnable action) throws Exception {
-        gateway.execute("CREATE TRIGGER overtaken BEFORE UPDATE ON statement_row FOR EACH ROW"
-                + " SET NEW.verdict = IF(NEW.verdict = '', 'callback-missing', NEW.verdict)");
+        RootSql.execute(
+                gateway.database(),
+                "CREATE TRIGGER overtaken BEFORE UPDATE ON statement_row FOR EACH ROW"
+                        + " SET NEW.verdict = IF(NEW.verdict = '', 'callback-missing', NEW.verdict)");
         try {
             action.run();
         } finally {
-            gateway.execute("DROP TRIGGER overtaken");
+            RootSql.execute(gateway.database(), "DROP TRIGGER overtaken");
         }
     }
 
