@@ -209,6 +209,30 @@ class IncidentFlowTest {
         assertThat(gateway.get("/alerts").body()).contains("error " + code);
     }
 
+    /** So it is on a node whose backlog another node has delivered. */
+    @Test
+    void aBreakerThatLacksDeliveriesForItsProbesDoesNotCallAWorkingShopDown() throws Exception {
+        gateway.reload(CONFIG.replace("calls: 3,", "calls: 3, window: 5m, percent: 50,"));
+        gateway.receiver().respond("/orders", 503);
+        pay("A");
+        pass(4);
+        assertThat(gateway.get("/api/v1/alerts").body()).contains("receiver-away");
+
+        gateway.receiver().respond("/orders", 204);
+        gateway.post("/api/v1/lanes/orders/retry-now", "{}");
+        pass(10);
+        assertThat(gateway.get("/api/v1/alerts").body()).doesNotContain("receiver-away");
+        assertThat(sent("alerts")).hasSize(1);
+        assertThat(sent("resolved")).hasSize(1);
+
+        gateway.receiver().respond("/orders", 503);
+        for (String order : List.of("D", "E", "F")) {
+            pay(order);
+        }
+        pass(4);
+        assertThat(gateway.get("/api/v1/alerts").body()).contains("receiver-away");
+    }
+
     @Test
     void anOutageIsOneIncidentWithItsMoneyAndRetryNowEndsIt() throws Exception {
         gateway.receiver().respond("/orders", 500);

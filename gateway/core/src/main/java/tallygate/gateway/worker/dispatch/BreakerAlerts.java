@@ -24,8 +24,10 @@ final class BreakerAlerts {
     void onChange(String route, RouteLimiter.BreakerChange change) {
         switch (change) {
             case NONE -> {}
-            case OPENED -> {
-                metrics.of(route).breakerOpened().increment();
+            case OPENED, REOPENED -> {
+                if (change == RouteLimiter.BreakerChange.OPENED) {
+                    metrics.of(route).breakerOpened().increment();
+                }
                 runtime.alerts()
                         .raise(new Alert(
                                 AlertKind.RECEIVER_AWAY,

@@ -44,6 +44,8 @@ public final class RouteLimiter {
     public enum BreakerChange {
         NONE,
         OPENED,
+        /** Its probes have failed. */
+        REOPENED,
         CLOSED
     }
 
@@ -166,7 +168,7 @@ public final class RouteLimiter {
             openUntilNanos = now + rules.openFor(trips).toNanos();
             choiceEndsNanos = OptionalLong.empty();
             ramp.end();
-            return before == State.CLOSED ? BreakerChange.OPENED : BreakerChange.NONE;
+            return before == State.CLOSED ? BreakerChange.OPENED : BreakerChange.REOPENED;
         }
         limit.restart();
         ramp.begin(now);

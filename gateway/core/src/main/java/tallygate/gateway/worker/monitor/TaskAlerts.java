@@ -42,6 +42,9 @@ public final class TaskAlerts {
     /** By route, the task that last showed it to be failing. */
     private final Map<String, TaskRow> failingRoutes = new HashMap<>();
 
+    /** For each route whose circuit breaker has raised an alert on this node, when it was seen to fail. */
+    private final Map<String, Instant> awayRoutes = new HashMap<>();
+
     private Set<String> failingEndpoints = Set.of();
     private Set<String> routesWithFailedTasks = Set.of();
 
@@ -61,6 +64,7 @@ public final class TaskAlerts {
                 failed.stream().map(TaskAlerts::taskFailed).toList());
         updateFailingRoutes(survey.failingRoutes(), survey.began());
         updateFailingDeliveries(survey);
+        resolveReturnedReceivers(survey.retried());
         updateFailingInquiries(survey.refusedInquiries(), survey.failingDeliveries());
         alerts.replace(
                 AlertKind.EVENT_CONFLICT,
@@ -146,6 +150,22 @@ public final class TaskAlerts {
                                         facts(task))
                                 .began(Optional.ofNullable(survey.began().get(task.route()))))
                         .toList());
+    }
+
+    /** A breaker stays half-open until it gets enough deliveries, but other nodes may have taken the whole backlog. */
+    private void resolveReturnedReceivers(List<TaskRow> retried) {
+        Set<String> away = alerts.open().stream()
+                .filter(alert -> alert.kind().equals(AlertKind.RECEIVER_AWAY.code()))
+                .map(Alert::subject)
+                .collect(Collectors.toSet());
+        retried.forEach(task -> awayRoutes.putIfAbsent(task.route(), task.updatedAt()));
+        awayRoutes.keySet().retainAll(away);
+        awayRoutes.forEach((route, since) -> {
+            if (retried.stream().noneMatch(task -> task.route().equals(route))
+                    && health.hasSucceededSince(route, since)) {
+                alerts.resolve(AlertKind.RECEIVER_AWAY, route);
+            }
+        });
     }
 
     /** Inquiries that the provider refuses, or that have failed for a minute, whether or not others succeed. */
