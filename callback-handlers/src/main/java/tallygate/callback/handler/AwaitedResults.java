@@ -32,6 +32,8 @@ import tallygate.callback.Outcome;
  * All nodes share the result queue, so while attempts wait, the store is polled for results that another node took.
  */
 final class AwaitedResults implements ResultSink {
+    static final String SILENCE = "consumer.silence.seconds";
+
     private static final Logger log = LoggerFactory.getLogger(AwaitedResults.class);
 
     private static final Duration POLL_MIN = Duration.ofMillis(3);
@@ -154,7 +156,7 @@ final class AwaitedResults implements ResultSink {
         for (PendingResult attempt : attempts) {
             Outcome outcome = settled.get(attempt.taskId);
             if (outcome != null) {
-                lastMessageNanos.set(nanos.getAsLong());
+                endSilence();
                 attempt.result.complete(outcome);
             }
         }
@@ -167,7 +169,7 @@ final class AwaitedResults implements ResultSink {
 
     @Override
     public BitSet acceptAll(List<byte[]> messages) {
-        lastMessageNanos.set(nanos.getAsLong());
+        endSilence();
         var again = new BitSet();
         Map<Integer, LateResults.Result> unawaited = new LinkedHashMap<>();
         for (int i = 0; i < messages.size(); i++) {
@@ -187,7 +189,7 @@ final class AwaitedResults implements ResultSink {
 
     @Override
     public boolean acceptIfAwaited(byte[] message) {
-        lastMessageNanos.set(nanos.getAsLong());
+        endSilence();
         List<LateResults.Result> unawaited = new ArrayList<>();
         return ConsumerResult.of(message) instanceof ConsumerResult.Ended ended
                 && waiting.containsKey(ended.taskId())
@@ -255,14 +257,19 @@ final class AwaitedResults implements ResultSink {
                 meaning);
     }
 
+    /** Notes a sign that a consumer is running. */
+    void endSilence() {
+        lastMessageNanos.set(nanos.getAsLong());
+    }
+
+    double silentSeconds() {
+        return (nanos.getAsLong() - lastMessageNanos.get()) / 1e9;
+    }
+
     /** For metrics. */
     Map<String, Double> readings() {
         return Map.of(
-                "awaiting.result",
-                (double) waiting.size(),
-                "consumer.silence.seconds",
-                (nanos.getAsLong() - lastMessageNanos.get()) / 1e9,
-                "unreadable.results",
-                (double) unreadable.get());
+                "awaiting.result", (double) waiting.size(), SILENCE, silentSeconds(), "unreadable.results", (double)
+                        unreadable.get());
     }
 }

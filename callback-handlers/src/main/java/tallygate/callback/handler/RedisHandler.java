@@ -67,9 +67,11 @@ final class RedisHandler implements Handler {
     @Override
     public Map<String, Double> readings() {
         var readings = new HashMap<>(queue.depths());
-        if (awaitsResults()) {
-            readings.putAll(results.readings());
+        // Each result reaches only one node, but every node sees the list advance.
+        if (!readings.isEmpty() && queue.hasAdvanced()) {
+            results.endSilence();
         }
+        readings.putAll(awaitsResults() ? results.readings() : Map.of(AwaitedResults.SILENCE, results.silentSeconds()));
         return readings;
     }
 

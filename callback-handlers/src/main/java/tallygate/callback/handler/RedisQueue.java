@@ -3,6 +3,7 @@ package tallygate.callback.handler;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
@@ -13,6 +14,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import redis.clients.jedis.DefaultJedisClientConfig;
@@ -69,6 +71,7 @@ final class RedisQueue implements AutoCloseable {
     private volatile boolean isClosed;
     private volatile boolean isUnavailable;
     private volatile boolean canReadResults;
+    private byte @Nullable [] oldestMessage;
 
     RedisQueue(RedisConfig config, ResultSink results) {
         this.config = config;
@@ -239,6 +242,17 @@ final class RedisQueue implements AutoCloseable {
             log.debug("queue={} could not read the queue depth: {}", config.queue(), reason(e));
         }
         return depths;
+    }
+
+    /** Whether the message that was the oldest at the last call has left the list. Only consumers take messages. */
+    synchronized boolean hasAdvanced() {
+        byte[] before = oldestMessage;
+        try {
+            oldestMessage = client.lindex(bytes(config.queue()), -1);
+        } catch (JedisException e) {
+            log.debug("queue={} could not read the oldest message: {}", config.queue(), reason(e));
+        }
+        return before != null && !Arrays.equals(before, oldestMessage);
     }
 
     /** Messages of the client name addresses and commands, never values. */

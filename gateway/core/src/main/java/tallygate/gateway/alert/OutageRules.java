@@ -123,7 +123,7 @@ public final class OutageRules {
 
     /**
      * A broker that does not count consumers is judged by whether its queue ever shrinks. An unreachable one changes
-     * nothing. A busy consumer's queue may keep its depth, so a result or heartbeat postpones the alert.
+     * nothing. A busy consumer's queue may keep its depth, so any sign of it postpones the alert.
      */
     private void checkQueues(long now) {
         Map<String, Double> consumers = readings("consumers");
