@@ -18,4 +18,4 @@ jobs:
       command: >-
         bash .ci/install-test-dependencies full && bash .ci/base-images &&
         mvn -B -ntp verify -Pfull -Dtallygate.test.fail-on-skip=true -Dmoney.seed="$(date -u +%Y%m%d)0000"
-      minutes: 240
+      minutes: 350
