@@ -46,7 +46,9 @@ public final class SagaDefinitionFactory {
             return changed(stores, config);
         } catch (StoreException e) {
             return List.of(
-                    "sagas.definitions: could not be compared with the open sagas because the database is unavailable");
+                    "sagas.definitions: could not be compared with the open sagas; reload again once the database"
+                            + " responds: "
+                            + e.getMessage());
         }
     }
 

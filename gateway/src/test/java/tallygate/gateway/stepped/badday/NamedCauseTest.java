@@ -84,6 +84,20 @@ class NamedCauseTest {
         }
     }
 
+    @Test
+    void aReloadThatCannotReadTheSagasNamesTheDatabasesError() throws Exception {
+        start(CONFIG);
+        asRoot("RENAME TABLE saga_instance TO elsewhere");
+        try {
+            SteppedGateway.Response refused = gateway.post("/api/v1/reload", "{}");
+            assertThat(refused.status()).isEqualTo(422);
+            assertThat(refused.body()).contains("reload again", "error 1146");
+        } finally {
+            asRoot("RENAME TABLE elsewhere TO saga_instance");
+        }
+        assertThat(gateway.post("/api/v1/reload", "{}").status()).isEqualTo(200);
+    }
+
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
         database-down        | UPDATE ON node         | 1290 | read-only | 只读
