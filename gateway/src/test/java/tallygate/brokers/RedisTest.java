@@ -13,8 +13,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
-import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.LongSupplier;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -78,15 +76,11 @@ class RedisTest {
     }
 
     private Handler handler(URI uri, DoneWhen doneWhen) {
-        return handler(uri, doneWhen, System::nanoTime);
-    }
-
-    private Handler handler(URI uri, DoneWhen doneWhen, LongSupplier nanos) {
         Handler handler = Handlers.of(
                 new RedisConfig(uri, queue, doneWhen, Duration.ofSeconds(10)),
                 new HandlerTools(
                         InstantSource.system(),
-                        nanos,
+                        System::nanoTime,
                         new Random(1),
                         late,
                         new ResultTokens(() -> new byte[32]),
@@ -214,22 +208,19 @@ class RedisTest {
 
     /** The consumer's results may all go to other nodes. */
     @Test
-    void aMessageThatLeavesTheListEndsTheConsumersSilence() {
+    void aMessageThatLeavesTheListCountsAsActivityOfAConsumer() {
         for (DoneWhen doneWhen : List.of(new DoneWhen.Published(), result(SOON))) {
-            var seconds = new AtomicLong();
-            Handler handler = handler(server.orElseThrow().uri(), doneWhen, () -> seconds.get() * 1_000_000_000);
+            Handler handler = handler(doneWhen);
             shop.del(queue);
             handler.readings();
-            seconds.set(10);
             shop.lpush(queue, "first", "second");
-            assertThat(handler.readings()).containsEntry("consumer.silence.seconds", 10.0);
-            seconds.set(70);
+            assertThat(handler.readings()).containsEntry("consumer.activity", 0.0);
             shop.lpush(queue, "third");
-            assertThat(handler.readings()).containsEntry("consumer.silence.seconds", 70.0);
+            assertThat(handler.readings()).containsEntry("consumer.activity", 0.0);
 
             shop.rpop(queue);
             shop.lpush(queue, "fourth");
-            assertThat(handler.readings()).containsEntry("ready", 3.0).containsEntry("consumer.silence.seconds", 0.0);
+            assertThat(handler.readings()).containsEntry("ready", 3.0).containsEntry("consumer.activity", 1.0);
         }
     }
 

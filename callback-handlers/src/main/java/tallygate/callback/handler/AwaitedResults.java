@@ -32,8 +32,6 @@ import tallygate.callback.Outcome;
  * All nodes share the result queue, so while attempts wait, the store is polled for results that another node took.
  */
 final class AwaitedResults implements ResultSink {
-    static final String SILENCE = "consumer.silence.seconds";
-
     private static final Logger log = LoggerFactory.getLogger(AwaitedResults.class);
 
     private static final Duration POLL_MIN = Duration.ofMillis(3);
@@ -54,6 +52,7 @@ final class AwaitedResults implements ResultSink {
     private final LongSupplier nanos;
     private final Supplier<Optional<String>> obstacle;
     private final AtomicLong lastMessageNanos;
+    private final AtomicLong activity = new AtomicLong();
     private final AtomicLong unreadable = new AtomicLong();
     private volatile Duration pollDelay = POLL_MAX;
 
@@ -156,7 +155,7 @@ final class AwaitedResults implements ResultSink {
         for (PendingResult attempt : attempts) {
             Outcome outcome = settled.get(attempt.taskId);
             if (outcome != null) {
-                endSilence();
+                noteActivity();
                 attempt.result.complete(outcome);
             }
         }
@@ -169,7 +168,7 @@ final class AwaitedResults implements ResultSink {
 
     @Override
     public BitSet acceptAll(List<byte[]> messages) {
-        endSilence();
+        noteActivity();
         var again = new BitSet();
         Map<Integer, LateResults.Result> unawaited = new LinkedHashMap<>();
         for (int i = 0; i < messages.size(); i++) {
@@ -189,7 +188,7 @@ final class AwaitedResults implements ResultSink {
 
     @Override
     public boolean acceptIfAwaited(byte[] message) {
-        endSilence();
+        noteActivity();
         List<LateResults.Result> unawaited = new ArrayList<>();
         return ConsumerResult.of(message) instanceof ConsumerResult.Ended ended
                 && waiting.containsKey(ended.taskId())
@@ -258,18 +257,23 @@ final class AwaitedResults implements ResultSink {
     }
 
     /** Notes a sign that a consumer is running. */
-    void endSilence() {
+    void noteActivity() {
         lastMessageNanos.set(nanos.getAsLong());
+        activity.incrementAndGet();
     }
 
-    double silentSeconds() {
-        return (nanos.getAsLong() - lastMessageNanos.get()) / 1e9;
+    long activity() {
+        return activity.get();
     }
 
     /** For metrics. */
     Map<String, Double> readings() {
         return Map.of(
-                "awaiting.result", (double) waiting.size(), SILENCE, silentSeconds(), "unreadable.results", (double)
-                        unreadable.get());
+                "awaiting.result",
+                (double) waiting.size(),
+                "consumer.silence.seconds",
+                (nanos.getAsLong() - lastMessageNanos.get()) / 1e9,
+                "unreadable.results",
+                (double) unreadable.get());
     }
 }

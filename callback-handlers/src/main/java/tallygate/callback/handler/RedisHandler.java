@@ -69,9 +69,12 @@ final class RedisHandler implements Handler {
         var readings = new HashMap<>(queue.depths());
         // Each result reaches only one node, but every node sees the list advance.
         if (!readings.isEmpty() && queue.hasAdvanced()) {
-            results.endSilence();
+            results.noteActivity();
         }
-        readings.putAll(awaitsResults() ? results.readings() : Map.of(AwaitedResults.SILENCE, results.silentSeconds()));
+        readings.put("consumer.activity", (double) results.activity());
+        if (awaitsResults()) {
+            readings.putAll(results.readings());
+        }
         return readings;
     }
 

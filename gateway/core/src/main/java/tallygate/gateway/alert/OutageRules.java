@@ -33,7 +33,7 @@ public final class OutageRules {
     private static final List<String> STORE_FAILURES =
             List.of("database", "stalled", "deadline", "unknown-commit", "row-refused", "fault");
 
-    private record UnreadQueue(long sinceNanos, double depth, boolean isAbandoned) {}
+    private record UnreadQueue(long sinceNanos, double depth, double activity) {}
 
     private final AlertManager alerts;
     private final MeterRegistry meters;
@@ -122,20 +122,18 @@ public final class OutageRules {
     }
 
     /**
-     * A broker that does not count consumers is judged by whether its queue ever shrinks. An unreachable one changes
-     * nothing. A busy consumer's queue may keep its depth, so any sign of it postpones the alert.
+     * A broker that does not count consumers is judged by whether its queue shrinks or a consumer is active, since a
+     * busy one's queue may grow. An unreachable broker changes nothing.
      */
     private void checkQueues(long now) {
         Map<String, Double> consumers = readings("consumers");
-        Map<String, Double> silentSeconds = readings("consumer.silence.seconds");
+        Map<String, Double> activities = readings("consumer.activity");
         readings("ready").forEach((route, depth) -> {
-            UnreadQueue before = unreadQueues.getOrDefault(route, new UnreadQueue(now, depth, false));
+            double activity = activities.getOrDefault(route, 0.0);
+            UnreadQueue before = unreadQueues.getOrDefault(route, new UnreadQueue(now, depth, activity));
             Double count = consumers.get(route);
-            if (count == null ? depth > 0 && depth >= before.depth() : count == 0) {
-                boolean isAbandoned = now - before.sinceNanos() >= CONSUMER_GRACE.toNanos()
-                        && silentSeconds.getOrDefault(route, Double.MAX_VALUE) >= CONSUMER_GRACE.toSeconds();
-                unreadQueues.put(
-                        route, new UnreadQueue(before.sinceNanos(), depth, isAbandoned || before.isAbandoned()));
+            if (count == null ? depth > 0 && depth >= before.depth() && activity <= before.activity() : count == 0) {
+                unreadQueues.put(route, new UnreadQueue(before.sinceNanos(), depth, activity));
             } else {
                 unreadQueues.remove(route);
             }
@@ -150,7 +148,7 @@ public final class OutageRules {
         alerts.replace(
                 AlertKind.CONSUMERS_GONE,
                 unreadQueues.entrySet().stream()
-                        .filter(queue -> queue.getValue().isAbandoned())
+                        .filter(queue -> now - queue.getValue().sinceNanos() >= CONSUMER_GRACE.toNanos())
                         .map(queue -> new Alert(
                                 AlertKind.CONSUMERS_GONE,
                                 queue.getKey(),

@@ -64,17 +64,21 @@ class OutageRulesTest {
     void acceptsAListThatDoesNotShrinkWhileItsConsumerIsHeard() {
         gauge("tallygate.queue.oldest", 0, "route", "redis");
         gauge("tallygate.handler.reading", 3, "route", "redis", "reading", "ready");
-        AtomicLong silence =
-                gauge("tallygate.handler.reading", 29, "route", "redis", "reading", "consumer.silence.seconds");
+        AtomicLong activity = gauge("tallygate.handler.reading", 0, "route", "redis", "reading", "consumer.activity");
+        for (int i = 0; i < 10; i++) {
+            assertThat(alertsAfter(5)).isEmpty();
+            assertThat(alertsAfter(30)).isEmpty();
+            activity.incrementAndGet();
+        }
         assertThat(alertsAfter(5)).isEmpty();
-        assertThat(alertsAfter(600)).isEmpty();
+        assertThat(alertsAfter(5)).isEmpty();
+        assertThat(alertsAfter(60)).containsExactly("consumers-gone redis");
 
-        silence.set(60);
-        assertThat(alertsAfter(31)).containsExactly("consumers-gone redis");
+        activity.set(0);
+        assertThat(alertsAfter(5)).as("after a reload").containsExactly("consumers-gone redis");
 
-        // A reload starts the count of seconds again.
-        silence.set(0);
-        assertThat(alertsAfter(5)).containsExactly("consumers-gone redis");
+        activity.incrementAndGet();
+        assertThat(alertsAfter(5)).isEmpty();
     }
 
     @Test
