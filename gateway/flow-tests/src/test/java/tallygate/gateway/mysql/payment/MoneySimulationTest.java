@@ -160,6 +160,29 @@ class MoneySimulationTest {
         assertThat(refusedRebuilds).isOne();
     }
 
+    /** The event has no entry to reverse, because it is held on the main route until an operator voids it. */
+    @ParameterizedTest
+    @Tag("slow")
+    @ValueSource(
+            strings = {
+                "SEND_UNBOOKED %d, VOID 3, RESOLVE 3, REVOKE_KEY",
+                "SEND_UNBOOKED %d, RESOLVE 3, REVOKE_KEY, BOOK_DUE, VOID",
+                "SEND_HELD %d, RELEASE 4, DELIVER_ALL, VOID",
+                "SEND_HELD %d, RELEASE 4, CLAIM, VOID, BOOK_DUE, RESPOND",
+                "SEND_HELD %d, RELEASE 4, BOOK_DUE, RESOLVE, BOOK_DUE, VOID 3",
+                "SEND_HELD %d, RELEASE 4, DELIVER_ALL, VOID, BOOK_DUE, FOLLOW_ADVICE, UNDO_VOID",
+                "SEND_HELD %d, RELEASE 4, DELIVER_ALL, VOID, BOOK_DUE, REBUILD",
+                "SEND_HELD %d, RELEASE 4, DELIVER_ALL, EXPIRE, VOID"
+            })
+    void aVoidIsReportedIfOnlyAPluginHasTheEvent(String steps) throws SQLException {
+        for (SimulatedPayment payment : SimulatedPayment.values()) {
+            for (int event = 0; event < payment.events().size(); event++) {
+                String history = steps.formatted(5 * event + 1);
+                soDoTheseHistories(payment + ": " + history, payment, SimulatedRoutes.Kind.BESIDE_PLUGIN, true, history);
+            }
+        }
+    }
+
     /** A hold and its release give the row the state that it had when it entered the queue. */
     @ParameterizedTest
     @Tag("slow")
@@ -217,6 +240,8 @@ class MoneySimulationTest {
         a rebuild while a new route's only event is held | CHECKOUT | HTTP | false | SEND 463582, SEND 427004, SEND_HELD 629773, SEND_UNBOOKED 509054, SEND 647871, TOGGLE_ADDITIONAL_ROUTE, SEND_HELD 368843, REBUILD 187884
         a rebuild after a forwarded refund was left to an operator | CHECKOUT | PLUGIN | true | SEND 515538, ASSIGN 227065, SEND 782225, REBUILD 841747
         a rebuild after a move has overwritten the only order | FAILED_CAPTURE | BESIDE_PLUGIN | true | SEND 638133, ASSIGN 231864, SEND 359883, REBUILD 204110
+        an undone void moves the amount to a stage that the plugin never got | TWO_STAGES | BESIDE_PLUGIN | true | SEND 370658, VOID 47876, CLAIM 755850, SEND 768964, DELIVER_ALL, UNDO_VOID 415201, FOLLOW_ADVICE
+        the provider names another order after the plugin's task has expired | FAILED_CAPTURE | BESIDE_PLUGIN | true | SEND 1033909, ASSIGN 694815, DELIVER_ALL, EXPIRE
         an older record | CHECKOUT | HTTP | true | SEND 11, DELIVER_ALL, DUMP, SEND 11, REBUILD 1
         a record from before an assignment was booked | TWO_STAGES | SAGA | false | SEND 587574, ASSIGN 612364, DUMP, REBUILD 1
         a record from before a better order came | CHECKOUT | SAGA | false | SEND 7, DELIVER_ALL, DUMP, SEND 1, REBUILD 1

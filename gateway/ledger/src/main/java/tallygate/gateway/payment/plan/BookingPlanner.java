@@ -42,7 +42,6 @@ import tallygate.gateway.task.EffectKeys;
 import tallygate.gateway.task.PaymentInfo;
 import tallygate.gateway.task.Suspicion;
 import tallygate.gateway.task.TaskId;
-import tallygate.gateway.task.TaskState;
 
 /**
  * Books tasks into one payment, without I/O: updates its facts, enters the balance and plans each route's deliveries.
@@ -62,6 +61,7 @@ public final class BookingPlanner {
     private final Set<TaskId> newTasks = new HashSet<>();
     private final Map<TaskId, PaymentInfo> carriedAssignments = new HashMap<>();
     private final Balance balance;
+    private final ForwardedVoids forwardedVoids;
     private final List<Entry> entries;
     private final Map<EffectKey, Entry> standing;
     private final Map<String, Gap> gapsBefore;
@@ -104,7 +104,12 @@ public final class BookingPlanner {
         facts.widenRejections(this.tasks);
         carryAssignments();
         this.balance = Balance.of(facts.all());
-        this.entries = EntryRules.enter(balance, withoutEndedAdjustments(uncorrected));
+        this.forwardedVoids = new ForwardedVoids(
+                before, facts.all(), members.values(), this.tasks, member -> configured(
+                                this.tasks.getLast(), member.route(), member.scope())
+                        .filter(BookingContext.Route::sendsOriginal)
+                        .isPresent());
+        this.entries = EntryRules.enter(balance, withoutEndedAdjustments(forwardedVoids.enter(uncorrected)));
         this.standing = EntryRules.standing(entries);
         this.gapsBefore = GapRules.of(before.facts(), balanceBefore);
         this.gaps = GapRules.of(facts.all(), balance);
@@ -185,22 +190,13 @@ public final class BookingPlanner {
         }
     }
 
-    /**
-     * What an earlier version delivered, or an operator has booked in a plugin by hand, must be entered first, or a
-     * correction would have nothing to reverse.
-     */
+    /** What an earlier version delivered must be entered first, or a correction would have nothing to reverse. */
     private boolean correctsHistory() {
         return tasks.stream()
                         .anyMatch(task -> newTasks.contains(task.id())
-                                && (task.info().booking().isFromEarlierVersion() || isVoidedAfterHandBooking(task)))
+                                && task.info().booking().isFromEarlierVersion())
                 && (tasks.stream().anyMatch(PaymentTask::hasCorrection)
                         || facts.all().stream().anyMatch(Fact::isCorrectingCapture));
-    }
-
-    private static boolean isVoidedAfterHandBooking(PaymentTask task) {
-        return task.info().route().forwardsOriginal()
-                && task.state() == TaskState.RESOLVED
-                && task.info().booking().isVoided();
     }
 
     private Balance balanceWithoutCaptures() {
@@ -535,6 +531,14 @@ public final class BookingPlanner {
 
     PluginRule pluginRule() {
         return new PluginRule(facts.all(), balance, entries);
+    }
+
+    PluginRule pluginRuleBefore() {
+        return new PluginRule(before.facts(), balanceBefore, before.entries());
+    }
+
+    ForwardedVoids forwardedVoids() {
+        return forwardedVoids;
     }
 
     /** The events whose tasks on the route have expired. Valid only in a booking of all tasks. */

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import tallygate.gateway.ledger.Entry;
 import tallygate.gateway.payment.PaymentTask;
@@ -64,7 +65,8 @@ final class PluginPlanner {
         Predicate<PaymentTask> isCancelled = task ->
                 route.drafts.stream().anyMatch(draft -> draft.task.id().equals(task.id()) && draft.isCancelled());
         // An earlier booking may have delivered an entry while the route had another format.
-        Function<Entry, Set<String>> unrecorded = entry -> undecided.contains(entry) ? expiredOrResolved() : Set.of();
+        Set<String> newlyMoved = expiredAndNewlyMoved();
+        Function<Entry, Set<String>> unrecorded = entry -> undecided.contains(entry) ? expiredOrResolved() : newlyMoved;
         List<Entry> missed = new ArrayList<>();
         for (Entry entry : payment.pluginRule()
                 .entriesToLeave(tasks, unrecorded, isCancelled, route::decision, payment.restoresEvent())) {
@@ -87,6 +89,19 @@ final class PluginPlanner {
     private Set<String> expiredOrResolved() {
         Set<String> events = new HashSet<>(payment.expiredEvents(route.scope));
         route.drafts.stream().filter(TaskDraft::wasResolved).forEach(draft -> events.add(draft.fact.eventId()));
+        events.addAll(payment.forwardedVoids().eventsOf(route.scope));
         return events;
+    }
+
+    /** An operator has filled in the order, and the provider names another one only now. */
+    private Set<String> expiredAndNewlyMoved() {
+        PluginRule rule = payment.pluginRule();
+        if (!rule.hasAssignment()) {
+            return Set.of();
+        }
+        return payment.expiredEvents(route.scope).stream()
+                .filter(event -> rule.namesAnotherOrder(event)
+                        && !payment.pluginRuleBefore().namesAnotherOrder(event))
+                .collect(Collectors.toSet());
     }
 }

@@ -87,6 +87,10 @@ public final class PluginRule {
         return false;
     }
 
+    boolean hasAssignment() {
+        return facts.stream().anyMatch(PluginRule::isAssignment);
+    }
+
     private static boolean isHeld(Fact fact, String eventId) {
         return fact.eventId().equals(eventId) && fact.admission().state() == Admission.State.HELD;
     }
@@ -149,7 +153,8 @@ public final class PluginRule {
                             || others.stream().anyMatch(event -> Payment.isVoided(facts, event))
                     : webhooks.stream().anyMatch(this::isMoved)
                             || others.stream().anyMatch(this::namesAnotherOrder)
-                            || (wasRestored && isLost(entry, webhooks, others, isCancelled, carriers));
+                            || (wasRestored && isLost(entry, webhooks, others, isCancelled, carriers))
+                            || (wasRestored && followsReportedStage(entry, carriers));
             if (differs) {
                 found.add(entry);
             }
@@ -195,6 +200,17 @@ public final class PluginRule {
     private boolean isMoved(PaymentTask task) {
         return task.info().ledger().byHand().order().isEmpty()
                 && namesAnotherOrder(task.event().id());
+    }
+
+    /** An undo can put the amount on another stage than the one that an operator was asked to take out of the shop. */
+    private boolean followsReportedStage(Entry entry, Function<EffectKey, Optional<Carrier>> carriers) {
+        List<Fact> stages = stagesOf(entry.effect());
+        return entry.isCorrection()
+                && entries.subList(0, entries.indexOf(entry)).stream()
+                        .filter(other -> other.isReversal() && stages.stream().anyMatch(fact -> fact.reports(other.effect())))
+                        .anyMatch(other -> carriers.apply(other.key())
+                                .filter(Carrier::isLeftToOperator)
+                                .isPresent());
     }
 
     /** The void has cancelled every webhook of the effect, and its undo cannot bring one back. */
