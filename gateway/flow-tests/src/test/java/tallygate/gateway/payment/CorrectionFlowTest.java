@@ -324,6 +324,29 @@ class CorrectionFlowTest {
                 .contains("route orders", "EUR -45.00 on order A", "EUR 45.00 on order B");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"assign", "void"})
+    void anOrderIsNotShownAsDeliveredIfAnEntryIsLeftToAnOperator(String correction) throws Exception {
+        gateway = new SteppedGateway(
+                folder,
+                CONFIG.formatted("orders", "effects: once").replace("kind: http", "kind: http, format: original"));
+        shop = new StripeShop(gateway);
+        shop.checkout("A", 4500);
+        assertThat(gateway.command("payments", "show", "A").out()).contains("· delivered");
+
+        String task = shop.task("intent_A");
+        shop.approved(("ledger " + correction + " " + task + (correction.equals("assign") ? " B" : "")).split(" "));
+
+        for (String order : correction.equals("assign") ? List.of("A", "B") : List.of("A")) {
+            assertThat(gateway.command("payments", "show", order)
+                            .out()
+                            .lines()
+                            .findFirst()
+                            .orElseThrow())
+                    .endsWith("· manual");
+        }
+    }
+
     @Test
     void aVoidIsReportedForARouteThatForwardsOriginals() throws Exception {
         gateway = new SteppedGateway(

@@ -33,14 +33,17 @@ import org.junit.jupiter.api.io.TempDir;
 import tallygate.callback.PaymentEvent;
 import tallygate.callback.PaymentFacts;
 import tallygate.callback.provider.lifecycle.Lifecycle;
+import tallygate.gateway.audit.Actor;
 import tallygate.gateway.payment.PaymentCluster.Received;
 import tallygate.gateway.payment.query.OrderTotals;
 import tallygate.gateway.stepped.StubReceiver;
 import tallygate.gateway.task.LastOutcome;
 import tallygate.gateway.task.TaskId;
 import tallygate.gateway.task.TaskRow;
+import tallygate.gateway.task.TaskStatus;
 import tallygate.gateway.task.WaitReason;
 import tallygate.gateway.task.admin.RetentionStore;
+import tallygate.gateway.task.admin.StateChange;
 import tallygate.gateway.task.intake.RejectedStore;
 import tallygate.gateway.task.intake.Rejection;
 import tallygate.project.Repository;
@@ -59,6 +62,7 @@ class PaymentFlowTest {
           - { name: once, provider: stripe, route: once, secrets: [SECRET] }
           - { name: every, provider: stripe, route: every, secrets: [SECRET] }
           - { name: original, provider: stripe, route: original, secrets: [SECRET] }
+          - { name: batches, provider: stripe, route: batches, secrets: [SECRET] }
           - { name: waiting, provider: stripe, route: waiting, secrets: [SECRET] }
           - { name: renamed, provider: stripe, route: once, formerly: [previous], secrets: [SECRET] }
           - { name: failing, provider: stripe, route: failing, secrets: [SECRET] }
@@ -72,6 +76,7 @@ class PaymentFlowTest {
           once: { handler: { kind: http, url: "RECEIVER/once" } }
           every: { handler: { kind: http, url: "RECEIVER/every" }, effects: every-event }
           original: { handler: { kind: http, url: "RECEIVER/original", format: original }, early: { first: 100ms } }
+          batches: { handler: { kind: http, url: "RECEIVER/batches", format: original }, early: { first: 100ms }, retry: { schedule: [100ms] } }
           waiting: { handler: { kind: http, url: "RECEIVER/waiting" }, order-wait: 1h }
           payments: { handler: { kind: http, url: "RECEIVER/payments" }, events: ["charge.*"] }
           disputes: { handler: { kind: http, url: "RECEIVER/disputes" }, events: ["effect:charged-back"] }
@@ -93,6 +98,7 @@ class PaymentFlowTest {
         cluster = new PaymentCluster(folder, CONFIG, Instant.parse("2026-12-15T12:00:00Z"));
         StubReceiver receiver = cluster.gateway().receiver();
         receiver.respond("/refusing", 422);
+        receiver.respond("/batches", 500);
         receiver.respond(
                 "/failing",
                 call -> StubReceiver.Reply.of(call.json().path("attempt").asInt() == 1 ? 500 : 429));
@@ -396,6 +402,35 @@ class PaymentFlowTest {
         assertThat(cluster.received("once", "mode"))
                 .extracting(call -> call.body().path("test").asBoolean())
                 .containsExactly(true, false, false, true);
+    }
+
+    @Test
+    void theRestOfABatchFailsOnceItsSenderHasEndedUndelivered() throws SQLException {
+        byte[] body = "{}".getBytes(StandardCharsets.UTF_8);
+        List<TaskId> tasks = cluster.send(
+                "batches",
+                "ended-batch",
+                body,
+                IntStream.range(0, 3)
+                        .mapToObj(i -> event("item" + i, "paid:" + i, 1)
+                                .ids("p" + i)
+                                .order("A" + i)
+                                .build()
+                                .withContent(body))
+                        .toList());
+        cluster.gateway().advance(Duration.ofSeconds(5));
+        var sender = new TaskId(cluster.number("SELECT task_id FROM batch_delivery WHERE route = 'batches'"));
+
+        cluster.stores()
+                .admin()
+                .change(new StateChange(
+                        sender, TaskStatus.FAILED, TaskStatus.COMPENSATED, new Actor("ana", "test"), "booked by hand"));
+        cluster.runUntilDelivered("ended-batch");
+
+        assertThat(cluster.gateway().receiver().requests("/batches")).hasSize(2);
+        assertThat(cluster.number("SELECT COUNT(*) FROM async_task WHERE source = 'ended-batch' AND status = 3"
+                        + " AND last_error LIKE '%" + sender + "%by hand%'"))
+                .isEqualTo(tasks.size() - 1);
     }
 
     @Test

@@ -1,6 +1,11 @@
 package tallygate.gateway.cli.reconcile;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.LocalTime;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
 import java.util.List;
 import tallygate.config.text.Messages;
 import tallygate.gateway.json.PlainJson;
@@ -13,6 +18,21 @@ import tallygate.gateway.reconcile.statement.Amounts;
 final class CertificateText {
     private CertificateText() {}
 
+    /** From the start of one certificate's day to the end of another's, in the account's zone. */
+    static String span(JsonNode first, JsonNode last) {
+        return ReconcileMixin.messages().get("cli.span", midnight(first, "from", 0), midnight(last, "to", 1));
+    }
+
+    /** A certificate has its bounds in UTC. Their distance from its day gives the zone's offset. */
+    private static String midnight(JsonNode certificate, String bound, int days) {
+        Instant time = Instant.parse(certificate.path(bound).asText());
+        LocalDate day = LocalDate.parse(certificate.path("day").asText()).plusDays(days);
+        long seconds = day.toEpochSecond(LocalTime.MIDNIGHT, ZoneOffset.UTC) - time.getEpochSecond();
+        boolean isOffset = Math.abs(seconds) <= ZoneOffset.MAX.getTotalSeconds();
+        return DateTimeFormatter.ISO_OFFSET_DATE_TIME.format(
+                time.atOffset(isOffset ? ZoneOffset.ofTotalSeconds((int) seconds) : ZoneOffset.UTC));
+    }
+
     static String of(JsonNode certificate, String digest) {
         StringBuilder text = new StringBuilder();
         Messages words = ReconcileMixin.messages();
@@ -23,13 +43,7 @@ final class CertificateText {
                         certificate.path("endpoint").asText(),
                         certificate.path("account").asText(),
                         certificate.path("day").asText()));
-        line(
-                text,
-                "  "
-                        + words.get(
-                                "cli.span",
-                                certificate.path("from").asText(),
-                                certificate.path("to").asText()));
+        line(text, "  " + span(certificate, certificate));
         line(text, "  " + words.get(certificate.path("complete").asBoolean() ? "cli.complete" : "cli.incomplete"));
         CompletenessCertificate.reasons(certificate)
                 .forEach(reason -> line(text, "    - " + reason.in(ReconcileMixin.language())));

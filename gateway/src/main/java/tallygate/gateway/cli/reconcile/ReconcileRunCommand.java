@@ -90,10 +90,7 @@ final class ReconcileRunCommand implements Callable<Integer> {
         Optional<JsonNode> first = certificate(api, runs.getFirst());
         Optional<JsonNode> last = certificate(api, runs.getLast());
         if (first.isPresent() && last.isPresent()) {
-            String from = first.get().path("from").asText();
-            common.out()
-                    .println(ReconcileMixin.messages()
-                            .get("cli.span", from, last.get().path("to").asText()));
+            common.out().println(CertificateText.span(first.get(), last.get()));
         }
     }
 

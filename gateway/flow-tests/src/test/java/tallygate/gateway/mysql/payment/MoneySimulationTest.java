@@ -178,7 +178,8 @@ class MoneySimulationTest {
         for (SimulatedPayment payment : SimulatedPayment.values()) {
             for (int event = 0; event < payment.events().size(); event++) {
                 String history = steps.formatted(5 * event + 1);
-                soDoTheseHistories(payment + ": " + history, payment, SimulatedRoutes.Kind.BESIDE_PLUGIN, true, history);
+                soDoTheseHistories(
+                        payment + ": " + history, payment, SimulatedRoutes.Kind.BESIDE_PLUGIN, true, history);
             }
         }
     }
@@ -242,6 +243,8 @@ class MoneySimulationTest {
         a rebuild after a move has overwritten the only order | FAILED_CAPTURE | BESIDE_PLUGIN | true | SEND 638133, ASSIGN 231864, SEND 359883, REBUILD 204110
         an undone void moves the amount to a stage that the plugin never got | TWO_STAGES | BESIDE_PLUGIN | true | SEND 370658, VOID 47876, CLAIM 755850, SEND 768964, DELIVER_ALL, UNDO_VOID 415201, FOLLOW_ADVICE
         the provider names another order after the plugin's task has expired | FAILED_CAPTURE | BESIDE_PLUGIN | true | SEND 1033909, ASSIGN 694815, DELIVER_ALL, EXPIRE
+        a refund of a voided payment, which is voided too | PARTIAL_CAPTURE | PLUGIN | false | SEND 1, DELIVER_ALL, VOID, BOOK_DUE, FOLLOW_ADVICE, SEND 6, DELIVER_ALL, VOID, BOOK_DUE, FOLLOW_ADVICE
+        the same if the void is undone instead | PARTIAL_CAPTURE | PLUGIN | false | SEND 1, DELIVER_ALL, VOID, BOOK_DUE, FOLLOW_ADVICE, SEND 6, DELIVER_ALL, UNDO_VOID, BOOK_DUE, FOLLOW_ADVICE
         an older record | CHECKOUT | HTTP | true | SEND 11, DELIVER_ALL, DUMP, SEND 11, REBUILD 1
         a record from before an assignment was booked | TWO_STAGES | SAGA | false | SEND 587574, ASSIGN 612364, DUMP, REBUILD 1
         a record from before a better order came | CHECKOUT | SAGA | false | SEND 7, DELIVER_ALL, DUMP, SEND 1, REBUILD 1

@@ -172,6 +172,12 @@ final class PaymentLineReader {
                 carrier.task()
                         .flatMap(task -> Optional.ofNullable(tasks.get(task)).or(() -> expired(payment, task)))
                         .ifPresent(found -> routes.put(found.route(), found.delivery()));
+                if (carrier.isLeftToOperator() && entry.amount().minor() != 0) {
+                    payment.members().reversed().stream()
+                            .filter(member -> member.scope().equals(carrier.scope()))
+                            .findFirst()
+                            .ifPresent(member -> routes.put(member.route(), Delivery.MANUAL));
+                }
             }
         }
         if (entry.key().is(EffectKind.REFUNDED) && !entry.isCorrection()) {

@@ -20,7 +20,6 @@ import tallygate.gateway.task.EffectKeys;
 import tallygate.gateway.task.LeasedTask;
 import tallygate.gateway.task.TaskId;
 import tallygate.gateway.task.TaskRow;
-import tallygate.gateway.task.TaskStatus;
 import tallygate.gateway.task.admin.AdminStore;
 
 /**
@@ -217,9 +216,14 @@ public final class DeliveryPreparer {
             return new Prepared.Ready(task);
         }
         String detail = "task " + sender.task() + " forwards the request that holds this event";
-        return sender.status() == TaskStatus.SUCCESS
-                ? new Prepared.Skip(new Outcome.Done(detail))
-                : park(detail, Duration.ZERO);
+        return switch (sender.status()) {
+            case SUCCESS -> new Prepared.Skip(new Outcome.Done(detail));
+            // Forwarding the request now would also bring the event that was voided or booked by hand.
+            case COMPENSATED ->
+                new Prepared.Skip(new Outcome.Permanent("task " + sender.task()
+                        + " was ended before it forwarded the request that holds this event; book this one by hand"));
+            case PENDING, PROCESSING, FAILED -> park(detail, Duration.ZERO);
+        };
     }
 
     private Prepared withSharedRequest(LeasedTask task, boolean originalFormat) {

@@ -105,8 +105,11 @@ public final class BookingPlanner {
         carryAssignments();
         this.balance = Balance.of(facts.all());
         this.forwardedVoids = new ForwardedVoids(
-                before, facts.all(), members.values(), this.tasks, member -> configured(
-                                this.tasks.getLast(), member.route(), member.scope())
+                before,
+                facts.all(),
+                members.values(),
+                this.tasks,
+                member -> configured(this.tasks.getLast(), member.route(), member.scope())
                         .filter(BookingContext.Route::sendsOriginal)
                         .isPresent());
         this.entries = EntryRules.enter(balance, withoutEndedAdjustments(forwardedVoids.enter(uncorrected)));

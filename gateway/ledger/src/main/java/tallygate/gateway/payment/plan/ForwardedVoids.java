@@ -39,7 +39,8 @@ final class ForwardedVoids {
         this.facts = facts;
         this.forwarded = facts.stream()
                 .filter(fact -> fact.isVoided() && wasNewOrHeld(before, fact))
-                .flatMap(fact -> members.stream().filter(member -> member.eventId().equals(fact.eventId())))
+                .flatMap(fact ->
+                        members.stream().filter(member -> member.eventId().equals(fact.eventId())))
                 .filter(member -> !member.scope().equals(Payment.IGNORED))
                 .filter(member -> tasks.stream()
                         .filter(task -> task.id().equals(member.task()))

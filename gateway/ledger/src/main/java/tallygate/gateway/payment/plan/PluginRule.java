@@ -207,7 +207,8 @@ public final class PluginRule {
         List<Fact> stages = stagesOf(entry.effect());
         return entry.isCorrection()
                 && entries.subList(0, entries.indexOf(entry)).stream()
-                        .filter(other -> other.isReversal() && stages.stream().anyMatch(fact -> fact.reports(other.effect())))
+                        .filter(other ->
+                                other.isReversal() && stages.stream().anyMatch(fact -> fact.reports(other.effect())))
                         .anyMatch(other -> carriers.apply(other.key())
                                 .filter(Carrier::isLeftToOperator)
                                 .isPresent());

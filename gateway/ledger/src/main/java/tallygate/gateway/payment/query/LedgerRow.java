@@ -32,6 +32,8 @@ public record LedgerRow(
         FAILED,
         HELD,
         PENDING,
+        /** The route cannot take the entry, so a discrepancy has asked an operator to correct its receiver. */
+        MANUAL,
         /** An operator has resolved or cancelled the task. */
         RESOLVED,
         DELIVERED,

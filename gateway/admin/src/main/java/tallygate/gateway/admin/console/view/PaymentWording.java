@@ -131,7 +131,7 @@ public final class PaymentWording {
             case FAILED -> "failed";
             case PENDING -> "pending";
             case HELD -> "waits";
-            case RESOLVED, IGNORED, EXPIRED, NONE -> "compensated";
+            case MANUAL, RESOLVED, IGNORED, EXPIRED, NONE -> "compensated";
         };
     }
 
