@@ -522,7 +522,7 @@
       <plugin>
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
-          <argLine>@{argLine} ${test.jvm}</argLine>
+          <argLine>${argLine} ${test.jvm}</argLine>
           <groups>${tests.selected}</groups>
           <trimStackTrace>true</trimStackTrace>
           <redirectTestOutputToFile>true</redirectTestOutputToFile>

@@ -109,7 +109,7 @@
           </execution>
         </executions>
         <configuration>
-          <argLine>@{argLine} ${test.jvm} -XX:ReservedCodeCacheSize=200m -Xms700m -Xmx1500m ${test.module-options}</argLine>
+          <argLine>${argLine} ${test.jvm} -XX:ReservedCodeCacheSize=200m -Xms700m -Xmx1500m ${test.module-options}</argLine>
         </configuration>
       </plugin>
       <plugin>

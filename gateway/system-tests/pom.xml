@@ -57,7 +57,7 @@
         <artifactId>maven-failsafe-plugin</artifactId>
         <configuration>
           <classesDirectory>${project.build.outputDirectory}</classesDirectory>
-          <argLine>@{argLine} ${test.jvm} -XX:ReservedCodeCacheSize=200m -Xmx1g</argLine>
+          <argLine>${argLine} ${test.jvm} -XX:ReservedCodeCacheSize=200m -Xmx1g</argLine>
           <groups>${packaged.selected}</groups>
           <forkCount>${flows.forks}</forkCount>
           <redirectTestOutputToFile>true</redirectTestOutputToFile>

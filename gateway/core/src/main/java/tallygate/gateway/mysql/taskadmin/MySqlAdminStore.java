@@ -282,6 +282,10 @@ public final class MySqlAdminStore implements AdminStore {
 
     /** Tasks of one lane and state; one more than the limit stands for any number above it. */
     public static int depth(JdbcSession session, TaskStatus status, int lane, int limit) throws SQLException {
+        // Most lanes are empty in most states, which one statement can tell.
+        if (!session.prepare(AdminSql.BEYOND, status.code(), lane, 0).exists()) {
+            return 0;
+        }
         if (session.prepare(AdminSql.BEYOND, status.code(), lane, limit).exists()) {
             return limit + 1;
         }
