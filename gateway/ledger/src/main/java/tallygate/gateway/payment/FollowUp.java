@@ -31,6 +31,7 @@ public record FollowUp(
     public static final String EVENT_ID_PREFIX = "ledger:";
 
     public static final String REPEAT_SUFFIX = ":repeated";
+    public static final String UNDELIVERED_SUFFIX = ":undelivered";
 
     public enum Purpose {
         DELIVER,
@@ -60,7 +61,7 @@ public record FollowUp(
                 + switch (purpose) {
                     case DELIVER -> "";
                     case REPEAT -> REPEAT_SUFFIX;
-                    case UNDELIVERED -> ":undelivered";
+                    case UNDELIVERED -> UNDELIVERED_SUFFIX;
                 };
         byte[] content = content();
         var stored = new PaymentEvent(

@@ -245,6 +245,7 @@ class MoneySimulationTest {
         the provider names another order after the plugin's task has expired | FAILED_CAPTURE | BESIDE_PLUGIN | true | SEND 1033909, ASSIGN 694815, DELIVER_ALL, EXPIRE
         a refund of a voided payment, which is voided too | PARTIAL_CAPTURE | PLUGIN | false | SEND 1, DELIVER_ALL, VOID, BOOK_DUE, FOLLOW_ADVICE, SEND 6, DELIVER_ALL, VOID, BOOK_DUE, FOLLOW_ADVICE
         the same if the void is undone instead | PARTIAL_CAPTURE | PLUGIN | false | SEND 1, DELIVER_ALL, VOID, BOOK_DUE, FOLLOW_ADVICE, SEND 6, DELIVER_ALL, UNDO_VOID, BOOK_DUE, FOLLOW_ADVICE
+        a lost record of a reversal that only a plugin has had | CHECKOUT | BESIDE_PLUGIN | true | SEND 185877, RESPOND 513528, SEND 167435, CLAIM 144960, VOID 26809, REBUILD 95644
         an older record | CHECKOUT | HTTP | true | SEND 11, DELIVER_ALL, DUMP, SEND 11, REBUILD 1
         a record from before an assignment was booked | TWO_STAGES | SAGA | false | SEND 587574, ASSIGN 612364, DUMP, REBUILD 1
         a record from before a better order came | CHECKOUT | SAGA | false | SEND 7, DELIVER_ALL, DUMP, SEND 1, REBUILD 1

@@ -1,5 +1,6 @@
 package tallygate.gateway.payment.check;
 
+import tallygate.gateway.payment.FollowUp;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -301,7 +302,9 @@ public final class PaymentRebuilder {
                     && EntryRules.standing(EntryRules.enter(balance, entries)).containsValue(entry)) {
                 continue;
             }
-            if (!counts && !carriers.isEmpty() && carriers.stream().allMatch(this::needsNoReversal)) {
+            boolean wasReversed = carriers.stream().anyMatch(this::isWithdrawnFollowUp)
+                    || (!carriers.isEmpty() && carriers.stream().allMatch(this::needsNoReversal));
+            if (!counts && wasReversed) {
                 entries = EntryRules.reversed(entries, entry.effect());
             } else if (trustsEntries && (counts || known.isEmpty() || (carriers.isEmpty() && !isDueForBooking()))) {
                 facts.add(factOf(entry, known));
@@ -420,6 +423,10 @@ public final class PaymentRebuilder {
     /** An entry was withdrawn if it is reversed, no task has that reversal, and none that ran has the entry. */
     private boolean wasWithdrawn(Entry entry, Map<EffectKey, TaskId> own) {
         TaskId carrier = own.get(entry.key());
+        // This holds even if the reversal is lost, and booking enters it again.
+        if (carrier != null && find(carrier).filter(this::isWithdrawnFollowUp).isPresent()) {
+            return true;
+        }
         boolean mayHaveRun = carrier != null
                 && find(carrier)
                         .map(task -> task.progress().status() != TaskStatus.COMPENSATED
@@ -429,6 +436,13 @@ public final class PaymentRebuilder {
                 && entries.stream()
                         .anyMatch(other ->
                                 other.reverses().equals(entry.key().toString()) && !own.containsKey(other.key()));
+    }
+
+    /** Booking ends a task of its own only when it reverses that task's entry. */
+    private boolean isWithdrawnFollowUp(PaymentTask task) {
+        return task.info().event().isFollowUp()
+                && !task.progress().isUncertain()
+                && (withdrawn.contains(task.id()) || task.event().id().endsWith(FollowUp.UNDELIVERED_SUFFIX));
     }
 
     /**
