@@ -184,6 +184,16 @@ class MoneySimulationTest {
         }
     }
 
+    @ParameterizedTest
+    @Tag("slow")
+    @EnumSource
+    void anUndoneVoidDoesNotAdmitAHeldEventThatIsBookedWithIt(SimulatedRoutes.Kind route) throws SQLException {
+        for (String held : new String[] {"SEND_UNBOOKED 1, UNDO_VOID, REVOKE_KEY", "UNDO_VOID, SEND_HELD 1"}) {
+            String steps = "SEND 6, VOID, DELIVER_ALL, " + held + ", BOOK_DUE";
+            soDoTheseHistories(steps, SimulatedPayment.CHECKOUT, route, false, steps);
+        }
+    }
+
     /** A hold and its release give the row the state that it had when it entered the queue. */
     @ParameterizedTest
     @Tag("slow")

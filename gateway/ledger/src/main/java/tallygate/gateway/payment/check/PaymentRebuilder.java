@@ -1,6 +1,5 @@
 package tallygate.gateway.payment.check;
 
-import tallygate.gateway.payment.FollowUp;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -24,6 +23,7 @@ import tallygate.gateway.ledger.OrderReference;
 import tallygate.gateway.ledger.Position;
 import tallygate.gateway.ledger.Report;
 import tallygate.gateway.ledger.Report.Basis;
+import tallygate.gateway.payment.FollowUp;
 import tallygate.gateway.payment.Payment;
 import tallygate.gateway.payment.Payment.Carrier;
 import tallygate.gateway.payment.Payment.Member;

@@ -129,6 +129,9 @@ public final class FactSet {
     /** Applies what operators have recorded on the tasks. A void also covers the events that have arrived since. */
     public void correct(List<PaymentTask> tasks) {
         Set<String> restored = new HashSet<>();
+        List<Fact> held = facts.values().stream()
+                .filter(fact -> fact.admission().state() == State.HELD)
+                .toList();
         for (PaymentTask task : tasks) {
             assign(task);
             handOrder(task).ifPresent(claim -> facts.putIfAbsent(claim.eventId(), claim));
@@ -145,6 +148,8 @@ public final class FactSet {
                         .forEach(fact -> restored.addAll(restore(fact)));
             }
         }
+        // A void that this booking undoes has ended no task, so the undo must not release one.
+        held.stream().filter(fact -> restored.contains(fact.eventId())).forEach(this::put);
         extendVoids();
         List<Fact> marked = tasks.stream()
                 .filter(task -> task.info().booking().isVoided()
