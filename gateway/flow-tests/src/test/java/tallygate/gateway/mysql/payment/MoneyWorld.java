@@ -217,6 +217,7 @@ final class MoneyWorld {
             node.bookQueue(false);
             bookDue();
             bookResolved();
+            checkStep();
         }
         all.run(routes);
     }
