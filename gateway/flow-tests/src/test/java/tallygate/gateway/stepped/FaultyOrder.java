@@ -70,7 +70,7 @@ final class FaultyOrder {
     private boolean wasHeld;
     private boolean hasReachedPacking;
 
-    /** The saga may never have had the price: a partial refund began before it was counted, or it came after the deadline. */
+    /** The saga may never have had the price: a partial or slow refund began before it was counted, or it came after the deadline. */
     private boolean mayBeShort;
 
     FaultyOrder(long seed) {
@@ -95,7 +95,8 @@ final class FaultyOrder {
     }
 
     synchronized void beforeMoneyGoesBack() {
-        mayBeShort |= back.returnsPart() && !hasReachedPacking;
+        boolean outlastsTheWait = back == Back.PENDING_REFUND_FAILS && settleTick > LAST_TICK;
+        mayBeShort |= (back.returnsPart() || outlastsTheWait) && !hasReachedPacking;
     }
 
     /** A restore takes longer than a cart waits. */

@@ -95,15 +95,24 @@ public record OrderMoney(
     }
 
     /**
-     * Whether no saga has taken any of this payment. It is no surplus if it replaces money that went back after it was
-     * made, as when the first of two payments is refunded, or money that was voided.
+     * Whether no saga needed any of this payment when it was made. It is no surplus if all of it replaces money that
+     * went back later, as when the first of two payments is refunded, or money that was voided.
      */
     public boolean isSurplus(Delivered payment) {
         String currency = payment.amount().currency();
-        if (!new MoneyShares(this, payment.sagaType(), currency).isUnused(payment)) {
+        Instant paidAt = entry(payment.effectKey()).map(Booked::time).orElse(Instant.MIN);
+        var whenPaid = new OrderMoney(
+                delivered,
+                booked.stream()
+                        .filter(entry -> effectOf(entry.effectKey()).collects()
+                                || entry.time().isBefore(paidAt))
+                        .toList(),
+                claims,
+                acceptances);
+        if (Stream.of(this, whenPaid)
+                .noneMatch(money -> new MoneyShares(money, payment.sagaType(), currency).isUnused(payment))) {
             return false;
         }
-        Instant paidAt = entry(payment.effectKey()).map(Booked::time).orElse(Instant.MIN);
         Set<String> later = delivered.stream()
                 .filter(other -> other.id() > payment.id())
                 .map(Delivered::ledgerKey)
