@@ -34,6 +34,7 @@ import tallygate.callback.PaymentEvent;
 import tallygate.callback.PaymentFacts;
 import tallygate.callback.provider.lifecycle.Lifecycle;
 import tallygate.gateway.audit.Actor;
+import tallygate.gateway.discrepancy.DiscrepancyMove;
 import tallygate.gateway.payment.PaymentCluster.Received;
 import tallygate.gateway.payment.query.OrderTotals;
 import tallygate.gateway.stepped.StubReceiver;
@@ -57,6 +58,7 @@ import tallygate.signature.Reason;
 class PaymentFlowTest {
     private static final long SEED = Long.getLong("tallygate.test.seed", 17);
     private static final int SHUFFLES = Integer.getInteger("tallygate.test.shuffles", 4);
+    private static final Actor OPERATOR = new Actor("operator", "test");
     private static final String CONFIG = """
         endpoints:
           - { name: once, provider: stripe, route: once, secrets: [SECRET] }
@@ -406,31 +408,66 @@ class PaymentFlowTest {
 
     @Test
     void theRestOfABatchFailsOnceItsSenderHasEndedUndelivered() throws SQLException {
-        byte[] body = "{}".getBytes(StandardCharsets.UTF_8);
-        List<TaskId> tasks = cluster.send(
-                "batches",
-                "ended-batch",
-                body,
-                IntStream.range(0, 3)
-                        .mapToObj(i -> event("item" + i, "paid:" + i, 1)
-                                .ids("p" + i)
-                                .order("A" + i)
-                                .build()
-                                .withContent(body))
-                        .toList());
-        cluster.gateway().advance(Duration.ofSeconds(5));
-        var sender = new TaskId(cluster.number("SELECT task_id FROM batch_delivery WHERE route = 'batches'"));
+        List<TaskId> tasks = sendFailingBatch("ended-batch");
+        TaskId sender = senderOf(tasks);
+        int requests = cluster.gateway().receiver().requests("/batches").size();
 
-        cluster.stores()
-                .admin()
-                .change(new StateChange(
-                        sender, TaskStatus.FAILED, TaskStatus.COMPENSATED, new Actor("ana", "test"), "booked by hand"));
+        change(sender, TaskStatus.FAILED, TaskStatus.COMPENSATED);
         cluster.runUntilDelivered("ended-batch");
 
-        assertThat(cluster.gateway().receiver().requests("/batches")).hasSize(2);
+        assertThat(cluster.gateway().receiver().requests("/batches")).hasSize(requests);
         assertThat(cluster.number("SELECT COUNT(*) FROM async_task WHERE source = 'ended-batch' AND status = 3"
                         + " AND last_error LIKE '%" + sender + "%by hand%'"))
                 .isEqualTo(tasks.size() - 1);
+    }
+
+    @Test
+    void anEndedEventIsReportedWheneverItsBatchIsForwarded() throws SQLException {
+        List<TaskId> tasks = sendFailingBatch("partial-batch");
+        TaskId sender = senderOf(tasks);
+        TaskId other = tasks.get(tasks.getFirst().equals(sender) ? 1 : 0);
+        String reports = " FROM discrepancy WHERE kind = 'correction-undelivered' AND source = 'partial-batch'";
+        change(sender, TaskStatus.FAILED, TaskStatus.PENDING);
+        cluster.gateway().advance(Duration.ofSeconds(5));
+        assertThat(cluster.number("SELECT COUNT(*)" + reports)).isZero();
+
+        change(other, TaskStatus.PENDING, TaskStatus.COMPENSATED);
+        for (int round = 1; round <= 2; round++) {
+            change(sender, TaskStatus.FAILED, TaskStatus.PENDING);
+            cluster.gateway().advance(Duration.ofSeconds(5));
+
+            assertThat(cluster.number("SELECT COUNT(*)" + reports)).isEqualTo(round);
+            long id = cluster.number("SELECT id" + reports + " AND status <> 2 AND task_id = " + other);
+            var open = cluster.stores().discrepancies().find(id).orElseThrow();
+            assertThat(open.finding().detail()).contains("route batches", "delivery " + sender);
+            cluster.stores()
+                    .discrepancies()
+                    .move(id, open.version(), new DiscrepancyMove.Resolve("not in the shop"), OPERATOR);
+        }
+    }
+
+    /** Returns once the task that forwards it has failed. */
+    private List<TaskId> sendFailingBatch(String account) {
+        byte[] body = "{}".getBytes(StandardCharsets.UTF_8);
+        List<PaymentEvent> items = IntStream.range(0, 3)
+                .mapToObj(i -> event(account + i, "paid:" + i, 1)
+                        .ids(account + i)
+                        .order(account + i)
+                        .build()
+                        .withContent(body))
+                .toList();
+        List<TaskId> tasks = cluster.send("batches", account, body, items);
+        cluster.gateway().advance(Duration.ofSeconds(5));
+        return tasks;
+    }
+
+    private TaskId senderOf(List<TaskId> tasks) {
+        return new TaskId(cluster.number("SELECT task_id FROM batch_delivery WHERE task_id BETWEEN " + tasks.getFirst()
+                + " AND " + tasks.getLast()));
+    }
+
+    private void change(TaskId task, TaskStatus from, TaskStatus to) {
+        cluster.stores().admin().change(new StateChange(task, from, to, OPERATOR, "checked"));
     }
 
     @Test

@@ -1,5 +1,6 @@
 package tallygate.gateway.payment;
 
+import java.util.List;
 import java.util.Optional;
 import tallygate.callback.PaymentEvent;
 import tallygate.gateway.task.Lease;
@@ -36,4 +37,7 @@ public interface PaymentStore extends BookingStore {
 
     /** Makes the task the sender of its batch on the route, unless another task already is. */
     BatchSender claimBatch(String batchId, String route, TaskId task);
+
+    /** The tasks of the sender's batch and route that were ended undelivered, unless a discrepancy about that is open. */
+    List<TaskId> unreportedEndsOfBatch(String batchId, TaskId sender);
 }

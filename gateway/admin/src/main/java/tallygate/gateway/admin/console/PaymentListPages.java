@@ -31,7 +31,8 @@ import tallygate.gateway.saga.store.OrderSagaState;
 /** The console's main list, which is also the target of its search. */
 public final class PaymentListPages {
     public static final List<String> STATES = List.of("paid", "refunded", "charged-back", "authorised", "reversed");
-    public static final List<String> DELIVERIES = List.of("failed", "pending", "delivered", "resolved", "none");
+    public static final List<String> DELIVERIES =
+            List.of("failed", "pending", "manual", "delivered", "resolved", "none");
     public static final List<String> RANGES = List.of("24h", "7d", "30d");
     private static final List<String> FILTERS = List.of("state", "delivery", "range", "since", "until");
     private static final int ROWS = 50;

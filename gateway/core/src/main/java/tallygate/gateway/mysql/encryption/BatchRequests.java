@@ -54,7 +54,7 @@ public final class BatchRequests {
      * A copied request has no recorded id range, but the tasks of one delivery are created within its response
      * deadline.
      */
-    private static final Duration SEARCH_WINDOW = Duration.ofMinutes(1);
+    public static final Duration SEARCH_WINDOW = Duration.ofMinutes(1);
 
     private static final Logger log = LoggerFactory.getLogger(BatchRequests.class);
 

@@ -15,6 +15,7 @@ import tallygate.gateway.discrepancy.DiscrepancyKind;
 import tallygate.gateway.discrepancy.DiscrepancyStore;
 import tallygate.gateway.payment.PaymentStore;
 import tallygate.gateway.payment.PaymentTask;
+import tallygate.gateway.payment.plan.LedgerFindings;
 import tallygate.gateway.runtime.StoreException;
 import tallygate.gateway.task.EffectKeys;
 import tallygate.gateway.task.LeasedTask;
@@ -213,6 +214,10 @@ public final class DeliveryPreparer {
         PaymentStore.BatchSender sender = store.claimBatch(
                 task.payment().batchId(), task.route(), task.lease().id());
         if (sender.task().equals(task.lease().id())) {
+            // A signed request cannot lose an event, and holding it back would keep the other events from the shop.
+            store.unreportedEndsOfBatch(task.payment().batchId(), sender.task()).stream()
+                    .flatMap(ended -> tasks.find(ended).stream())
+                    .forEach(ended -> discrepancies.open(LedgerFindings.forwardedWithBatch(ended, task.lease())));
             return new Prepared.Ready(task);
         }
         String detail = "task " + sender.task() + " forwards the request that holds this event";
@@ -221,7 +226,8 @@ public final class DeliveryPreparer {
             // Forwarding the request now would also bring the event that was voided or booked by hand.
             case COMPENSATED ->
                 new Prepared.Skip(new Outcome.Permanent("task " + sender.task()
-                        + " was ended before it forwarded the request that holds this event; book this one by hand"));
+                        + " was ended and no longer forwards the request that holds this event; book"
+                        + " it by hand if the shop lacks it, and resolve it"));
             case PENDING, PROCESSING, FAILED -> park(detail, Duration.ZERO);
         };
     }

@@ -19,7 +19,9 @@ import tallygate.gateway.payment.OpenGap;
 import tallygate.gateway.payment.PaymentTask;
 import tallygate.gateway.payment.query.LedgerCheckStore;
 import tallygate.gateway.task.EffectKeys;
+import tallygate.gateway.task.Lease;
 import tallygate.gateway.task.TaskId;
+import tallygate.gateway.task.TaskRow;
 
 /** The discrepancies that booking opens. */
 public final class LedgerFindings {
@@ -220,7 +222,19 @@ public final class LedgerFindings {
         return undelivered(task, route, entries, Sentence.of(UNKNOWN_TO_PLUGIN_TEXT, route, steps(entries)));
     }
 
-    /** The same for an adjustment, on the route of one of its tasks. */
+    /** Each attempt has its own reference, because an operator may have compared the shop before the request arrived. */
+    public static DiscrepancyFinding forwardedWithBatch(TaskRow ended, Lease sender) {
+        return DiscrepancyFinding.of(
+                        UNDELIVERED,
+                        EffectKeys.account(ended.source()),
+                        ended.route() + " batch:" + ended.id() + ":" + sender.epoch(),
+                        FOUND_BY,
+                        Sentence.of("ledger.forwarded-with-batch", ended.eventId(), ended.route(), sender.id()))
+                .about(ended.id().value(), ended.bizId())
+                .withTheirs(ended.amountMinor(), ended.currency());
+    }
+
+    /** Asks for that comparison about an adjustment, on the route of one of its tasks. */
     public static DiscrepancyFinding unknownToPlugin(PaymentTask task, HandBooking adjustment) {
         Money amount = adjustment
                 .amount()
