@@ -1,6 +1,7 @@
 package tallygate.gateway.cli.reconcile;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import java.time.DateTimeException;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalTime;
@@ -25,12 +26,17 @@ final class CertificateText {
 
     /** A certificate has its bounds in UTC. Their distance from its day gives the zone's offset. */
     private static String midnight(JsonNode certificate, String bound, int days) {
-        Instant time = Instant.parse(certificate.path(bound).asText());
-        LocalDate day = LocalDate.parse(certificate.path("day").asText()).plusDays(days);
-        long seconds = day.toEpochSecond(LocalTime.MIDNIGHT, ZoneOffset.UTC) - time.getEpochSecond();
-        boolean isOffset = Math.abs(seconds) <= ZoneOffset.MAX.getTotalSeconds();
-        return DateTimeFormatter.ISO_OFFSET_DATE_TIME.format(
-                time.atOffset(isOffset ? ZoneOffset.ofTotalSeconds((int) seconds) : ZoneOffset.UTC));
+        String stored = certificate.path(bound).asText();
+        try {
+            Instant time = Instant.parse(stored);
+            LocalDate day = LocalDate.parse(certificate.path("day").asText()).plusDays(days);
+            long seconds = day.toEpochSecond(LocalTime.MIDNIGHT, ZoneOffset.UTC) - time.getEpochSecond();
+            return DateTimeFormatter.ISO_OFFSET_DATE_TIME.format(
+                    time.atOffset(ZoneOffset.ofTotalSeconds((int) seconds)));
+        } catch (DateTimeException _) {
+            // The day does not begin at midnight in any zone.
+            return stored;
+        }
     }
 
     static String of(JsonNode certificate, String digest) {
