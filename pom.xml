@@ -432,6 +432,8 @@
                 <skip>${jmh.skip}</skip>
                 <classpathScope>test</classpathScope>
                 <commandlineArgs>-classpath %classpath org.openjdk.jmh.Main ${jmh}</commandlineArgs>
+                <!-- JMH exits with 1 in a module that has no benchmark of that name. -->
+                <successCodes><successCode>0</successCode><successCode>1</successCode></successCodes>
               </configuration>
             </execution>
           </executions>
