@@ -144,6 +144,21 @@ class MoneySimulationTest {
         }
     }
 
+    @ParameterizedTest
+    @Tag("slow")
+    @EnumSource
+    void aRebuildSendsNoReversalToARouteWhoseDeliveryTheVoidStopped(SimulatedRoutes.Kind route) throws SQLException {
+        for (String oneRouteHasIt : new String[] {
+            "SEND 6, CLAIM",
+            "SEND 6, CLAIM 1, RESPOND 1",
+            "SEND 6, CLAIM 1, RESPOND 8",
+            "SEND_UNBOOKED 6, SEND 26, CLAIM, SEND 16"
+        }) {
+            String steps = oneRouteHasIt + ", VOID, REBUILD 3";
+            soDoTheseHistories(steps, SimulatedPayment.CHECKOUT, route, true, steps);
+        }
+    }
+
     /** The move comes before any entry, so no discrepancy has told an operator that the plugin uses another order. */
     @Test
     @Tag("slow")
@@ -256,6 +271,7 @@ class MoneySimulationTest {
         a refund of a voided payment, which is voided too | PARTIAL_CAPTURE | PLUGIN | false | SEND 1, DELIVER_ALL, VOID, BOOK_DUE, FOLLOW_ADVICE, SEND 6, DELIVER_ALL, VOID, BOOK_DUE, FOLLOW_ADVICE
         the same if the void is undone instead | PARTIAL_CAPTURE | PLUGIN | false | SEND 1, DELIVER_ALL, VOID, BOOK_DUE, FOLLOW_ADVICE, SEND 6, DELIVER_ALL, UNDO_VOID, BOOK_DUE, FOLLOW_ADVICE
         a lost record of a reversal that only a plugin has had | CHECKOUT | BESIDE_PLUGIN | true | SEND 185877, RESPOND 513528, SEND 167435, CLAIM 144960, VOID 26809, REBUILD 95644
+        the same for a payment | CHECKOUT | BESIDE_PLUGIN | true | SEND_UNBOOKED 794122, SEND 167435, CLAIM 144960, SEND 762492, VOID 26809, REBUILD 95644
         an older record | CHECKOUT | HTTP | true | SEND 11, DELIVER_ALL, DUMP, SEND 11, REBUILD 1
         a record from before an assignment was booked | TWO_STAGES | SAGA | false | SEND 587574, ASSIGN 612364, DUMP, REBUILD 1
         a record from before a better order came | CHECKOUT | SAGA | false | SEND 7, DELIVER_ALL, DUMP, SEND 1, REBUILD 1

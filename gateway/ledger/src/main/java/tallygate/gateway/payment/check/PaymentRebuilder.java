@@ -302,8 +302,11 @@ public final class PaymentRebuilder {
                     && EntryRules.standing(EntryRules.enter(balance, entries)).containsValue(entry)) {
                 continue;
             }
-            boolean wasReversed = carriers.stream().anyMatch(this::isWithdrawnFollowUp)
-                    || (!carriers.isEmpty() && carriers.stream().allMatch(this::needsNoReversal));
+            // An adjustment that a provider's event has replaced reports nothing, and no task has its reversal either.
+            boolean wasReversed = carriers.stream().anyMatch(this::showsReversal)
+                    || (!carriers.isEmpty()
+                            && carriers.stream()
+                                    .allMatch(carrier -> carrier.fact().report().isEmpty()));
             if (!counts && wasReversed) {
                 entries = EntryRules.reversed(entries, entry.effect());
             } else if (trustsEntries && (counts || known.isEmpty() || (carriers.isEmpty() && !isDueForBooking()))) {
@@ -315,10 +318,11 @@ public final class PaymentRebuilder {
     }
 
     /**
-     * A void has stopped the carrier, or the provider's event has replaced its adjustment. No task has such a reversal.
+     * A void has stopped the carrier, so no task has that route's reversal. Entered again, it would be delivered, because
+     * a stopped carrier looks like a resolved one. What other routes could not take was left to an operator at the time.
      */
-    private boolean needsNoReversal(PaymentTask carrier) {
-        return carrier.fact().report().isEmpty()
+    private boolean showsReversal(PaymentTask carrier) {
+        return isWithdrawnFollowUp(carrier)
                 || (carrier.progress().status() == TaskStatus.COMPENSATED && !isDueForBooking());
     }
 
