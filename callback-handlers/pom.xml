@@ -9,6 +9,7 @@
   <description>Provider definitions, task handlers and outbound HTTP.</description>
 
   <dependencies>
+    <dependency><groupId>tallygate</groupId><artifactId>tallygate-config</artifactId></dependency>
     <dependency><groupId>tallygate</groupId><artifactId>tallygate-guard</artifactId></dependency>
     <dependency><groupId>tallygate</groupId><artifactId>tallygate-signature</artifactId></dependency>
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-core</artifactId></dependency>

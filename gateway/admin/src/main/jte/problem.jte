@@ -1,6 +1,6 @@
 @import tallygate.gateway.admin.console.view.PageContext
 @import tallygate.gateway.admin.web.Problem
-@import tallygate.gateway.discrepancy.Sentence
+@import tallygate.callback.Sentence
 @param PageContext context
 @param Problem problem
 @param Sentence detail

@@ -1,7 +1,7 @@
 package tallygate.gateway.operations;
 
 import java.time.Instant;
-import tallygate.gateway.discrepancy.Sentence;
+import tallygate.callback.Sentence;
 
 /**
  * A retry or replay of a fixed set of tasks, run in stages.

@@ -2,8 +2,8 @@ package tallygate.gateway.operations;
 
 import java.util.List;
 import java.util.Optional;
+import tallygate.callback.Sentence;
 import tallygate.gateway.audit.Actor;
-import tallygate.gateway.discrepancy.Sentence;
 import tallygate.gateway.task.TaskId;
 import tallygate.gateway.task.TaskRow;
 

@@ -1,6 +1,7 @@
 package tallygate.gateway.operations;
 
-import tallygate.gateway.discrepancy.Sentence;
+import tallygate.callback.Sentence;
+
 
 /** An operator's input that an action cannot take, whether it came from the console or the API. Nothing was done. */
 public final class InvalidArgumentException extends RuntimeException {

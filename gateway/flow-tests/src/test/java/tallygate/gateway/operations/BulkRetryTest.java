@@ -12,10 +12,10 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
+import tallygate.callback.Sentence;
 import tallygate.gateway.admin.AdminRig;
 import tallygate.gateway.admin.Browser;
 import tallygate.gateway.audit.Actor;
-import tallygate.gateway.discrepancy.Sentence;
 import tallygate.gateway.identity.Role;
 import tallygate.gateway.task.TaskId;
 

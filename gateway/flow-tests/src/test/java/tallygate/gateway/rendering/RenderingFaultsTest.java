@@ -13,15 +13,16 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tallygate.callback.Sentence;
 import tallygate.gateway.admin.AdminRig;
 import tallygate.gateway.admin.Browser;
 import tallygate.gateway.alert.Alert;
 import tallygate.gateway.alert.AlertKind;
 import tallygate.gateway.alert.AlertLedger;
 import tallygate.gateway.discrepancy.DiscrepancyFinding;
-import tallygate.gateway.discrepancy.Sentence;
 import tallygate.gateway.http.codec.HttpReply;
 import tallygate.gateway.identity.Role;
+import tallygate.gateway.text.SentenceJson;
 
 /** A fault in one count or text leaves the page usable, is logged, and fails the test in which it happens. */
 @Tag("slow")
@@ -71,13 +72,13 @@ class RenderingFaultsTest {
 
         rig.change(
                 "UPDATE discrepancy SET sentence = ?",
-                Sentence.of("of.a-later-version").toJson().toString());
+                SentenceJson.write(Sentence.of("of.a-later-version")).toString());
         assertThat(page("/discrepancies")).contains("Not listed.");
         assertThat(RenderingFaults.take()).isEmpty();
 
         rig.change(
                 "UPDATE discrepancy SET sentence = ?",
-                Sentence.of("text.clauses", "only one").toJson().toString());
+                SentenceJson.write(Sentence.of("text.clauses", "only one")).toString());
         assertThat(page("/discrepancies")).contains("Not listed.");
         assertThat(RenderingFaults.take()).singleElement().asString().contains("text.clauses");
     }

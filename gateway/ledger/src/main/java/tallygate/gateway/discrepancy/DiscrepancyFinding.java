@@ -3,6 +3,7 @@ package tallygate.gateway.discrepancy;
 import java.time.LocalDate;
 import java.util.Optional;
 import java.util.OptionalLong;
+import tallygate.callback.Sentence;
 import tallygate.gateway.task.TaskRow;
 
 /**

@@ -1,5 +1,6 @@
 package tallygate.gateway.discrepancy;
 
+import tallygate.callback.Sentence;
 import tallygate.gateway.text.OutcomeWordings;
 
 /** A stored error, outcome or note as a sentence in any language. For display only; see {@link OutcomeWordings}. */

@@ -1,10 +1,10 @@
 package tallygate.gateway.forwarding;
 
 import tallygate.callback.Delivery;
+import tallygate.callback.Sentence;
 import tallygate.gateway.discrepancy.DiscrepancyFinding;
 import tallygate.gateway.discrepancy.DiscrepancyKind;
 import tallygate.gateway.discrepancy.DiscrepancyStore;
-import tallygate.gateway.discrepancy.Sentence;
 
 /**
  * Reports the released webhooks that could not be signed again, and that a plugin with only the new key refuses. Both

@@ -2,9 +2,9 @@ package tallygate.gateway.payment;
 
 import java.time.Instant;
 import java.util.OptionalLong;
+import tallygate.callback.Sentence;
 import tallygate.gateway.discrepancy.DiscrepancyFinding;
 import tallygate.gateway.discrepancy.DiscrepancyKind;
-import tallygate.gateway.discrepancy.Sentence;
 import tallygate.gateway.ledger.EffectKey;
 import tallygate.gateway.ledger.Money;
 

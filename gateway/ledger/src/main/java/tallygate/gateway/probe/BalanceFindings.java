@@ -4,9 +4,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.stream.LongStream;
+import tallygate.callback.Sentence;
 import tallygate.gateway.discrepancy.DiscrepancyFinding;
 import tallygate.gateway.discrepancy.DiscrepancyKind;
-import tallygate.gateway.discrepancy.Sentence;
 import tallygate.gateway.ledger.Money;
 import tallygate.gateway.task.TaskId;
 

@@ -1,6 +1,7 @@
 package tallygate.gateway.probe;
 
-import tallygate.gateway.discrepancy.Sentence;
+import tallygate.callback.Sentence;
+
 
 /**
  * How far the gateway checks that a route's shop has booked what it was sent.

@@ -1,6 +1,7 @@
 package tallygate.gateway.response;
 
-import tallygate.gateway.discrepancy.Sentence;
+import tallygate.callback.Sentence;
+
 
 /**
  * A form that a route or step has responded with.

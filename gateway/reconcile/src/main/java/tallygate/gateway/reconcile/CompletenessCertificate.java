@@ -15,10 +15,11 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import tallygate.gateway.discrepancy.Sentence;
+import tallygate.callback.Sentence;
 import tallygate.gateway.json.PlainJson;
 import tallygate.gateway.reconcile.statement.Amounts;
 import tallygate.gateway.reconcile.statement.RowKind;
+import tallygate.gateway.text.SentenceJson;
 import tallygate.signature.HashAlgorithm;
 
 /**
@@ -59,7 +60,7 @@ public record CompletenessCertificate(
     public static List<Sentence> reasons(JsonNode certificate) {
         JsonNode english = certificate.path("incompleteBecause");
         return IntStream.range(0, english.size())
-                .mapToObj(i -> Sentence.fromJson(
+                .mapToObj(i -> SentenceJson.read(
                         certificate.path("reasons").path(i), english.path(i).asText()))
                 .toList();
     }
@@ -114,7 +115,8 @@ public record CompletenessCertificate(
         ArrayNode english = root.putArray("incompleteBecause");
         open.forEach(reason -> english.add(reason.english()));
         if (!open.isEmpty()) {
-            root.putArray("reasons").addAll(open.stream().map(Sentence::toJson).toList());
+            root.putArray("reasons")
+                    .addAll(open.stream().map(SentenceJson::write).toList());
         }
         root.put("complete", open.isEmpty());
         String json = root.toPrettyString();

@@ -2,7 +2,7 @@ package tallygate.gateway.reconcile;
 
 import java.util.Optional;
 import java.util.OptionalLong;
-import tallygate.gateway.discrepancy.Sentence;
+import tallygate.callback.Sentence;
 import tallygate.gateway.task.TaskId;
 
 /**

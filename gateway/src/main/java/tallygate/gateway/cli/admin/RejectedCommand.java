@@ -11,13 +11,13 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import tallygate.callback.Sentence;
 import tallygate.gateway.admin.api.RejectedApi;
 import tallygate.gateway.cli.support.AdminApiMixin;
 import tallygate.gateway.cli.support.BaseCommand;
 import tallygate.gateway.cli.support.Table;
 import tallygate.gateway.cli.support.Terminal;
 import tallygate.gateway.cli.verify.VerdictText;
-import tallygate.gateway.discrepancy.Sentence;
 
 /** Lists, explains and re-verifies rejected webhooks. */
 @Command(name = "rejected", mixinStandardHelpOptions = true)

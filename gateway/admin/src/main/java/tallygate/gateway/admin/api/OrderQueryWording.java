@@ -3,7 +3,7 @@ package tallygate.gateway.admin.api;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.function.Function;
-import tallygate.gateway.discrepancy.Sentence;
+import tallygate.callback.Sentence;
 import tallygate.gateway.reconcile.books.LostWebhooks;
 import tallygate.gateway.reconcile.recovery.OrderAnswer;
 import tallygate.gateway.reconcile.recovery.OrderQuestionStore;

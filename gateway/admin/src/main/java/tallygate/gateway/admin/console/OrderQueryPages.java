@@ -2,6 +2,7 @@ package tallygate.gateway.admin.console;
 
 import java.util.List;
 import java.util.stream.Collectors;
+import tallygate.callback.Sentence;
 import tallygate.gateway.admin.api.OrderQueriesApi;
 import tallygate.gateway.admin.api.OrderQueryWording;
 import tallygate.gateway.admin.console.view.PageContext;
@@ -11,7 +12,6 @@ import tallygate.gateway.admin.web.AdminRequest;
 import tallygate.gateway.admin.web.AdminResponse;
 import tallygate.gateway.admin.web.AdminRoute;
 import tallygate.gateway.admin.web.Notice;
-import tallygate.gateway.discrepancy.Sentence;
 import tallygate.gateway.identity.Permission;
 import tallygate.gateway.reconcile.recovery.OrderAnswer;
 

@@ -3,9 +3,9 @@ package tallygate.gateway.admin.web;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
+import tallygate.callback.Sentence;
 import tallygate.config.text.Language;
 import tallygate.config.text.Messages;
-import tallygate.gateway.discrepancy.Sentence;
 
 /**
  * The labels of the console's fields. A field's label is the message {@code field.NAME}, unless the first segment of

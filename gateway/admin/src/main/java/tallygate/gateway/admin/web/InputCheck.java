@@ -13,8 +13,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import tallygate.callback.Sentence;
 import tallygate.config.key.Suggestion;
-import tallygate.gateway.discrepancy.Sentence;
 import tallygate.signature.Header;
 
 /**

@@ -18,8 +18,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
+import tallygate.callback.Sentence;
 import tallygate.config.key.Suggestion;
-import tallygate.gateway.discrepancy.Sentence;
 import tallygate.gateway.json.PlainJson;
 
 /** Reads a request body into its record. Jackson parses; each field's {@link ValueType} decides what a value means. */

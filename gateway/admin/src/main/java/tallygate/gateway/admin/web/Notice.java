@@ -5,8 +5,9 @@ import java.util.Base64;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import tallygate.gateway.discrepancy.Sentence;
+import tallygate.callback.Sentence;
 import tallygate.gateway.identity.Secrets;
+import tallygate.gateway.text.SentenceJson;
 
 /**
  * What a form has done, for the page that follows it. It travels in that page's URL, so any node can show it. It is
@@ -56,13 +57,13 @@ public record Notice(boolean isDone, Sentence text) {
     }
 
     private String json() {
-        String json = text.toJson().toString();
+        String json = SentenceJson.write(text).toString();
         if (json.length() <= JSON_CHARS_MAX) {
             return json;
         }
         String plain = text.english();
-        return Sentence.verbatim(plain.length() > SHORTENED_CHARS ? plain.substring(0, SHORTENED_CHARS) + "…" : plain)
-                .toJson()
+        return SentenceJson.write(Sentence.verbatim(
+                        plain.length() > SHORTENED_CHARS ? plain.substring(0, SHORTENED_CHARS) + "…" : plain))
                 .toString();
     }
 
@@ -74,7 +75,7 @@ public record Notice(boolean isDone, Sentence text) {
         }
         try {
             String json = new String(Base64.getUrlDecoder().decode(found.group(3)), StandardCharsets.UTF_8);
-            return Optional.of(new Notice(found.group(2).equals("1"), Sentence.fromJson(json, "")));
+            return Optional.of(new Notice(found.group(2).equals("1"), SentenceJson.read(json, "")));
         } catch (IllegalArgumentException _) {
             return Optional.empty();
         }

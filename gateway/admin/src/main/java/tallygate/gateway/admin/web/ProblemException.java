@@ -1,9 +1,9 @@
 package tallygate.gateway.admin.web;
 
 import java.util.Optional;
+import tallygate.callback.Sentence;
 import tallygate.config.text.Language;
 import tallygate.config.text.Messages;
-import tallygate.gateway.discrepancy.Sentence;
 
 /**
  * Ends a request with an error: English problem+json for the API, a translated page in the console. A {@code key} names

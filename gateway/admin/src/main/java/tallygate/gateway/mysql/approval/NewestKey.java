@@ -1,7 +1,7 @@
 package tallygate.gateway.mysql.approval;
 
 import java.util.function.Function;
-import tallygate.gateway.discrepancy.Sentence;
+import tallygate.callback.Sentence;
 import tallygate.gateway.mysql.encryption.PayloadCipher;
 import tallygate.gateway.operations.Approval;
 import tallygate.gateway.runtime.StoreException;

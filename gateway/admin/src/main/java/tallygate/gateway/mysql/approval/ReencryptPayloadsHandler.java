@@ -3,7 +3,7 @@ package tallygate.gateway.mysql.approval;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Optional;
-import tallygate.gateway.discrepancy.Sentence;
+import tallygate.callback.Sentence;
 import tallygate.gateway.identity.Permission;
 import tallygate.gateway.mysql.encryption.PayloadCipher;
 import tallygate.gateway.mysql.jdbc.JdbcSession;

@@ -1,7 +1,7 @@
 package tallygate.gateway.mysql.approval;
 
 import java.sql.SQLException;
-import tallygate.gateway.discrepancy.Sentence;
+import tallygate.callback.Sentence;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
 import tallygate.gateway.operations.OperatorAction.VoidEvent;
 import tallygate.gateway.payment.Correction;

@@ -8,12 +8,12 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import tallygate.callback.Sentence;
 import tallygate.callback.provider.catalog.Providers;
 import tallygate.config.GatewayConfig;
 import tallygate.config.Loading;
 import tallygate.gateway.bootstrap.factory.EndpointBindings;
 import tallygate.gateway.bootstrap.factory.LostWebhooksFactory;
-import tallygate.gateway.discrepancy.Sentence;
 import tallygate.gateway.reconcile.books.LostWebhooks;
 
 /** What is said about an endpoint's lost webhooks, with one case for each condition. */

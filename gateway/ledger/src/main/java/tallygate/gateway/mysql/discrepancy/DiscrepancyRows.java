@@ -9,15 +9,16 @@ import java.util.Objects;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import tallygate.callback.Sentence;
 import tallygate.config.text.Language;
 import tallygate.gateway.discrepancy.DiscrepancyFinding;
 import tallygate.gateway.discrepancy.DiscrepancyMove;
 import tallygate.gateway.discrepancy.DiscrepancyRow;
 import tallygate.gateway.discrepancy.DiscrepancyStatus;
 import tallygate.gateway.discrepancy.OutcomeText;
-import tallygate.gateway.discrepancy.Sentence;
 import tallygate.gateway.json.PlainJson;
 import tallygate.gateway.mysql.jdbc.Row;
+import tallygate.gateway.text.SentenceJson;
 
 /** Maps {@code discrepancy} rows. */
 public final class DiscrepancyRows {
@@ -69,7 +70,7 @@ public final class DiscrepancyRows {
     /** Tries every language here, so that no page has to. Empty if another version stored keys that this one lacks. */
     private static Sentence renderable(String text) throws JsonProcessingException {
         JsonNode json = PlainJson.MAPPER.readTree(text);
-        Sentence stored = Sentence.fromJson(json, "");
+        Sentence stored = SentenceJson.read(json, "");
         List<String> keys = json.findValuesAsText("key");
         if (stored.english().isEmpty() && !keys.isEmpty() && keys.stream().allMatch(Sentence::isKnown)) {
             throw new IllegalArgumentException("arguments are missing in " + keys);

@@ -28,6 +28,7 @@ import tallygate.gateway.mysql.payment.HandBookings;
 import tallygate.gateway.mysql.task.ProbeScheduler;
 import tallygate.gateway.payment.hand.AdjustmentPlanner;
 import tallygate.gateway.task.TaskRow;
+import tallygate.gateway.text.SentenceJson;
 
 /** Stores discrepancies. Each transition commits together with its audit entry. */
 public final class MySqlDiscrepancyStore implements DiscrepancyStore {
@@ -105,7 +106,7 @@ public final class MySqlDiscrepancyStore implements DiscrepancyStore {
                 finding.day(),
                 finding.sentence().key().isEmpty() || finding.detail().length() > 1000
                         ? null
-                        : finding.sentence().toJson().toString(),
+                        : SentenceJson.write(finding.sentence()).toString(),
                 finding.delivery().ordinal());
     }
 

@@ -3,7 +3,7 @@ package tallygate.gateway.mysql.payment;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
-import tallygate.gateway.discrepancy.Sentence;
+import tallygate.callback.Sentence;
 import tallygate.gateway.ledger.Balance;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
 import tallygate.gateway.payment.PaymentTask;

@@ -2,7 +2,7 @@ package tallygate.gateway.payment.hand;
 
 import java.util.List;
 import java.util.Optional;
-import tallygate.gateway.discrepancy.Sentence;
+import tallygate.callback.Sentence;
 import tallygate.gateway.ledger.Balance;
 import tallygate.gateway.ledger.Fact;
 import tallygate.gateway.ledger.HandBooking;

@@ -2,8 +2,8 @@ package tallygate.gateway.payment.hand;
 
 import java.util.List;
 import java.util.OptionalLong;
+import tallygate.callback.Sentence;
 import tallygate.gateway.discrepancy.DiscrepancyFinding;
-import tallygate.gateway.discrepancy.Sentence;
 import tallygate.gateway.ledger.HandBooking;
 import tallygate.gateway.ledger.HandPair;
 import tallygate.gateway.ledger.Money;

@@ -3,7 +3,7 @@ package tallygate.gateway.payment.query;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import tallygate.gateway.discrepancy.Sentence;
+import tallygate.callback.Sentence;
 import tallygate.gateway.payment.check.PaymentCheck;
 
 /**

@@ -4,8 +4,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import tallygate.callback.Sentence;
 import tallygate.callback.provider.query.ApiFeature;
-import tallygate.gateway.discrepancy.Sentence;
 
 /**
  * When an endpoint's lost webhook is found, what would make that sooner, and where a found payment waits for a person.

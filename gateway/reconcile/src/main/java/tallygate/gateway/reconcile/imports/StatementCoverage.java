@@ -6,7 +6,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
-import tallygate.gateway.discrepancy.Sentence;
+import tallygate.callback.Sentence;
 import tallygate.gateway.reconcile.Account;
 import tallygate.gateway.reconcile.StatementStore;
 import tallygate.gateway.reconcile.statement.BadStatementException;

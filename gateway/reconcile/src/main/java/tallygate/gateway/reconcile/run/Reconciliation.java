@@ -2,8 +2,8 @@ package tallygate.gateway.reconcile.run;
 
 import java.time.LocalDate;
 import java.util.List;
+import tallygate.callback.Sentence;
 import tallygate.gateway.discrepancy.DiscrepancyStore;
-import tallygate.gateway.discrepancy.Sentence;
 import tallygate.gateway.payment.LedgerState;
 import tallygate.gateway.payment.PaymentStore;
 import tallygate.gateway.reconcile.Account;

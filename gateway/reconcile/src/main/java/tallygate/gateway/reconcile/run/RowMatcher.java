@@ -10,7 +10,7 @@ import java.util.OptionalLong;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import tallygate.callback.EffectKind;
-import tallygate.gateway.discrepancy.Sentence;
+import tallygate.callback.Sentence;
 import tallygate.gateway.reconcile.AgreedFee;
 import tallygate.gateway.reconcile.Category;
 import tallygate.gateway.reconcile.LocalPayment;

@@ -20,7 +20,7 @@ import java.util.zip.GZIPInputStream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipException;
 import java.util.zip.ZipFile;
-import tallygate.gateway.discrepancy.Sentence;
+import tallygate.callback.Sentence;
 
 /** Unpacks one upload within the size limits. Gzip, zip and xlsx are recognised by content, never by name. */
 public final class Archives {

@@ -1,6 +1,7 @@
 package tallygate.gateway.reconcile.statement;
 
-import tallygate.gateway.discrepancy.Sentence;
+import tallygate.callback.Sentence;
+
 
 /** An unreadable row. Reading continues, so that several problems are reported together. */
 public final class BadRowException extends Exception {

@@ -1,7 +1,7 @@
 package tallygate.gateway.reconcile.statement;
 
 import java.io.IOException;
-import tallygate.gateway.discrepancy.Sentence;
+import tallygate.callback.Sentence;
 
 /** A refused file, of which nothing is imported. The message says where and why, and holds no payer data. */
 public sealed class BadStatementException extends IOException {

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import tallygate.gateway.discrepancy.Sentence;
+import tallygate.callback.Sentence;
 import tallygate.signature.LetterCase;
 
 /** A header. Providers reorder their columns, so they are found by name, ignoring case, spacing and character width. */

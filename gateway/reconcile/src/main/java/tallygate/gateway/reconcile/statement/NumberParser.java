@@ -5,8 +5,8 @@ import java.text.Normalizer;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
+import tallygate.callback.Sentence;
 import tallygate.callback.provider.read.Amounts;
-import tallygate.gateway.discrepancy.Sentence;
 import tallygate.gateway.reconcile.statement.Notation.Decimal;
 
 /**

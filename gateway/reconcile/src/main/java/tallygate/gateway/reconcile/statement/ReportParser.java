@@ -1,7 +1,7 @@
 package tallygate.gateway.reconcile.statement;
 
 import java.io.IOException;
-import tallygate.gateway.discrepancy.Sentence;
+import tallygate.callback.Sentence;
 
 /**
  * Turns the rows of one table into statement rows and checks its control totals. It declares its {@link Contents} to

@@ -3,7 +3,7 @@ package tallygate.gateway.reconcile.statement;
 import java.math.BigDecimal;
 import java.time.Instant;
 import java.util.List;
-import tallygate.gateway.discrepancy.Sentence;
+import tallygate.callback.Sentence;
 
 /**
  * One movement of a statement, independent of its format.

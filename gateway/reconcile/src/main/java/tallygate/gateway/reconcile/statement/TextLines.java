@@ -11,7 +11,7 @@ import java.util.Arrays;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
-import tallygate.gateway.discrepancy.Sentence;
+import tallygate.callback.Sentence;
 
 /**
  * Reads lines of bounded length. A byte order mark or a configured charset decides the encoding. Otherwise it is

@@ -7,7 +7,7 @@ import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TimeZone;
-import tallygate.gateway.discrepancy.Sentence;
+import tallygate.callback.Sentence;
 import tallygate.signature.LetterCase;
 
 /** Resolves zone ids, offsets and abbreviations. Java's own short ids are unsuitable: its BST is Bangladesh. */

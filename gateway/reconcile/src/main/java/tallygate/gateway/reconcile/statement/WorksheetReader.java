@@ -12,7 +12,7 @@ import org.dhatim.fastexcel.reader.CellType;
 import org.dhatim.fastexcel.reader.ReadableWorkbook;
 import org.dhatim.fastexcel.reader.Sheet;
 import org.jspecify.annotations.Nullable;
-import tallygate.gateway.discrepancy.Sentence;
+import tallygate.callback.Sentence;
 
 /** Streams one sheet of an xlsx workbook. Dates come out as serial numbers, which {@link TimeParser} reads. */
 public final class WorksheetReader implements TableReader {

@@ -6,9 +6,9 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import tallygate.callback.Sentence;
 import tallygate.config.StatementConfig;
 import tallygate.config.text.Language;
-import tallygate.gateway.discrepancy.Sentence;
 
 class ProviderFormatTest {
     @Test

@@ -8,12 +8,13 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
+import tallygate.callback.Sentence;
 import tallygate.callback.provider.Finding;
 import tallygate.config.text.Language;
 import tallygate.config.text.Messages;
-import tallygate.gateway.discrepancy.Sentence;
 import tallygate.gateway.identity.Permission;
 import tallygate.gateway.identity.Role;
+import tallygate.gateway.text.SentenceJson;
 import tallygate.project.Repository;
 import tallygate.signature.Reason;
 
@@ -100,7 +101,7 @@ class ConsoleMessagesTest {
                         .append(Sentence.of("filter.route", "shop"))
                         .encode())
                 .isEqualTo("common.verbatim a+b\nfilter.route shop");
-        assertThat(Sentence.of("text.line", 7).toJson())
+        assertThat(SentenceJson.write(Sentence.of("text.line", 7)))
                 .hasToString("{\"key\":\"text.line\",\"arguments\":[{\"text\":\"7\"}]}");
     }
 

@@ -16,6 +16,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import tallygate.callback.Sentence;
 import tallygate.gateway.admin.api.AlertsApi.AlertView;
 import tallygate.gateway.alert.Alert;
 import tallygate.gateway.alert.AlertKind;
@@ -25,7 +26,6 @@ import tallygate.gateway.alert.Incident;
 import tallygate.gateway.alert.IncidentKind;
 import tallygate.gateway.alert.IncidentWording;
 import tallygate.gateway.alert.Incidents;
-import tallygate.gateway.discrepancy.Sentence;
 import tallygate.gateway.identity.AccessToken;
 
 /**

@@ -5,8 +5,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import tallygate.callback.Sentence;
 import tallygate.gateway.admin.api.TaskView;
-import tallygate.gateway.discrepancy.Sentence;
 import tallygate.gateway.ingest.EndpointService;
 import tallygate.gateway.ingest.endpoint.KeyUse;
 

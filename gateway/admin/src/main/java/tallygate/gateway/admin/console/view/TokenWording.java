@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import tallygate.gateway.discrepancy.Sentence;
+import tallygate.callback.Sentence;
 import tallygate.gateway.identity.AccessToken;
 import tallygate.gateway.identity.AffectedTokens;
 import tallygate.gateway.identity.GrantedAccess;

@@ -2,7 +2,7 @@ package tallygate.gateway.reconcile.statement.china;
 
 import java.math.BigDecimal;
 import java.util.List;
-import tallygate.gateway.discrepancy.Sentence;
+import tallygate.callback.Sentence;
 import tallygate.gateway.reconcile.statement.BadRowException;
 import tallygate.gateway.reconcile.statement.BadStatementException;
 import tallygate.gateway.reconcile.statement.Cells;

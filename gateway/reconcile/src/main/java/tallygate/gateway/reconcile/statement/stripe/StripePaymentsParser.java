@@ -1,7 +1,7 @@
 package tallygate.gateway.reconcile.statement.stripe;
 
 import java.math.BigDecimal;
-import tallygate.gateway.discrepancy.Sentence;
+import tallygate.callback.Sentence;
 import tallygate.gateway.reconcile.statement.BadRowException;
 import tallygate.gateway.reconcile.statement.BadStatementException;
 import tallygate.gateway.reconcile.statement.Cells;

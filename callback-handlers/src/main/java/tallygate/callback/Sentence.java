@@ -1,42 +1,52 @@
-package tallygate.gateway.discrepancy;
+package tallygate.callback;
 
-import com.fasterxml.jackson.annotation.JsonInclude;
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
 import java.net.URLDecoder;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.List;
 import java.util.MissingResourceException;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tallygate.config.text.Language;
 import tallygate.config.text.Messages;
-import tallygate.gateway.json.PlainJson;
+import tallygate.config.value.DurationText;
 
 /**
  * A message of the {@code findings}, {@code outcomes} or {@code console} bundle with its arguments, so that it can be
  * stored and later shown in each reader's language. Sentences nest. One with an empty key is its plain text,
  * followed by its arguments.
  *
- * <p>Findings are stored as {@link #toJson JSON}, approvals and bulk jobs as {@link #encode lines}. Earlier versions
- * read both.
+ * <p>A sentence that explains a failure or a hold may have a {@link Cause}, and so may each of its arguments: "retries
+ * exhausted" quotes a timeout. Decisions read the causes, never the words.
+ *
+ * <p>Findings and errors are stored as JSON, approvals and bulk jobs as {@link #encode lines}.
  */
-@JsonInclude(JsonInclude.Include.NON_EMPTY)
-public record Sentence(String key, String text, List<Sentence> arguments) {
+public record Sentence(String key, String text, List<Sentence> arguments, Cause cause) {
+    public static final Sentence EMPTY = verbatim("");
+
     private static final String BUNDLE = "findings";
     private static final String VERBATIM = "common.verbatim";
 
     /** @param arguments sentences, or values that are inserted as text */
     public static Sentence of(String key, Object... arguments) {
         return new Sentence(
-                key,
-                "",
-                Stream.of(arguments)
-                        .map(argument ->
-                                argument instanceof Sentence sentence ? sentence : verbatim(String.valueOf(argument)))
-                        .toList());
+                key, "", Stream.of(arguments).map(Sentence::argument).toList(), Cause.NONE);
+    }
+
+    private static Sentence argument(@Nullable Object value) {
+        return switch (value) {
+            case Sentence sentence -> sentence;
+            case Duration duration -> verbatim(DurationText.format(duration));
+            case null, default -> verbatim(String.valueOf(value));
+        };
+    }
+
+    /** An HTTP status, as the argument of another sentence. */
+    public static Sentence status(int status) {
+        return verbatim(Integer.toString(status)).causedBy(Cause.http(status));
     }
 
     public static boolean isKnown(String key) {
@@ -44,7 +54,7 @@ public record Sentence(String key, String text, List<Sentence> arguments) {
     }
 
     public static Sentence verbatim(String text) {
-        return new Sentence("", text, List.of());
+        return new Sentence("", text, List.of(), Cause.NONE);
     }
 
     /** Joins clauses with semicolons. The list must not be empty. */
@@ -58,13 +68,49 @@ public record Sentence(String key, String text, List<Sentence> arguments) {
         return of("text.sentences", this, next);
     }
 
-    /** Joins without a separator. */
+    /** Joins without a separator. The result has this one's cause. */
     public Sentence append(Sentence more) {
-        return new Sentence("", "", Stream.concat(parts(), more.parts()).toList());
+        return more.isEmpty()
+                ? this
+                : new Sentence("", "", Stream.concat(parts(), more.parts()).toList(), cause);
     }
 
     private Stream<Sentence> parts() {
-        return key.isEmpty() && !arguments.isEmpty() ? arguments.stream() : Stream.of(this);
+        boolean isJoined = key.isEmpty() && text.isEmpty() && !arguments.isEmpty() && is(Cause.NONE);
+        return isJoined ? arguments.stream() : Stream.of(this);
+    }
+
+    public boolean isEmpty() {
+        return equals(EMPTY);
+    }
+
+    public Sentence causedBy(Cause other) {
+        return new Sentence(key, text, arguments, other);
+    }
+
+    /** Whether this is its own cause, and not only that of a sentence which it quotes. */
+    public boolean is(Cause wanted) {
+        return cause.equals(wanted);
+    }
+
+    /** Whether it, or a sentence that it quotes, has this cause. */
+    public boolean has(Cause wanted) {
+        return causes().anyMatch(wanted::equals);
+    }
+
+    /** Its own cause, and then those of the sentences that it quotes. */
+    public Stream<Cause> causes() {
+        return Stream.concat(Stream.of(cause), arguments.stream().flatMap(Sentence::causes))
+                .filter(one -> !one.equals(Cause.NONE));
+    }
+
+    /** Changes each plain text, in reading order, for example to mask it. Keys and causes stay. */
+    public Sentence mapTexts(UnaryOperator<String> change) {
+        return new Sentence(
+                key,
+                text.isEmpty() ? text : change.apply(text),
+                arguments.stream().map(argument -> argument.mapTexts(change)).toList(),
+                cause);
     }
 
     public String in(Language language) {
@@ -86,26 +132,10 @@ public record Sentence(String key, String text, List<Sentence> arguments) {
         return in(Language.ENGLISH);
     }
 
-    public JsonNode toJson() {
-        return PlainJson.MAPPER.valueToTree(this);
-    }
-
-    /** @param english stands in for what another version stored, if this one lacks its keys */
-    public static Sentence fromJson(JsonNode json, String english) {
-        try {
-            Sentence sentence = read(json);
-            return sentence.english().isEmpty() ? verbatim(english) : sentence;
-        } catch (MissingResourceException | IndexOutOfBoundsException _) {
-            return verbatim(english);
-        }
-    }
-
-    public static Sentence fromJson(String json, String english) {
-        try {
-            return fromJson(PlainJson.MAPPER.readTree(json), english);
-        } catch (JsonProcessingException _) {
-            return verbatim(english);
-        }
+    /** In English, as logs show it. */
+    @Override
+    public String toString() {
+        return english();
     }
 
     /** One line per part: its key and URL-encoded arguments, separated by spaces. */
@@ -143,12 +173,5 @@ public record Sentence(String key, String text, List<Sentence> arguments) {
                         .skip(1)
                         .map(field -> URLDecoder.decode(field, StandardCharsets.UTF_8))
                         .toArray());
-    }
-
-    private static Sentence read(JsonNode json) {
-        return new Sentence(
-                json.path("key").asText(),
-                json.path("text").asText(),
-                json.path("arguments").valueStream().map(Sentence::read).toList());
     }
 }
