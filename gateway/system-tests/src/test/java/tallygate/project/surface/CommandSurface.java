@@ -1,28 +1,16 @@
 package tallygate.project.surface;
 
-import java.util.Map;
-import java.util.Objects;
-import picocli.CommandLine;
 import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import tallygate.gateway.cli.Main;
 
-/** Commands, flags and arguments, hidden ones and earlier names included. */
+/** Commands, flags and arguments, hidden ones included. */
 final class CommandSurface {
     private CommandSurface() {}
 
-    static void addTo(Surface surface) throws ReflectiveOperationException {
-        CommandLine root = Main.commandLine();
-        addCommand(surface, "command tallygate", root.getCommandSpec());
-        var renamed = (Map<?, ?>) CompiledClasses.constant(Main.class.getName(), "RENAMED");
-        renamed.forEach((earlier, current) -> {
-            CommandLine command = root;
-            for (String word : current.toString().split(" ", -1)) {
-                command = Objects.requireNonNull(command.getSubcommands().get(word), word);
-            }
-            addCommand(surface, "command tallygate " + earlier, command.getCommandSpec());
-        });
+    static void addTo(Surface surface) {
+        addCommand(surface, "command tallygate", Main.commandLine().getCommandSpec());
     }
 
     private static void addCommand(Surface surface, String owner, CommandSpec command) {

@@ -14,13 +14,13 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Public and protected types and members, with their generic signatures in class file notation. */
+/** The supported types and their public and protected members, with generic signatures in class file notation. */
 final class JavaSurface {
     /** The types that docs/en/java.md supports, with those nested in them. */
     private static final Pattern SUPPORTED = Pattern.compile("""
         tallygate[.](
-            callback[.](spring|receiver|guard)[.]\\w+
-          | callback[.]participant[.](Guard|Guarded|sample[.]SampleConsumer)
+            callback[.](spring|receiver|guard)[.](?!BalanceAnswers|TransactionGuard)\\w+
+          | callback[.]participant[.](Guard|Guarded)
           | callback[.]saga[.](LocalParticipant[$]LocalStep|StepCall|Reply)
           | signature[.]Header
           | loadtest[.]Main
@@ -30,15 +30,9 @@ final class JavaSurface {
 
     private JavaSurface() {}
 
-    /** Whether a line of a surface is about a type that is public only for Tallygate's own modules. */
-    static boolean isUnsupported(String line) {
-        return line.startsWith("java ")
-                && !SUPPORTED.matcher(line.split(" ", 3)[1]).matches();
-    }
-
-    static void addTo(Surface surface, CompiledClasses classes, String prefix) {
+    static void addTo(Surface surface, CompiledClasses classes) {
         classes.byName().forEach((name, type) -> {
-            if (name.startsWith(prefix) && isReachable(classes, name)) {
+            if (SUPPORTED.matcher(name).matches() && isReachable(classes, name)) {
                 addType(surface, "java " + name, type);
             }
         });

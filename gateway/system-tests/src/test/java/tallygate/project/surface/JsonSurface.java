@@ -13,7 +13,7 @@ import tallygate.project.Repository;
 final class JsonSurface {
     private JsonSurface() {}
 
-    /** {@code ReferenceTest} keeps the published schema equal to the keys and aliases that the loader reads. */
+    /** {@code ReferenceTest} keeps the published schema equal to the keys that the loader reads. */
     static void addConfiguration(Surface surface) throws IOException {
         addSchema(
                 surface,

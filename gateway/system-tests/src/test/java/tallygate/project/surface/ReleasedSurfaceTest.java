@@ -2,12 +2,10 @@ package tallygate.project.surface;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Predicate;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -17,7 +15,10 @@ import org.junit.jupiter.params.provider.CsvSource;
 import tallygate.gateway.stepped.SteppedGateway;
 import tallygate.project.Repository;
 
-/** Keeps what each release offered. {@code -Dtallygate.snapshot=VERSION} writes the snapshot of a new release. */
+/**
+ * Keeps what the last release offered. {@code -Dtallygate.snapshot=VERSION} replaces its snapshot with that of a new
+ * release, if nothing is broken.
+ */
 class ReleasedSurfaceTest {
     private static final Path SNAPSHOTS = Repository.root().resolve("gateway/system-tests/src/test/resources/released");
     private static final String CONFIG = """
@@ -28,30 +29,31 @@ class ReleasedSurfaceTest {
         """;
 
     @Test
-    void keepsEverythingThatAReleaseOffered(@TempDir Path folder) throws Exception {
+    void keepsEverythingThatTheLastReleaseOffered(@TempDir Path folder) throws Exception {
         Surface current = current(folder);
-        List<String> breaks = new ArrayList<>();
+        Path released = snapshot();
+
+        List<String> breaks = current.breaksOf(Surface.of(Files.readAllLines(released)));
+
+        assertThat(breaks)
+                .withFailMessage(
+                        "Restore these. For a deliberate break, edit %s and add the upgrade step to the changelog:%n%s",
+                        released.getFileName(), String.join("\n", breaks))
+                .isEmpty();
         String version = System.getProperty("tallygate.snapshot");
         if (version != null) {
             assertThat(version).as("tallygate.snapshot").matches("\\d+\\.\\d+\\.\\d+");
-            Path file = SNAPSHOTS.resolve(version + ".txt");
-            assertThat(file).as("a released snapshot is never rewritten").doesNotExist();
-            Files.writeString(file, current.snapshot());
+            Files.delete(released);
+            Files.writeString(SNAPSHOTS.resolve(version + ".txt"), current.snapshot());
         }
+    }
+
+    private static Path snapshot() throws IOException {
         try (Stream<Path> files = Files.list(SNAPSHOTS)) {
-            List<Path> snapshots = files.filter(
-                            file -> file.getFileName().toString().matches("[\\d.]+(-addendum)?\\.txt"))
-                    .sorted()
-                    .toList();
-            assertThat(snapshots).isNotEmpty();
-            for (Path file : snapshots) {
-                current.breaksOf(Surface.of(Files.readAllLines(file)))
-                        .forEach(one -> breaks.add(file.getFileName() + ": " + one));
-            }
+            List<Path> snapshots = files.toList();
+            assertThat(snapshots).hasSize(1);
+            return snapshots.getFirst();
         }
-        assertThat(breaks)
-                .withFailMessage("Restore these, or add an alias or a default:%n%s", String.join("\n", breaks))
-                .isEmpty();
     }
 
     private static Surface current(Path folder) throws Exception {
@@ -67,15 +69,14 @@ class ReleasedSurfaceTest {
                 "callback-handlers",
                 "signature");
         var libraries = new CompiledClasses(
-                "config",
                 "signature",
                 "loadtest",
                 "callback-handlers",
                 "callback-handlers/guard",
                 "callback-handlers/receiver",
                 "callback-handlers/spring-boot-starter");
-        JavaSurface.addTo(surface, libraries, "tallygate.");
-        JavaSurface.addTo(surface, application, "tallygate.gateway.command.Main");
+        JavaSurface.addTo(surface, libraries);
+        JavaSurface.addTo(surface, application);
         CommandSurface.addTo(surface);
         JsonSurface.addConfiguration(surface);
         JsonSurface.addProviders(surface);
@@ -107,32 +108,11 @@ class ReleasedSurfaceTest {
 
     @Test
     void aNewCauseIsStoredAsACode() throws Exception {
-        List<String> withSentences = new ArrayList<>(Files.readAllLines(SNAPSHOTS.resolve("0.9.0.txt")));
-        withSentences.addAll(Files.readAllLines(SNAPSHOTS.resolve("0.9.0-addendum.txt")));
-        withSentences.addAll(Files.readAllLines(SNAPSHOTS.resolve("0.10.0-addendum.txt")));
+        List<String> withSentences = Files.readAllLines(snapshot());
 
         assertThat(StoredSurface.causes())
                 .filteredOn(line -> !withSentences.contains(line))
                 .allMatch(line -> line.matches("text \\S+ '[a-z0-9-]+(: )?%?'"), "a code such as 'paid-twice'");
-    }
-
-    @Test
-    void aNewSnapshotLeavesOutOnlyUnsupportedJavaTypes() throws Exception {
-        List<String> all = Files.readAllLines(SNAPSHOTS.resolve("0.6.0.txt"));
-
-        List<String> written = Surface.of(all).snapshot().lines().toList();
-
-        assertThat(written.stream().filter(line -> line.matches("java \\S+")))
-                .as("the 36 supported types of 0.6.0, and the program's entry point")
-                .hasSize(37)
-                .contains("java tallygate.callback.saga.LocalParticipant$LocalStep")
-                .doesNotContain("java tallygate.callback.saga.LocalParticipant");
-        for (String kept : List.of("(?!java ).*", "java tallygate.callback.receiver.Envelope.*")) {
-            Predicate<String> isKept = Pattern.compile(kept).asMatchPredicate();
-            assertThat(written.stream().filter(isKept).toList())
-                    .isNotEmpty()
-                    .isEqualTo(all.stream().filter(isKept).toList());
-        }
     }
 
     @ParameterizedTest

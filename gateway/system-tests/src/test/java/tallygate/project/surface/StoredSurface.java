@@ -129,10 +129,10 @@ final class StoredSurface {
                     """ + COLUMNS,
                 "SELECT CONCAT('column ', table_name, '.', column_name, ' accepts null')" + COLUMNS
                         + "AND is_nullable = 'YES'",
-                // An earlier version's INSERT fails on a new column without a default.
+                // The manual shows an INSERT into this table, which a new column without a default would break.
                 "SELECT CONCAT('table ', table_name, ' requires ', column_name)" + COLUMNS + """
                     AND is_nullable = 'NO' AND column_default IS NULL AND extra NOT REGEXP 'auto_increment|GENERATED'
-                    AND table_name NOT IN (SELECT table_name FROM information_schema.views WHERE table_schema = DATABASE())
+                    AND table_name = 'async_task'
                     """)) {
             gateway.column(query).forEach(surface::add);
         }

@@ -3,7 +3,6 @@ package tallygate.project.surface;
 import java.util.Collection;
 import java.util.List;
 import java.util.TreeSet;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -30,11 +29,8 @@ final class Surface {
         lines.add(owner + REQUIRES + what);
     }
 
-    /** A new snapshot leaves out unsupported Java types. Those that an earlier one has stay pinned by that one. */
     String snapshot() {
-        return lines.stream()
-                .filter(line -> !JavaSurface.isUnsupported(line))
-                .collect(Collectors.joining("\n", "", "\n"));
+        return String.join("\n", lines) + "\n";
     }
 
     List<String> breaksOf(Surface released) {
