@@ -55,24 +55,11 @@ public record AlertChannelConfig(
     private static final Key<String> FROM = Key.optional("alert-channel.from", Kinds.line(200));
     private static final Key<List<String>> TO = Key.optional("alert-channel.to", Kinds.list(Kinds.line(200), 1, 50));
 
-    private static final Key<List<String>> MENTION = Key.optional(
-                    "alert-channel.mention", Kinds.oneOrMore(Kinds.line(64), 20))
-            .since("0.12.0");
+    private static final Key<List<String>> MENTION =
+            Key.optional("alert-channel.mention", Kinds.oneOrMore(Kinds.line(64), 20));
 
     static final Group GROUP = Group.of(
             "alerts.channels[]", "alert-channel.section", NAME, KIND, URL, SECRET, SEVERITY, FROM, TO, MENTION);
-
-    /** A channel that mentions nobody. */
-    public AlertChannelConfig(
-            String name,
-            Kind kind,
-            Secret url,
-            Optional<Secret> secret,
-            Severity severity,
-            Optional<String> from,
-            List<String> to) {
-        this(name, kind, url, secret, severity, from, to, List.of());
-    }
 
     public AlertChannelConfig {
         to = List.copyOf(to);

@@ -45,9 +45,8 @@ public record AlertsConfig(
     private static final Key<Duration> DELAY =
             Key.of("alerts.delay", Kinds.duration("1s", "7d")).or("1m");
 
-    private static final Key<Secret> HEARTBEAT_URL = Key.optional(
-                    "alerts.heartbeat-url", BrokerUrl.kind(List.of("https", "http")))
-            .since("0.9.0");
+    private static final Key<Secret> HEARTBEAT_URL =
+            Key.optional("alerts.heartbeat-url", BrokerUrl.kind(List.of("https", "http")));
 
     static final Group GROUP = Group.of(
                     "alerts",
@@ -63,18 +62,6 @@ public record AlertsConfig(
 
     public AlertsConfig {
         channels = List.copyOf(channels);
-    }
-
-    /** Without a heartbeat. */
-    public AlertsConfig(
-            List<AlertChannelConfig> channels,
-            Optional<URI> consoleUrl,
-            Language language,
-            Duration remind,
-            int failedPercent,
-            Duration backlogAge,
-            Duration delay) {
-        this(channels, consoleUrl, language, remind, failedPercent, backlogAge, delay, Optional.empty());
     }
 
     static AlertsConfig from(Section section) {

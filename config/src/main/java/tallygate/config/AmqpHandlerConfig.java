@@ -45,9 +45,8 @@ public record AmqpHandlerConfig(
             Key.of("amqp-handler.retry-delay", Kinds.duration("100ms", "10m")).or("10s");
     static final Key<Declare> DECLARE =
             Key.of("amqp-handler.declare", Kinds.choice(Declare.class)).or("gateway");
-    static final Key<String> QUEUE_TYPE = Key.optional(
-                    "amqp-handler.queue-type", Kinds.choice(List.of("classic", "quorum")))
-            .since("0.2.0");
+    static final Key<String> QUEUE_TYPE =
+            Key.optional("amqp-handler.queue-type", Kinds.choice(List.of("classic", "quorum")));
     private static final Key<Duration> CONFIRM_WAIT =
             Key.of("amqp-handler.confirm-wait", Kinds.duration("100ms", "1m")).or("5s");
 
@@ -94,22 +93,5 @@ public record AmqpHandlerConfig(
                 confirmWait,
                 doneWhen,
                 queueType)));
-    }
-
-    /** The handler version is a digest of this text, so it must not change for an unchanged configuration. */
-    @Override
-    public String toString() {
-        return ("AmqpHandlerConfig[url=%s, managementUrl=%s, exchange=%s, queue=%s, retryDelay=%s,"
-                        + " isDeclared=%s, confirmWait=%s, doneWhen=%s%s]")
-                .formatted(
-                        url,
-                        managementUrl,
-                        exchange,
-                        queue,
-                        retryDelay,
-                        isDeclared,
-                        confirmWait,
-                        doneWhen,
-                        queueType.map(type -> ", queueType=" + type).orElse(""));
     }
 }

@@ -27,15 +27,9 @@ public record AskingConfig(List<Duration> first, Duration then, Duration until, 
 
     private static final Key<List<Duration>> OPEN_ORDERS = Key.of(
                     "asking.open-orders", Kinds.listOrOff(Kinds.duration("1s", "1d"), 20))
-            .or("[30s, 1m, 1m, 2m, 5m, 10m, 10m, 30m, 1h]")
-            .since("0.11.0");
+            .or("[30s, 1m, 1m, 2m, 5m, 10m, 10m, 30m, 1h]");
 
     static final Group GROUP = Group.of("asking", "asking.section", FIRST, THEN, UNTIL, OPEN_ORDERS);
-
-    /** Without queries about open orders. */
-    public AskingConfig(List<Duration> first, Duration then, Duration until) {
-        this(first, then, until, List.of());
-    }
 
     public AskingConfig {
         first = List.copyOf(first);

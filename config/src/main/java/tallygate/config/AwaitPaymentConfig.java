@@ -17,8 +17,7 @@ import tallygate.config.value.UnfitException;
  * @param currency an ISO 4217 code, or a JSON pointer to one
  */
 public record AwaitPaymentConfig(Duration within, String amount, String currency) {
-    private static final Key<Duration> WITHIN =
-            Key.of("await-payment.within", Kinds.duration("1s", "90d")).since("0.7.0");
+    private static final Key<Duration> WITHIN = Key.of("await-payment.within", Kinds.duration("1s", "90d"));
     private static final Key<String> AMOUNT = pointerOr("amount", "[0-9]{1,18}");
     private static final Key<String> CURRENCY = pointerOr("currency", "[A-Za-z]{3}");
 
@@ -33,9 +32,8 @@ public record AwaitPaymentConfig(Duration within, String amount, String currency
             return text;
         };
         return Key.of(
-                        "await-payment." + name,
-                        Kinds.text(parser, text -> text, Words.of("await-payment." + name + ".format"), "^.+$"))
-                .since("0.7.0");
+                "await-payment." + name,
+                Kinds.text(parser, text -> text, Words.of("await-payment." + name + ".format"), "^.+$"));
     }
 
     static Optional<AwaitPaymentConfig> from(Section section) {

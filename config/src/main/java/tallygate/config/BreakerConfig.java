@@ -12,7 +12,7 @@ import tallygate.config.key.Section;
  *
  * @param calls the minimum calls in the window before it can open; 0 disables it
  * @param percent the failure rate that opens it
- * @param open the first open period; it doubles after each failed probe, up to {@code openMost}
+ * @param open the first open period; it doubles after each failed probe, up to {@code openMax}
  * @param probes the calls that decide whether it closes again
  * @param ramp the ramp-up time after an outage; zero disables it
  * @param deadline the task age after which waiting counts as a failed attempt
@@ -22,7 +22,7 @@ public record BreakerConfig(
         int percent,
         Duration window,
         Duration open,
-        Duration openMost,
+        Duration openMax,
         int probes,
         Duration ramp,
         Duration deadline) {
@@ -34,8 +34,8 @@ public record BreakerConfig(
             Key.of("breaker.window", Kinds.duration("1s", "10m")).or("30s");
     private static final Key<Duration> OPEN =
             Key.of("breaker.open", Kinds.duration("100ms", "1h")).or("5s");
-    private static final Key<Duration> OPEN_MOST =
-            Key.of("breaker.open-most", Kinds.duration("100ms", "1h")).or("1m");
+    private static final Key<Duration> OPEN_MAX =
+            Key.of("breaker.open-max", Kinds.duration("100ms", "1h")).or("1m");
     private static final Key<Integer> PROBES =
             Key.of("breaker.probes", Kinds.integer(1, 100)).or("3");
     private static final Key<Duration> RAMP =
@@ -44,18 +44,18 @@ public record BreakerConfig(
             Key.of("breaker.deadline", Kinds.duration("1s", "30d")).or("1d");
 
     static final Group GROUP =
-            Group.of("breaker", "breaker.section", CALLS, PERCENT, WINDOW, OPEN, OPEN_MOST, PROBES, RAMP, DEADLINE);
+            Group.of("breaker", "breaker.section", CALLS, PERCENT, WINDOW, OPEN, OPEN_MAX, PROBES, RAMP, DEADLINE);
 
     public BreakerConfig {
-        new Rules().atMost("open", open, "open-most", openMost).throwIfBroken();
+        new Rules().atMost("open", open, "open-max", openMax).throwIfBroken();
     }
 
     public Duration openFor(int trip) {
         Duration wait = open;
-        for (int n = 1; n < trip && wait.compareTo(openMost) < 0; n++) {
+        for (int n = 1; n < trip && wait.compareTo(openMax) < 0; n++) {
             wait = wait.multipliedBy(2);
         }
-        return wait.compareTo(openMost) < 0 ? wait : openMost;
+        return wait.compareTo(openMax) < 0 ? wait : openMax;
     }
 
     /** The defaults. */
@@ -66,7 +66,7 @@ public record BreakerConfig(
     static BreakerConfig from(Section section) {
         int calls = section.value(CALLS);
         if (calls == 0) {
-            section.warnUnused("with calls: 0", "percent", "window", "open", "open-most", "probes", "ramp", "deadline");
+            section.warnUnused("with calls: 0", "percent", "window", "open", "open-max", "probes", "ramp", "deadline");
         }
         return section.make(
                 () -> new BreakerConfig(
@@ -74,7 +74,7 @@ public record BreakerConfig(
                         section.value(PERCENT),
                         section.value(WINDOW),
                         section.value(OPEN),
-                        section.value(OPEN_MOST),
+                        section.value(OPEN_MAX),
                         section.value(PROBES),
                         section.value(RAMP),
                         section.value(DEADLINE)),

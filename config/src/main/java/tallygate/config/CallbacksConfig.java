@@ -33,8 +33,7 @@ public record CallbacksConfig(
     private static final Key<List<Cidr>> TRUSTED_PROXIES =
             Key.of("callbacks.trusted-proxies", Kinds.cidrs()).or("[]");
 
-    private static final Key<URI> PUBLIC_URL =
-            Key.optional("callbacks.public-url", Kinds.serviceUrl()).since("0.9.0");
+    private static final Key<URI> PUBLIC_URL = Key.optional("callbacks.public-url", Kinds.serviceUrl());
 
     static final Group GROUP = Group.of(
                     "server.callbacks", "callbacks.section", BIND, PUBLIC_URL, PROXY_PROTOCOL, TRUSTED_PROXIES)
@@ -53,16 +52,6 @@ public record CallbacksConfig(
                         "must have no query, because each endpoint's path is appended to it",
                         "public-url")
                 .throwIfBroken();
-    }
-
-    /** Without a public URL. */
-    public CallbacksConfig(
-            BindAddress bind,
-            Optional<TlsConfig> tls,
-            ProxyProtocol proxyProtocol,
-            List<Cidr> trustedProxies,
-            LimitsConfig limits) {
-        this(bind, tls, proxyProtocol, trustedProxies, limits, Optional.empty());
     }
 
     /** The defaults. */

@@ -12,7 +12,7 @@ import tallygate.config.key.Section;
  * A route's scheduling and receiver protection settings.
  *
  * @param priority 0 to 9; higher runs first
- * @param concurrencyLeast the lower bound of the adaptive concurrency limit
+ * @param concurrencyMin the lower bound of the adaptive concurrency limit
  * @param scan the maximum polling interval
  * @param poison consecutive permanent failures that pause the handler version; 0 disables it
  * @param version the handler version; if empty, a digest of its configuration
@@ -22,7 +22,7 @@ import tallygate.config.key.Section;
  */
 public record CareConfig(
         int priority,
-        int concurrencyLeast,
+        int concurrencyMin,
         Duration scan,
         int poison,
         Optional<String> version,
@@ -32,8 +32,8 @@ public record CareConfig(
         Optional<DatabaseProbeConfig> databaseProbe) {
     private static final Key<Integer> PRIORITY =
             Key.of("care.priority", Kinds.integer(0, 9)).or("5");
-    private static final Key<Integer> LEAST =
-            Key.of("care.concurrency-least", Kinds.integer(1, 10_000)).or("2");
+    private static final Key<Integer> CONCURRENCY_MIN =
+            Key.of("care.concurrency-min", Kinds.integer(1, 10_000)).or("2");
     private static final Key<Duration> SCAN =
             Key.of("care.scan", Kinds.duration("10ms", "1h")).or("200ms");
     private static final Key<Integer> POISON =
@@ -42,7 +42,7 @@ public record CareConfig(
     private static final Key<String> VERSION = Key.optional("care.version", Kinds.name());
 
     /** Keys that appear directly under the route. */
-    static final List<Key<?>> KEYS = List.of(PRIORITY, LEAST, SCAN, POISON, VERSION);
+    static final List<Key<?>> KEYS = List.of(PRIORITY, CONCURRENCY_MIN, SCAN, POISON, VERSION);
 
     static final List<Group.Branch> BRANCHES = List.of(
             Group.Branch.one("breaker", BreakerConfig.GROUP),
@@ -58,23 +58,11 @@ public record CareConfig(
         }
     }
 
-    public CareConfig(
-            int priority,
-            int concurrencyLeast,
-            Duration scan,
-            int poison,
-            Optional<String> version,
-            BreakerConfig breaker,
-            Optional<OrderConfig> order,
-            Optional<ProbeConfig> probe) {
-        this(priority, concurrencyLeast, scan, poison, version, breaker, order, probe, Optional.empty());
-    }
-
     static CareConfig from(Section route, boolean sendsOriginal) {
         Optional<Probes> probes = route.optional("probe", Probes::from);
         return new CareConfig(
                 route.value(PRIORITY),
-                route.value(LEAST),
+                route.value(CONCURRENCY_MIN),
                 route.value(SCAN),
                 route.value(POISON),
                 route.optional(VERSION),

@@ -20,7 +20,7 @@ import tallygate.config.value.Size;
 
 /** Validates constraints that span configuration sections. */
 record CrossChecks(Section root, ServerConfig server) {
-    private static final String RESPONSE_DEADLINE = "server.callbacks.limits.answer-deadline";
+    private static final String RESPONSE_DEADLINE = "server.callbacks.limits.response-deadline";
 
     void validate(List<EndpointConfig> endpoints, Map<String, RouteConfig> routes, WorkConfig work, DedupConfig dedup) {
         checkLease(work);
@@ -55,7 +55,7 @@ record CrossChecks(Section root, ServerConfig server) {
     }
 
     private static Optional<Conflict> requireAboveResponseDeadline(ServerConfig server, String path, Duration value) {
-        Duration deadline = server.callbacks().limits().deadlines().answer();
+        Duration deadline = server.callbacks().limits().deadlines().response();
         String text = "%s (%s) must be above %s (%s)"
                 .formatted(path, DurationText.format(value), RESPONSE_DEADLINE, DurationText.format(deadline));
         return value.compareTo(deadline) > 0

@@ -68,11 +68,9 @@ public record CsvConfig(
             .map(CsvConfig::column)
             .toList();
 
-    private static final Key<List<String>> CHARGEBACK =
-            words("chargeback-words").since("0.3.0");
-    private static final Key<List<String>> CHARGEBACK_REVERSAL =
-            words("chargeback-reversal-words").since("0.3.0");
-    private static final Key<List<String>> FEE = words("fee-words").since("0.3.0");
+    private static final Key<List<String>> CHARGEBACK = words("chargeback-words");
+    private static final Key<List<String>> CHARGEBACK_REVERSAL = words("chargeback-reversal-words");
+    private static final Key<List<String>> FEE = words("fee-words");
     private static final Key<List<String>> PAY = words("pay-words");
     private static final Key<List<String>> REFUND = words("refund-words");
     private static final Key<List<String>> PAYOUT = words("payout-words");
@@ -106,8 +104,8 @@ public record CsvConfig(
     private static Key<String> column(String name) {
         Key<String> key = Key.of("csv.column." + name, Kinds.line(200)).orAbsent(Words.of("csv.column.default"));
         return switch (name) {
-            case "net-currency", "subscription" -> key.since("0.3.0");
-            case "balance" -> key.since("0.4.0");
+            case "net-currency", "subscription" -> key;
+            case "balance" -> key;
             default -> key;
         };
     }

@@ -67,7 +67,6 @@ public record DatabaseConfig(
                             0,
                             3))
             .or("[]")
-            .since("0.2.0")
             .atRestart();
 
     static final Group GROUP = Group.of(

@@ -22,21 +22,12 @@ import tallygate.config.value.UnfitException;
 public record DatabaseProbeConfig(
         HandlerDatabaseConfig database, String sql, Duration after, Duration timeout, int batch, boolean asksBalance) {
     static final Key<String> SQL = Key.optional(
-                    "probe.sql",
-                    Kinds.text(
-                            DatabaseProbeConfig::checkedSql,
-                            text -> text,
-                            Words.of("probe.sql.format"),
-                            "[?]|:payment"))
-            .since("0.9.0");
+            "probe.sql",
+            Kinds.text(DatabaseProbeConfig::checkedSql, text -> text, Words.of("probe.sql.format"), "[?]|:payment"));
     static final Key<String> BALANCE_SQL = Key.optional(
-                    "probe.balance-sql",
-                    Kinds.text(
-                            DatabaseProbeConfig::checkedBalanceSql,
-                            text -> text,
-                            Words.of("probe.balance-sql.format"),
-                            "[?]"))
-            .since("0.12.0");
+            "probe.balance-sql",
+            Kinds.text(
+                    DatabaseProbeConfig::checkedBalanceSql, text -> text, Words.of("probe.balance-sql.format"), "[?]"));
     static final Group.Branch DATABASE = Group.Branch.one("database", HandlerDatabaseConfig.OF_PROBE);
 
     /** Finds the parameters, and the quoted text and comments in which they mean nothing. */
@@ -44,12 +35,6 @@ public record DatabaseProbeConfig(
             Pattern.compile("'[^']*'|\"[^\"]*\"|`[^`]*`|(?s:/\\*.*?\\*/)|(?:--|#)\\s.*|\\?|(?<![:\\w]):payment\\b");
 
     private static final String PAYMENT = ":payment";
-
-    /** A query for a yes or no. */
-    public DatabaseProbeConfig(
-            HandlerDatabaseConfig database, String sql, Duration after, Duration timeout, int batch) {
-        this(database, sql, after, timeout, batch, false);
-    }
 
     /** How often the query names {@code :payment}; 0 if it asks by the order number. */
     public int paymentParameters() {
@@ -107,7 +92,7 @@ public record DatabaseProbeConfig(
                 && probe.value(ProbeConfig.WHEN_MISSING) == ProbeConfig.WhenMissing.REOPEN) {
             probe.problem("when-missing", "cannot be reopen with database, because the shop might book twice");
         }
-        probe.warnUnused("with database", "secret", "asks-most", "headers", "proxy", "auth", "tls");
+        probe.warnUnused("with database", "secret", "queries-max", "headers", "proxy", "auth", "tls");
         Optional<String> sql = probe.required(asksBalance ? BALANCE_SQL : SQL);
         if (!probe.isWritten("database")) {
             probe.problem("database", "is missing; it is required with " + sqlKey);

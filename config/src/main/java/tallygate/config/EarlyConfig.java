@@ -12,18 +12,18 @@ import tallygate.config.key.Section;
  *
  * @param deadline the task age after which such a response counts as a failed attempt
  */
-public record EarlyConfig(Duration first, Duration most, Duration deadline) {
+public record EarlyConfig(Duration first, Duration max, Duration deadline) {
     private static final Key<Duration> FIRST =
             Key.of("early.first", Kinds.duration("100ms", "1h")).or("5s");
-    private static final Key<Duration> MOST =
-            Key.of("early.most", Kinds.duration("100ms", "1d")).or("5m");
+    private static final Key<Duration> MAX =
+            Key.of("early.max", Kinds.duration("100ms", "1d")).or("5m");
     private static final Key<Duration> DEADLINE =
             Key.of("early.deadline", Kinds.duration("1s", "30d")).or("1d");
 
-    static final Group GROUP = Group.of("early", "early.section", FIRST, MOST, DEADLINE);
+    static final Group GROUP = Group.of("early", "early.section", FIRST, MAX, DEADLINE);
 
     public EarlyConfig {
-        new Rules().atMost("first", first, "most", most).throwIfBroken();
+        new Rules().atMost("first", first, "max", max).throwIfBroken();
     }
 
     /** The defaults. */
@@ -33,7 +33,7 @@ public record EarlyConfig(Duration first, Duration most, Duration deadline) {
 
     static EarlyConfig from(Section section) {
         return section.make(
-                () -> new EarlyConfig(section.value(FIRST), section.value(MOST), section.value(DEADLINE)),
+                () -> new EarlyConfig(section.value(FIRST), section.value(MAX), section.value(DEADLINE)),
                 EarlyConfig::standard);
     }
 }

@@ -50,19 +50,17 @@ public record EndpointConfig(
     private static final Key<List<String>> FORMERLY =
             Key.of("endpoint.formerly", Kinds.list(Kinds.name(), 0, 20)).or("[]");
     private static final Key<Temporal> OPENED = Key.optional(
-                    "endpoint.opened",
-                    Kinds.text(
-                            EndpointConfig::parseOpening,
-                            Temporal::toString,
-                            Words.of("endpoint.opened.format"),
-                            "^[0-9]{4}-[0-9]{2}-[0-9]{2}([T ].+)?$"))
-            .since("0.5.0");
+            "endpoint.opened",
+            Kinds.text(
+                    EndpointConfig::parseOpening,
+                    Temporal::toString,
+                    Words.of("endpoint.opened.format"),
+                    "^[0-9]{4}-[0-9]{2}-[0-9]{2}([T ].+)?$"));
     private static final Key<String> PATH = Key.optional("endpoint.path", AliasPath.KIND);
     private static final Key<String> ROUTE = Key.of("endpoint.route", Kinds.name());
     private static final Key<List<String>> ADDITIONAL_ROUTES = Key.of(
                     "endpoint.additional-routes", Kinds.list(Kinds.name(), 0, 16))
-            .or("[]")
-            .since("0.2.0");
+            .or("[]");
     private static final Key<List<Cidr>> ALLOW_FROM =
             Key.of("endpoint.allow-from", Kinds.cidrs()).or("[]");
     private static final Key<List<String>> CLIENT_NAMES =

@@ -130,7 +130,7 @@ public record GatewayConfig(
                 reloaded.tls(),
                 reloaded.proxyProtocol(),
                 reloaded.trustedProxies(),
-                reloaded.limits().withAnswerDeadlineOf(server.callbacks().limits()),
+                reloaded.limits().withResponseDeadlineOf(server.callbacks().limits()),
                 next.server.callbacks().publicUrl());
         return new GatewayConfig(
                 new ServerConfig(callbacks, server.management(), next.server.drain(), server.warmUp()),

@@ -18,30 +18,26 @@ import tallygate.config.value.UnfitException;
 public record HandlerDatabaseConfig(
         Optional<Secret> url, Optional<String> username, Optional<Secret> password, int poolSize) {
     private static final Key<Secret> URL = Key.optional(
-                    "handler-database.url",
-                    Kinds.secret(Kinds.text(
-                            HandlerDatabaseConfig::checkedUrl,
-                            Secret::toString,
-                            Words.of("handler-database.url.format"),
-                            "^.+$")))
-            .since("0.7.0");
-    private static final Key<String> USERNAME =
-            Key.optional("handler-database.username", Kinds.line(128)).since("0.7.0");
-    private static final Key<Secret> PASSWORD =
-            Key.optional("handler-database.password", Kinds.secretOrEmpty()).since("0.7.0");
+            "handler-database.url",
+            Kinds.secret(Kinds.text(
+                    HandlerDatabaseConfig::checkedUrl,
+                    Secret::toString,
+                    Words.of("handler-database.url.format"),
+                    "^.+$")));
+    private static final Key<String> USERNAME = Key.optional("handler-database.username", Kinds.line(128));
+    private static final Key<Secret> PASSWORD = Key.optional("handler-database.password", Kinds.secretOrEmpty());
     private static final Key<Integer> POOL_SIZE =
-            Key.of("handler-database.pool-size", Kinds.integer(1, 500)).or("10").since("0.7.0");
+            Key.of("handler-database.pool-size", Kinds.integer(1, 500)).or("10");
 
     static final Group GROUP = Group.of(
                     "routes.NAME.handler.database", "handler-database.section", URL, USERNAME, PASSWORD, POOL_SIZE)
             .hint("user", "write username");
 
-    private static final Key<Secret> PROBE_URL =
-            Key.of("probe-database.url", URL.kind()).since("0.9.0");
-    private static final Key<String> PROBE_USERNAME = USERNAME.since("0.9.0");
-    private static final Key<Secret> PROBE_PASSWORD = PASSWORD.since("0.9.0");
+    private static final Key<Secret> PROBE_URL = Key.of("probe-database.url", URL.kind());
+    private static final Key<String> PROBE_USERNAME = USERNAME;
+    private static final Key<Secret> PROBE_PASSWORD = PASSWORD;
     private static final Key<Integer> PROBE_POOL_SIZE =
-            Key.of("probe-database.pool-size", POOL_SIZE.kind()).or("1").since("0.9.0");
+            Key.of("probe-database.pool-size", POOL_SIZE.kind()).or("1");
 
     static final Group OF_PROBE = Group.of(
                     "routes.NAME.probe.database",

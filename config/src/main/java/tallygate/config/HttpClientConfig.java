@@ -32,23 +32,15 @@ public record HttpClientConfig(Map<String, Secret> headers, Optional<Secret> pro
     public static final HttpClientConfig DEFAULT = new HttpClientConfig(
             Map.of(), Optional.empty(), new Tls(Optional.empty(), Optional.empty(), Optional.empty()));
 
-    static final Key<Map<String, Secret>> HEADERS =
-            Key.optional("http-client.headers", new HeadersKind()).since("0.2.0");
-    static final Key<Secret> PROXY = Key.of("http-client.proxy", BrokerUrl.kind(List.of("http")))
-            .orAbsent(Words.same("outbound.proxy"))
-            .since("0.2.0");
-    private static final Key<String> USERNAME =
-            Key.optional("http-client.username", Kinds.line(255)).since("0.2.0");
-    private static final Key<Secret> PASSWORD =
-            Key.optional("http-client.password", Kinds.secretOrEmpty()).since("0.2.0");
-    private static final Key<Secret> BEARER =
-            Key.optional("http-client.bearer", HeadersKind.VALUE).since("0.2.0");
-    private static final Key<Path> CA =
-            Key.optional("http-client.ca", Kinds.pemFile("CERTIFICATE")).since("0.2.0");
-    private static final Key<Path> CERTIFICATE = Key.optional("http-client.certificate", Kinds.pemFile("CERTIFICATE"))
-            .since("0.2.0");
-    private static final Key<Path> KEY =
-            Key.optional("http-client.key", Kinds.pemFile("PRIVATE KEY")).since("0.2.0");
+    static final Key<Map<String, Secret>> HEADERS = Key.optional("http-client.headers", new HeadersKind());
+    static final Key<Secret> PROXY =
+            Key.of("http-client.proxy", BrokerUrl.kind(List.of("http"))).orAbsent(Words.same("outbound.proxy"));
+    private static final Key<String> USERNAME = Key.optional("http-client.username", Kinds.line(255));
+    private static final Key<Secret> PASSWORD = Key.optional("http-client.password", Kinds.secretOrEmpty());
+    private static final Key<Secret> BEARER = Key.optional("http-client.bearer", HeadersKind.VALUE);
+    private static final Key<Path> CA = Key.optional("http-client.ca", Kinds.pemFile("CERTIFICATE"));
+    private static final Key<Path> CERTIFICATE = Key.optional("http-client.certificate", Kinds.pemFile("CERTIFICATE"));
+    private static final Key<Path> KEY = Key.optional("http-client.key", Kinds.pemFile("PRIVATE KEY"));
 
     static final Group.Branch AUTH =
             Group.Branch.one("auth", Group.of("auth", "http-client.auth.section", USERNAME, PASSWORD, BEARER));

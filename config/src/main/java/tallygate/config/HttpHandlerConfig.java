@@ -64,8 +64,7 @@ public record HttpHandlerConfig(
     private static final Key<StatusSet> RETRY =
             Key.of("http-handler.retry", Kinds.statuses()).or("[]");
 
-    private static final Key<String> BODY =
-            Key.optional("http-handler.body", Kinds.line(4000)).since("0.3.0");
+    private static final Key<String> BODY = Key.optional("http-handler.body", Kinds.line(4000));
 
     static final Group GROUP = Group.of(
                     "http",
@@ -184,25 +183,5 @@ public record HttpHandlerConfig(
         if (format == Format.ORIGINAL && section.isWritten("secret")) {
             section.warning("secret", "has no effect with format: original, which forwards the webhook unchanged");
         }
-    }
-
-    /** The handler version is a digest of this text, so it must not change for an unchanged configuration. */
-    @Override
-    public String toString() {
-        return ("HttpHandlerConfig[url=%s, timeout=%s, connectTimeout=%s, secrets=%s, format=%s,"
-                        + " success=%s, alreadyDone=%s, permanent=%s, retry=%s%s%s%s]")
-                .formatted(
-                        url,
-                        hasProfileTimeout ? Duration.ofSeconds(5) : timeout,
-                        connectTimeout,
-                        secrets,
-                        format,
-                        success,
-                        alreadyDone,
-                        permanent,
-                        retry,
-                        client.equals(HttpClientConfig.DEFAULT) ? "" : ", client=" + client,
-                        resign.equals(ResignConfig.DEFAULT) ? "" : ", resign=" + resign,
-                        body.map(text -> ", body=" + text).orElse(""));
     }
 }

@@ -15,11 +15,11 @@ import tallygate.config.value.Size;
  * @param queueBytes uncommitted payload bytes per writer
  * @param batchBytesMax payload bytes per commit, unless one row is larger
  * @param verifyThreads for signatures that are too slow for an event loop
- * @param refusedAlertCount consecutive rejections at an endpoint that raise an alert
- * @param refusedAlertTime the minimum time from the first rejection to the alert
- * @param refusedPerSecondOfSource invalid webhooks that are verified per address
- * @param refusedPerSecondOfEndpoint the same limit for all addresses together
- * @param isRefusedAlertCountSet the count is written in the configuration, so it alone decides
+ * @param rejectedAlertCount consecutive rejections at an endpoint that raise an alert
+ * @param rejectedAlertTime the minimum time from the first rejection to the alert
+ * @param rejectedPerSecondPerSource invalid webhooks that are verified per address
+ * @param rejectedPerSecondPerEndpoint the same limit for all addresses together
+ * @param isRejectedAlertCountSet the count is written in the configuration, so it alone decides
  */
 public record IngestConfig(
         int queueRows,
@@ -28,11 +28,11 @@ public record IngestConfig(
         Size batchBytesMax,
         int verifyThreads,
         int verifyQueue,
-        int refusedAlertCount,
-        Duration refusedAlertTime,
-        int refusedPerSecondOfSource,
-        int refusedPerSecondOfEndpoint,
-        boolean isRefusedAlertCountSet) {
+        int rejectedAlertCount,
+        Duration rejectedAlertTime,
+        int rejectedPerSecondPerSource,
+        int rejectedPerSecondPerEndpoint,
+        boolean isRejectedAlertCountSet) {
     private static final Key<Integer> QUEUE_ROWS =
             Key.of("ingest.queue-rows", Kinds.integer(1, 1_000_000)).or("8192").atRestart();
     private static final Key<Size> QUEUE_BYTES = Key.of("ingest.queue-bytes", Kinds.size("1MiB", "16GiB"))
@@ -48,21 +48,21 @@ public record IngestConfig(
     private static final Key<Integer> VERIFY_QUEUE =
             Key.of("ingest.verify-queue", Kinds.integer(1, 100_000)).or("1024").atRestart();
 
-    private static final Key<Integer> REFUSED_ALERT_COUNT = Key.of(
-                    "ingest.refused-alert-count", Kinds.integer(1, 1_000_000))
+    private static final Key<Integer> REJECTED_ALERT_COUNT = Key.of(
+                    "ingest.rejected-alert-count", Kinds.integer(1, 1_000_000))
             .or("10")
             .atRestart();
-    private static final Key<Duration> REFUSED_ALERT_TIME = Key.of(
-                    "ingest.refused-alert-time", Kinds.duration("0s", "1d"))
+    private static final Key<Duration> REJECTED_ALERT_TIME = Key.of(
+                    "ingest.rejected-alert-time", Kinds.duration("0s", "1d"))
             .or("5m")
             .atRestart();
 
-    private static final Key<Integer> REFUSED_PER_SOURCE = Key.of(
-                    "ingest.refused-per-second-of-source", Kinds.integer(1, 1_000_000))
+    private static final Key<Integer> REJECTED_PER_SOURCE = Key.of(
+                    "ingest.rejected-per-second-per-source", Kinds.integer(1, 1_000_000))
             .or("20")
             .atRestart();
-    private static final Key<Integer> REFUSED_PER_ENDPOINT = Key.of(
-                    "ingest.refused-per-second-of-endpoint", Kinds.integer(1, 1_000_000))
+    private static final Key<Integer> REJECTED_PER_ENDPOINT = Key.of(
+                    "ingest.rejected-per-second-per-endpoint", Kinds.integer(1, 1_000_000))
             .or("500")
             .atRestart();
 
@@ -75,42 +75,16 @@ public record IngestConfig(
             BATCH_BYTES,
             VERIFY_THREADS,
             VERIFY_QUEUE,
-            REFUSED_ALERT_COUNT,
-            REFUSED_ALERT_TIME,
-            REFUSED_PER_SOURCE,
-            REFUSED_PER_ENDPOINT);
+            REJECTED_ALERT_COUNT,
+            REJECTED_ALERT_TIME,
+            REJECTED_PER_SOURCE,
+            REJECTED_PER_ENDPOINT);
 
     public IngestConfig {
         new Rules()
                 .atMost("batch-rows-max", batchRowsMax, "queue-rows", queueRows)
                 .atMost("batch-bytes-max", batchBytesMax, "queue-bytes", queueBytes)
                 .throwIfBroken();
-    }
-
-    /** With a count that is set. */
-    public IngestConfig(
-            int queueRows,
-            Size queueBytes,
-            int batchRowsMax,
-            Size batchBytesMax,
-            int verifyThreads,
-            int verifyQueue,
-            int refusedAlertCount,
-            Duration refusedAlertTime,
-            int refusedPerSecondOfSource,
-            int refusedPerSecondOfEndpoint) {
-        this(
-                queueRows,
-                queueBytes,
-                batchRowsMax,
-                batchBytesMax,
-                verifyThreads,
-                verifyQueue,
-                refusedAlertCount,
-                refusedAlertTime,
-                refusedPerSecondOfSource,
-                refusedPerSecondOfEndpoint,
-                true);
     }
 
     /** The defaults. */
@@ -127,11 +101,11 @@ public record IngestConfig(
                         section.value(BATCH_BYTES),
                         section.value(VERIFY_THREADS),
                         section.value(VERIFY_QUEUE),
-                        section.value(REFUSED_ALERT_COUNT),
-                        section.value(REFUSED_ALERT_TIME),
-                        section.value(REFUSED_PER_SOURCE),
-                        section.value(REFUSED_PER_ENDPOINT),
-                        section.isWritten(REFUSED_ALERT_COUNT.name())),
+                        section.value(REJECTED_ALERT_COUNT),
+                        section.value(REJECTED_ALERT_TIME),
+                        section.value(REJECTED_PER_SOURCE),
+                        section.value(REJECTED_PER_ENDPOINT),
+                        section.isWritten(REJECTED_ALERT_COUNT.name())),
                 IngestConfig::standard);
     }
 }

@@ -16,12 +16,12 @@ public record LimitsConfig(SizeLimits sizes, ConnectionLimits connections, Deadl
     }
 
     /** Keeps the other's response deadline, because ingestion and database timeouts are derived from it at startup. */
-    LimitsConfig withAnswerDeadlineOf(LimitsConfig other) {
+    LimitsConfig withResponseDeadlineOf(LimitsConfig other) {
         var mixed = new Deadlines(
                 deadlines.header(),
                 deadlines.body(),
                 deadlines.bodyRateMin(),
-                other.deadlines.answer(),
+                other.deadlines.response(),
                 deadlines.idle(),
                 deadlines.write());
         return new LimitsConfig(sizes, connections, mixed);

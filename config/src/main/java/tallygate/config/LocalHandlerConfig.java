@@ -29,23 +29,18 @@ public record LocalHandlerConfig(
     private static final String IDENTIFIER = "\\p{javaJavaIdentifierStart}\\p{javaJavaIdentifierPart}*";
     private static final int CLASS_NAME_CHARS_MAX = 300;
 
-    private static final Key<String> KIND =
-            Key.of("local-handler.kind", Kinds.choice(List.of("local"))).since("0.7.0");
+    private static final Key<String> KIND = Key.of("local-handler.kind", Kinds.choice(List.of("local")));
     private static final Key<String> CLASS = Key.of(
-                    "local-handler.class",
-                    Kinds.text(
-                            LocalHandlerConfig::checkedClassName,
-                            text -> text,
-                            Words.of("local-handler.class.format"),
-                            "^\\S+$"))
-            .since("0.7.0");
-    private static final Key<String> NAME =
-            Key.optional("local-handler.name", Kinds.lineOrEmpty(1_000)).since("0.7.0");
-    private static final Key<Map<String, Secret>> SETTINGS =
-            Key.optional("local-handler.settings", new SettingsKind()).since("0.7.0");
-    private static final Key<Duration> TIMEOUT = Key.of("local-handler.timeout", Kinds.duration("100ms", "50m"))
-            .or("30s")
-            .since("0.7.0");
+            "local-handler.class",
+            Kinds.text(
+                    LocalHandlerConfig::checkedClassName,
+                    text -> text,
+                    Words.of("local-handler.class.format"),
+                    "^\\S+$"));
+    private static final Key<String> NAME = Key.optional("local-handler.name", Kinds.lineOrEmpty(1_000));
+    private static final Key<Map<String, Secret>> SETTINGS = Key.optional("local-handler.settings", new SettingsKind());
+    private static final Key<Duration> TIMEOUT =
+            Key.of("local-handler.timeout", Kinds.duration("100ms", "50m")).or("30s");
 
     static final Group GROUP = Group.of("local", "local-handler.section", KIND, CLASS, NAME, SETTINGS, TIMEOUT)
             .with(Group.Branch.one("database", HandlerDatabaseConfig.GROUP));

@@ -24,8 +24,7 @@ public record ManagementConfig(
     private static final Key<String> APPROVALS = Key.of(
                     "management.approvals", Kinds.choice(List.of("required", "off")))
             .or("required")
-            .atRestart()
-            .since("0.2.0");
+            .atRestart();
 
     static final Group GROUP = Group.of("server.management", "management.section", BIND, APPROVALS)
             .with(Group.Branch.one("tls", TlsConfig.AT_RESTART.group()), Group.Branch.one("oidc", OidcConfig.GROUP));

@@ -37,8 +37,7 @@ public record OrderConfig(Duration settle, WhenFailed whenFailed, By by, boolean
     private static final Key<WhenFailed> WHEN_FAILED =
             Key.of("order.when-failed", Kinds.choice(WhenFailed.class)).or("wait");
 
-    private static final Key<By> BY =
-            Key.of("order.by", Kinds.choice(By.class)).or("order").since("0.4.0");
+    private static final Key<By> BY = Key.of("order.by", Kinds.choice(By.class)).or("order");
 
     static final Group GROUP = Group.of("order", "order.section", BY, SETTLE, WHEN_FAILED);
 

@@ -15,20 +15,17 @@ import tallygate.config.value.UnfitException;
 public record OutboundConfig(Optional<Secret> proxy, List<String> noProxy, Optional<Path> ca) {
     private static final String HOST = "^(\\*\\.)?[A-Za-z0-9_.-]+$|^[0-9A-Fa-f]*:[0-9A-Fa-f]*:[0-9A-Fa-f:]*$";
 
-    private static final Key<Secret> PROXY = Key.optional("outbound.proxy", BrokerUrl.kind(List.of("http")))
-            .atRestart()
-            .since("0.2.0");
+    private static final Key<Secret> PROXY =
+            Key.optional("outbound.proxy", BrokerUrl.kind(List.of("http"))).atRestart();
     private static final Key<List<String>> NO_PROXY = Key.optional(
                     "outbound.no-proxy",
                     Kinds.list(
                             Kinds.text(OutboundConfig::host, host -> host, Words.of("outbound.no-proxy.format"), HOST),
                             0,
                             200))
-            .atRestart()
-            .since("0.2.0");
-    private static final Key<Path> CA = Key.optional("outbound.ca", Kinds.pemFile("CERTIFICATE"))
-            .atRestart()
-            .since("0.2.0");
+            .atRestart();
+    private static final Key<Path> CA =
+            Key.optional("outbound.ca", Kinds.pemFile("CERTIFICATE")).atRestart();
 
     static final Group GROUP = Group.of("outbound", "outbound.section", PROXY, NO_PROXY, CA);
 

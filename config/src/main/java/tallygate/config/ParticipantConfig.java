@@ -49,11 +49,9 @@ public record ParticipantConfig(
     private static final Key<List<Secret>> SECRET =
             Key.optional("participant.secret", Kinds.oneOrMore(WebhookSecret.KIND, 5));
 
-    private static final Key<String> SERVERS =
-            Key.optional("participant.servers", Kinds.nonBlank(1000)).since("0.2.0");
-    private static final Key<String> TOPIC =
-            Key.optional("participant.topic", Kinds.nonBlank(200)).since("0.2.0");
-    private static final Key<Path> CLIENT_PROPERTIES = KafkaHandlerConfig.CLIENT.since("0.2.0");
+    private static final Key<String> SERVERS = Key.optional("participant.servers", Kinds.nonBlank(1000));
+    private static final Key<String> TOPIC = Key.optional("participant.topic", Kinds.nonBlank(200));
+    private static final Key<Path> CLIENT_PROPERTIES = KafkaHandlerConfig.CLIENT;
 
     static final Group GROUP = Group.of(
                     "sagas.participants.NAME",
@@ -72,19 +70,6 @@ public record ParticipantConfig(
 
     public ParticipantConfig {
         secrets = List.copyOf(secrets);
-    }
-
-    /** With the default rule for success. */
-    public ParticipantConfig(
-            String name,
-            Kind kind,
-            Optional<URI> url,
-            Duration connectTimeout,
-            List<Secret> secrets,
-            Optional<ParticipantQueueConfig> queue,
-            Optional<KafkaHandlerConfig> kafka,
-            HttpClientConfig client) {
-        this(name, kind, url, connectTimeout, secrets, queue, kafka, client, Optional.empty());
     }
 
     static Optional<ParticipantConfig> from(String name, Section section) {

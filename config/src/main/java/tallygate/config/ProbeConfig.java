@@ -15,7 +15,7 @@ import tallygate.config.value.Secret;
  *
  * @param after the delay after a successful delivery
  * @param batch the maximum tasks per query
- * @param asksMost the maximum unanswered queries per task
+ * @param queriesMax the maximum unanswered queries per task
  */
 public record ProbeConfig(
         URI url,
@@ -23,7 +23,7 @@ public record ProbeConfig(
         Duration timeout,
         List<Secret> secrets,
         int batch,
-        int asksMost,
+        int queriesMax,
         WhenMissing whenMissing,
         HttpClientConfig client) {
     /** What to do if a successful task had no effect. */
@@ -42,8 +42,8 @@ public record ProbeConfig(
             Key.optional("probe.secret", Kinds.oneOrMore(WebhookSecret.KIND, 5));
     static final Key<Integer> BATCH =
             Key.of("probe.batch", Kinds.integer(1, 256)).or("100");
-    private static final Key<Integer> ASKS_MOST =
-            Key.of("probe.asks-most", Kinds.integer(1, 100)).or("10");
+    private static final Key<Integer> QUERIES_MAX =
+            Key.of("probe.queries-max", Kinds.integer(1, 100)).or("10");
     static final Key<WhenMissing> WHEN_MISSING =
             Key.of("probe.when-missing", Kinds.choice(WhenMissing.class)).or("reopen");
 
@@ -57,7 +57,7 @@ public record ProbeConfig(
                     TIMEOUT,
                     SECRET,
                     BATCH,
-                    ASKS_MOST,
+                    QUERIES_MAX,
                     WHEN_MISSING,
                     HttpClientConfig.HEADERS,
                     HttpClientConfig.PROXY)
@@ -73,9 +73,9 @@ public record ProbeConfig(
         Duration timeout = section.value(TIMEOUT);
         List<Secret> secrets = section.optional(SECRET).orElse(List.of());
         int batch = section.value(BATCH);
-        int asksMost = section.value(ASKS_MOST);
+        int queriesMax = section.value(QUERIES_MAX);
         WhenMissing whenMissing = section.value(WHEN_MISSING);
         HttpClientConfig client = HttpClientConfig.from(section, url);
-        return url.map(to -> new ProbeConfig(to, after, timeout, secrets, batch, asksMost, whenMissing, client));
+        return url.map(to -> new ProbeConfig(to, after, timeout, secrets, batch, queriesMax, whenMissing, client));
     }
 }

@@ -19,14 +19,11 @@ public record ResignConfig(boolean isEnabled, Optional<Path> key, String keyId) 
 
     public static final ResignConfig DEFAULT = new ResignConfig(true, Optional.empty(), DEFAULT_KEY_ID);
 
-    static final Key<String> RESIGN = Key.of("http-handler.resign", Kinds.choice(List.of("auto", "off")))
-            .or("auto")
-            .since("0.3.0");
-    static final Key<Path> KEY = Key.optional("http-handler.signing-key", Kinds.pemFile("PRIVATE KEY"))
-            .since("0.3.0");
-    static final Key<String> KEY_ID = Key.of("http-handler.signing-key-id", Kinds.line(128))
-            .or(DEFAULT_KEY_ID)
-            .since("0.3.0");
+    static final Key<String> RESIGN =
+            Key.of("http-handler.resign", Kinds.choice(List.of("auto", "off"))).or("auto");
+    static final Key<Path> KEY = Key.optional("http-handler.signing-key", Kinds.pemFile("PRIVATE KEY"));
+    static final Key<String> KEY_ID =
+            Key.of("http-handler.signing-key-id", Kinds.line(128)).or(DEFAULT_KEY_ID);
 
     static ResignConfig from(Section section) {
         var config =

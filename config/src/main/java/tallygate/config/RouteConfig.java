@@ -55,21 +55,17 @@ public record RouteConfig(
 
     private static final Key<Integer> CONCURRENCY =
             Key.of("route.concurrency", Kinds.integer(1, 10_000)).or("64");
-    private static final Key<Integer> RATE =
-            Key.optional("route.requests-per-second", Kinds.integer(1, 10_000)).since("0.4.0");
+    private static final Key<Integer> RATE = Key.optional("route.requests-per-second", Kinds.integer(1, 10_000));
     private static final Key<Integer> WAITING =
             Key.of("route.waiting", Kinds.integer(0, 10_000)).or("192");
     private static final Key<Duration> RUN_MAX = Key.optional("route.run-max", Kinds.duration("100ms", "1h"));
     private static final Key<Effects> EFFECTS =
             Key.of("route.effects", Kinds.choice(Effects.class)).or("once");
-    private static final Key<List<String>> EVENTS =
-            Key.optional("route.events", Kinds.list(Kinds.line(255), 1, 200)).since("0.2.0");
-    private static final Key<String> SELECT =
-            Key.optional("route.select", Kinds.line(4_000)).since("0.3.0");
+    private static final Key<List<String>> EVENTS = Key.optional("route.events", Kinds.list(Kinds.line(255), 1, 200));
+    private static final Key<String> SELECT = Key.optional("route.select", Kinds.line(4_000));
     private static final Key<Duration> SELECT_WAIT =
-            Key.of("route.select-wait", Kinds.duration("0s", "12h")).or("5m").since("0.3.0");
-    private static final Key<Duration> ORDER_WAIT =
-            Key.optional("route.order-wait", Kinds.duration("0s", "1h")).since("0.2.0");
+            Key.of("route.select-wait", Kinds.duration("0s", "12h")).or("5m");
+    private static final Key<Duration> ORDER_WAIT = Key.optional("route.order-wait", Kinds.duration("0s", "1h"));
     private static final Duration SAGA_ORDER_WAIT = Duration.ofMinutes(5);
 
     private static final Duration SIBLING_WAIT = Duration.ofSeconds(10);

@@ -19,11 +19,11 @@ import tallygate.config.value.UnfitException;
  * Saga definitions and their participants.
  *
  * @param concurrency concurrent sagas per node
- * @param patrolAt the UTC times at which open dead letters are reported
+ * @param reportAt the UTC times at which open dead letters are reported
  */
 public record SagasConfig(
         int concurrency,
-        List<LocalTime> patrolAt,
+        List<LocalTime> reportAt,
         Map<String, ParticipantConfig> participants,
         Map<String, SagaConfig> definitions) {
     private static final Key<Integer> CONCURRENCY =
@@ -33,16 +33,16 @@ public record SagasConfig(
             LocalTime::toString,
             Words.of("sagas.time-of-day.format"),
             "^[0-2][0-9]:[0-5][0-9]$");
-    private static final Key<List<LocalTime>> PATROL_AT =
-            Key.of("sagas.patrol-at", Kinds.list(TIME_OF_DAY, 1, 24)).or("[\"01:00\", \"13:00\"]");
+    private static final Key<List<LocalTime>> REPORT_AT =
+            Key.of("sagas.report-at", Kinds.list(TIME_OF_DAY, 1, 24)).or("[\"01:00\", \"13:00\"]");
 
-    static final Group GROUP = Group.of("sagas", "sagas.section", CONCURRENCY, PATROL_AT)
+    static final Group GROUP = Group.of("sagas", "sagas.section", CONCURRENCY, REPORT_AT)
             .with(
                     Group.Branch.map("participants", ParticipantConfig.GROUP),
                     Group.Branch.map("definitions", SagaConfig.GROUP));
 
     public SagasConfig {
-        patrolAt = List.copyOf(patrolAt);
+        reportAt = List.copyOf(reportAt);
         participants = Collections.unmodifiableMap(new LinkedHashMap<>(participants));
         definitions = Collections.unmodifiableMap(new LinkedHashMap<>(definitions));
     }
@@ -57,7 +57,7 @@ public record SagasConfig(
 
     static SagasConfig from(Section section) {
         int concurrency = section.value(CONCURRENCY);
-        List<LocalTime> patrolAt = section.value(PATROL_AT);
+        List<LocalTime> reportAt = section.value(REPORT_AT);
         Map<String, ParticipantConfig> participants = section.map("participants", ParticipantConfig::from);
         Map<String, SagaConfig> definitions = section.map("definitions", SagaConfig::from);
         List<String> known = section.namesBelow("participants");
@@ -69,7 +69,7 @@ public record SagasConfig(
                         "definitions",
                         "saga " + name + " calls " + participant + ", which is not in sagas.participants")));
         definitions.values().forEach(saga -> checkStatusQueries(section, saga, participants));
-        return new SagasConfig(concurrency, patrolAt, participants, definitions);
+        return new SagasConfig(concurrency, reportAt, participants, definitions);
     }
 
     private static void checkStatusQueries(

@@ -15,7 +15,6 @@ import tallygate.config.key.Section;
 public record ServerConfig(
         CallbacksConfig callbacks, ManagementConfig management, DrainConfig drain, Optional<Duration> warmUp) {
     private static final Key<Duration> WARM_UP = Key.optional("server.warm-up", Kinds.duration("0s", "1m"))
-            .since("0.2.0")
             .atRestart()
             .ofNode();
 

@@ -112,26 +112,20 @@ public record StatementConfig(
 
     private static final Key<String> DATE_ORDER = Key.of(
                     "statement.date-order", Kinds.choice(List.of("auto", "day-first", "month-first")))
-            .or("auto")
-            .since("0.2.0");
+            .or("auto");
     private static final Key<String> DECIMAL_SEPARATOR = Key.of(
                     "statement.decimal-separator", Kinds.choice(List.of("auto", "point", "comma")))
-            .or("auto")
-            .since("0.2.0");
+            .or("auto");
     private static final Key<List<String>> NON_PAYMENT_KINDS = Key.of(
                     "statement.non-payment-kinds", Kinds.list(Kinds.line(64), 0, 100))
-            .or("[]")
-            .since("0.2.0");
+            .or("[]");
 
-    private static final Key<String> CURRENCY = Key.optional(
-                    "statement.currency", Kinds.choice(List.of("USD", "CAD", "AUD", "GBP", "EUR", "JPY")))
-            .since("0.3.0");
+    private static final Key<String> CURRENCY =
+            Key.optional("statement.currency", Kinds.choice(List.of("USD", "CAD", "AUD", "GBP", "EUR", "JPY")));
 
     private static final List<Key<String>> JOURNAL = Stream.of(
                     "balance", "bank", "sales", "refunds", "disputes", "fees", "other")
-            .map(role -> Key.of("journal." + role, Kinds.line(100))
-                    .orAbsent(Words.of("journal.default"))
-                    .since("0.4.0"))
+            .map(role -> Key.of("journal." + role, Kinds.line(100)).orAbsent(Words.of("journal.default")))
             .toList();
 
     static final Group GROUP = Group.of(

@@ -23,9 +23,8 @@ public record SuccessConfig(StatusSet status, Optional<String> body, HtmlPage ht
     private static final Key<StatusSet> STATUS =
             Key.of("success.status", Kinds.statuses()).or("[2xx]");
     private static final Key<String> BODY = Key.optional("success.body", Kinds.lineOrEmpty(1000));
-    private static final Key<HtmlPage> HTML_PAGE = Key.of("success.html-page", Kinds.choice(HtmlPage.class))
-            .or("accept")
-            .since("0.5.0");
+    private static final Key<HtmlPage> HTML_PAGE =
+            Key.of("success.html-page", Kinds.choice(HtmlPage.class)).or("accept");
 
     static final Group GROUP = Group.of("success-when", "success.section", STATUS, BODY, HTML_PAGE);
 
@@ -39,12 +38,5 @@ public record SuccessConfig(StatusSet status, Optional<String> body, HtmlPage ht
                 section.optional(BODY),
                 section.value(HTML_PAGE),
                 section.isWritten("status") || section.isWritten("body"));
-    }
-
-    /** Part of the handler version, so it must not change for an unchanged configuration. */
-    @Override
-    public String toString() {
-        return "SuccessConfig[status=%s, body=%s%s]"
-                .formatted(status, body, htmlPage == HtmlPage.ACCEPT ? "" : ", htmlPage=" + htmlPage);
     }
 }

@@ -12,7 +12,7 @@ import tallygate.config.key.Section;
 /**
  * Leasing and polling.
  *
- * @param leasePatrol the interval for reclaiming expired leases
+ * @param leaseCheckInterval the interval for reclaiming expired leases
  * @param dueScan the interval of full scans for due tasks, which ignore the low-water mark
  * @param leaseScan the same for expired leases
  * @param crashesMax consecutive lost leases after which an isolated task fails
@@ -21,7 +21,7 @@ import tallygate.config.key.Section;
  */
 public record WorkConfig(
         Duration lease,
-        Duration leasePatrol,
+        Duration leaseCheckInterval,
         Duration dueScan,
         Duration leaseScan,
         int crashesMax,
@@ -31,8 +31,10 @@ public record WorkConfig(
 
     private static final Key<Duration> LEASE =
             Key.of("work.lease", Kinds.duration("5s", "10m")).or("30s").atRestart();
-    private static final Key<Duration> LEASE_PATROL =
-            Key.of("work.lease-patrol", Kinds.duration("100ms", "4s")).or("2s").atRestart();
+    private static final Key<Duration> LEASE_CHECK_INTERVAL = Key.of(
+                    "work.lease-check-interval", Kinds.duration("100ms", "4s"))
+            .or("2s")
+            .atRestart();
     private static final Key<Duration> DUE_SCAN =
             Key.of("work.due-scan", Kinds.duration("1s", "5m")).or("10s").atRestart();
     private static final Key<Duration> LEASE_SCAN =
@@ -50,7 +52,7 @@ public record WorkConfig(
             "work",
             "work.section",
             LEASE,
-            LEASE_PATROL,
+            LEASE_CHECK_INTERVAL,
             DUE_SCAN,
             LEASE_SCAN,
             CRASHES_MAX,
@@ -60,7 +62,10 @@ public record WorkConfig(
     public WorkConfig {
         new Rules()
                 .must(lease.isPositive(), "lease must be above zero", "lease")
-                .must(leasePatrol.isPositive(), "lease-patrol must be above zero", "lease-patrol")
+                .must(
+                        leaseCheckInterval.isPositive(),
+                        "lease-check-interval must be above zero",
+                        "lease-check-interval")
                 .must(dueScan.isPositive() && leaseScan.isPositive(), "scan intervals must be above zero", "due-scan")
                 .must(crashesMax > 0, "crashes-max must be above zero", "crashes-max")
                 .must(clockSkewMax.isPositive(), "clock-skew-max must be above zero", "clock-skew-max")
@@ -79,7 +84,7 @@ public record WorkConfig(
         return section.make(
                 () -> new WorkConfig(
                         section.value(LEASE),
-                        section.value(LEASE_PATROL),
+                        section.value(LEASE_CHECK_INTERVAL),
                         section.value(DUE_SCAN),
                         section.value(LEASE_SCAN),
                         section.value(CRASHES_MAX),

@@ -93,6 +93,8 @@ class BrokenFileTest {
                         + " address range, as 10.0.0.0/8 or 2001:db8::/32; did you mean 10.0.0.0/8?",
                 callbacks("limits: { bodyBytesMax: 1MiB }"),
                 "server.callbacks.limits.bodyBytesMax (line 1): is not a known key; did you mean body-bytes-max?",
+                "routes: { r: { handler: { kind: log }, early: { most: 1m } } }",
+                "routes.r.early.most (line 1): is not a known key; valid keys: first, max, deadline",
                 callbacks("limits: { body-bytes-max: 1GiB }"),
                 "server.callbacks.limits.body-bytes-max (line 1): \"1GiB\" is too large; allowed: a size from 1KiB to"
                         + " 16MiB"
@@ -156,8 +158,8 @@ class BrokenFileTest {
 
     static Stream<Arguments> work() {
         return rows(
-                "work: { lease: 5s }\nserver: { callbacks: { limits: { answer-deadline: 10s } } }",
-                "work.lease (line 1): work.lease (5s) must be above server.callbacks.limits.answer-deadline (10s)",
+                "work: { lease: 5s }\nserver: { callbacks: { limits: { response-deadline: 10s } } }",
+                "work.lease (line 1): work.lease (5s) must be above server.callbacks.limits.response-deadline (10s)",
                 "work: { lease: 1h }",
                 "work.lease (line 1): \"1h\" is too large; allowed: a duration from 5s to 10m" + DURATION,
                 "dedup: { memory: 1d }",

@@ -18,7 +18,6 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import tallygate.config.key.Group;
 import tallygate.config.key.Key;
-import tallygate.config.key.KeyAliases;
 import tallygate.config.key.Reading;
 import tallygate.config.key.Section;
 import tallygate.config.key.Setting;
@@ -126,7 +125,7 @@ class ExampleFileTest {
 
     private static Set<String> keysBelow(Group group) {
         Set<String> names = new HashSet<>();
-        allKeys(group).forEach(key -> names.add(KeyAliases.standardName(key).orElse(key.name())));
+        allKeys(group).forEach(key -> names.add(key.name()));
         return names;
     }
 

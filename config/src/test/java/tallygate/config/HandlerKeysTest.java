@@ -59,23 +59,4 @@ class HandlerKeysTest {
                 .filteredOn(line -> line.contains("has no effect with kind: kafka"))
                 .hasSize(2);
     }
-
-    /** Handler versions are digests of these texts, and a changed version resumes a paused handler. */
-    @Test
-    void keepsTheReleasedTextOfHandlersWithoutNewKeys() {
-        assertThat(Yaml.config(route("kind: http, url: 'http://a/'"))
-                        .routes()
-                        .get("r")
-                        .handler())
-                .hasToString("HttpHandlerConfig[url=http://a/, timeout=PT5S, connectTimeout=PT2S, secrets=[],"
-                        + " format=ENVELOPE, success=SuccessConfig[status=[200-299], body=Optional.empty],"
-                        + " alreadyDone=[], permanent=[], retry=[]]");
-        assertThat(Yaml.config(route("kind: amqp, url: 'amqp://a', queue: q"))
-                        .routes()
-                        .get("r")
-                        .handler())
-                .hasToString("AmqpHandlerConfig[url=***, managementUrl=Optional.empty, exchange=tallygate, queue=q,"
-                        + " retryDelay=PT10S, isDeclared=true, confirmWait=PT5S,"
-                        + " doneWhen=DoneWhenConfig[event=RESULT, resultWait=PT10S, resultWithin=PT10M]]");
-    }
 }

@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.Map;
 import tallygate.config.key.Group;
 import tallygate.config.key.Key;
-import tallygate.config.key.KeyAliases;
 
 /** Generates the JSON Schema (2020-12) from the key definitions. */
 final class JsonSchema {
@@ -32,7 +31,6 @@ final class JsonSchema {
         List<String> required = new ArrayList<>();
         for (Key<?> key : group.keys()) {
             properties.put(key.name(), key(key));
-            KeyAliases.standardName(key).ifPresent(alias -> properties.put(alias, key(key)));
             if (key.fallback() instanceof Key.Fallback.Required) {
                 required.add(key.name());
             }

@@ -15,7 +15,6 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import tallygate.config.key.Group;
 import tallygate.config.key.Key;
-import tallygate.config.key.KeyAliases;
 import tallygate.config.key.Reload;
 import tallygate.config.key.Words;
 import tallygate.config.text.Language;
@@ -72,7 +71,7 @@ final class ReferencePage {
             "routes.NAME.select-wait",
             "routes.NAME.order-wait",
             "routes.NAME.priority",
-            "routes.NAME.concurrency-least",
+            "routes.NAME.concurrency-min",
             "routes.NAME.scan",
             "routes.NAME.poison",
             "routes.NAME.version",
@@ -212,11 +211,10 @@ final class ReferencePage {
     }
 
     private String row(Key<?> key) {
-        String names =
-                KeyAliases.standardName(key).map(alias -> "`" + alias + "`, ").orElse("") + "`" + key.name() + "`";
+        String name = "`" + key.name() + "`";
         String allowed = EXAMPLES.matcher(translate(key.kind().allowed())).replaceAll("");
         List<String> cells = List.of(
-                markRestart(key, names),
+                markRestart(key, name),
                 NAME_FORMAT.matcher(allowed).replaceAll(messages.get("name")),
                 fallback(key),
                 translate(key.words()));

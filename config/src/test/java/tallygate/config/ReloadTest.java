@@ -136,17 +136,17 @@ class ReloadTest {
     void reloadsTheListenerExceptAddressAndResponseDeadline() {
         Reloading.Ready ready = ready(RUNNING, """
             server:
-              callbacks: { bind: "127.0.0.1:2", proxy-protocol: off, limits: { answer-deadline: 4s, idle-timeout: 9s } }
+              callbacks: { bind: "127.0.0.1:2", proxy-protocol: off, limits: { response-deadline: 4s, idle-timeout: 9s } }
             """);
         CallbacksConfig now = ready.running().config().server().callbacks();
         assertThat(now.bind()).hasToString("127.0.0.1:1");
         assertThat(now.proxyProtocol()).isEqualTo(ProxyProtocol.OFF);
         assertThat(now.trustedProxies()).isEmpty();
-        assertThat(now.limits().deadlines().answer()).hasSeconds(3);
+        assertThat(now.limits().deadlines().response()).hasSeconds(3);
         assertThat(now.limits().deadlines().idle()).hasSeconds(9);
         assertThat(ready.plan().restart())
                 .extracting(ReloadPlan.Change::path)
-                .containsExactly("server.callbacks.bind", "server.callbacks.limits.answer-deadline");
+                .containsExactly("server.callbacks.bind", "server.callbacks.limits.response-deadline");
     }
 
     @Test

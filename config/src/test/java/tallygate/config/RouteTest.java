@@ -84,7 +84,7 @@ class RouteTest {
                 "routes.r.deadline (line 1): is not a known key; write retry: { deadline: … } or early: { deadline: …"
                         + " }",
                 LOG + "early: { first: 10m }",
-                "routes.r.early.first (line 1): first (10m) must not be above most (5m)",
+                "routes.r.early.first (line 1): first (10m) must not be above max (5m)",
                 LOG + "biz-types: { refund: {} }",
                 "routes.r.biz-types.refund.retry (line 1): is missing; a biz-type needs retry, early or scan",
                 LOG + "biz-types: { " + "x".repeat(33) + ": { retry: { jitter: 0% } } }",
@@ -162,7 +162,7 @@ class RouteTest {
               jitter: 0s..10s
               on-refused: { fixed: { delay: 1m, retries: 3 } }
               on-unknown: { schedule: [1s, 2s] }
-            early: { first: 1s, most: 2s, deadline: 1h }
+            early: { first: 1s, max: 2s, deadline: 1h }
             biz-types: { refund: { retry: { schedule: [] } } }
             """);
         HttpHandlerConfig http = (HttpHandlerConfig) route.handler();
@@ -191,7 +191,7 @@ class RouteTest {
     }
 
     private static RouteConfig original(String routeKeys, String handlerKeys) {
-        return Yaml.config("server: { callbacks: { limits: { answer-deadline: 8s } } }\nroutes: { r: { " + routeKeys
+        return Yaml.config("server: { callbacks: { limits: { response-deadline: 8s } } }\nroutes: { r: { " + routeKeys
                         + " handler: { " + handlerKeys + " kind: http, url: 'http://shop/', format: original } } }")
                 .routes()
                 .get("r");
@@ -233,7 +233,7 @@ class RouteTest {
                         Duration.ofSeconds(10), OrderConfig.WhenFailed.GO_ON, OrderConfig.By.ORDER, false));
         assertThat(Yaml.problems(route.formatted("{ settle: 3s }")))
                 .containsExactly("routes.r.order.settle (line 1): routes.r.order.settle (3s) must be above"
-                        + " server.callbacks.limits.answer-deadline (3s)");
+                        + " server.callbacks.limits.response-deadline (3s)");
     }
 
     @Test

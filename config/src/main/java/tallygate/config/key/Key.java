@@ -6,10 +6,8 @@ package tallygate.config.key;
  * @param fallback what applies if the key is omitted
  * @param isOfNode whether nodes may differ in it without counting as drift
  * @param words its description
- * @param since the version that introduced it
  */
-public record Key<T>(
-        String name, Kind<T> kind, Fallback fallback, Reload reload, boolean isOfNode, Words words, String since) {
+public record Key<T>(String name, Kind<T> kind, Fallback fallback, Reload reload, boolean isOfNode, Words words) {
     /** What applies if a key is omitted. */
     public sealed interface Fallback {
         /** Omitting the key is an error. */
@@ -38,28 +36,24 @@ public record Key<T>(
 
     /** Creates a required, reloadable key that shares its description with others. */
     public static <T> Key<T> of(String name, Kind<T> kind, Words description) {
-        return new Key<>(name, kind, new Fallback.Required(), Reload.LIVE, false, description, "0.1.0");
+        return new Key<>(name, kind, new Fallback.Required(), Reload.LIVE, false, description);
     }
 
     /** Sets the default, in YAML notation. */
     public Key<T> or(String text) {
-        return new Key<>(name, kind, new Fallback.Value(text), reload, isOfNode, words, since);
+        return new Key<>(name, kind, new Fallback.Value(text), reload, isOfNode, words);
     }
 
     /** Makes the key optional, with a description of what applies without it. */
     public Key<T> orAbsent(Words note) {
-        return new Key<>(name, kind, new Fallback.Absent(note), reload, isOfNode, words, since);
+        return new Key<>(name, kind, new Fallback.Absent(note), reload, isOfNode, words);
     }
 
     public Key<T> atRestart() {
-        return new Key<>(name, kind, fallback, Reload.RESTART, isOfNode, words, since);
+        return new Key<>(name, kind, fallback, Reload.RESTART, isOfNode, words);
     }
 
     public Key<T> ofNode() {
-        return new Key<>(name, kind, fallback, reload, true, words, since);
-    }
-
-    public Key<T> since(String version) {
-        return new Key<>(name, kind, fallback, reload, isOfNode, words, version);
+        return new Key<>(name, kind, fallback, reload, true, words);
     }
 }

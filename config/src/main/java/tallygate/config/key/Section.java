@@ -28,7 +28,7 @@ public final class Section {
     private Section(Group group, String path, Node node, Reading reading) {
         this.group = group;
         this.path = path;
-        this.node = KeyAliases.resolve(group, path, mapping(path, node, reading.problems()), reading.problems());
+        this.node = mapping(path, node, reading.problems());
         this.isUnreadable = !(node instanceof Node.Mapping);
         this.reading = reading;
         this.keys = new KeyReader(group, path, this.node, reading);

@@ -119,7 +119,7 @@ public final class SagaModule {
                 timeouts,
                 runtime.alerts(),
                 runtime.clock(),
-                config.sagas().patrolAt());
+                config.sagas().reportAt());
         SagaWorker started = new SagaWorker(
                 stores.sagas(),
                 currentMaintenance::raise,
@@ -156,7 +156,7 @@ public final class SagaModule {
         }
         SagaMaintenance currentMaintenance = maintenance;
         if (currentMaintenance != null) {
-            currentMaintenance.reminderTimes(config.sagas().patrolAt());
+            currentMaintenance.reminderTimes(config.sagas().reportAt());
         }
     }
 

@@ -64,7 +64,7 @@ class FloodIT {
                                         Sender.SECRET),
                         Map.of(
                                 // The test machine may be slow.
-                                limits + "ANSWER_DEADLINE", "20s",
+                                limits + "RESPONSE_DEADLINE", "20s",
                                 limits + "HEADER_TIMEOUT", "4s",
                                 limits + "BODY_TIMEOUT", "4s",
                                 limits + "WRITE_TIMEOUT", "4s",

@@ -88,7 +88,7 @@ class SecretsIT {
                 - { name: talk, kind: dingtalk, url: "http://127.0.0.1:1/send?access_token=%s", secret: "%s" }
                 - { name: mail, kind: email, url: "smtp://tallygate:%s@127.0.0.1:1", from: a@b.example, to: [c@d.example] }
             privacy: { keys: [{ id: k1, key: "%s" }] }
-            tracing: { endpoint: "%s", authorization: "Bearer %s", one-in: 1 }
+            tracing: { endpoint: "%s", authorization: "Bearer %s", sample-one-in: 1 }
             """.formatted(
                         url,
                         secret("database-password"),

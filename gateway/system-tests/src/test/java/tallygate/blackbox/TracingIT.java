@@ -43,7 +43,7 @@ class TracingIT {
                 retry: { schedule: [100ms, 200ms], jitter: 0%% }
             tracing:
               endpoint: %s
-              one-in: 1
+              sample-one-in: 1
             """.formatted(SECRET, receiver.port(), collector.url());
     }
 

@@ -124,7 +124,7 @@ class DatabaseClockIT {
         return new RunningGateway(
                 folder, """
                     database: { url: "jdbc:mysql://127.0.0.1:%d/tallygate", username: tallygate, password: %s }
-                    work: { lease: 5s, lease-patrol: 500ms, due-scan: 1s, lease-scan: 5s, crashes-max: 20, clock-skew-max: 2h }
+                    work: { lease: 5s, lease-check-interval: 500ms, due-scan: 1s, lease-scan: 5s, crashes-max: 20, clock-skew-max: 2h }
                     endpoints:
                       - { name: shop, provider: stripe, secrets: ["%s"], route: orders }
                     routes:

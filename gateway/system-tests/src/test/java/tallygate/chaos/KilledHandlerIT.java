@@ -67,7 +67,7 @@ class KilledHandlerIT {
         private String configuration() {
             return """
                 database: { url: "jdbc:mysql://127.0.0.1:%1$d/tallygate", username: tallygate, password: %3$s }
-                work: { lease: 10s, lease-patrol: 500ms, due-scan: 1s, lease-scan: 5s }
+                work: { lease: 10s, lease-check-interval: 500ms, due-scan: 1s, lease-scan: 5s }
                 endpoints: [{ name: shop, provider: stripe, secrets: ["%4$s"], route: orders }]
                 routes:
                   orders:

@@ -44,7 +44,7 @@ class KilledIT {
         gateway = new RunningGateway(
                 folder, """
                     database: { url: "jdbc:mysql://127.0.0.1:%d/tallygate", username: tallygate, password: %s }
-                    work: { lease: 5s, lease-patrol: 500ms, due-scan: 1s, crashes-max: 2 }
+                    work: { lease: 5s, lease-check-interval: 500ms, due-scan: 1s, crashes-max: 2 }
                     endpoints:
                       - { name: shop, provider: stripe, secrets: ["%s"], route: orders }
                     routes:

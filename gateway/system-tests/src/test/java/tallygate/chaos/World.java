@@ -89,7 +89,7 @@ final class World implements AutoCloseable {
     String configuration() {
         return """
             database: { url: "jdbc:mysql://127.0.0.1:%d/tallygate", username: tallygate, password: %s, pool-size: 4 }
-            work: { lease: 5s, lease-patrol: 500ms, due-scan: 1s, lease-scan: 5s, crashes-max: 20 }
+            work: { lease: 5s, lease-check-interval: 500ms, due-scan: 1s, lease-scan: 5s, crashes-max: 20 }
             endpoints:
               - { name: shop, provider: stripe, secrets: ["%s"], route: orders }
               - { name: flow, provider: stripe, secrets: ["%s"], route: flow }
@@ -98,12 +98,12 @@ final class World implements AutoCloseable {
                 handler: { kind: http, url: "http://%s:%d/effects", timeout: 1s, connect-timeout: 1s }
                 concurrency: 32
                 poison: 0
-                breaker: { calls: 40, percent: 80, window: 5s, open: 1s, open-most: 2s, probes: 3, ramp: 1s }
+                breaker: { calls: 40, percent: 80, window: 5s, open: 1s, open-max: 2s, probes: 3, ramp: 1s }
                 retry: { exponential: { first: 200ms, factor: 2, cap: 2s, retries: 100 }, jitter: 20%% }
-                early: { first: 200ms, most: 1s, deadline: 1h }
+                early: { first: 200ms, max: 1s, deadline: 1h }
               flow:
                 handler: { kind: saga, saga: flow }
-                breaker: { calls: 40, percent: 80, window: 5s, open: 1s, open-most: 2s, probes: 3, ramp: 1s }
+                breaker: { calls: 40, percent: 80, window: 5s, open: 1s, open-max: 2s, probes: 3, ramp: 1s }
             sagas:
               participants:
                 chain: { url: "http://%s:%d/saga", connect-timeout: 1s }

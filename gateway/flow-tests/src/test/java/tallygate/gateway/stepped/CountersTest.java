@@ -45,7 +45,7 @@ class CountersTest {
               orders:
                 handler: { kind: http, url: "RECEIVER/events" }
                 retry: { schedule: [1s, 1s, 1s], jitter: 0% }
-                early: { first: 1s, most: 1s, deadline: 1h }
+                early: { first: 1s, max: 1s, deadline: 1h }
                 order-wait: 0s
             """);
         gateway.receiver().respond("/events", CountersTest::reply);

@@ -619,7 +619,7 @@ abstract class HandlerDatabaseContract {
     private Reply probe(String sql, String order) {
         var database =
                 new HandlerDatabaseConfig(Optional.of(new Secret(server.url())), Optional.empty(), Optional.empty(), 1);
-        var config = new DatabaseProbeConfig(database, sql, Duration.ofMinutes(1), Duration.ofSeconds(1), 10);
+        var config = new DatabaseProbeConfig(database, sql, Duration.ofMinutes(1), Duration.ofSeconds(1), 10, false);
         try (var probe = new DatabaseProbe("shop", config, System::nanoTime)) {
             return probe.askAbout(List.of(order)).get(order);
         }

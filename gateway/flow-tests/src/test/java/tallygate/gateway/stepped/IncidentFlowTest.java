@@ -25,7 +25,7 @@ class IncidentFlowTest {
         routes:
           orders:
             handler: { kind: http, url: "RECEIVER/orders" }
-            breaker: { calls: 3, open: 30m, open-most: 30m }
+            breaker: { calls: 3, open: 30m, open-max: 30m }
         alerts:
           language: zh
           console-url: https://console.example
@@ -234,7 +234,7 @@ class IncidentFlowTest {
     @Test
     void oneFailingOrderNotifiesOnceAndHidesNoOutage() throws Exception {
         gateway.reload(
-                CONFIG.replace("breaker: { calls: 3, open: 30m, open-most: 30m }", "retry: { schedule: four-days }"));
+                CONFIG.replace("breaker: { calls: 3, open: 30m, open-max: 30m }", "retry: { schedule: four-days }"));
         gateway.receiver()
                 .respond(
                         "/orders",

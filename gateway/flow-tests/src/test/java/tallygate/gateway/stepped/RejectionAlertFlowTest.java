@@ -138,10 +138,9 @@ class RejectionAlertFlowTest {
         assertThat(onCall.first(KIND).path("summary").asText()).contains("NTP").doesNotContain("keys");
     }
 
-    @ParameterizedTest
-    @ValueSource(strings = {"rejected-alert-count", "refused-alert-count"})
-    void anExplicitCountWins(String key) throws Exception {
-        start(CONFIG + "ingest: { " + key + ": 10 }\n");
+    @Test
+    void anExplicitCountWins() throws Exception {
+        start(CONFIG + "ingest: { rejected-alert-count: 10 }\n");
         send(gateway.node(), OTHER_SECRET, 9);
         gateway.advance(ofMinutes(2));
         assertThat(onCall.raised()).isEmpty();

@@ -60,7 +60,7 @@ public record RuntimeContext(
                 random,
                 late,
                 tokens,
-                tracing.map(TracingConfig::oneIn).orElse(1),
+                tracing.map(TracingConfig::sampleOneIn).orElse(1),
                 clientDefaults);
     }
 

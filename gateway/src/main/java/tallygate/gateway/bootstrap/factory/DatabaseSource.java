@@ -90,7 +90,7 @@ public final class DatabaseSource implements AutoCloseable {
                 username,
                 password,
                 new DatabaseSettings.Timeouts(
-                        config.server().callbacks().limits().deadlines().answer(),
+                        config.server().callbacks().limits().deadlines().response(),
                         config.database().connectTimeout(),
                         config.database().statementTimeout()),
                 config.database().poolSize());

@@ -149,13 +149,13 @@ public final class EndpointFactory {
         IngestConfig ingest = config.ingest();
         return RejectionLimits.of(
                 new RejectionLimits.Alarm(
-                        ingest.refusedAlertCount(), ingest.refusedAlertTime(), ingest.isRefusedAlertCountSet()),
-                new RejectionLimits.Rates(ingest.refusedPerSecondOfSource(), ingest.refusedPerSecondOfEndpoint()));
+                        ingest.rejectedAlertCount(), ingest.rejectedAlertTime(), ingest.isRejectedAlertCountSet()),
+                new RejectionLimits.Rates(ingest.rejectedPerSecondPerSource(), ingest.rejectedPerSecondPerEndpoint()));
     }
 
     /** Slightly below the listener's timeout, so that the retry response has the provider's format. */
     private static Duration responseTimeout(GatewayConfig config) {
-        Duration answer = config.server().callbacks().limits().deadlines().answer();
+        Duration answer = config.server().callbacks().limits().deadlines().response();
         return answer.minus(answer.dividedBy(20));
     }
 

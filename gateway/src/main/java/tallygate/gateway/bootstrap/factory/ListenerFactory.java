@@ -57,7 +57,7 @@ public final class ListenerFactory {
                 limits.deadlines().header(),
                 limits.deadlines().body(),
                 limits.deadlines().bodyRateMin().intBytes(),
-                limits.deadlines().answer(),
+                limits.deadlines().response(),
                 limits.deadlines().idle(),
                 limits.deadlines().write(),
                 Deadlines.defaults().linger());

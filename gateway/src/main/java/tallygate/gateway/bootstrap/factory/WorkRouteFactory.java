@@ -2,7 +2,6 @@ package tallygate.gateway.bootstrap.factory;
 
 import java.time.Duration;
 import java.util.HashMap;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -14,7 +13,6 @@ import tallygate.callback.handler.HttpProbe;
 import tallygate.config.Backoff;
 import tallygate.config.CareConfig;
 import tallygate.config.EarlyConfig;
-import tallygate.config.LocalHandlerConfig;
 import tallygate.config.OrderConfig;
 import tallygate.config.ProbeConfig;
 import tallygate.config.RetryConfig;
@@ -22,7 +20,6 @@ import tallygate.config.RouteConfig;
 import tallygate.config.value.Secret;
 import tallygate.gateway.local.DatabaseBalanceProbe;
 import tallygate.gateway.local.DatabaseProbe;
-import tallygate.gateway.local.LocalHandlers;
 import tallygate.gateway.task.LastOutcome;
 import tallygate.gateway.task.work.Ordering;
 import tallygate.gateway.worker.policy.ProbeRule;
@@ -31,12 +28,9 @@ import tallygate.gateway.worker.policy.RouteRules;
 import tallygate.gateway.worker.policy.WaitPolicy;
 import tallygate.gateway.worker.policy.WorkConfig;
 import tallygate.gateway.worker.policy.WorkRoute;
-import tallygate.signature.HashAlgorithm;
 
 /** Builds the worker's routes, with handlers and retry policies, from the configuration. */
 public final class WorkRouteFactory {
-    private static final int VERSION_BYTES = 6;
-
     private WorkRouteFactory() {}
 
     /** @param inProcess makes the handler of a route that runs a saga or the user's own code */
@@ -49,7 +43,7 @@ public final class WorkRouteFactory {
 
     public static WorkConfig.Tuning tuning(tallygate.config.WorkConfig work) {
         return new WorkConfig.Tuning(
-                work.leasePatrol(),
+                work.leaseCheckInterval(),
                 work.dueScan(),
                 work.leaseScan(),
                 WorkConfig.Tuning.STANDARD.probe(),
@@ -74,7 +68,7 @@ public final class WorkRouteFactory {
                                         scan, rules.scan().orElse(route.care().scan())))));
         return new WorkRoute(
                 route.name(),
-                version(route),
+                route.care().version().orElseGet(() -> HandlerVersion.of(route.handler())),
                 handler,
                 policy(
                         route.retry(),
@@ -83,18 +77,6 @@ public final class WorkRouteFactory {
                         roundingStep(scan, route.care().scan())),
                 new WorkRoute.Limits(route.concurrency(), route.waiting(), route.runMax(), route.rate()),
                 rules(route.name(), route.care(), tools).scannedEvery(scan));
-    }
-
-    /**
-     * The configured version, or else a digest of the handler's settings without its credentials, and of local code.
-     */
-    private static String version(RouteConfig route) {
-        String code = route.handler() instanceof LocalHandlerConfig local ? LocalHandlers.codeVersion(local) : "";
-        return route.care().version().orElseGet(() -> digest(route.handler() + code));
-    }
-
-    private static String digest(String text) {
-        return HexFormat.of().formatHex(HashAlgorithm.SHA256.of(text), 0, VERSION_BYTES);
     }
 
     /** A lane is polled as a whole, at the shortest interval of its business types. */
@@ -119,7 +101,7 @@ public final class WorkRouteFactory {
                 retry.jitter(),
                 byOutcome,
                 byBizType,
-                new WaitPolicy(early.first(), early.most(), early.deadline(), retry.retryAfterMax()),
+                new WaitPolicy(early.first(), early.max(), early.deadline(), retry.retryAfterMax()),
                 retry.deadline(),
                 step);
     }
@@ -127,7 +109,7 @@ public final class WorkRouteFactory {
     private static RouteRules rules(String route, CareConfig care, HandlerTools tools) {
         return new RouteRules(
                 care.priority(),
-                care.concurrencyLeast(),
+                care.concurrencyMin(),
                 care.scan(),
                 care.poison(),
                 Optional.of(care.breaker()).filter(breaker -> breaker.calls() > 0),
@@ -147,7 +129,7 @@ public final class WorkRouteFactory {
 
     private static ProbeRule probe(ProbeConfig probe, HandlerTools tools) {
         boolean isReopening = probe.whenMissing() == ProbeConfig.WhenMissing.REOPEN;
-        return new ProbeRule(httpProbe(probe, tools), probe.after(), probe.batch(), probe.asksMost(), isReopening);
+        return new ProbeRule(httpProbe(probe, tools), probe.after(), probe.batch(), probe.queriesMax(), isReopening);
     }
 
     public static HttpProbe httpProbe(ProbeConfig probe, HandlerTools tools) {

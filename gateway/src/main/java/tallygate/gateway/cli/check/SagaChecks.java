@@ -177,7 +177,7 @@ final class SagaChecks {
         List<String> channels = OutputChannels.receiving(config.alerts(), Severity.WARNING);
         Evidence.Letters letters = evidence.letters();
         boolean hasPassed = !channels.isEmpty()
-                && config.sagas().patrolAt().size() >= 2
+                && config.sagas().reportAt().size() >= 2
                 && letters.oldest().compareTo(LETTER_AGE_MAX) <= 0;
         String hours = letters.oldest().toHours() + " h";
         return new Observation(
@@ -185,7 +185,7 @@ final class SagaChecks {
                 BilingualText.of(
                         "checklist.dead-letters.evidence",
                         channels,
-                        config.sagas().patrolAt(),
+                        config.sagas().reportAt(),
                         letters.open(),
                         hours),
                 BilingualText.of("checklist.dead-letters.remedy"));

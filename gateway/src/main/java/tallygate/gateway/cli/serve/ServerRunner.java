@@ -315,7 +315,7 @@ final class ServerRunner {
 
     private static Spans exporter(TracingConfig config, RuntimeContext runtime) {
         var collector = new OtlpSpans.Collector(
-                config.endpoint(), config.authorization().map(Secret::reveal).orElse(""), config.oneIn());
+                config.endpoint(), config.authorization().map(Secret::reveal).orElse(""), config.sampleOneIn());
         return new OtlpSpans(
                 collector,
                 ProcessInfo.nodeName(),

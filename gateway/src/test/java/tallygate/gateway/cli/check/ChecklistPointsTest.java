@@ -237,7 +237,7 @@ public class ChecklistPointsTest {
         letters = new Evidence.Letters(1, Duration.ofHours(25));
         assertThat(open()).containsExactly("saga-dead-letter");
         letters = new Evidence.Letters(0, Duration.ZERO);
-        assertThat(open(YAML.replace("sagas:\n", "sagas:\n  patrol-at: [\"01:00\"]\n")))
+        assertThat(open(YAML.replace("sagas:\n", "sagas:\n  report-at: [\"01:00\"]\n")))
                 .containsExactly("saga-dead-letter");
     }
 

@@ -210,7 +210,8 @@ class TransitionPolicyTest {
     void asksAShopsDatabaseOnlyAboutPayments(String effect, Duration probeAfter, String response) {
         var database = new HandlerDatabaseConfig(
                 Optional.of(new Secret("jdbc:mysql://127.0.0.1:1/shop")), Optional.empty(), Optional.empty(), 1);
-        var config = new DatabaseProbeConfig(database, "SELECT ?", Duration.ofMinutes(10), Duration.ofSeconds(5), 100);
+        var config = new DatabaseProbeConfig(
+                database, "SELECT ?", Duration.ofMinutes(10), Duration.ofSeconds(5), 100, false);
         var rule = new ProbeRule(new DatabaseProbe("orders", config, () -> 0), config.after(), 100, 3, false);
         var route = new WorkRoute(
                 "orders", "", PROBED.handler(), EXACT, PROBED.limits(), WorkerRig.probedBy(RouteRules.DEFAULT, rule));
