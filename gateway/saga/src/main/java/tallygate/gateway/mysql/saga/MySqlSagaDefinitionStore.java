@@ -43,8 +43,8 @@ public final class MySqlSagaDefinitionStore implements SagaDefinitionStore {
 
     private static final String OPEN = """
         SELECT COUNT(*)
-          FROM saga_definition d JOIN saga_instance i ON i.saga_type = d.saga_type AND i.version = d.version
-         WHERE d.saga_type = ? AND d.version = ? AND d.digest <> ? AND i.status IN ({saga.created}, {saga.running}, {saga.compensating}, {saga.compensation_failed})
+          FROM saga_instance
+         WHERE saga_type = ? AND version = ? AND status IN ({saga.created}, {saga.running}, {saga.compensating}, {saga.compensation_failed})
         """;
 
     private static final String ALL = """
@@ -64,23 +64,26 @@ public final class MySqlSagaDefinitionStore implements SagaDefinitionStore {
         byte[] digest = HashAlgorithm.SHA256.of(body);
         return transactor.transaction("save saga definition", session -> {
             session.update(INSERT, definition.name(), definition.version(), digest, body);
-            Optional<String> stored = session.prepare(BODY, definition.name(), definition.version())
-                    .first(row -> row.getString("body"));
-            return stored.equals(Optional.of(body))
+            return !differs(session, definition)
                     || session.update(REPLACE, digest, body, definition.name(), definition.version()) == 1;
         });
     }
 
     @Override
     public long countOpenWithDifferentBody(SagaDefinition definition) {
-        String body = DefinitionText.write(definition);
-        return transactor.read("compare saga definition", session -> {
-            if (session.prepare(TABLE_EXISTS).number() == 0) {
-                return 0L;
-            }
-            return session.prepare(OPEN, definition.name(), definition.version(), HashAlgorithm.SHA256.of(body))
-                    .number();
-        });
+        return transactor.read(
+                "compare saga definition",
+                session -> session.prepare(TABLE_EXISTS).number() == 0 || !differs(session, definition)
+                        ? 0L
+                        : session.prepare(OPEN, definition.name(), definition.version())
+                                .number());
+    }
+
+    /** Whether another definition is stored under this one's name and version. */
+    private static boolean differs(JdbcSession session, SagaDefinition definition) throws SQLException {
+        return session.prepare(BODY, definition.name(), definition.version())
+                .first(row -> !DefinitionText.matches(row.getString("body"), definition))
+                .orElse(false);
     }
 
     /** The definition that sagas of this kind began with. */

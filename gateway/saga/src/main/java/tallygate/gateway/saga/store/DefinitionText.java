@@ -9,7 +9,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.TreeMap;
-import java.util.regex.Pattern;
 import tallygate.callback.provider.read.JsonReader;
 import tallygate.callback.provider.read.JsonValue;
 import tallygate.callback.provider.read.JsonWriter;
@@ -21,47 +20,9 @@ import tallygate.gateway.saga.TimeoutRule;
 
 /** Serialises a saga definition as JSON for running sagas. Contains participant names, never their secrets. */
 public final class DefinitionText {
-    /** The names that versions before 0.7.0 can read. */
-    private static final Pattern OLDER_NAME = Pattern.compile("[a-z0-9][a-z0-9_-]{0,63}");
-
     private DefinitionText() {}
 
     public static String write(SagaDefinition definition) {
-        boolean suitsOlderNodes = OLDER_NAME.matcher(definition.name()).matches()
-                && definition.steps().stream()
-                        .allMatch(step -> !step.awaitsPayment()
-                                && OLDER_NAME.matcher(step.name()).matches());
-        SequencedMap<String, JsonValue> all = fields(suitsOlderNodes ? definition : placeholder(definition));
-        if (!suitsOlderNodes) {
-            all.put("definition", new JsonValue.Fields(fields(definition)));
-        }
-        return JsonWriter.write(new JsonValue.Fields(all));
-    }
-
-    /**
-     * What an older node reads instead. It fails to start on a definition that it cannot read, but it never starts one
-     * of another name, and never claims one whose participant it lacks.
-     */
-    private static SagaDefinition placeholder(SagaDefinition definition) {
-        var operations = new Step.Operations("(needs 0.7.0)", "none", Optional.empty(), Optional.empty());
-        return new SagaDefinition(
-                "needs-a-newer-node",
-                definition.version(),
-                definition.timeLimit(),
-                definition.lock(),
-                definition.steps().stream()
-                        .map(step -> new Step(
-                                step.seq(),
-                                "step-" + step.seq(),
-                                step.seq(),
-                                step.seq() == 1,
-                                operations,
-                                step.rules(),
-                                Step.Mapping.WHOLE))
-                        .toList());
-    }
-
-    private static SequencedMap<String, JsonValue> fields(SagaDefinition definition) {
         SequencedMap<String, JsonValue> all = new LinkedHashMap<>();
         all.put("name", text(definition.name()));
         all.put("version", number(definition.version()));
@@ -71,7 +32,7 @@ public final class DefinitionText {
                 "steps",
                 new JsonValue.Items(
                         definition.steps().stream().map(DefinitionText::step).toList()));
-        return all;
+        return JsonWriter.write(new JsonValue.Fields(all));
     }
 
     private static JsonValue step(Step step) {
@@ -115,10 +76,20 @@ public final class DefinitionText {
         return new JsonValue.Numeral(Integer.toString(value));
     }
 
+    /** Whether a stored text means this definition, in whichever form it was stored. */
+    public static boolean matches(String json, SagaDefinition definition) {
+        try {
+            return write(read(json)).equals(write(definition));
+        } catch (IllegalArgumentException _) {
+            return false;
+        }
+    }
+
     /** @throws IllegalArgumentException when the text is not a definition */
     public static SagaDefinition read(String json) {
         try {
             JsonValue stored = JsonReader.read(json);
+            // Up to 0.12.0, some definitions were stored inside a placeholder.
             JsonValue all = stored.members().getOrDefault("definition", stored);
             List<Step> steps = new ArrayList<>();
             for (JsonValue step :

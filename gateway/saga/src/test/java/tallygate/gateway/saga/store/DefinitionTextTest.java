@@ -2,17 +2,26 @@ package tallygate.gateway.saga.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
-import tallygate.config.source.Paths;
-import tallygate.gateway.json.PlainJson;
 import tallygate.gateway.saga.SagaDefinition;
 import tallygate.gateway.saga.Step;
 
 class DefinitionTextTest {
+    /** As version 0.12.0 wrote it. */
+    private static final String STORED = """
+        {"name":"needs-a-newer-node","version":1,"timeLimit":"PT1H","lock":"WAIT","steps":[{"name":"step-1","stage":1,\
+        "pivot":true,"participant":"(needs 0.7.0)","action":"none","forward":["PT2S","PT5S","PT15S"],\
+        "backward":["PT2S","PT5S","PT15S"],"timeout":"PT5S","floor":"PT0.5S","ceiling":"PT20S","factor":"4.0",\
+        "input":{},"output":{}}],"definition":{"name":"checkout","version":1,"timeLimit":"PT1H","lock":"WAIT",\
+        "steps":[{"name":"pay","stage":1,"pivot":false,"participant":"(gateway)","action":"await-payment",\
+        "forward":["PT2S","PT5S","PT15S"],"backward":["PT2S","PT5S","PT15S"],"timeout":"PT5S","floor":"PT0.5S",\
+        "ceiling":"PT20S","factor":"4.0","input":{"amount":"/payload/total","currency":"CNY"},"output":{},\
+        "paymentWait":"PT30M"}]}}\
+        """;
+
     private static SagaDefinition saga(String name, Step step) {
         return new SagaDefinition(name, 1, Duration.ofHours(1), SagaDefinition.Lock.WAIT, List.of(step));
     }
@@ -28,29 +37,29 @@ class DefinitionTextTest {
                 Step.Mapping.WHOLE);
     }
 
-    /** Version 0.6.0 ignores the member {@code definition}, and refuses other names than these. */
     @Test
-    void anOlderNodeReadsANewerDefinitionAsOneThatItCannotStartOrClaim() throws Exception {
-        for (SagaDefinition newer : List.of(
-                saga("orderCreate", call("ship")),
-                saga("order", call("ship.Goods")),
-                saga("checkout", Step.awaitingPayment(1, "pay", 1, Duration.ofMinutes(30), "/payload/total", "CNY")))) {
-            String stored = DefinitionText.write(newer);
-            SagaDefinition asOlder = DefinitionText.read(((ObjectNode) PlainJson.MAPPER.readTree(stored))
-                    .without("definition")
-                    .toString());
+    void aDefinitionThatWasStoredInsideAPlaceholderIsUnchanged() {
+        SagaDefinition checkout = checkout(Duration.ofMinutes(30));
 
-            assertThat(DefinitionText.read(stored)).isEqualTo(newer);
-            assertThat(List.of(asOlder.name(), asOlder.step(1).name()))
-                    .allMatch(name -> name.matches("[a-z0-9][a-z0-9_-]{0,63}"));
-            assertThat(asOlder.name()).isNotEqualTo(newer.name());
-            assertThat(asOlder.step(1).operations().participant()).doesNotMatch(Paths.NAME);
+        assertThat(DefinitionText.read(STORED)).isEqualTo(checkout);
+        assertThat(DefinitionText.matches(STORED, checkout)).isTrue();
+        assertThat(DefinitionText.matches(STORED, checkout(Duration.ofMinutes(31))))
+                .isFalse();
+        assertThat(DefinitionText.matches("{}", checkout)).isFalse();
+    }
+
+    @Test
+    void aDefinitionIsWrittenPlainly() {
+        for (SagaDefinition definition :
+                List.of(saga("orderCreate", call("ship.Goods")), checkout(Duration.ofMinutes(30)))) {
+            String stored = DefinitionText.write(definition);
+
+            assertThat(stored).startsWith("{\"name\":\"" + definition.name());
+            assertThat(DefinitionText.read(stored)).isEqualTo(definition);
         }
     }
 
-    /** Another text would count as a changed version, and be refused while sagas of that version are open. */
-    @Test
-    void anOlderDefinitionGetsNoNewMember() {
-        assertThat(DefinitionText.write(saga("order", call("ship")))).doesNotContain("definition", "paymentWait");
+    private static SagaDefinition checkout(Duration within) {
+        return saga("checkout", Step.awaitingPayment(1, "pay", 1, within, "/payload/total", "CNY"));
     }
 }
