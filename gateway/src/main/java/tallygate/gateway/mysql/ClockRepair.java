@@ -38,7 +38,6 @@ public final class ClockRepair {
                     isBeyond("lease_until", Duration.ofSeconds(30))),
             endIfBeyond("node_run", "seen_at", Duration.ZERO),
             endIfBeyond("alert_open", "seen_at", Duration.ZERO),
-            endIfBeyond("alert_told", "told_at", Duration.ZERO),
             endIfBeyond("bulk_job", "lease_until", Duration.ofSeconds(30)).where("status = {job.runs}"),
             // A duty without an owner holds the time of its last run, which must not be repeated.
             endIfBeyond("duty", "lease_until", Duration.ofSeconds(90)).where("lease_owner <> 0"),

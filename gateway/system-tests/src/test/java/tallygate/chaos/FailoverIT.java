@@ -127,7 +127,7 @@ class FailoverIT {
     private static boolean hasBeaten(MariaDb server) throws Exception {
         try (Connection connection = server.root();
                 Statement statement = connection.createStatement();
-                ResultSet row = statement.executeQuery("SELECT SUM(heartbeat_at > started_at) FROM node")) {
+                ResultSet row = statement.executeQuery("SELECT SUM(heartbeat_at > joined_at) FROM node")) {
             return row.next() && row.getInt(1) > 0;
         }
     }

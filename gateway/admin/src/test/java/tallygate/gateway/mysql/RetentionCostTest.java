@@ -223,7 +223,6 @@ class RetentionCostTest {
                         + " SELECT id, '', '', '', '', 'buyer', next_retry_time",
                 "task_probe (task_id, route, cause, due_at) SELECT id, '', 0, created_at",
                 "callback_copy (task_id, copies, first_seen, last_seen) SELECT id, 1, created_at, created_at",
-                "payment_reference (task_id, reference) SELECT id, id",
                 "payment_customer (task_id, digest, hash_key) SELECT id, id, 0",
                 "batch_delivery (batch_id, route, task_id) SELECT id, '', id",
                 "batch_request (batch_id, first_task_id, last_task_id, request, payload_key) SELECT id, id, id,"

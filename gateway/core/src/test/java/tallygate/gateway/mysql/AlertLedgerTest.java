@@ -26,6 +26,9 @@ import tallygate.gateway.alert.AlertMessage;
 import tallygate.gateway.alert.LoggedAlerts;
 import tallygate.gateway.alert.TrackedIncident;
 import tallygate.gateway.mysql.core.CoreStores;
+import tallygate.gateway.mysql.jdbc.Params;
+import tallygate.gateway.mysql.schema.OldSchema;
+import tallygate.gateway.mysql.schema.OlderNodes;
 import tallygate.gateway.stepped.SteppedClock;
 
 /** Nodes that share an alert notify once, even if the notifying node crashes. */
@@ -323,34 +326,42 @@ class AlertLedgerTest {
     }
 
     @Test
-    void whatAnOlderLeaderHasSentIsNotSentAgainAndIsResolvedAtTheIncidentsEnd() throws Exception {
-        rig.execute("""
-            INSERT INTO alert_told (channel, kind, subject, severity, summary, incident)
-            VALUES ('ops', 'route-failing', 'orders', 'CRITICAL', 'Fails.', 'route-failing at shop:443'),
-                   ('ops', 'key-ends', 'gone', 'WARNING', 'Ends.', '')
-            """);
-        one.alerts.raise(new Alert(AlertKind.ROUTE_FAILING, "refunds", Alert.Severity.CRITICAL, "Fails.", Map.of()));
-        pass(10, one, two);
-        assertThat(told()).containsExactly("resolved gone");
+    @Tag("mysql-ci")
+    void anAlertFromBeforeThereWereIncidentsIsNotSentAgainAndIsResolvedAtItsEnd() throws Exception {
+        var old = new OldSchema(rig.database(), 64);
+        old.execute("""
+            INSERT INTO alert_told (channel, kind, subject, severity, summary, told_at)
+            VALUES ('ops', 'route-failing', 'orders', 'CRITICAL', 'Fails.', '%1$s'),
+                   ('mail', 'route-failing', 'orders', 'CRITICAL', 'Fails.', '%1$s'),
+                   ('ops', 'key-ends', 'the "old" 密钥', 'WARNING', 'Ends.', '%1$s')
+            """.formatted(Params.text(clock.instant())));
+        old.migrate(OlderNodes.REFUSE_IF_ALIVE);
 
-        one.alerts.resolve(AlertKind.ROUTE_FAILING, "refunds");
+        one.alerts.raise(new Alert(AlertKind.ROUTE_FAILING, "orders", Alert.Severity.CRITICAL, "Fails.", Map.of()));
+        pass(10, one, two);
+        assertThat(told()).containsExactly("resolved the \"old\" 密钥");
+        assertThat(sent).hasSize(1);
+
+        one.alerts.resolve(AlertKind.ROUTE_FAILING, "orders");
         pass(6, one, two);
-        assertThat(told()).containsExactly("resolved gone", "resolved orders");
-        assertThat(rig.number("SELECT COUNT(*) FROM alert_told")).isZero();
+        assertThat(told()).containsExactly("resolved the \"old\" 密钥", "resolved orders");
+        assertThat(stored(one))
+                .singleElement()
+                .satisfies(incident -> assertThat(incident.sentAt()).containsOnlyKeys("mail", "ops"));
     }
 
     @Test
-    void whatAnOlderLeaderHasResolvedIsNotResolvedAgain() throws Exception {
-        one.alerts.raise(new Alert(AlertKind.ROUTE_FAILING, "orders", Alert.Severity.CRITICAL, "Fails.", Map.of()));
-        pass(2, one);
-        assertThat(rig.number("SELECT COUNT(*) FROM alert_told WHERE incident = 'route-failing at shop:443'"))
-                .isOne();
+    @Tag("mysql-ci")
+    void aSentAlertThatHasAnIncidentGetsNoSecondOne() throws Exception {
+        var old = new OldSchema(rig.database(), 72);
+        one.alerts.raise(backlog("the \"new\" 订单"));
+        pass(1, one);
+        old.execute("INSERT INTO alert_told (channel, kind, subject, severity, summary)"
+                + " VALUES ('ops', 'backlog-age', 'the \"new\" 订单', 'CRITICAL', 'A task waits.')");
 
-        one.alerts.resolve(AlertKind.ROUTE_FAILING, "orders");
-        rig.execute("DELETE FROM alert_told");
-        pass(10, one);
+        old.migrate(OlderNodes.REFUSE_IF_ALIVE);
 
-        assertThat(told()).containsExactly("orders");
+        assertThat(old.column("SELECT kind FROM incident")).containsExactly("not-delivered");
     }
 
     @Test

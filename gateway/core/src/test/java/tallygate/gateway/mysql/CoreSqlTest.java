@@ -20,7 +20,7 @@ import tallygate.project.Repository;
 class CoreSqlTest {
     /** Every other table belongs to a later module. */
     private static final Set<String> CORE_TABLES = Set.of("""
-        alert_ended alert_open alert_teller alert_told async_task async_task_view audit_head audit_log balance_probe batch_request
+        alert_open alert_teller async_task async_task_view audit_head audit_log balance_probe batch_request
         callback_conflict callback_copy duty endpoint_hour handler_pause history_writer incident lane live_account
         missed_webhook node node_run payload_key public_url
         rejected_callback rejected_tally result_key route_hour tallygate_migration tallygate_schema task_attempt task_probe

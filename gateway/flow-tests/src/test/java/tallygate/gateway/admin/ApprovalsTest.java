@@ -47,7 +47,6 @@ class ApprovalsTest {
                 "audit_log",
                 "approval",
                 "saga_instance",
-                "saga_approval",
                 "payload_draft",
                 "payload_history",
                 "callback_conflict",
@@ -137,6 +136,8 @@ class ApprovalsTest {
         rig.change(
                 "INSERT INTO saga_instance (saga_id, saga_type, version, biz_id, status, current_step, payload) VALUES"
                         + " ('sg2', 'order', 1, 'A-8', 5, 1, '{}')");
+        rig.change(Repository.text(Path.of("gateway/platform/src/main/resources/db/migration/V7__saga.sql"))
+                .replaceFirst("(?s).*(CREATE TABLE saga_approval [^;]+);.*", "$1"));
         rig.change(
                 "INSERT INTO saga_approval (saga_id, outcome, asked_by, reason) VALUES ('sg2', 4, 'lin', 'refunded')");
         String migration =
@@ -144,6 +145,7 @@ class ApprovalsTest {
         String conversion = migration.substring(migration.indexOf("INSERT"), migration.lastIndexOf(';'));
         rig.change(conversion);
         rig.change(conversion);
+        rig.change("DROP TABLE saga_approval");
 
         assertThat(approvals.list(10)).hasSize(1);
         long request = approvals

@@ -270,27 +270,6 @@ class CorrectionFlowTest {
     }
 
     @Test
-    void aCorrectionIsRefusedWhileANodeWithoutTheLedgerRuns() throws Exception {
-        start("effects: once");
-        shop.checkout("A", 4500);
-        gateway.execute("""
-            INSERT INTO node (node, incarnation, name, version, config_digest, id_floor_millis, started_at, heartbeat_at, lease_until)
-            VALUES (77, 1, 'old', '0.2.0', '', 0, UTC_TIMESTAMP(3), UTC_TIMESTAMP(3), UTC_TIMESTAMP(3) + INTERVAL 1 HOUR)
-            """);
-        String task = shop.task("intent_A");
-        for (String action : List.of(
-                "void " + task,
-                "assign " + task + " B",
-                "rebuild shop:pi_A",
-                "adjust --endpoint shop --order A --kind refunded --amount 1 --currency EUR")) {
-            assertThat(gateway.command(("ledger " + action + " --reason wrong").split(" "))
-                            .err())
-                    .contains("finish the upgrade first");
-        }
-        assertThat(gateway.number("SELECT COUNT(*) FROM approval")).isZero();
-    }
-
-    @Test
     void theExportFindsALateCorrectionOfAnOldPayment() throws Exception {
         start("effects: once");
         shop.checkout("A", 4500);

@@ -85,7 +85,9 @@ final class KindReader implements AutoCloseable {
     }
 
     void read(Alert alert) {
-        rig.stores().alertLedger(NODE).exchange(List.of(new AlertLedger.Aged(alert, Duration.ZERO)), List.of());
+        rig.stores()
+                .alertLedger(NODE)
+                .exchange(List.of(new AlertLedger.Aged(alert, Duration.ZERO)), List.of(), _ -> false);
         assertThat(api("/api/v1/alerts")).contains("\"kind\":\"" + alert.kind() + "\"");
         for (Language language : Language.values()) {
             choose(language);

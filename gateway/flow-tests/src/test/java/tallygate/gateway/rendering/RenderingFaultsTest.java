@@ -38,7 +38,9 @@ class RenderingFaultsTest {
     private void raise(String dueFor) {
         var alert =
                 new Alert(AlertKind.BACKLOG_AGE, "orders", Alert.Severity.CRITICAL, "Late.", Map.of("due_for", dueFor));
-        rig.stores().alertLedger(1).exchange(List.of(new AlertLedger.Aged(alert, Duration.ZERO)), List.of());
+        rig.stores()
+                .alertLedger(1)
+                .exchange(List.of(new AlertLedger.Aged(alert, Duration.ZERO)), List.of(), _ -> false);
     }
 
     private String page(String path) {

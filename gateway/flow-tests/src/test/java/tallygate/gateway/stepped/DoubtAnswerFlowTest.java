@@ -100,23 +100,11 @@ class DoubtAnswerFlowTest {
     }
 
     @Test
-    void aFailureIsRefusedWhileAnOlderNodeRuns() throws Exception {
+    void aRouteListsTheVerdictOfEachResponse() throws Exception {
         start(ROUTE);
         pay(GOOD, "A");
         pay(BAD, "B");
-        gateway.execute("""
-            INSERT INTO node (node, incarnation, ledger_incarnation, hours_incarnation, name, version, config_digest, started_at,
-                              heartbeat_at, lease_until)
-            VALUES (9, 1, 1, 1, 'old', '0.11.0', '', UTC_TIMESTAMP(3), UTC_TIMESTAMP(3), UTC_TIMESTAMP(3) + INTERVAL 30 SECOND)
-            """);
 
-        assertThat(List.of("failure", "first-failure"))
-                .allSatisfy(
-                        answer -> assertThat(gateway.command("reconcile", "answer", id(), answer, "--reason", "broken")
-                                        .err())
-                                .contains("before 0.12.0"));
-
-        gateway.advance(Duration.ofMinutes(1));
         answer("failure");
         assertThat(gateway.get("/api/v1/lanes/orders/responses").json().findValuesAsText("verdict"))
                 .containsExactly("success", "failure");

@@ -238,41 +238,6 @@ class LargeLedgerTest {
     }
 
     @Test
-    void noOutdatedSumIsLeftForARollback() throws Exception {
-        gateway.execute("UPDATE ledger_hour SET sums = 'false shop EUR paid 1 1000'");
-        assertTotalsMatchEntries(Instant.EPOCH, gateway.now());
-
-        long now = gateway.now().getEpochSecond();
-        gateway.stripe("shop", gateway.payment("Rollback-B", 45).replace(":" + now, ":" + (now - 28 * 3600)));
-        gateway.runUntilIdle();
-        summarise();
-
-        assertThat(gateway.number("SELECT hour_number FROM ledger_hour WHERE sums IS NULL"))
-                .isEqualTo(now / 3600 - 28);
-    }
-
-    @Test
-    void entriesThatAnOlderVersionAddsCountWhileItRunsAndAfterwards() throws Exception {
-        gateway.execute("""
-            INSERT INTO node (node, incarnation, ledger_incarnation, name, version, config_digest, started_at, heartbeat_at, lease_until)
-            VALUES (900, 1, 1, 'old', '0.3.0', '', UTC_TIMESTAMP(), UTC_TIMESTAMP(), UTC_TIMESTAMP() + INTERVAL 1 MINUTE)
-            """);
-        gateway.execute("""
-            INSERT INTO ledger_entry (occurred_at, effect_key, account, provider, kind, delta_minor, currency, order_id, payment_id,
-                                      task_id, is_test, is_unverified, entered_at)
-            VALUES (UTC_TIMESTAMP() - INTERVAL 20 HOUR, 'shop:paid:old', 'shop', 'stripe', 'paid', 5, 'EUR', 'By-Old', 'old', 0, 0, 0, UTC_TIMESTAMP())
-            """);
-        assertTotalsMatchEntries(Instant.EPOCH, gateway.now());
-        assertThat(all("y-old", 50)).containsExactly("By-Old");
-
-        gateway.execute("UPDATE node SET lease_until = UTC_TIMESTAMP() - INTERVAL 1 SECOND WHERE node = 900");
-        summarise();
-
-        assertTotalsMatchEntries(Instant.EPOCH, gateway.now());
-        assertThat(all("y-old", 50)).containsExactly("By-Old");
-    }
-
-    @Test
     void aRebuildThatRemovesASurplusRowCorrectsTheTotals() throws Exception {
         long now = gateway.now().getEpochSecond();
         gateway.stripe("shop", gateway.payment("Twice-A", 44).replace(":" + now, ":" + (now - 25 * 3600)));

@@ -15,15 +15,6 @@ public record Gap(Fact fact, Cause cause) {
         /** The event states a total that the payment's movements do not reach. */
         SHORT_OF_TOTAL,
         /** The provider has voided a refund that is still booked. */
-        VOIDED_REFUND;
-
-        /** The nearest cause that version 0.5.0 can read. */
-        public Cause general() {
-            return switch (this) {
-                case FIRST_TOTAL, SHORT_OF_TOTAL -> MONEY_OUT;
-                case VOIDED_REFUND -> MONEY_IN;
-                default -> this;
-            };
-        }
+        VOIDED_REFUND
     }
 }

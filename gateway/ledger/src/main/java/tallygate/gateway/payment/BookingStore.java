@@ -6,9 +6,8 @@ import java.util.stream.Stream;
 import tallygate.gateway.task.TaskId;
 
 /**
- * Books tasks into the ledger. Booking a task again changes nothing, so any call may be repeated on any node. Nothing
- * is booked while a node of a version without the ledger runs. Every method may throw
- * {@link tallygate.gateway.runtime.StoreException}.
+ * Books tasks into the ledger. Booking a task again changes nothing, so any call may be repeated on any node. Every
+ * method may throw {@link tallygate.gateway.runtime.StoreException}.
  */
 public interface BookingStore {
     /** What a booking has committed. */

@@ -5,6 +5,7 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /**
  * Alert state shared between nodes, so that only one sends notifications. Calls may block, but do not throw on store
@@ -23,9 +24,6 @@ public interface AlertLedger {
         }
     }
 
-    /** An alert that was sent to a channel, and is not resolved. */
-    record Sent(String channel, Aged alert) {}
-
     /**
      * The cluster's alert state.
      *
@@ -36,27 +34,16 @@ public interface AlertLedger {
      * @param incidents the open ones and those that ended within {@link Incidents#REMEMBERED}, oldest first
      */
     record ClusterState(
-            boolean isLeader,
-            Instant now,
-            List<Aged> active,
-            List<Aged> orphans,
-            List<Sent> sent,
-            List<TrackedIncident> incidents) {}
+            boolean isLeader, Instant now, List<Aged> active, List<Aged> orphans, List<TrackedIncident> incidents) {}
 
     /**
      * Publishes this node's active alerts and reads the cluster's.
      *
      * @param endedOrphans to be deleted first
+     * @param isSent such an orphan passes its start on to the same alert of a live node
      * @return empty if the store is down; each node then sends its own, since duplicates are better than silence
      */
-    Optional<ClusterState> exchange(List<Aged> own, List<Alert> endedOrphans);
-
-    /**
-     * Records what was sent to a channel.
-     *
-     * @return false if the write failed and must be retried
-     */
-    boolean recordSent(String channel, List<Alert> raised, List<Alert> ended);
+    Optional<ClusterState> exchange(List<Aged> own, List<Alert> endedOrphans, Predicate<Alert> isSent);
 
     /** Stores incidents and deletes others. Returns false if the write failed. */
     boolean save(List<TrackedIncident> changed, List<TrackedIncident> dropped);

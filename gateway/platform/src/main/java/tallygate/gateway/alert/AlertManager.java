@@ -22,7 +22,6 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tallygate.gateway.alert.AlertLedger.Aged;
-import tallygate.gateway.alert.ChannelNotifier.SentBatch;
 
 /**
  * Tracks active alerts, and sends each channel their incidents: grouped, rate-limited, and with reminders and resolutions. Failed
@@ -242,7 +241,7 @@ public final class AlertManager implements Alerts {
                     .toList();
         }
         Optional<ClusterAlertCoordinator> cluster = shared;
-        boolean hasExchanged = cluster.isPresent() && cluster.get().exchange(own);
+        cluster.ifPresent(found -> found.exchange(own));
         Instant now = cluster.flatMap(ClusterAlertCoordinator::now).orElseGet(clock::instant);
         boolean isComplete = cluster.map(ClusterAlertCoordinator::isComplete).orElse(true);
         List<TrackedIncident> all = incidents.all();
@@ -262,17 +261,13 @@ public final class AlertManager implements Alerts {
         boolean isSender = cluster.map(ClusterAlertCoordinator::isSender).orElse(true);
         for (ChannelNotifier notifier : notifiers) {
             String channel = notifier.channel().name();
-            if (hasExchanged) {
-                incidents.adopt(channel, withReceivers(cluster.orElseThrow().sentTo(channel)), now);
-            }
             if (isSender) {
                 all.stream()
                         .filter(one ->
                                 one.endedAt().isEmpty() || one.toldTo(channel).isPresent())
                         .forEach(changed::add);
-                SentBatch batch = notifier.round(all, isComplete, now, nanos.getAsLong());
-                cluster.filter(_ -> batch.isSent()).ifPresent(found -> {
-                    found.recordSent(channel, batch);
+                boolean hasSent = notifier.round(all, isComplete, now, nanos.getAsLong());
+                cluster.filter(_ -> hasSent).ifPresent(found -> {
                     found.keep(List.copyOf(changed));
                     found.save();
                 });
@@ -285,12 +280,6 @@ public final class AlertManager implements Alerts {
         cluster.filter(_ -> isSender).ifPresent(found -> found.keep(List.copyOf(changed)));
         allSentNanos =
                 all.stream().anyMatch(this::isUnsent) ? OptionalLong.empty() : OptionalLong.of(nanos.getAsLong());
-    }
-
-    private List<Aged> withReceivers(List<Aged> alerts) {
-        return alerts.stream()
-                .map(aged -> new Aged(withReceiver(aged.alert()), aged.age()))
-                .toList();
     }
 
     private Stream<Aged> partsOf(Aged whole, Instant now) {

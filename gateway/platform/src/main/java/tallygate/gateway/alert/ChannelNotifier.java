@@ -42,11 +42,6 @@ final class ChannelNotifier {
     private boolean hasDelivered;
     private long retryNanos;
 
-    /** What one round sent. */
-    record SentBatch(boolean isSent, List<Alert> raised, List<Alert> ended) {
-        static final SentBatch NOTHING = new SentBatch(false, List.of(), List.of());
-    }
-
     /** @param asEnded gives the form in which an alert is sent as resolved */
     ChannelNotifier(
             AlertChannel channel, AlertIntervals intervals, UnaryOperator<Alert> asEnded, MeterRegistry meters) {
@@ -70,11 +65,11 @@ final class ChannelNotifier {
     }
 
     /**
-     * Sends what is due, and returns it.
+     * Sends what is due, and returns whether a message went out.
      *
      * @param mayResolve false while another node may know better
      */
-    SentBatch round(List<TrackedIncident> all, boolean mayResolve, Instant now, long nowNanos)
+    boolean round(List<TrackedIncident> all, boolean mayResolve, Instant now, long nowNanos)
             throws InterruptedException {
         Map<TrackedIncident, List<Alert>> ending = new LinkedHashMap<>();
         all.stream().filter(_ -> mayResolve).forEach(incident -> ending.put(incident, resolvable(incident, nowNanos)));
@@ -83,7 +78,7 @@ final class ChannelNotifier {
         if ((due.isEmpty() && ending.isEmpty())
                 || (failures > 0 && nowNanos - retryNanos < 0)
                 || sentInLastHour(nowNanos) >= intervals.messagesPerHour()) {
-            return SentBatch.NOTHING;
+            return false;
         }
         List<Incident> raised = due.stream()
                 .map(incident -> incident.messageFor(channel.name()))
@@ -96,7 +91,7 @@ final class ChannelNotifier {
                 Math.max(0, raised.size() - max) + Math.max(0, endings.size() - max));
         if (channel.trySend(message) instanceof AlertChannel.SendResult.Failed(String why)) {
             failed(why, nowNanos);
-            return SentBatch.NOTHING;
+            return false;
         }
         failures = 0;
         hasDelivered = true;
@@ -106,10 +101,7 @@ final class ChannelNotifier {
         for (int i = 0; i < due.size(); i++) {
             due.get(i).recordSent(channel.name(), raised.get(i).lead(), now);
         }
-        return new SentBatch(
-                true,
-                raised.stream().map(Incident::lead).toList(),
-                endings.stream().flatMap(one -> one.resolved().stream()).toList());
+        return true;
     }
 
     /** The sent alerts of an incident that has ended, or the ended ones of an incident that is no longer critical. */

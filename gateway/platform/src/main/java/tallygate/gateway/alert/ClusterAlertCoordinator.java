@@ -2,7 +2,6 @@ package tallygate.gateway.alert;
 
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -11,10 +10,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.LongSupplier;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
 import tallygate.gateway.alert.AlertLedger.Aged;
-import tallygate.gateway.alert.ChannelNotifier.SentBatch;
 
 /**
  * Lets a cluster send each notification once. In each {@link #exchange}, a node saves what it has sent, publishes its own
@@ -27,9 +24,6 @@ final class ClusterAlertCoordinator {
     /** Longer than the leader's lease, so that a node with an alert takes the lead from one without. */
     private static final long QUIET_INTERVAL_NANOS = Duration.ofMinutes(1).toNanos();
 
-    /** Bounds the unsaved records. Losing one only repeats a notification. */
-    private static final int MAX_UNSAVED_BATCHES = 1_000;
-
     /** After a start or a database outage, the time that nodes get to raise their alerts again. */
     private static final long SETTLE_NANOS = Duration.ofMinutes(1).toNanos();
 
@@ -37,7 +31,6 @@ final class ClusterAlertCoordinator {
     private final LongSupplier nanos;
     private final Incidents incidents;
     private final OrphanedAlerts orphans = new OrphanedAlerts();
-    private final List<UnsavedBatch> unsavedBatches = new ArrayList<>();
     private final Set<TrackedIncident> unsavedIncidents = new HashSet<>();
     private List<TrackedIncident> duplicates = List.of();
     private volatile List<Alert> sentAlerts = List.of();
@@ -50,8 +43,6 @@ final class ClusterAlertCoordinator {
     private long exchangedNanos;
     private long triedNanos;
     private boolean hasTried;
-
-    private record UnsavedBatch(String channel, SentBatch batch) {}
 
     ClusterAlertCoordinator(AlertLedger ledger, LongSupplier nanos, Incidents incidents) {
         this.incidents = incidents;
@@ -69,15 +60,11 @@ final class ClusterAlertCoordinator {
         return exchangedAt.map(at -> at.plusNanos(nanos.getAsLong() - exchangedNanos));
     }
 
-    /** Publishes this node's alerts and takes over the cluster's incidents, if that is due. Returns whether it did. */
-    boolean exchange(List<Aged> own) {
+    /** Publishes this node's alerts and takes over the cluster's incidents, if that is due. */
+    void exchange(List<Aged> own) {
         long now = nanos.getAsLong();
         if (!hasTried) {
             // What was sent before the database was first available must be resolved later, too.
-            for (TrackedIncident incident : incidents.all()) {
-                incident.told.forEach(
-                        (channel, told) -> recordSent(channel, new SentBatch(true, told.unresolved(), List.of())));
-            }
             incidents.all().stream()
                     .filter(incident -> incident.announcedAt != null)
                     .forEach(unsavedIncidents::add);
@@ -86,30 +73,26 @@ final class ClusterAlertCoordinator {
             settlingSinceNanos = now;
         }
         if (hasTried && now - triedNanos < (isQuiet(own) ? QUIET_INTERVAL_NANOS : EXCHANGE_INTERVAL_NANOS)) {
-            return false;
+            return;
         }
         hasTried = true;
         triedNanos = now;
-        cluster = save() ? ledger.exchange(own.stream().map(this::marked).toList(), endedOrphans) : Optional.empty();
+        cluster = save()
+                ? ledger.exchange(own.stream().map(this::marked).toList(), endedOrphans, incidents::isSent)
+                : Optional.empty();
         endedOrphans = List.of();
         cluster.ifPresent(found -> {
             exchangedAt = Optional.of(found.now());
             exchangedNanos = nanos.getAsLong();
             duplicates = incidents.replaceAll(found.incidents());
-            Predicate<Alert> isSent = alert -> incidents.isSent(alert)
-                    || found.sent().stream()
-                            .anyMatch(sent -> sent.alert().alert().key().equals(alert.key()));
-            endedOrphans = orphans.ended(found, isSent, now);
+            endedOrphans = orphans.ended(found, incidents::isSent, now);
             // After a start, what was sent may not have been raised again yet.
-            Stream<Aged> sent =
-                    found.sent().stream().map(AlertLedger.Sent::alert).filter(_ -> !isComplete());
-            sentAlerts = Stream.concat(alertsOf(found), sent)
-                    .map(Aged::alert)
-                    .filter(isSent)
+            sentAlerts = Stream.concat(
+                            alertsOf(found).map(Aged::alert).filter(incidents::isSent),
+                            incidents.unresolved().filter(_ -> !isComplete()))
                     .map(alert -> alert.withFacts(Map.of()))
                     .toList();
         });
-        return cluster.isPresent();
     }
 
     private Aged marked(Aged aged) {
@@ -134,15 +117,6 @@ final class ClusterAlertCoordinator {
         return all.values();
     }
 
-    /** As of the last exchange. */
-    List<Aged> sentTo(String channel) {
-        return cluster.stream()
-                .flatMap(found -> found.sent().stream())
-                .filter(sent -> sent.channel().equals(channel))
-                .map(AlertLedger.Sent::alert)
-                .toList();
-    }
-
     /** Until the other nodes have reported, a missing alert does not prove that its cause is gone. */
     boolean isComplete() {
         return cluster.isPresent() && nanos.getAsLong() - settlingSinceNanos >= SETTLE_NANOS;
@@ -154,10 +128,9 @@ final class ClusterAlertCoordinator {
 
     private boolean isQuiet(List<Aged> own) {
         return own.isEmpty()
-                && unsavedBatches.isEmpty()
-                && cluster.filter(found -> found.active().isEmpty()
-                                && found.orphans().isEmpty()
-                                && found.sent().isEmpty())
+                && incidents.unresolved().findAny().isEmpty()
+                && cluster.filter(found ->
+                                found.active().isEmpty() && found.orphans().isEmpty())
                         .isPresent()
                 && incidents.all().stream()
                         .allMatch(incident -> incident.endedAt().isPresent());
@@ -166,12 +139,6 @@ final class ClusterAlertCoordinator {
     /** The open alerts of all nodes that have been sent, or are evidence of what has been, without facts. */
     Stream<Alert> sent() {
         return sentAlerts.stream();
-    }
-
-    void recordSent(String channel, SentBatch batch) {
-        if (unsavedBatches.size() < MAX_UNSAVED_BATCHES) {
-            unsavedBatches.add(new UnsavedBatch(channel, batch));
-        }
     }
 
     /** Has the incidents stored before the next exchange. Without the database, a node knows only of active ones. */
@@ -183,23 +150,10 @@ final class ClusterAlertCoordinator {
 
     /** Returns whether all is stored. */
     boolean save() {
-        saveBatches();
-        if (!unsavedBatches.isEmpty()
-                || (!unsavedIncidents.isEmpty() && !ledger.save(List.copyOf(unsavedIncidents), duplicates))) {
+        if (!unsavedIncidents.isEmpty() && !ledger.save(List.copyOf(unsavedIncidents), duplicates)) {
             return false;
         }
         unsavedIncidents.clear();
         return true;
-    }
-
-    private void saveBatches() {
-        while (!unsavedBatches.isEmpty()) {
-            UnsavedBatch first = unsavedBatches.getFirst();
-            if (!ledger.recordSent(
-                    first.channel(), first.batch().raised(), first.batch().ended())) {
-                return;
-            }
-            unsavedBatches.removeFirst();
-        }
     }
 }

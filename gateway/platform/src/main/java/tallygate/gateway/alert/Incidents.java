@@ -11,8 +11,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import tallygate.gateway.alert.AlertLedger.Aged;
 
@@ -74,7 +72,7 @@ public final class Incidents {
         return all.stream().filter(incident -> incident.endedAt().isEmpty());
     }
 
-    /** An older node that leads does not send a marked alert, and {@code GET /alerts} shows the mark. */
+    /** Adds the fact {@link #CAUSE} to an alert that is only evidence, for {@code GET /alerts}. */
     Alert marked(Alert alert) {
         String cause = marks.get(alert.key());
         return cause == null
@@ -82,11 +80,19 @@ public final class Incidents {
                 : alert.withFact(POSSIBLE_CAUSE, namedCauses(alert)).withFact(CAUSE, cause);
     }
 
-    /** Whether the alert belongs to an open incident that a channel has got. */
+    /** Whether a channel has got the alert, or an open incident to which it belongs. */
     boolean isSent(Alert alert) {
-        return open().anyMatch(incident -> !incident.told.isEmpty()
-                && (incident.keys.contains(Incident.Key.of(alert))
-                        || incident.latest().has(alert.kind(), alert.subject())));
+        return unresolved().anyMatch(sent -> sent.key().equals(alert.key()))
+                || open().anyMatch(incident -> !incident.told.isEmpty()
+                        && (incident.keys.contains(Incident.Key.of(alert))
+                                || incident.latest().has(alert.kind(), alert.subject())));
+    }
+
+    /** The alerts that some channel has got, but not yet as resolved. */
+    Stream<Alert> unresolved() {
+        return all.stream()
+                .flatMap(incident -> incident.told.values().stream())
+                .flatMap(told -> told.unresolved().stream());
     }
 
     private static String namedCauses(Alert alert) {
@@ -112,6 +118,7 @@ public final class Incidents {
                         .thenComparing(Aged::age, Comparator.reverseOrder()))
                 .forEach(aged -> place(aged, now));
         open().toList().forEach(incident -> incident.update(now, isComplete));
+        open().forEach(this::joinIfMigrated);
 
         Optional<TrackedIncident> notRecorded = open().filter(
                         incident -> incident.key.kind() == IncidentKind.NOT_RECORDED)
@@ -223,37 +230,21 @@ public final class Incidents {
         return duplicates;
     }
 
-    /** Follows the record of what a channel has got, which an older node also changes while it leads. */
-    void adopt(String channel, List<Aged> unresolved, Instant now) {
-        Set<String> keys = unresolved.stream().map(aged -> aged.alert().key()).collect(Collectors.toSet());
-        all.forEach(incident -> incident.told.computeIfPresent(
-                channel,
-                (_, told) -> told.with(
-                        told.severity(),
-                        told.unresolved().stream()
-                                .filter(alert -> keys.contains(alert.key()))
-                                .toList())));
-        for (Aged sent : unresolved) {
-            Alert alert = sent.alert();
-            Instant at = now.minus(sent.age());
-            if (all.stream()
-                    .flatMap(incident -> incident.toldTo(channel).stream())
-                    .anyMatch(told -> at.isBefore(told.at().plus(LOSS_MARGIN))
-                            && told.unresolved().stream()
-                                    .anyMatch(one -> one.key().equals(alert.key())))) {
-                continue;
-            }
-            List<TrackedIncident> having = open().filter(incident -> incident.keys.contains(Incident.Key.of(alert))
-                            || incident.latest().has(alert.kind(), alert.subject()))
-                    .toList();
-            var alone = new Incident(
-                    Incident.Key.ofAlone(alert),
-                    alert.severity(),
-                    at,
-                    List.of(alert),
-                    new IncidentCount(0, false, "", ""));
-            (having.isEmpty() ? List.of(create(alone, now)) : having)
-                    .forEach(incident -> incident.recordSent(channel, alert, at));
+    /**
+     * An alert that was sent before there were incidents has been migrated into one of its own. If its fault goes on,
+     * the incident about that fault counts as sent, and the migrated one ends without a message.
+     */
+    private void joinIfMigrated(TrackedIncident alone) {
+        Alert alert = alone.worst().lead();
+        if (alone.key.kind() != IncidentKind.NONE || alone.key.equals(Incident.Key.of(alert))) {
+            return;
         }
+        open().filter(other -> other.isActive() && other.latest().has(alert.kind(), alert.subject()))
+                .findFirst()
+                .ifPresent(other -> {
+                    alone.told.forEach((channel, told) ->
+                            other.recordSent(channel, alert.withSeverity(told.severity()), told.at()));
+                    alone.told.clear();
+                });
     }
 }

@@ -51,11 +51,11 @@ public final class BookingJobs {
         this.payments = stores.payments(context, newIds);
         this.booker = new Booker(stores.booker(context, newIds), stores.dueBooker(context, newIds), delivery, runtime);
         this.jobs = runtime.newScheduler();
-        this.monitor = new LedgerMonitor(stores.ledgerCheck(), stores.ledger(), stores.discrepancies(), runtime);
+        this.monitor = new LedgerMonitor(stores.ledgerCheck(), stores.discrepancies(), runtime);
         this.gaps = stores.gapReports();
         this.newEvents = jobs.definePaced("ledger-booking", RETRY_DELAY, booker::bookNew);
         Gauge.builder("tallygate.ledger.complete", () -> state == LedgerState.COMPLETE ? 1 : 0)
-                .description("1 once the tasks of earlier versions are in the ledger and no such node is running.")
+                .description("1 once the tasks of earlier versions are in the ledger.")
                 .register(runtime.meters());
     }
 
@@ -80,9 +80,6 @@ public final class BookingJobs {
                     switch (now) {
                         case COMPLETE -> "the ledger is complete";
                         case ENTERING_HISTORY -> "entering the tasks of an earlier version into the ledger";
-                        case WAITING_FOR_OLDER_NODES ->
-                            "payments are stored, and are booked and delivered once the last node of an earlier"
-                                    + " version has left";
                     });
             state = now;
         }

@@ -24,11 +24,11 @@ import tallygate.gateway.bootstrap.factory.OwnClasses;
 import tallygate.gateway.bootstrap.factory.PrivacyFactory;
 import tallygate.gateway.bootstrap.factory.ProviderLoader;
 import tallygate.gateway.bootstrap.factory.RoutingWarnings;
-import tallygate.gateway.bootstrap.factory.SagaDefinitionFactory;
 import tallygate.gateway.cli.support.BaseCommand;
 import tallygate.gateway.cli.support.ConfigFiles;
 import tallygate.gateway.cli.support.DatabaseReport;
 import tallygate.gateway.cli.support.Exit;
+import tallygate.gateway.cli.support.StoredConflicts;
 import tallygate.gateway.cli.support.Terminal;
 import tallygate.gateway.local.ClassPathJars;
 import tallygate.gateway.local.HandlerChecks;
@@ -149,8 +149,8 @@ public final class CheckConfigCommand extends BaseCommand implements Callable<In
             if (!DatabaseReport.blocking(findings, config.mode()).isEmpty()) {
                 return Exit.CONFIG;
             }
-            List<String> problems = new ArrayList<>(SagaDefinitionFactory.changed(stores, config));
-            stores.checkPayloadKeys().ifPresent(fault -> problems.add(message("serve.payload-key", fault)));
+            List<String> problems =
+                    StoredConflicts.find(stores, config, Clock.systemUTC().instant());
             problems.forEach(out::println);
             return problems.isEmpty() ? Exit.OK : Exit.CONFIG;
         } catch (StoreException e) {

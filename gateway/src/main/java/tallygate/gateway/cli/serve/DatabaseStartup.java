@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
@@ -16,13 +17,13 @@ import tallygate.config.GatewayConfig;
 import tallygate.config.text.Language;
 import tallygate.gateway.audit.Actor;
 import tallygate.gateway.bootstrap.Gateway;
-import tallygate.gateway.bootstrap.factory.SagaDefinitionFactory;
 import tallygate.gateway.cli.support.DatabaseReport;
 import tallygate.gateway.cli.support.Exit;
-import tallygate.gateway.cli.support.OrphanedAccounts;
+import tallygate.gateway.cli.support.StoredConflicts;
 import tallygate.gateway.cli.support.Terminal;
 import tallygate.gateway.mysql.MySqlStores;
 import tallygate.gateway.mysql.schema.Finding;
+import tallygate.gateway.mysql.schema.OlderNodes;
 import tallygate.gateway.runtime.StoreException;
 
 /** Waits for the database, checks and migrates it, then lets the gateway accept webhooks. */
@@ -31,7 +32,7 @@ final class DatabaseStartup {
     private static final Duration PAUSE_FIRST = Duration.ofMillis(200);
     private static final Duration PAUSE_MAX = Duration.ofSeconds(5);
 
-    /** Each attempt to alter a table that a dump holds delays the running nodes by a second. */
+    /** Each attempt to alter a table that a dump holds delays any running node by a second. */
     private static final Duration MIGRATION_PAUSE_STEP = Duration.ofSeconds(10);
 
     private static final int MIGRATION_PAUSE_STEPS_MAX = 3;
@@ -87,12 +88,20 @@ final class DatabaseStartup {
         if (reportBlocking(findings, err)) {
             return Exit.CONFIG;
         }
+        // Before the migration, because older nodes cannot come back after it.
+        if (reportConflicts(err)) {
+            return Exit.CONFIG;
+        }
         OptionalInt migrated = migrate(stopRequested);
         if (migrated.isEmpty()) {
             return Exit.OK;
         }
         if (migrated.getAsInt() > 0) {
             findings = DatabaseReport.check(stores, config, clock, Language.ENGLISH);
+            // Older nodes may have started a saga meanwhile.
+            if (reportConflicts(err)) {
+                return Exit.CONFIG;
+            }
         }
         if (reportBlocking(findings, err) || reportBlocking(List.of(stores.probeCommit()), err)) {
             return Exit.CONFIG;
@@ -104,21 +113,6 @@ final class DatabaseStartup {
         if (fault.isPresent()) {
             return Terminal.fail(err, Exit.CONFIG, message("serve.payload-key", fault.get()));
         }
-        var orphans = OrphanedAccounts.find(stores.accounts(), config.endpoints(), clock.instant());
-        if (!orphans.renamed().isEmpty()) {
-            return Terminal.fail(err, Exit.CONFIG, message("serve.orphaned-accounts", orphans.renamed()));
-        }
-        if (!orphans.removed().isEmpty()) {
-            log.warn(
-                    "accounts={} have unfinished or recent tasks, but no endpoint. If one was renamed, set formerly on"
-                            + " its endpoint, or late duplicates are delivered as new",
-                    orphans.removed());
-        }
-        List<String> changed = SagaDefinitionFactory.changed(stores, config);
-        if (!changed.isEmpty()) {
-            changed.forEach(problem -> err.println("tallygate: " + problem));
-            return Terminal.fail(err, Exit.CONFIG, message("serve.saga-changed"));
-        }
         reportLossWindow(findings);
         if (isPaused) {
             config.routes().keySet().forEach(this::pause);
@@ -128,12 +122,18 @@ final class DatabaseStartup {
         return Exit.OK;
     }
 
-    /** @return the number of migrations that were pending; empty if the node was stopped while it waited for a table */
+    /** @return the number of migrations that were pending; empty if the node was stopped while it waited */
     private OptionalInt migrate(CountDownLatch stopRequested) throws InterruptedException {
         for (int waits = 0; ; waits++) {
             Duration pause = MIGRATION_PAUSE_STEP.multipliedBy(Math.min(waits + 1, MIGRATION_PAUSE_STEPS_MAX));
             try {
-                return OptionalInt.of(stores.migrate());
+                return OptionalInt.of(stores.migrate((_, _) -> {
+                    if (stopRequested.await(OlderNodes.POLL_INTERVAL.toMillis(), TimeUnit.MILLISECONDS)) {
+                        throw new CancellationException();
+                    }
+                }));
+            } catch (CancellationException _) {
+                return OptionalInt.empty();
             } catch (StoreException e) {
                 if (e.kind() != StoreException.Kind.TRANSIENT) {
                     throw e;
@@ -159,6 +159,13 @@ final class DatabaseStartup {
             err.println("tallygate: " + message("serve.database-unsafe"));
         }
         return !blocking.isEmpty();
+    }
+
+    /** @return whether the configuration contradicts what is stored */
+    private boolean reportConflicts(PrintWriter err) {
+        List<String> conflicts = StoredConflicts.find(stores, config, clock.instant());
+        conflicts.forEach(conflict -> err.println("tallygate: " + conflict));
+        return !conflicts.isEmpty();
     }
 
     private void pause(String route) {

@@ -29,7 +29,6 @@ import tallygate.gateway.mysql.jdbc.IdColumns;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
 import tallygate.gateway.mysql.payment.Corrections;
 import tallygate.gateway.mysql.payment.HandBookings;
-import tallygate.gateway.mysql.payment.LedgerHistory;
 import tallygate.gateway.mysql.payment.LedgerTaskInserts;
 import tallygate.gateway.mysql.payment.MySqlLedgerStore;
 import tallygate.gateway.mysql.task.LaneIds;
@@ -123,7 +122,6 @@ final class AdjustHandler extends ActionHandler<Adjust> {
      * exist.
      */
     private Optional<Plan> plan(JdbcSession session, Adjust typed) throws SQLException {
-        LedgerHistory.requireNoOlderNode(session);
         AdjustmentTasks.Target endpoint =
                 tasks.endpoints().apply(typed.endpoint()).orElse(null);
         if (endpoint == null) {

@@ -31,11 +31,6 @@ final class AnswerDoubtHandler extends ActionHandler<AnswerDoubt> {
     private static final String NAME = "discrepancy-answer";
     private static final String RESEND = " resend";
 
-    private static final String OLDER_NODE = """
-        SELECT 1 FROM node
-         WHERE lease_until > UTC_TIMESTAMP(3) AND name NOT LIKE 'command/%' AND version REGEXP '^0[.]([0-9]|1[01])[.]'
-        """;
-
     AnswerDoubtHandler() {
         super(AnswerDoubt.class, List.of(NAME), Permission.OPERATE);
     }
@@ -46,7 +41,6 @@ final class AnswerDoubtHandler extends ActionHandler<AnswerDoubt> {
                 .filter(found ->
                         action.answer() != Answer.FIRST_FAILURE || found.first().isPresent())
                 .orElseThrow(() -> refused("the answer does not apply to discrepancy " + action.discrepancy()));
-        requireThatAllNodesObey(session, action.answer());
         String name = report.form().responder().name();
         Sentence form = report.form().shown();
         Sentence summary = switch (action.answer()) {
@@ -87,7 +81,6 @@ final class AnswerDoubtHandler extends ActionHandler<AnswerDoubt> {
         FormReport report = found.get();
         StoredForm form = report.form();
         Answer answer = Answer.valueOf(approved.detail().replace(RESEND, ""));
-        requireThatAllNodesObey(session, answer);
         Verdict verdict = answer == Answer.FAILURE ? Verdict.FAILURE : Verdict.SUCCESS;
         var rows = new FormRows(session);
         if (answer == Answer.FIRST_FAILURE) {
@@ -109,15 +102,6 @@ final class AnswerDoubtHandler extends ActionHandler<AnswerDoubt> {
             after += " first=" + Verdict.FAILURE;
         }
         return Optional.of(new Change("verdict=" + form.verdict(), after));
-    }
-
-    /** An older node would count the retry or resend as done on the same response, and nothing would list it. */
-    private static void requireThatAllNodesObey(JdbcSession session, Answer answer) throws SQLException {
-        if (answer != Answer.SUCCESS && session.prepare(OLDER_NODE).exists()) {
-            throw refused(
-                    "a node of a version before 0.12.0 is still running, and would count this response as done; finish"
-                            + " the upgrade first");
-        }
     }
 
     /** Leaves out what a single resend would refuse. */

@@ -1,12 +1,11 @@
 package tallygate.gateway.mysql.identity;
 
 /**
- * How a token of the role {@code shop} is stored. Versions up to 0.7.0 cannot list tokens if one names a permission
- * that they do not know, so the role is marked in the digest instead. Such a version finds no token by that digest and
- * responds 401, but can still list and revoke it.
+ * How a token of the role {@code shop} is stored. The role is marked in the digest, not among the permissions. A stored
+ * digest cannot be computed again, so this form stays.
  */
 final class ShopTokens {
-    /** A placeholder that every version can parse, and that none grants. */
+    /** A placeholder, which grants nothing. */
     static final String PERMISSIONS = "read";
 
     private static final String MARK = "shop:";

@@ -180,7 +180,6 @@ public final class RetentionSql {
             deleteOrphans("task_probe"),
             deleteOrphans("doubted_response"),
             deleteOrphans("callback_copy"),
-            deleteOrphans("payment_reference"),
             deleteOrphans("batch_delivery"));
 
     /** The next file that still has rows. The record of a file is kept for good, so the search starts at the rows. */

@@ -41,6 +41,7 @@ import tallygate.gateway.mysql.node.MySqlNodeStore;
 import tallygate.gateway.mysql.node.MySqlRunStore;
 import tallygate.gateway.mysql.schema.Finding;
 import tallygate.gateway.mysql.schema.Migrations;
+import tallygate.gateway.mysql.schema.OlderNodes;
 import tallygate.gateway.mysql.task.ClaimOrder;
 import tallygate.gateway.mysql.task.ClaimTransaction;
 import tallygate.gateway.mysql.task.CompletionTransaction;
@@ -117,9 +118,6 @@ public class CoreStores implements AutoCloseable {
         return new KeyOrder();
     }
 
-    /** See {@link MySqlNodeStore.BeforeJoin}. */
-    protected void beforeJoin(JdbcSession session) throws SQLException {}
-
     /** See {@link MySqlLaneStore.BeforeResume}. */
     protected void beforeResume(JdbcSession session, int lane) throws SQLException {}
 
@@ -172,9 +170,14 @@ public class CoreStores implements AutoCloseable {
         }
     }
 
-    /** Migrates the schema and returns the number of migrations that were pending. */
+    /** Migrates the schema and returns the number of migrations that were pending. Refuses while an older node runs. */
     public int migrate() {
-        return Migrations.apply(connector, settings.timeouts().statement());
+        return migrate(OlderNodes.REFUSE_IF_ALIVE);
+    }
+
+    /** Migrates the schema once no older node runs, and returns the number of migrations that were pending. */
+    public int migrate(OlderNodes.Waiter waiter) {
+        return Migrations.apply(connector, settings.timeouts().statement(), waiter);
     }
 
     /**
@@ -240,7 +243,7 @@ public class CoreStores implements AutoCloseable {
     }
 
     public NodeStore nodes() {
-        return new MySqlNodeStore(urgent, this::beforeJoin, otherWork());
+        return new MySqlNodeStore(urgent, otherWork());
     }
 
     public BackoffStore backoff() {

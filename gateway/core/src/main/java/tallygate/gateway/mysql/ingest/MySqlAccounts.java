@@ -10,6 +10,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
 import tallygate.gateway.mysql.jdbc.Transactor;
+import tallygate.gateway.mysql.schema.SchemaState;
 import tallygate.gateway.task.EffectKeys;
 import tallygate.gateway.task.TaskIds;
 
@@ -45,13 +46,17 @@ public final class MySqlAccounts {
     }
 
     /**
-     * Returns the unknown accounts that have unfinished tasks, or tasks created since the given time.
+     * Returns the unknown accounts that have unfinished tasks, or tasks created since the given time. Works
+     * before the schema exists.
      *
      * @throws tallygate.gateway.runtime.StoreException if the database is unavailable
      */
     public List<String> unconfigured(Set<String> known, Instant since) {
         return transactor.read("accounts", session -> {
             List<String> unconfigured = new ArrayList<>();
+            if (SchemaState.read(session).checksums().isEmpty()) {
+                return unconfigured;
+            }
             for (byte[] source : sources(session)) {
                 String account = new String(source, StandardCharsets.UTF_8);
                 if (!known.contains(account)

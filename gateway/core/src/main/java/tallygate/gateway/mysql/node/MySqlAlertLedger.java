@@ -8,16 +8,14 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import tallygate.gateway.alert.Alert;
-import tallygate.gateway.alert.AlertKind;
 import tallygate.gateway.alert.AlertLedger;
-import tallygate.gateway.alert.AlertWording;
 import tallygate.gateway.alert.Incidents;
 import tallygate.gateway.alert.TrackedIncident;
 import tallygate.gateway.mysql.encryption.RequestBytes;
@@ -33,7 +31,6 @@ public final class MySqlAlertLedger implements AlertLedger {
     private static final int SUBJECT_MAX = 255;
     private static final int SUMMARY_MAX = 1_000;
     private static final int FACT_MAX = 2_000;
-    private static final int INCIDENT_MAX = 400;
 
     /** A lease far in the future means that the clock has gone back. If its owner has stopped, nobody would notify. */
     private static final String LEASE = """
@@ -62,7 +59,7 @@ public final class MySqlAlertLedger implements AlertLedger {
 
     /** An alert that was sent before a restart has been open since then. */
     private static final String KEEP_SINCE = """
-        UPDATE alert_open later JOIN alert_open earlier USING (kind, subject) JOIN alert_told USING (kind, subject)
+        UPDATE alert_open later JOIN alert_open earlier USING (kind, subject)
            SET later.since = earlier.since
          WHERE later.kind = ? AND later.subject = ? AND earlier.since < later.since
         """;
@@ -77,20 +74,6 @@ public final class MySqlAlertLedger implements AlertLedger {
           FROM alert_open
          ORDER BY is_orphan, since, incarnation
         """;
-
-    private static final String SENT = """
-        SELECT channel, kind, subject, severity, summary, facts, TIMESTAMPDIFF(MICROSECOND, told_at, UTC_TIMESTAMP(3)) AS age_micros
-          FROM alert_told
-        """;
-
-    private static final String RECORD_SENT = """
-        INSERT INTO alert_told (channel, kind, subject, severity, summary, incident, facts)
-        VALUES (?, ?, ?, ?, ?, ?, ?)
-            ON DUPLICATE KEY UPDATE severity = VALUES(severity), summary = VALUES(summary), incident = VALUES(incident),
-               facts = VALUES(facts), told_at = UTC_TIMESTAMP(3)
-        """;
-
-    private static final String DELETE_SENT = "DELETE FROM alert_told WHERE channel = ? AND kind = ? AND subject = ?";
 
     /** A time in the future means that the clock has gone back. */
     private static final String CLAIM_HEARTBEAT = """
@@ -117,41 +100,15 @@ public final class MySqlAlertLedger implements AlertLedger {
     }
 
     @Override
-    public Optional<ClusterState> exchange(List<Aged> own, List<Alert> endedOrphans) {
+    public Optional<ClusterState> exchange(List<Aged> own, List<Alert> endedOrphans, Predicate<Alert> isSent) {
         try {
-            ClusterState state = transactor.transaction("alerts", session -> exchange(session, own, endedOrphans));
+            ClusterState state =
+                    transactor.transaction("alerts", session -> exchange(session, own, endedOrphans, isSent));
             isUnavailable = false;
             return Optional.of(state);
         } catch (StoreException e) {
             failed(e);
             return Optional.empty();
-        }
-    }
-
-    @Override
-    public boolean recordSent(String channel, List<Alert> raised, List<Alert> ended) {
-        try {
-            return transactor.transaction("record sent alerts", session -> {
-                for (Alert alert : raised) {
-                    session.update(
-                            RECORD_SENT,
-                            channel,
-                            alert.kind(),
-                            TextColumns.truncate(alert.subject(), SUBJECT_MAX),
-                            alert.severity().name(),
-                            TextColumns.truncate(alert.summary(), SUMMARY_MAX),
-                            TextColumns.truncate(incidentForOlderNodes(alert), INCIDENT_MAX),
-                            text(sentFacts(alert)));
-                }
-                for (Alert alert : ended) {
-                    session.update(
-                            DELETE_SENT, channel, alert.kind(), TextColumns.truncate(alert.subject(), SUBJECT_MAX));
-                }
-                return true;
-            });
-        } catch (StoreException e) {
-            failed(e);
-            return false;
         }
     }
 
@@ -166,22 +123,6 @@ public final class MySqlAlertLedger implements AlertLedger {
             failed(e);
             return false;
         }
-    }
-
-    /** The name under which earlier versions count all routes to a failing receiver as sent. */
-    private static String incidentForOlderNodes(Alert alert) {
-        String receiver = alert.facts().get(AlertWording.RECEIVER);
-        if (receiver == null) {
-            return alert.kind() + "\n" + alert.subject();
-        }
-        return (alert.kind().equals(AlertKind.RECEIVER_AWAY.code()) ? AlertKind.ROUTE_FAILING.code() : alert.kind())
-                + " at " + receiver;
-    }
-
-    private static Map<String, String> sentFacts(Alert alert) {
-        Map<String, String> facts = alert.orderedFacts();
-        facts.keySet().retainAll(Set.of("error", AlertWording.REASON, Incidents.ENDPOINTS));
-        return facts;
     }
 
     @Override
@@ -210,7 +151,9 @@ public final class MySqlAlertLedger implements AlertLedger {
         isUnavailable = true;
     }
 
-    private ClusterState exchange(JdbcSession session, List<Aged> own, List<Alert> endedOrphans) throws SQLException {
+    private ClusterState exchange(
+            JdbcSession session, List<Aged> own, List<Alert> endedOrphans, Predicate<Alert> isSent)
+            throws SQLException {
         session.update(LEASE, incarnation, incarnation);
         record Notifier(long owner, Instant now, boolean hasIncidents) {}
         Notifier notifier = session.prepare(NOTIFIER, Incidents.REMEMBERED.toSeconds())
@@ -231,7 +174,9 @@ public final class MySqlAlertLedger implements AlertLedger {
         }
         session.update(ENDED, incarnation, round);
         for (Alert orphan : endedOrphans) {
-            session.update(KEEP_SINCE, orphan.kind(), orphan.subject());
+            if (isSent.test(orphan)) {
+                session.update(KEEP_SINCE, orphan.kind(), orphan.subject());
+            }
             session.update(DELETE_ORPHAN, orphan.kind(), orphan.subject());
         }
         List<OpenRow> open = session.prepare(OPEN).list(MySqlAlertLedger::openRow);
@@ -240,8 +185,6 @@ public final class MySqlAlertLedger implements AlertLedger {
                 notifier.now(),
                 distinct(open.stream().filter(row -> !row.isOrphan())),
                 distinct(open.stream().filter(OpenRow::isOrphan)),
-                session.prepare(SENT)
-                        .list(row -> new Sent(row.getString("channel"), aged(row, facts(row.text("facts"))))),
                 notifier.hasIncidents() ? IncidentRows.remembered(session) : List.of());
     }
 
@@ -254,7 +197,7 @@ public final class MySqlAlertLedger implements AlertLedger {
     private record OpenRow(Aged aged, boolean isOrphan) {}
 
     private static OpenRow openRow(Row row) throws SQLException {
-        return new OpenRow(aged(row, facts(row.getString("facts"))), row.getBoolean("is_orphan"));
+        return new OpenRow(aged(row), row.getBoolean("is_orphan"));
     }
 
     /** Keeps the first row of each alert, unless a live node's is more severe, or is the first with an error. */
@@ -272,13 +215,13 @@ public final class MySqlAlertLedger implements AlertLedger {
         return List.copyOf(first.values());
     }
 
-    private static Aged aged(Row row, Map<String, String> facts) throws SQLException {
+    private static Aged aged(Row row) throws SQLException {
         var alert = new Alert(
                 row.getString("kind"),
                 row.getString("subject"),
                 Alert.Severity.valueOf(row.getString("severity")),
                 row.getString("summary"),
-                facts);
+                facts(row.getString("facts")));
         return new Aged(alert, Duration.ofNanos(Math.max(0, row.getLong("age_micros")) * 1_000));
     }
 

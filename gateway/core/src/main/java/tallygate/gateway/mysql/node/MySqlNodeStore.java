@@ -17,20 +17,12 @@ import tallygate.gateway.task.TaskIds;
 public final class MySqlNodeStore implements NodeStore {
     private static final int MAX_ATTEMPTS = 20;
 
-    /** Runs in the transaction in which a node joins, while the table still shows only the nodes before it. */
-    @FunctionalInterface
-    public interface BeforeJoin {
-        void run(JdbcSession session) throws SQLException;
-    }
-
     private final Transactor transactor;
-    private final BeforeJoin beforeJoin;
     private final String activitySql;
 
     /** @param otherWork queries that find a row while there is work besides tasks; all run within one statement */
-    public MySqlNodeStore(Transactor transactor, BeforeJoin beforeJoin, List<String> otherWork) {
+    public MySqlNodeStore(Transactor transactor, List<String> otherWork) {
         this.activitySql = NodeSql.activity(otherWork);
-        this.beforeJoin = beforeJoin;
         this.transactor = transactor;
     }
 
@@ -67,7 +59,6 @@ public final class MySqlNodeStore implements NodeStore {
         if (node < 0) {
             node = add(session);
         }
-        beforeJoin.run(session);
         int taken = session.update(
                 NodeSql.LEASE,
                 TextColumns.truncate(registration.name(), 255),
@@ -144,7 +135,7 @@ public final class MySqlNodeStore implements NodeStore {
                                 row.getString("version"),
                                 row.getString("config_digest"),
                                 Duration.ofMillis(row.getLong("clock_skew_millis")),
-                                row.instant("started_at"),
+                                row.instant("joined_at"),
                                 row.instant("heartbeat_at"),
                                 row.getBoolean("is_live"),
                                 LaneReadings.of(row.getString("lanes")))));

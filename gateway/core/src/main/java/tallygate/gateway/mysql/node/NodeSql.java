@@ -34,7 +34,7 @@ public final class NodeSql {
     static final String NEXT = "SELECT COALESCE(MAX(node), -1) + 1 FROM node";
 
     static final String ADD = """
-        INSERT INTO node (node, incarnation, name, version, config_digest, id_floor_millis, started_at, heartbeat_at,
+        INSERT INTO node (node, incarnation, name, version, config_digest, id_floor_millis, joined_at, heartbeat_at,
                lease_until)
         VALUES (?, 0, '', '', '', 0, UTC_TIMESTAMP(3), UTC_TIMESTAMP(3), UTC_TIMESTAMP(3))
             ON DUPLICATE KEY UPDATE node = node
@@ -44,10 +44,9 @@ public final class NodeSql {
     static final String LEASE = """
         UPDATE node
            SET incarnation = GREATEST(incarnation + 1, ((TIMESTAMPDIFF(MICROSECOND, '2020-01-01 00:00:00', UTC_TIMESTAMP(3)) DIV 1000) << 10) | node),
-               name = ?, version = ?, config_digest = ?, clock_skew_millis = 0, lanes = NULL, ledger_incarnation = incarnation,
-               hours_incarnation = incarnation,
+               name = ?, version = ?, config_digest = ?, clock_skew_millis = 0, lanes = NULL,
                id_floor_millis = GREATEST(id_floor_millis, TIMESTAMPDIFF(MICROSECOND, '2020-01-01 00:00:00', UTC_TIMESTAMP(3)) DIV 1000 + ?),
-               started_at = UTC_TIMESTAMP(3), heartbeat_at = UTC_TIMESTAMP(3),
+               joined_at = UTC_TIMESTAMP(3), heartbeat_at = UTC_TIMESTAMP(3),
                lease_until = UTC_TIMESTAMP(3) + INTERVAL ? MICROSECOND
          WHERE node = ? AND lease_until <= UTC_TIMESTAMP(3)
         """;
@@ -83,7 +82,7 @@ public final class NodeSql {
 
     /** A command leases a node number only while it runs, so it is not a node that went down. */
     static final String LIST = """
-        SELECT node, incarnation, name, version, config_digest, clock_skew_millis, started_at, heartbeat_at,
+        SELECT node, incarnation, name, version, config_digest, clock_skew_millis, joined_at, heartbeat_at,
                lease_until > UTC_TIMESTAMP(3) AS is_live, lanes
           FROM node
          WHERE heartbeat_at > UTC_TIMESTAMP(3) - INTERVAL 1 DAY

@@ -25,8 +25,8 @@ import tallygate.gateway.task.WaitReason;
 /** The statements for the {@link TaskEvent}s that booking causes, inside its transaction. */
 public final class BookingUpdates {
     /**
-     * A negative delay leaves the due time. Positional, because it runs for every event. Earlier versions do not count
-     * in {@code state_version}, so the rest of the guard is needed while they may run.
+     * A negative delay leaves the due time. Positional, because it runs for every event. A claim does not raise
+     * {@code state_version}, so the guard also compares epoch, status and flags.
      */
     private static final MultiRowSql CHANGE = MultiRowSql.fineGrained(
             """

@@ -20,9 +20,7 @@ public final class LaneIds {
     /** No node claims from it. */
     public static final int OTHER = Short.MAX_VALUE;
 
-    /**
-     * Events wait here until the ledger has booked them. No worker claims from it, not even one of an earlier version.
-     */
+    /** Events wait here until the ledger has booked them. No worker claims from it. */
     public static final int BOOKING = OTHER - 1;
 
     private final Transactor transactor;

@@ -180,13 +180,14 @@ class MigrationsTest {
             reading.execute("START TRANSACTION WITH CONSISTENT SNAPSHOT");
             reading.execute("SELECT * FROM sample");
 
-            assertThatThrownBy(() -> new Migrations(new JdbcSession(node)).apply(scripts))
+            assertThatThrownBy(() -> new Migrations(new JdbcSession(node), OlderNodes.REFUSE_IF_ALIVE).apply(scripts))
                     .hasMessageMatching(
                             "migration V900__add.sql waits for table sample, probably held by connection \\d+ of"
                                     + " tallygate@.*");
 
             reading.execute("COMMIT");
-            assertThat(new Migrations(new JdbcSession(node)).apply(scripts)).isEqualTo(1);
+            assertThat(new Migrations(new JdbcSession(node), OlderNodes.REFUSE_IF_ALIVE).apply(scripts))
+                    .isEqualTo(1);
         }
     }
 
@@ -208,9 +209,8 @@ class MigrationsTest {
                 "SELECT version FROM tallygate_schema WHERE type = 'SQL'")) {
             assertThat(query(DATABASE, sql)).containsExactlyInAnyOrderElementsOf(query(REFERENCE, sql));
         }
-        assertThat(flyway().migrate().migrationsExecuted)
-                .as("Flyway accepts the history")
-                .isZero();
+        assertThatThrownBy(flyway()::migrate, "version 0.1.0 refuses the database")
+                .hasMessageContaining("checksum mismatch");
     }
 
     /** Configured as version 0.1.0 does. */
@@ -227,7 +227,8 @@ class MigrationsTest {
     private static int migrate(TestDatabase database) {
         return Migrations.apply(
                 new ConnectionFactory(database.settings()),
-                database.settings().timeouts().statement());
+                database.settings().timeouts().statement(),
+                OlderNodes.REFUSE_IF_ALIVE);
     }
 
     private static Set<String> statementsOf(List<MigrationScript> scripts) {
@@ -240,7 +241,10 @@ class MigrationsTest {
     /** Migrates until the server has executed one of the crash points, which is then removed from the set. */
     private static boolean crashes(List<MigrationScript> scripts, Set<String> crashPoints) throws SQLException {
         try (Connection connection = DATABASE.connect()) {
-            new Migrations(new JdbcSession(crashing(Connection.class, connection, crashPoints))).apply(scripts);
+            new Migrations(
+                            new JdbcSession(crashing(Connection.class, connection, crashPoints)),
+                            OlderNodes.REFUSE_IF_ALIVE)
+                    .apply(scripts);
             return false;
         } catch (SimulatedCrash _) {
             return true;

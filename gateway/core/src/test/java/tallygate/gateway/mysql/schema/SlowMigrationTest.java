@@ -19,7 +19,8 @@ class SlowMigrationTest {
                 "V999__slow.sql", "INSERT INTO lane (lane, route) VALUES (7 + SLEEP(@@wait_timeout + 2), 'slow');");
         try (Connection connection = TestDatabases.embedded().connect();
                 var session = new JdbcSession(connection)) {
-            assertThat(new Migrations(session).apply(List.of(script))).isOne();
+            assertThat(new Migrations(session, OlderNodes.REFUSE_IF_ALIVE).apply(List.of(script)))
+                    .isOne();
             assertThat(session.prepare("SELECT lane FROM lane WHERE route = 'slow'")
                             .number())
                     .isEqualTo(7);

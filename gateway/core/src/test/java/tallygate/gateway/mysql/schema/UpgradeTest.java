@@ -69,7 +69,7 @@ class UpgradeTest {
         var settings = new DatabaseSettings(
                 source.getJdbcUrl(), "root", "root", server.settings().timeouts(), 2);
         return Migrations.apply(
-                new ConnectionFactory(settings), settings.timeouts().statement());
+                new ConnectionFactory(settings), settings.timeouts().statement(), OlderNodes.REFUSE_IF_ALIVE);
     }
 
     private void asRoot(String... statements) throws SQLException {

@@ -84,12 +84,6 @@ final class MoneyWorld {
             EnumSet.of(SimulatedRoutes.Kind.HTTP, SimulatedRoutes.Kind.BESIDE_PLUGIN);
 
     private static final Pattern ENTRY_KEY = Pattern.compile("\\((" + ACCOUNT + ":[^)]+)\\)");
-    private static final String OLDER_NODE = """
-        INSERT INTO node (node, incarnation, name, version, config_digest, id_floor_millis, started_at, heartbeat_at, lease_until)
-        VALUES (7, 1, 'old', '0.2.0', '', 0, UTC_TIMESTAMP(3), UTC_TIMESTAMP(3), UTC_TIMESTAMP(3))
-            ON DUPLICATE KEY UPDATE incarnation = incarnation + 1
-        """;
-
     private static final String OLDER_RECORD = "DELETE FROM payment; INSERT INTO payment SELECT * FROM dumped_payment";
     private static final String OLDER_ROWS =
             "DELETE FROM ledger_entry; INSERT INTO ledger_entry SELECT * FROM dumped_ledger_entry";
@@ -416,8 +410,9 @@ final class MoneyWorld {
         }
         enterHistory();
         long id = rig.ids().next().value();
-        execute("UPDATE ledger_history SET last_task_id = " + id);
-        execute(OLDER_NODE);
+        // As the migration leaves it, if version 0.2.0 ran last.
+        execute("UPDATE ledger_history SET is_complete = FALSE, last_task_id = " + (id - (60_000L << 22)));
+        assertThat(payments.state()).isEqualTo(LedgerState.ENTERING_HISTORY);
         id -= 30_000L << 22;
         // Flag 1 is tracked, 8 booked and 256 a running total.
         execute("""

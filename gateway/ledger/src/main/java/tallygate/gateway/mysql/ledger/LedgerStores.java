@@ -2,6 +2,7 @@ package tallygate.gateway.mysql.ledger;
 
 import java.sql.SQLException;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
@@ -24,8 +25,6 @@ import tallygate.gateway.mysql.payment.CustomerIndex;
 import tallygate.gateway.mysql.payment.DiscrepancyWriter;
 import tallygate.gateway.mysql.payment.HandBookings;
 import tallygate.gateway.mysql.payment.LateStates;
-import tallygate.gateway.mysql.payment.LedgerHistory;
-import tallygate.gateway.mysql.payment.LedgerHours;
 import tallygate.gateway.mysql.payment.MySqlGapReports;
 import tallygate.gateway.mysql.payment.MySqlLedgerCheckStore;
 import tallygate.gateway.mysql.payment.MySqlLedgerStore;
@@ -58,6 +57,8 @@ import tallygate.gateway.task.routing.Sandboxes;
 public class LedgerStores extends CoreStores {
     protected static final DiscrepancyWriter DISCREPANCIES = MySqlDiscrepancyStore.WRITER;
 
+    private final AtomicBoolean isHistoryComplete = new AtomicBoolean();
+
     public LedgerStores(DatabaseSettings settings, WrappingKeys wrapping, LongSupplier nanos) {
         super(settings, wrapping, nanos);
     }
@@ -65,12 +66,6 @@ public class LedgerStores extends CoreStores {
     @Override
     protected ClaimOrder claimOrder() {
         return new PaymentOrder(refusals);
-    }
-
-    @Override
-    protected void beforeJoin(JdbcSession session) throws SQLException {
-        LedgerHistory.reopenAfterOlderNodes(session);
-        LedgerHours.restartAfterOlderNodes(session);
     }
 
     @Override
@@ -117,18 +112,24 @@ public class LedgerStores extends CoreStores {
     }
 
     public PaymentStore payments(BookingContext context, Supplier<TaskId> newIds) {
-        return new MySqlPaymentStore(pool, DISCREPANCIES, lanes, cipher, context, newIds);
+        return new MySqlPaymentStore(pool, isHistoryComplete, DISCREPANCIES, lanes, cipher, context, newIds);
     }
 
     /** A payment store with a dedicated connection, for {@link PaymentStore#bookNew} and {@link PaymentStore#book}. */
     public PaymentStore booker(BookingContext context, Supplier<TaskId> newIds) {
         return new MySqlPaymentStore(
-                openDedicated("booker", WORK_TIMEOUT).inTransactions(), DISCREPANCIES, lanes, cipher, context, newIds);
+                openDedicated("booker", WORK_TIMEOUT).inTransactions(),
+                isHistoryComplete,
+                DISCREPANCIES,
+                lanes,
+                cipher,
+                context,
+                newIds);
     }
 
     /** A payment store for the one job that books what {@link #booker} has not, such as another node's events. */
     public PaymentStore dueBooker(BookingContext context, Supplier<TaskId> newIds) {
-        return new MySqlPaymentStore(urgent, DISCREPANCIES, lanes, cipher, context, newIds);
+        return new MySqlPaymentStore(urgent, isHistoryComplete, DISCREPANCIES, lanes, cipher, context, newIds);
     }
 
     public GapReports gapReports() {

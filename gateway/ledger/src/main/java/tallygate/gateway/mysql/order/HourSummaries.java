@@ -20,7 +20,7 @@ import tallygate.gateway.mysql.task.LongIds;
 /**
  * Table {@code ledger_hour}. No index serves a part of an order number, and one on amounts would cost every booking a
  * write. So the orders and amounts of each past hour are copied into one row, which a search reads many times faster
- * than the entries. Only version 0.4.0 uses column {@code sums}, and reads the entries where it is NULL.
+ * than the entries.
  */
 final class HourSummaries {
     private static final int HOURS_PER_STEP = 24;
@@ -33,15 +33,19 @@ final class HourSummaries {
     /** Leaves time for transactions in flight, and for clocks that differ. */
     private static final Duration SETTLED_AFTER = LedgerHours.LATE_AFTER.plusMinutes(30);
 
+    /** The first hour about which the table says nothing reliable. */
+    private static final String COVERED_UNTIL =
+            "SELECT last_id AS hour_number FROM retention_mark WHERE name = 'ledger-hours'";
+
     private static final String COVER =
             "UPDATE retention_mark SET last_id = ? WHERE name = 'ledger-hours' AND last_id = ?";
 
     /** A booking from memory judges what is late by the time when its events were stored, so none may be far behind. */
     private static final String MUST_WAIT = """
-        SELECT EXISTS (%s) OR EXISTS (
+        SELECT EXISTS (
                SELECT 1 FROM async_task FORCE INDEX (k_due)
                 WHERE status = {task.pending} AND lane = %d AND next_retry_time < UTC_TIMESTAMP(3) - INTERVAL 10 MINUTE)
-        """.formatted(LedgerHours.OLDER_NODE, LaneIds.BOOKING);
+        """.formatted(LaneIds.BOOKING);
 
     private static final String NEXT_SETTLED = """
         SELECT occurred_at FROM ledger_entry FORCE INDEX (PRIMARY)
@@ -64,7 +68,7 @@ final class HourSummaries {
     /** A summary is made again after a day and whenever its age has doubled, in case entries were changed by hand. */
     private static final String SAVE = """
         UPDATE ledger_hour
-           SET orders = ?, amounts = ?, sums = NULL, has_live = ?, has_test = ?,
+           SET orders = ?, amounts = ?, has_live = ?, has_test = ?,
                refresh_at = UTC_TIMESTAMP(3) + INTERVAL GREATEST(24, TIMESTAMPDIFF(HOUR, ?, UTC_TIMESTAMP())) HOUR
          WHERE hour_number = ? AND changes = ?
         """;
@@ -85,7 +89,7 @@ final class HourSummaries {
     }
 
     long coveredUntil() throws SQLException {
-        return session.prepare(LedgerHours.COVERED_UNTIL)
+        return session.prepare(COVERED_UNTIL)
                 .first(row -> row.getLong("hour_number"))
                 .orElse(0L);
     }

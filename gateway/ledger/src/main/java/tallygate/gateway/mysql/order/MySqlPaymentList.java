@@ -21,7 +21,6 @@ import tallygate.gateway.mysql.jdbc.MultiRowSql;
 import tallygate.gateway.mysql.jdbc.Params;
 import tallygate.gateway.mysql.jdbc.Transactor;
 import tallygate.gateway.mysql.order.PaymentLineReader.Hit;
-import tallygate.gateway.mysql.payment.LedgerHours;
 import tallygate.gateway.mysql.payment.MySqlLedgerStore;
 import tallygate.gateway.order.PaymentLine;
 import tallygate.gateway.order.PaymentList;
@@ -212,10 +211,6 @@ public final class MySqlPaymentList implements PaymentList {
 
     @Override
     public boolean summarise() {
-        database.transaction("look for older nodes", session -> {
-            LedgerHours.restartAfterOlderNodes(session);
-            return true;
-        });
         return database.autocommit("summarise ledger hours", session -> new HourSummaries(session).step());
     }
 

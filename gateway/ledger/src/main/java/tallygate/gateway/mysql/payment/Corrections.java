@@ -164,7 +164,6 @@ public final class Corrections {
     }
 
     private static Optional<PaymentTask> task(JdbcSession session, boolean locks, TaskId id) throws SQLException {
-        LedgerHistory.requireNoOlderNode(session);
         PaymentTaskRows rows = PaymentTaskRows.withoutPayloads(session);
         return (locks ? rows.lock(List.of(id)) : rows.read(List.of(id)))
                 .stream()

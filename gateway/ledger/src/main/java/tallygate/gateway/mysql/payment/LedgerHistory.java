@@ -17,27 +17,12 @@ import tallygate.gateway.mysql.jdbc.MultiRowSql;
 import tallygate.gateway.mysql.jdbc.Row;
 import tallygate.gateway.payment.LedgerState;
 import tallygate.gateway.payment.PaymentTask;
-import tallygate.gateway.runtime.StoreException;
 import tallygate.gateway.task.EffectKeys;
 import tallygate.gateway.task.TaskId;
 
 /** Finds the tasks that earlier versions stored, and records how far they have been entered into the ledger. */
-public final class LedgerHistory {
-    private static final String OLDER_NODE = "SELECT 1 FROM node WHERE ledger_incarnation <> incarnation";
-    private static final String STATE = """
-        SELECT is_complete AND NOT EXISTS (%1$s) AS is_complete,
-               EXISTS (%1$s AND lease_until > UTC_TIMESTAMP(3)) AS has_older_node
-          FROM ledger_history
-        """.formatted(OLDER_NODE);
-    private static final String ABSORB =
-            "UPDATE node SET ledger_incarnation = incarnation WHERE ledger_incarnation <> incarnation AND lease_until"
-                    + " <= UTC_TIMESTAMP(3)";
-
-    /** Goes back by a minute's worth of ids, for a node whose clock was behind. */
-    private static final String REOPEN =
-            "UPDATE ledger_history SET is_complete = FALSE, last_task_id = GREATEST(0, last_task_id - "
-                    + (60_000L << 22) + ")";
-
+final class LedgerHistory {
+    private static final String IS_COMPLETE = "SELECT is_complete FROM ledger_history";
     private static final String CURSOR = "SELECT last_task_id FROM ledger_history";
     private static final String ADVANCE =
             "UPDATE ledger_history SET last_task_id = ?, is_complete = ? WHERE last_task_id = ?";
@@ -77,41 +62,9 @@ public final class LedgerHistory {
     }
 
     static LedgerState state(JdbcSession session) throws SQLException {
-        return state(session, STATE);
-    }
-
-    /** A node of version 0.5.0 waits for this shared lock before it books by hand. */
-    static LedgerState beginBooking(JdbcSession session) throws SQLException {
-        return state(session, STATE + " LOCK IN SHARE MODE");
-    }
-
-    /** @throws StoreException REFUSED while a node runs that would deliver and change payments without the ledger */
-    public static void requireNoOlderNode(JdbcSession session) throws SQLException {
-        if (state(session) == LedgerState.WAITING_FOR_OLDER_NODES) {
-            throw new StoreException(
-                    StoreException.Kind.REFUSED,
-                    "a node of a version before 0.3.0 is still running; finish the upgrade first. Nothing was done");
-        }
-    }
-
-    private static LedgerState state(JdbcSession session, String sql) throws SQLException {
-        return session.prepare(sql)
-                .first(LedgerHistory::readState)
+        return session.prepare(IS_COMPLETE)
+                .first(row -> row.getBoolean("is_complete") ? LedgerState.COMPLETE : LedgerState.ENTERING_HISTORY)
                 .orElseThrow(() -> new IllegalStateException("table ledger_history has lost its row"));
-    }
-
-    private static LedgerState readState(Row row) throws SQLException {
-        if (row.getBoolean("has_older_node")) {
-            return LedgerState.WAITING_FOR_OLDER_NODES;
-        }
-        return row.getBoolean("is_complete") ? LedgerState.COMPLETE : LedgerState.ENTERING_HISTORY;
-    }
-
-    /** If a node of an earlier version has run and left, as after a rollback, its tasks are still to be entered. */
-    public static void reopenAfterOlderNodes(JdbcSession session) throws SQLException {
-        if (session.prepare(ABSORB).update() > 0) {
-            session.prepare(REOPEN).update();
-        }
     }
 
     static Window next(JdbcSession session, int rowsMax, int tasksMax) throws SQLException {

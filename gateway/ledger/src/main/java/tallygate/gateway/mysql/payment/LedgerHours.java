@@ -13,22 +13,10 @@ public final class LedgerHours {
     /** No summary is trusted for an hour this recent, so an ordinary entry costs no write. */
     public static final Duration LATE_AFTER = Duration.ofHours(1);
 
-    /** Nodes of versions before 0.4.0 add entries without discarding summaries. */
-    public static final String OLDER_NODE = "SELECT 1 FROM node WHERE hours_incarnation <> incarnation";
-
-    /** The first hour about which the table says nothing reliable. */
-    public static final String COVERED_UNTIL = "SELECT IF(EXISTS (" + OLDER_NODE
-            + "), 0, last_id) AS hour_number FROM retention_mark WHERE name = 'ledger-hours'";
-
-    private static final String ABSORB = """
-        UPDATE node SET hours_incarnation = incarnation WHERE hours_incarnation <> incarnation AND lease_until <= UTC_TIMESTAMP(3)
-        """;
-    private static final String UNCOVER = "UPDATE retention_mark SET last_id = 0 WHERE name = 'ledger-hours'";
-
     private static final int SECONDS = 3600;
     private static final MultiRowSql DISCARD = MultiRowSql.of("""
         INSERT INTO ledger_hour (hour_number) VALUES (…)
-            ON DUPLICATE KEY UPDATE changes = changes + 1, orders = NULL, amounts = NULL, sums = NULL, refresh_at = UTC_TIMESTAMP(3)
+            ON DUPLICATE KEY UPDATE changes = changes + 1, orders = NULL, amounts = NULL, refresh_at = UTC_TIMESTAMP(3)
         """, "(?)");
 
     private LedgerHours() {}
@@ -39,13 +27,6 @@ public final class LedgerHours {
 
     public static Instant startOf(long hour) {
         return Instant.ofEpochSecond(hour * SECONDS);
-    }
-
-    /** Starts again from the first hour if a node of an earlier version has ended. Call it in a transaction. */
-    public static void restartAfterOlderNodes(JdbcSession session) throws SQLException {
-        if (session.update(ABSORB) > 0) {
-            session.update(UNCOVER);
-        }
     }
 
     /** Discards the summaries of the hours of these times, and has them made again. */

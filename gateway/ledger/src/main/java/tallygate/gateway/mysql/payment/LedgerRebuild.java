@@ -64,7 +64,6 @@ public final class LedgerRebuild {
      * @throws StoreException REFUSED if nothing is stored under the key
      */
     public LedgerRebuild(JdbcSession session, String key, String order) throws SQLException {
-        LedgerHistory.requireNoOlderNode(session);
         this.session = session;
         this.ledger = new LockedLedger(session, key, order);
         this.records = new PaymentRows(session, true);

@@ -134,7 +134,7 @@ public final class MySqlGapReports implements GapReports {
                         INSERT,
                         IdColumns.column(gap.account()),
                         IdColumns.column(gap.eventId()),
-                        gap.cause().general().name(),
+                        gap.cause().name(),
                         gap.cause().name(),
                         IdColumns.column(gap.endpoint()),
                         IdColumns.column(gap.type()),

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.IntFunction;
 import java.util.function.Supplier;
 import tallygate.callback.PaymentEvent;
@@ -78,27 +79,30 @@ public final class MySqlPaymentStore implements PaymentStore {
 
     private final Transactor database;
     private final BookingTransaction.Tools tools;
+    private final AtomicBoolean isHistoryComplete;
 
+    /**
+     * @param isHistoryComplete shared by a node's stores, so that booking need not ask. Only a failover can make it false
+     *     again, which {@link #state} notices
+     */
     public MySqlPaymentStore(
             Transactor database,
+            AtomicBoolean isHistoryComplete,
             DiscrepancyWriter discrepancies,
             LaneIds lanes,
             PayloadCipher cipher,
             BookingContext context,
             Supplier<TaskId> newIds) {
         this.database = database;
+        this.isHistoryComplete = isHistoryComplete;
         this.tools = new BookingTransaction.Tools(discrepancies, lanes, cipher, context, newIds);
     }
 
     @Override
     public Booked bookNew(List<PaymentTask> tasks, Reservation lease, long owner, Duration duration) {
         return transaction(session -> {
-            LedgerState state = LedgerHistory.beginBooking(session);
-            if (state == LedgerState.WAITING_FOR_OLDER_NODES) {
-                return Booked.NOTHING;
-            }
             var booking = new BookingTransaction(session, tools);
-            List<TaskChange> changes = booking.plan(tasks, state != LedgerState.COMPLETE);
+            List<TaskChange> changes = booking.plan(tasks, mayHaveHistory(session));
             requireUnbooked(tasks, booking.planned());
             Set<TaskId> inOrder = inOrder(session, changes);
             Set<TaskId> leased = new HashSet<>();
@@ -157,16 +161,9 @@ public final class MySqlPaymentStore implements PaymentStore {
     private Result book(List<TaskId> tasks, boolean isHistory) {
         try {
             return retried(attempt -> transaction(session -> {
-                LedgerState state = LedgerHistory.beginBooking(session);
-                if (state == LedgerState.WAITING_FOR_OLDER_NODES) {
-                    return new Result(Booked.NOTHING, false);
-                }
                 // A taken effect key may belong to a task of an earlier version that the ledger has not seen.
                 return new Result(
-                        book(
-                                session,
-                                rows -> rows.lock(tasks),
-                                isHistory || state != LedgerState.COMPLETE || attempt > 1),
+                        book(session, rows -> rows.lock(tasks), isHistory || attempt > 1 || mayHaveHistory(session)),
                         true);
             }));
         } catch (StoreException e) {
@@ -211,24 +208,18 @@ public final class MySqlPaymentStore implements PaymentStore {
     public List<TaskId> due(Duration lookBack) {
         return database.read(
                 "find unbooked events",
-                session -> LedgerHistory.state(session) == LedgerState.WAITING_FOR_OLDER_NODES
-                        ? List.of()
-                        : session.prepare(DUE, lookBack.toSeconds()).list(row -> new TaskId(row.getLong("id"))));
+                session -> session.prepare(DUE, lookBack.toSeconds()).list(row -> new TaskId(row.getLong("id"))));
     }
 
     @Override
     public Optional<PaymentTask.Booking> bookAttempt(Lease lease, Optional<PaymentEvent> queried) {
         return retried(_ -> transaction(session -> {
-            LedgerState state = LedgerHistory.beginBooking(session);
             HandComparison.TaskReader own = rows -> rows.lockRows(List.of(lease.id())).stream()
                     .filter(row -> row.progress().status() == TaskStatus.PROCESSING
                             && row.progress().epoch() == lease.epoch())
                     .map(row -> row.with(row.progress().asOwnAttempt(), queried))
                     .toList();
-            if (state == LedgerState.WAITING_FOR_OLDER_NODES) {
-                return Optional.empty();
-            }
-            return book(session, own, state != LedgerState.COMPLETE).changes().stream()
+            return book(session, own, mayHaveHistory(session)).changes().stream()
                     .filter(change -> change.task().id().equals(lease.id()))
                     .map(TaskChange::booking)
                     .findFirst();
@@ -237,14 +228,10 @@ public final class MySqlPaymentStore implements PaymentStore {
 
     @Override
     public LedgerState enterHistory() {
-        LedgerState state = state();
-        if (state != LedgerState.ENTERING_HISTORY) {
-            return state;
+        if (state() == LedgerState.COMPLETE) {
+            return LedgerState.COMPLETE;
         }
-        LedgerHistory.Window window = transaction(session -> {
-            LedgerHistory.reopenAfterOlderNodes(session);
-            return LedgerHistory.next(session, HISTORY_ROWS, BATCH_SIZE);
-        });
+        LedgerHistory.Window window = transaction(session -> LedgerHistory.next(session, HISTORY_ROWS, BATCH_SIZE));
         // Entering a task twice changes nothing, so the cursor may move in a transaction of its own.
         if (window.tasks().isEmpty() || book(window.tasks(), true).isFinished()) {
             transaction(session -> LedgerHistory.advance(session, window));
@@ -262,7 +249,16 @@ public final class MySqlPaymentStore implements PaymentStore {
 
     @Override
     public LedgerState state() {
-        return database.read("read ledger state", LedgerHistory::state);
+        LedgerState state = database.read("read ledger state", LedgerHistory::state);
+        isHistoryComplete.set(state == LedgerState.COMPLETE);
+        return state;
+    }
+
+    private boolean mayHaveHistory(JdbcSession session) throws SQLException {
+        if (!isHistoryComplete.get()) {
+            isHistoryComplete.set(LedgerHistory.state(session) == LedgerState.COMPLETE);
+        }
+        return !isHistoryComplete.get();
     }
 
     private <T> T transaction(Transactor.Work<T> work) {

@@ -100,7 +100,7 @@ final class PaymentCodec {
         number("rank", fact.reference().rank());
         number("time", fact.time().toEpochMilli());
         word("mode", fact.mode(), PaymentFacts.Mode.LIVE);
-        // Version 0.3.0 must be able to read the source after a rollback.
+        // An opening fact is stored as a recovered one with a flag.
         word("source", fact.isOpening() ? Fact.Source.RECOVERED : fact.source(), Fact.Source.WEBHOOK);
         flag("opening", fact.isOpening());
         text(

@@ -13,11 +13,9 @@ import tallygate.gateway.discrepancy.DiscrepancyQuery;
 import tallygate.gateway.discrepancy.DiscrepancyRow;
 import tallygate.gateway.discrepancy.DiscrepancyStatus;
 import tallygate.gateway.discrepancy.DiscrepancyStore;
-import tallygate.gateway.payment.LedgerState;
 import tallygate.gateway.payment.plan.LedgerFindings;
 import tallygate.gateway.payment.query.LedgerCheckStore;
 import tallygate.gateway.payment.query.LedgerCheckStore.Scan;
-import tallygate.gateway.payment.query.LedgerStore;
 import tallygate.gateway.payment.query.Period;
 import tallygate.gateway.runtime.NextRun;
 import tallygate.gateway.runtime.RuntimeContext;
@@ -40,15 +38,12 @@ public final class LedgerMonitor {
     private static final int RECHECKS = 20;
 
     private final LedgerCheckStore store;
-    private final LedgerStore ledger;
     private final DiscrepancyStore discrepancies;
     private final RuntimeContext runtime;
     private long recheckBefore = Long.MAX_VALUE;
 
-    public LedgerMonitor(
-            LedgerCheckStore store, LedgerStore ledger, DiscrepancyStore discrepancies, RuntimeContext runtime) {
+    public LedgerMonitor(LedgerCheckStore store, DiscrepancyStore discrepancies, RuntimeContext runtime) {
         this.store = store;
-        this.ledger = ledger;
         this.discrepancies = discrepancies;
         this.runtime = runtime;
     }
@@ -101,9 +96,6 @@ public final class LedgerMonitor {
             runtime.alerts().resolve(AlertKind.BOOKING_STALLED, SUBJECT);
             return;
         }
-        String cause = ledger.state() == LedgerState.WAITING_FOR_OLDER_NODES
-                ? "Booking starts once the last node of a version before 0.3.0 has left."
-                : "The log of the jobs ledger-booking and payment-linking names the cause.";
         Map<String, String> facts = new HashMap<>(Map.of("waiting_seconds", Long.toString(delay.toSeconds())));
         long events = store.awaitingBooking();
         if (events > 0) {
@@ -115,7 +107,8 @@ public final class LedgerMonitor {
                                 AlertKind.BOOKING_STALLED,
                                 SUBJECT,
                                 Alert.Severity.CRITICAL,
-                                "Payments are acknowledged and stored, but not booked or delivered. " + cause,
+                                "Payments are acknowledged and stored, but not booked or delivered. The log of the jobs"
+                                        + " ledger-booking and payment-linking names the cause.",
                                 facts)
                         .began(Optional.of(runtime.clock().instant().minus(delay))));
     }

@@ -114,7 +114,7 @@ final class CorrectionPlanner {
 
     /**
      * A task that exists only for the entry is cancelled. An event's own task is freed, so that it can carry the
-     * replacement. An ended task then keeps the first entry's key taken, for the sake of older nodes.
+     * replacement. An ended task then keeps the first entry's key taken.
      */
     private void withdraw(TaskDraft carrier, Entry entry) {
         route.setCarrier(entry.key(), Optional.empty());

@@ -15,8 +15,7 @@ import java.util.regex.Pattern;
  * @param position within the step; empty at its start
  */
 public record VerifyCursor(Step step, Instant cutoff, long rowSum, long taskSum, String position) {
-    /** Version 0.4.0 wrote no checksums. */
-    private static final Pattern TEXT = Pattern.compile("(?s)([A-Z_]+)(?:\\.(\\d{1,14})\\.(-?\\d+)\\.(-?\\d+))?:(.*)");
+    private static final Pattern TEXT = Pattern.compile("(?s)([A-Z_]+)\\.(\\d{1,14})\\.(-?\\d+)\\.(-?\\d+):(.*)");
 
     public enum Step {
         PAYMENTS,
@@ -39,14 +38,10 @@ public record VerifyCursor(Step step, Instant cutoff, long rowSum, long taskSum,
         }
         return new VerifyCursor(
                 Step.valueOf(parts.group(1)),
-                Instant.ofEpochMilli(number(parts, 2)),
-                number(parts, 3),
-                number(parts, 4),
+                Instant.ofEpochMilli(Long.parseLong(parts.group(2))),
+                Long.parseLong(parts.group(3)),
+                Long.parseLong(parts.group(4)),
                 parts.group(5));
-    }
-
-    private static long number(Matcher parts, int group) {
-        return parts.group(group) == null ? 0 : Long.parseLong(parts.group(group));
     }
 
     public String text() {

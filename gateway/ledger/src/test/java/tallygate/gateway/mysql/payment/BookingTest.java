@@ -3,9 +3,7 @@ package tallygate.gateway.mysql.payment;
 import static org.assertj.core.api.Assertions.assertThat;
 import static tallygate.gateway.payment.EventBuilder.event;
 
-import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -34,16 +32,10 @@ import tallygate.gateway.task.admin.StateChange;
 import tallygate.gateway.task.routing.EventRouting;
 import tallygate.gateway.task.work.TaskTransition;
 import tallygate.gateway.task.work.WorkStore;
-import tallygate.project.Repository;
 
 /** Booking transactions on a real database, step by step and without a running gateway. */
 @Tag("mysql")
 class BookingTest extends BookingRig<LedgerStoreRig> {
-    private static final String OLDER_NODE = """
-        INSERT INTO node (node, incarnation, name, version, config_digest, id_floor_millis, started_at, heartbeat_at, lease_until)
-        VALUES (7, 1, 'old', '0.2.0', '', 0, UTC_TIMESTAMP(3), UTC_TIMESTAMP(3), UTC_TIMESTAMP(3) + INTERVAL 1 MINUTE)
-        """;
-
     BookingTest() {
         super(new LedgerStoreRig(TestDatabases.embedded()));
     }
@@ -64,8 +56,8 @@ class BookingTest extends BookingRig<LedgerStoreRig> {
             counts.add(statements.get());
         }
         assertThat(counts.subList(1, 3))
-                .as("state, lock, hand bookings, payments, entries, tasks and commit")
-                .containsExactly(7, 7);
+                .as("lock, hand bookings, payments, entries, tasks and commit")
+                .containsExactly(6, 6);
         assertThat(rig.number("SELECT COUNT(*) FROM ledger_entry WHERE delta_minor = 100 AND order_id <> ''"))
                 .isEqualTo(67);
 
@@ -78,7 +70,7 @@ class BookingTest extends BookingRig<LedgerStoreRig> {
         counted.bookNew(late, (_, _) -> false, 1, LEASE);
         assertThat(statements)
                 .as("one more discards the summaries of their hours")
-                .hasValue(8);
+                .hasValue(7);
     }
 
     @Test
@@ -252,8 +244,9 @@ class BookingTest extends BookingRig<LedgerStoreRig> {
 
     /** The rows are those of version 0.2.0: flags 9 are tracked and booked, 265 adds a running total. */
     @Test
-    void bookingWaitsForOlderNodesAndThenContinuesFromTheirTasks() {
-        rig.execute(OLDER_NODE);
+    void bookingContinuesFromEarlierTasksThatAreNotEnteredYet() {
+        rig.execute("UPDATE ledger_history SET is_complete = FALSE");
+        assertThat(payments.state()).isEqualTo(LedgerState.ENTERING_HISTORY);
         rig.execute("""
             INSERT INTO async_task (id, source, endpoint, route, event_id, provider_txn_id, biz_id, amount_minor, currency, effect_key,
                                     status, lease_epoch, attempts, payment_flags, payment_facts)
@@ -263,49 +256,12 @@ class BookingTest extends BookingRig<LedgerStoreRig> {
             """);
         book(event("again", "paid:pay_1", 100).order("A"));
         book(event("r2", "refunded:2", 30).basis(Basis.RUNNING_TOTAL));
-        assertThat(payments.enterHistory()).isEqualTo(LedgerState.WAITING_FOR_OLDER_NODES);
-        assertThat(deliverAll()).isEmpty();
-
-        rig.advance(Duration.ofMinutes(2));
-        bookDue();
         assertThat(deliverAll()).containsExactly("-20 on A");
         assertThat(payments.state()).isEqualTo(LedgerState.ENTERING_HISTORY);
 
         assertThat(payments.enterHistory()).isEqualTo(LedgerState.COMPLETE);
         assertThat(deliverAll()).isEmpty();
         assertThat(rig.number("SELECT SUM(delta_minor) FROM ledger_entry")).isEqualTo(75);
-    }
-
-    /** Earlier versions insert an event with its effect key, and take a collision to mean that it is booked already. */
-    @Test
-    void aRollbackByTheManualBooksNothingTwice() throws IOException {
-        String unbooked = Files.readString(Repository.root().resolve("docs/en/upgrade.md"))
-                .replaceFirst("(?s).*`SELECT id, wait_reason (FROM [^`]+)`.*", "SELECT COUNT(*) $1");
-        String earlierVersion = """
-            INSERT INTO async_task (id, source, endpoint, route, event_id, provider_txn_id, biz_id, amount_minor, currency, effect_key,
-                                    status, lease_epoch, attempts, payment_flags, payment_facts)
-            VALUES (%d, 'shop', 'e', 'orders', '%s', 'pay_1', 'A', %d, 'EUR', '%s', 2, 1, 1, 9, 'id: pay_1\\n')
-                ON DUPLICATE KEY UPDATE id = id
-            """;
-        store(event("intent", "paid:pay_1", 100).order("A"));
-        assertThat(rig.number(unbooked)).isOne();
-        rig.advance(Duration.ofSeconds(5));
-        bookDue();
-        assertThat(rig.number(unbooked)).isZero();
-        assertThat(deliverAll()).containsExactly("100 on A");
-        assertThat(payments.enterHistory()).isEqualTo(LedgerState.COMPLETE);
-
-        rig.execute(OLDER_NODE);
-        rig.execute(earlierVersion.formatted(rig.ids().next().value(), "charge", 100, "shop:paid:pay_1"));
-        rig.execute(earlierVersion.formatted(rig.ids().next().value(), "refund", 10, "shop:refunded:1"));
-        assertThat(rig.number("SELECT COUNT(*) FROM async_task WHERE event_id = 'charge'"))
-                .isZero();
-
-        rig.advance(Duration.ofMinutes(2));
-        assertThat(payments.enterHistory()).isEqualTo(LedgerState.COMPLETE);
-        assertThat(rig.number("SELECT SUM(delta_minor) FROM ledger_entry")).isEqualTo(90);
-        book(event("refund-again", "refunded:1", 10));
-        assertThat(deliverAll()).isEmpty();
     }
 
     @Test

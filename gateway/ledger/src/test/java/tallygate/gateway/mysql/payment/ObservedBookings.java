@@ -5,6 +5,7 @@ import java.lang.reflect.Proxy;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
+import java.util.concurrent.atomic.AtomicBoolean;
 import tallygate.callback.PaymentFacts.Mode;
 import tallygate.gateway.mysql.LedgerStoreRig;
 import tallygate.gateway.mysql.discrepancy.MySqlDiscrepancyStore;
@@ -25,7 +26,13 @@ public record ObservedBookings(LedgerStoreRig rig, BookingContext context) {
         Transactor plain = transactor(() -> {});
         var cipher = new PayloadCipher(new PayloadKeys(WrappingKeys.NONE, plain));
         return new MySqlPaymentStore(
-                watched, MySqlDiscrepancyStore.WRITER, new LaneIds(plain), cipher, context, rig.ids()::next);
+                watched,
+                new AtomicBoolean(),
+                MySqlDiscrepancyStore.WRITER,
+                new LaneIds(plain),
+                cipher,
+                context,
+                rig.ids()::next);
     }
 
     private Transactor transactor(Runnable observer) {

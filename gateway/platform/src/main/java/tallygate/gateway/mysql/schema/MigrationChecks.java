@@ -21,6 +21,9 @@ public final class MigrationChecks {
     /** Unknown table (two codes), read-only server (two codes), or statement logging, which other checks report. */
     private static final Set<Integer> ACCESS_GRANTED = Set.of(1146, 1051, 1290, 1836, 1665);
 
+    /** Migration 73 records this for the first script, so that older versions refuse the database. */
+    private static final int CLEARED_CHECKSUM = 0;
+
     private static final String ABSENT_TABLE = "tallygate_privilege_check";
 
     /**
@@ -116,8 +119,10 @@ public final class MigrationChecks {
 
     private Finding checksums() {
         List<String> changed = MigrationScript.BUNDLED.stream()
-                .filter(script ->
-                        schema.checksums().getOrDefault(script.version(), script.checksum()) != script.checksum())
+                .filter(script -> {
+                    int recorded = schema.checksums().getOrDefault(script.version(), script.checksum());
+                    return recorded != script.checksum() && recorded != CLEARED_CHECKSUM;
+                })
                 .map(MigrationScript::fileName)
                 .toList();
         return changed.isEmpty()

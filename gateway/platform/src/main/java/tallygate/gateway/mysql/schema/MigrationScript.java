@@ -21,8 +21,8 @@ import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 
 /**
- * One file of {@code db/migration}. Names and checksums follow Flyway, which version 0.1.0 uses to validate the same
- * history table.
+ * One file of {@code db/migration}. Names and checksums follow Flyway, which wrote the history of the oldest
+ * databases.
  *
  * @param version such as {@code 13.2}
  */

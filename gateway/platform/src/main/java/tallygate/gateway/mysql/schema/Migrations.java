@@ -33,6 +33,14 @@ public final class Migrations {
     /** The table, column, index or constraint already exists, or is already dropped. */
     private static final Set<Integer> ALREADY_APPLIED = Set.of(1050, 1060, 1061, 1826, 3822, 1051, 1091, 4092);
 
+    /**
+     * Migration 73 keeps older nodes from starting. One may have started just before that, so this next migration waits
+     * for them once more.
+     */
+    private static final String FIRST_WITHOUT_OLDER_NODES = "73.1";
+
+    private static final String CREATES_NODE_TABLE = "2";
+
     private static final int LOCK_WAIT_TIMEOUT = 1205;
 
     /** Needs the PROCESS privilege. */
@@ -49,7 +57,7 @@ public final class Migrations {
      */
     private static final int LAST_UNTRACKED_VERSION = 19;
 
-    /** Flyway's layout, so that version 0.1.0 still starts on this database. */
+    /** Flyway's layout, which the oldest databases have. */
     private static final String CREATE_HISTORY = """
         CREATE TABLE IF NOT EXISTS tallygate_schema (
           installed_rank INT NOT NULL PRIMARY KEY,
@@ -97,9 +105,11 @@ public final class Migrations {
         """;
 
     private final JdbcSession session;
+    private final OlderNodes olderNodes;
 
-    Migrations(JdbcSession session) {
+    Migrations(JdbcSession session, OlderNodes.Waiter waiter) {
         this.session = session;
+        this.olderNodes = new OlderNodes(session, waiter);
     }
 
     /** Another session keeps a table open that a migration must change. */
@@ -112,15 +122,18 @@ public final class Migrations {
     }
 
     /**
+     * @param waiter is called while nodes of an older version may run
      * @return how many migrations were pending
      * @throws StoreException of kind {@code TRANSIENT} if another session holds a table; try again after a long pause,
      *     because each attempt delays the running nodes
      */
-    public static int apply(ConnectionFactory connector, Duration connectTimeout) {
+    public static int apply(ConnectionFactory connector, Duration connectTimeout, OlderNodes.Waiter waiter) {
         try (Connection connection = connector.connect(connectTimeout);
                 JdbcSession session = new JdbcSession(connection)) {
+            var migrations = new Migrations(session, waiter);
+            migrations.awaitOlderNodes(SchemaState.read(session));
             connection.setNetworkTimeout(Runnable::run, (int) STATEMENT_TIMEOUT.toMillis());
-            int applied = new Migrations(session).apply(MigrationScript.BUNDLED);
+            int applied = migrations.apply(MigrationScript.BUNDLED);
             log.info("migrations={} schema is up to date", applied);
             return applied;
         } catch (TableInUseException e) {
@@ -150,9 +163,27 @@ public final class Migrations {
         session.execute(CREATE_HISTORY);
         session.execute(CREATE_PROGRESS);
         for (MigrationScript script : pending) {
+            if (script.version().equals(FIRST_WITHOUT_OLDER_NODES)) {
+                awaitOlderNodes(SchemaState.read(session));
+            }
             applyRetryingConflicts(script);
         }
         return pending.size();
+    }
+
+    private void awaitOlderNodes(SchemaState schema) throws SQLException {
+        Optional<MigrationScript> guarded = schema.pending().stream()
+                .filter(script -> script.version().equals(FIRST_WITHOUT_OLDER_NODES))
+                .findFirst();
+        if (guarded.isEmpty() || !schema.checksums().containsKey(CREATES_NODE_TABLE)) {
+            return;
+        }
+        try {
+            olderNodes.awaitStop(guarded.get());
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new SQLException("interrupted while waiting for older nodes", e);
+        }
     }
 
     private void applyRetryingConflicts(MigrationScript script) throws SQLException {

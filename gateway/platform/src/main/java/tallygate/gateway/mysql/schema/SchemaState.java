@@ -55,6 +55,10 @@ public record SchemaState(Map<String, String> tableTypes, Map<String, Integer> c
         return new SchemaState(tableTypes, checksums);
     }
 
+    static boolean isApplied(JdbcSession session, MigrationScript script) throws SQLException {
+        return session.prepare(HISTORY + " AND version = ?", script.version()).exists();
+    }
+
     public List<MigrationScript> pending() {
         return pending(MigrationScript.BUNDLED);
     }

@@ -10,7 +10,6 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 import tallygate.callback.Sentence;
 import tallygate.gateway.reconcile.Progress;
-import tallygate.gateway.reconcile.run.Reconciliation;
 import tallygate.gateway.reconcile.run.RunReport;
 import tallygate.gateway.reconcile.statement.BadStatementException;
 import tallygate.gateway.reconcile.statement.Period;
@@ -119,7 +118,6 @@ public final class StatementJob implements Progress {
             case BadStatementException refusal ->
                 Sentence.clauses(Stream.concat(Stream.of(refusal.reason()), stored.stream())
                         .toList());
-            case Reconciliation.OlderNodeException _ -> Reconciliation.OlderNodeException.REASON;
             default ->
                 stored.isEmpty()
                         ? Sentence.of(status.phase() == Phase.IMPORTING ? "job.import-failed" : "job.failed")

@@ -2,7 +2,6 @@ package tallygate.gateway.reconcile.run;
 
 import java.time.LocalDate;
 import java.util.List;
-import tallygate.callback.Sentence;
 import tallygate.gateway.discrepancy.DiscrepancyStore;
 import tallygate.gateway.payment.LedgerState;
 import tallygate.gateway.payment.PaymentStore;
@@ -92,23 +91,8 @@ public final class Reconciliation {
 
     /** A run reads only the ledger, so it first helps to enter the tasks of an earlier version. */
     private void awaitLedger() throws InterruptedException {
-        for (LedgerState state = payments.enterHistory();
-                state != LedgerState.COMPLETE;
-                state = payments.enterHistory()) {
-            if (state == LedgerState.WAITING_FOR_OLDER_NODES) {
-                throw new OlderNodeException();
-            }
+        while (payments.enterHistory() != LedgerState.COMPLETE) {
             ReconciliationRun.checkInterrupt();
-        }
-    }
-
-    /** A node of a version without the ledger is running, so that nothing is booked. */
-    public static final class OlderNodeException extends IllegalStateException {
-        public static final Sentence REASON = Sentence.of("job.older-node");
-        private static final long serialVersionUID = 1L;
-
-        OlderNodeException() {
-            super(REASON.english());
         }
     }
 }

@@ -18,8 +18,7 @@ final class RealSagas implements SagaRig {
     }
 
     void empty() {
-        real.delete(List.of(
-                "saga_instance", "saga_log", "saga_note", "compensation_dead_letter", "saga_timeout", "saga_approval"));
+        real.delete(List.of("saga_instance", "saga_log", "saga_note", "compensation_dead_letter", "saga_timeout"));
         real.empty();
     }
 

@@ -30,7 +30,7 @@ public final class ReleasedSchema {
         }
         try (Connection connection = database.connect();
                 JdbcSession session = new JdbcSession(connection)) {
-            new Migrations(session)
+            new Migrations(session, OlderNodes.REFUSE_IF_ALIVE)
                     .apply(MigrationScript.BUNDLED.stream()
                             .filter(script -> script.versionNumbers()[0] <= lastMigration)
                             .toList());
