@@ -7,7 +7,6 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Savepoint;
 import java.util.Collections;
-import javax.sql.DataSource;
 
 /**
  * Applies an effect once per idempotency key, by inserting the key into a unique index in the effect's transaction. A
@@ -46,9 +45,12 @@ public final class EffectGuard {
         return new EffectGuard(table, SeenKeys.NONE);
     }
 
-    /** Adds a cache that filters most duplicates. The unique index stays authoritative. */
-    public EffectGuard behind(SeenKeys quick) {
-        return new EffectGuard(table, quick);
+    /**
+     * Adds a cache, which {@link #inside} asks first and {@link #remember} fills. A key that it lacks goes to the unique
+     * index.
+     */
+    public EffectGuard behind(SeenKeys cache) {
+        return new EffectGuard(table, cache);
     }
 
     /** The work to apply once, on the connection that inserted the key. Must not commit or roll back. */
@@ -58,48 +60,18 @@ public final class EffectGuard {
     }
 
     /**
-     * Applies the effect in a new transaction.
-     *
-     * @throws SQLException if the outcome is unknown; repeating the call is safe
-     * @deprecated It opens a connection of its own, which MyBatis, JdbcTemplate and JPA do not use. The key and their
-     *     writes then commit apart, so one exception books a payment twice or not at all. Use {@link #inside}.
-     */
-    @Deprecated
-    public Once once(DataSource database, String key, Effect effect) throws SQLException {
-        if (seen.isSeen(key)) {
-            return Once.BEFORE;
-        }
-        Once result;
-        try (Connection connection = database.getConnection()) {
-            connection.setAutoCommit(false);
-            try {
-                result = inside(connection, key, effect);
-                connection.commit();
-            } catch (SQLException | RuntimeException | Error e) {
-                rollback(connection, e);
-                throw e;
-            }
-        }
-        seen.remember(key);
-        return result;
-    }
-
-    private static void rollback(Connection connection, Throwable cause) {
-        try {
-            connection.rollback();
-        } catch (SQLException e) {
-            cause.addSuppressed(e);
-        }
-    }
-
-    /**
-     * Applies the effect in the caller's transaction. If the effect fails, its key is rolled back too.
+     * Applies the effect in the caller's transaction. If the effect fails, its key is rolled back too. A key that the
+     * cache has is answered without a statement. This method never writes to the cache, as the caller may still roll
+     * back.
      *
      * @throws IllegalStateException if autocommit is on
      */
     public Once inside(Connection connection, String key, Effect effect) throws SQLException {
         byte[] bytes = checkedBytes(key);
         requireTransaction(connection);
+        if (seen.isSeen(key)) {
+            return Once.BEFORE;
+        }
         Savepoint before = connection.setSavepoint();
         try (PreparedStatement statement =
                 connection.prepareStatement("INSERT INTO " + table + " (idempotency_key) VALUES (?)")) {
@@ -120,6 +92,23 @@ public final class EffectGuard {
             throw e;
         }
         return Once.APPLIED;
+    }
+
+    /**
+     * Adds the key to the cache if it is committed. Call this after the commit. It reads the table outside any
+     * transaction, so a call after a rollback or a failed commit caches nothing.
+     *
+     * @param connection any connection to the table's database, with autocommit on
+     * @throws SQLException if the table cannot be read; what was committed remains
+     * @throws IllegalStateException if autocommit is off, since a transaction sees its own uncommitted key
+     */
+    public void remember(Connection connection, String key) throws SQLException {
+        if (!connection.getAutoCommit()) {
+            throw new IllegalStateException("only a committed key may be cached; commit, then turn autocommit on");
+        }
+        if (!seen.isSeen(key) && isApplied(connection, key)) {
+            seen.remember(key);
+        }
     }
 
     /**

@@ -19,6 +19,6 @@ public interface SeenKeys {
     /** Returns false if the cache is unavailable. */
     boolean isSeen(String key);
 
-    /** Called after COMMIT returned. Does not throw. */
+    /** Called by {@link EffectGuard#remember}, for a committed key. Does not throw. */
     void remember(String key);
 }
