@@ -3,12 +3,9 @@ package tallygate.gateway.cli;
 import static tallygate.gateway.cli.support.Terminal.message;
 
 import java.time.Instant;
-import java.util.ArrayList;
-import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.ResourceBundle;
 import org.jspecify.annotations.Nullable;
 import picocli.AutoComplete;
@@ -84,14 +81,6 @@ public final class Main {
             new Group("restore", List.of(RestoreScriptCommand.class, RestoreCheckCommand.class)),
             new Group("test", List.of(BenchCommand.class, DrillCommand.class, DrillServiceCommand.class)));
 
-    /** The names of earlier releases, which work but are not shown. */
-    private static final Map<String, String> RENAMED = Map.of(
-            "tasks", "deliveries",
-            "lanes", "routes",
-            "deliveries run-again", "deliveries resend",
-            "ledger search", "payments list",
-            "ledger order", "payments show");
-
     /** A section of the help. */
     private record Group(String name, List<Class<?>> commands) {}
 
@@ -108,18 +97,13 @@ public final class Main {
      * time.
      */
     public static CommandLine commandLine(String... args) {
-        List<String> words = new ArrayList<>(List.of(args));
-        rename(words);
+        List<String> words = List.of(args);
         List<Class<?>> all =
                 GROUPS.stream().flatMap(group -> group.commands().stream()).toList();
         List<Class<?>> named =
                 all.stream().filter(type -> words.indexOf(name(type)) == 0).toList();
         CommandLine line = new CommandLine(new Main());
         (named.isEmpty() ? all : named).forEach(line::addSubcommand);
-        line.getCommandSpec().preprocessor((stack, _, _, _) -> {
-            rename(stack.reversed());
-            return false;
-        });
         line.getHelpSectionMap().put(UsageMessageSpec.SECTION_KEY_COMMAND_LIST_HEADING, _ -> "");
         line.getHelpSectionMap().put(UsageMessageSpec.SECTION_KEY_COMMAND_LIST, Main::groupedCommands);
         line.setCaseInsensitiveEnumValuesAllowed(true);
@@ -135,15 +119,6 @@ public final class Main {
 
     private static String name(Class<?> command) {
         return command.getAnnotation(Command.class).name();
-    }
-
-    private static void rename(List<String> words) {
-        for (int length = 1; length <= Math.min(2, words.size()); length++) {
-            String current = RENAMED.get(String.join(" ", words.subList(0, length)));
-            if (current != null && current.split(" ").length == length) {
-                Collections.copy(words, List.of(current.split(" ")));
-            }
-        }
     }
 
     /** Only the everyday commands are described, so that the help fits a screen. */

@@ -27,21 +27,8 @@ class MainTest {
         assertThat(help)
                 .contains(Main.commandLine().getHelp().subcommands().keySet())
                 .containsSubsequence("Everyday:", "init", "deliveries", "Go live:", "Repair:", "Access:")
-                .doesNotContain(" tasks", "lanes", "drill-service");
+                .doesNotContain("drill-service");
         assertThat(help.lines()).hasSizeLessThanOrEqualTo(36).allMatch(line -> line.length() <= 80);
-    }
-
-    @ParameterizedTest
-    @CsvSource({
-        "tasks list, deliveries list",
-        "tasks run-again, deliveries resend",
-        "tasks resend, deliveries resend",
-        "lanes pause, routes pause",
-        "ledger search, payments list",
-        "ledger order, payments show"
-    })
-    void releasedNamesStillWork(String released, String current) {
-        assertThat(TestCommands.run((released + " --help").split(" ")).out()).startsWith("Usage: tallygate " + current);
     }
 
     @ParameterizedTest

@@ -54,7 +54,7 @@ class DefaultConfigurationIT {
                 "check-receiver",
                 "sign --endpoint shop",
                 "verify --endpoint shop tallygate.yaml",
-                "tasks list",
+                "deliveries list",
                 "health",
                 "checklist",
                 "restore-check",

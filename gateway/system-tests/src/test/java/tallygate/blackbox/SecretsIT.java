@@ -187,8 +187,8 @@ class SecretsIT {
                 "keys list --endpoint shop --config " + file,
                 "rejected list --config " + file,
                 "rejected show 1 --config " + file,
-                "tasks list --config " + file,
-                "lanes list --config " + file,
+                "deliveries list --config " + file,
+                "routes list --config " + file,
                 "audit verify --config " + file,
                 "restore-check --config " + file)) {
             Ended ended = command(gateway, line.split(" "));

@@ -64,7 +64,6 @@ class ConsoleApiParityTest {
             Map.entry("GET /approvals/{}/content", List.of("GET /api/v1/approvals/{}")),
             Map.entry("GET /nodes", List.of("GET /api/v1/lanes")),
             Map.entry("GET /api", List.of("GET /api/v1/openapi.json")),
-            Map.entry("GET /failed", List.of("GET /api/v1/causes")),
             Map.entry("POST /failed/{}/plan", List.of("POST /api/v1/jobs")),
             Map.entry("GET /discrepancies.csv", List.of("GET /api/v1/discrepancies")),
             Map.entry("GET /books/{}/rows", List.of("GET /api/v1/books/{}/export")),

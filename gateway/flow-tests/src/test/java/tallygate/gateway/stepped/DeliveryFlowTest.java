@@ -91,11 +91,11 @@ class DeliveryFlowTest {
         assertThat(gateway.receiver().orders("/orders")).isEqualTo(Map.of(checkout.order(), checkout.netMinor()));
         assertThat(attempts()).hasSize(checkout.events().size() - 2);
         assertThat(gateway.get("/api/v1/tasks").status()).isEqualTo(200);
-        assertThat(gateway.command("tasks", "list").out()).contains(checkout.order());
+        assertThat(gateway.command("deliveries", "list").out()).contains(checkout.order());
     }
 
     @Test
-    void theCommandListsWhatWasSentAndItsReleasedNameEveryEvent() throws Exception {
+    void theCommandListsWhatWasSent() throws Exception {
         StripeCheckout checkout = Stream.iterate(0, seed -> seed + 1)
                 .map(seed -> StripeCheckout.of("a", new Random(seed)))
                 .filter(refunded -> refunded.events().size() > 3)
@@ -109,9 +109,6 @@ class DeliveryFlowTest {
         assertThat(gateway.command("deliveries", "list").out().lines().skip(1))
                 .hasSameSizeAs(attempts())
                 .allMatch(line -> line.contains(" delivered ") && line.contains("refund") == line.matches(".* -\\d.*"));
-        assertThat(gateway.command("tasks", "list").out().lines().skip(1))
-                .hasSameSizeAs(checkout.events())
-                .allMatch(line -> line.contains(" success ") && !line.matches(".* -\\d.*"));
     }
 
     @Test

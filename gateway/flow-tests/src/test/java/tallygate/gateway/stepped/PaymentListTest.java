@@ -146,10 +146,10 @@ class PaymentListTest {
 
     @Test
     void theCommandListsMatchesOrSaysWhatItCannotFind() throws Exception {
-        assertThat(gateway.command("ledger", "search", "app-").out())
+        assertThat(gateway.command("payments", "list", "app-").out())
                 .contains("APP-7", "paid · net USD 44.90 · books: delivered · games: delivered")
                 .doesNotContain("Web-");
-        assertThat(gateway.command("ledger", "search", "nobody@example.org").out())
+        assertThat(gateway.command("payments", "list", "nobody@example.org").out())
                 .contains("erased or has expired", "payments query ORDER")
                 .doesNotContain("version 0.4.0");
     }
@@ -163,7 +163,7 @@ class PaymentListTest {
                         .path("state")
                         .asText())
                 .isEqualTo("none");
-        var shown = gateway.command("ledger", "order", "Web-1002");
+        var shown = gateway.command("payments", "show", "Web-1002");
         assertThat(shown.out())
                 .as(shown.err())
                 .startsWith("partly-refunded · net USD 29.90 · books: failed · games: delivered");

@@ -242,7 +242,7 @@ class StuckEntryFlowTest {
         gateway.receiver().respond("/plugin", call -> Reply.of(call.body().contains("evt_A") ? 200 : 400));
         reconcileARowOf("A");
         String copy = gateway.column("SELECT id FROM async_task").getFirst();
-        assertThat(gateway.command("tasks", "release", "--reason", "the shop lacks it", copy)
+        assertThat(gateway.command("deliveries", "release", "--reason", "the shop lacks it", copy)
                         .exit())
                 .isZero();
         gateway.runUntilIdle();

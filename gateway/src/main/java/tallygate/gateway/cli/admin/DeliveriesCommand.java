@@ -9,7 +9,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Function;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -30,15 +29,12 @@ import tallygate.gateway.privacy.DisplayText;
 /** Lists deliveries and changes their status through the management API. */
 @Command(name = "deliveries", mixinStandardHelpOptions = true)
 public final class DeliveriesCommand {
-
-    /**
-     * Scripts may read the output of {@code tasks}, so under that name it has the API's siblings, statuses and unsigned
-     * amounts.
-     */
-    static String rows(AdminApiMixin gateway, Stream<JsonNode> tasks) {
-        return gateway.isCalledAs("tasks")
-                ? table(Money::plain).rows(tasks.toList())
-                : table(Money::text).rows(tasks.map(DeliveriesCommand::worded).toList());
+    static String rows(Stream<JsonNode> tasks) {
+        return new Table()
+                .fields("id", "status", "endpoint", "route", "bizId", "eventType")
+                .amount(Money::text)
+                .fields("createdAt", "lastError")
+                .rows(tasks.map(DeliveriesCommand::worded).toList());
     }
 
     private static JsonNode worded(JsonNode task) {
@@ -62,18 +58,6 @@ public final class DeliveriesCommand {
     static ObjectNode withStatusName(JsonNode task) {
         return task.<ObjectNode>deepCopy()
                 .put("status", TaskView.statusName(task.path("status").asText()));
-    }
-
-    private static Table table(Function<Money, String> format) {
-        return new Table()
-                .fields("id", "status", "endpoint", "route", "bizId", "eventType")
-                .amount(format)
-                .fields("createdAt")
-                .column(
-                        "lastError",
-                        task -> task.path("status").asText().matches("success|delivered")
-                                ? ""
-                                : task.path("lastError").asText(""));
     }
 
     @Command(mixinStandardHelpOptions = true)
@@ -107,17 +91,15 @@ public final class DeliveriesCommand {
         parameters.put("from", from);
         parameters.put("to", to);
         parameters.put("after", after);
-        parameters.put("deliveriesOnly", Optional.of(!gateway.isCalledAs("tasks")));
+        parameters.put("deliveriesOnly", Optional.of(true));
         return gateway.run(
                 api -> api.get(AdminApiMixin.path("/api/v1/search", parameters)),
-                page -> rows(gateway, page.path("items").valueStream()) + Table.more(page));
+                page -> rows(page.path("items").valueStream()) + Table.more(page));
     }
 
     @Command(mixinStandardHelpOptions = true)
     int show(@Mixin Target target) {
-        return target.gateway.run(
-                target.get(""),
-                task -> AdminApiMixin.fields(target.gateway.isCalledAs("tasks") ? task : withStatusName(task)));
+        return target.gateway.run(target.get(""), task -> AdminApiMixin.fields(withStatusName(task)));
     }
 
     @Command(mixinStandardHelpOptions = true)
@@ -143,14 +125,13 @@ public final class DeliveriesCommand {
             @Mixin Target target,
             @Option(names = "--reason", paramLabel = "TEXT", defaultValue = "no reason given") String reason) {
         return target.gateway.run(
-                target.post(DeliveryLookup.ONLY_UNFINISHED, "/retry", reason), task -> changed(target.gateway, task));
+                target.post(DeliveryLookup.ONLY_UNFINISHED, "/retry", reason), DeliveriesCommand::changed);
     }
 
     @Command(mixinStandardHelpOptions = true)
     int resolve(@Mixin Target target, @Mixin ReasonOption why) {
         return target.gateway.run(
-                target.post(DeliveryLookup.ONLY_DELIVERY, "/settle", why.reason),
-                task -> changed(target.gateway, task));
+                target.post(DeliveryLookup.ONLY_DELIVERY, "/settle", why.reason), DeliveriesCommand::changed);
     }
 
     @Command(mixinStandardHelpOptions = true)
@@ -171,13 +152,13 @@ public final class DeliveriesCommand {
         };
         return gateway.run(release, response -> {
             if (!AdminApiMixin.approvalNote(response).isEmpty()) {
-                return given.size() == 1 ? changed(gateway, response) : released(response);
+                return given.size() == 1 ? changed(response) : released(response);
             }
             // The last error still says why the delivery was held.
             String result = given.size() == 1
-                    ? changed(gateway, response.<ObjectNode>deepCopy().put("lastError", ""))
+                    ? changed(response.<ObjectNode>deepCopy().put("lastError", ""))
                     : released(response);
-            return gateway.isCalledAs("tasks") ? result : result + String.join("", answered);
+            return result + String.join("", answered);
         });
     }
 
@@ -211,8 +192,8 @@ public final class DeliveriesCommand {
         return target.gateway.request(target.post(DeliveryLookup.ONLY_DELIVERY, "/force", why.reason));
     }
 
-    private static String changed(AdminApiMixin gateway, JsonNode delivery) {
-        return rows(gateway, Stream.of(delivery)) + AdminApiMixin.approvalNote(delivery);
+    private static String changed(JsonNode delivery) {
+        return rows(Stream.of(delivery)) + AdminApiMixin.approvalNote(delivery);
     }
 
     /** One delivery of one gateway. */

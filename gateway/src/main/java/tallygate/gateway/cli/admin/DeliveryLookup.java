@@ -55,7 +55,7 @@ enum DeliveryLookup {
                     && ledger.path("entries").size() == 1;
         }
         if (!isOnly && this != ANY) {
-            String choices = DeliveriesCommand.rows(gateway, found.stream());
+            String choices = DeliveriesCommand.rows(found.stream());
             throw gateway.usageError(message("delivery.ambiguous", given) + "\n" + choices);
         }
         return found.getFirst().path("id").asText();

@@ -44,7 +44,7 @@ public final class RoutesCommand {
 
     /** A route that delivers is always called active, because scripts look for that word. */
     private static String status(JsonNode lane) {
-        String status = statusCode(lane);
+        String status = lane.path("status").asText();
         return switch (status) {
             case "active" -> message("state.active");
             case "paused", "version-paused", "failing", "no-node", "at-limit", "throttled" ->
@@ -58,32 +58,12 @@ public final class RoutesCommand {
         };
     }
 
-    /** During an upgrade, the command may ask a gateway before 0.9.0, which sends no status. */
-    private static String statusCode(JsonNode lane) {
-        if (lane.has("status")) {
-            return lane.path("status").asText();
-        }
-        if (lane.path("isPaused").asBoolean()) {
-            return "paused";
-        }
-        if (!lane.path("pausedVersions").isEmpty()) {
-            return "version-paused";
-        }
-        List<String> breakers = lane.path("nodes").findValuesAsText("breaker");
-        if (breakers.isEmpty()) {
-            return "no-node";
-        }
-        if (!breakers.stream().allMatch("closed"::equals)) {
-            return "breaker-open";
-        }
-        return lane.hasNonNull("lastError") ? "failing" : "active";
-    }
-
     /** An internal route is listed only while it needs attention. */
     private static boolean isListed(JsonNode lane) {
         return !lane.path("route").asText().startsWith(InquiryTasks.ROUTE)
                 || lane.path("pending").asInt() > 0
-                || !List.of("active", "throttled", "no-node").contains(statusCode(lane));
+                || !List.of("active", "throttled", "no-node")
+                        .contains(lane.path("status").asText());
     }
 
     private static String detail(JsonNode lane) {

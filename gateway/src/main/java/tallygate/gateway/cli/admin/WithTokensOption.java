@@ -1,7 +1,5 @@
 package tallygate.gateway.cli.admin;
 
-import static tallygate.gateway.cli.support.Terminal.message;
-
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.Map;
 import java.util.function.Function;
@@ -17,14 +15,6 @@ final class WithTokensOption {
     int post(AdminApiMixin gateway, String path, Function<JsonNode, String> done) {
         return gateway.run(
                 api -> api.post(path + (withTokens ? "?withTokens=true" : ""), Map.of()),
-                body -> done.apply(body) + UserCommand.affected(body),
-                body -> {
-                    // A node before 0.12.0 ignores the parameter.
-                    boolean isIgnored = withTokens && !body.has("revokedTokens");
-                    if (isIgnored) {
-                        gateway.warn(message("user.with-tokens-ignored"));
-                    }
-                    return !isIgnored;
-                });
+                body -> done.apply(body) + UserCommand.affected(body));
     }
 }

@@ -103,11 +103,6 @@ public final class AdminApiMixin {
         return response.body();
     }
 
-    /** Whether the user typed this name of the command, and not another of its aliases. */
-    public boolean isCalledAs(String name) {
-        return spec.root().commandLine().getParseResult().originalArgs().indexOf(name) == 0;
-    }
-
     public ParameterException usageError(String message) {
         return new ParameterException(spec.commandLine(), message);
     }

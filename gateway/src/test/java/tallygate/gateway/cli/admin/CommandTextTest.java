@@ -77,19 +77,6 @@ class CommandTextTest {
                 .contains("orders  circuit breaker open");
     }
 
-    @ParameterizedTest
-    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
-        'nodes': [{'breaker': 'closed'}]                          | active
-        'nodes': [{'breaker': 'closed'}], 'isPaused': true        | paused
-        'nodes': [{'breaker': 'closed'}], 'lastError': 'HTTP 500' | receiver failing
-        'nodes': [{'breaker': 'closed'}, {'breaker': 'open'}]     | circuit breaker open
-        'nodes': []                                               | no node reporting
-        """)
-    void givesARouteOfAnEarlierVersionItsStatus(String fields, String status) throws JsonProcessingException {
-        assertThat(RoutesCommand.line(json("{'route': 'orders', " + fields + "}")))
-                .contains("orders  " + status);
-    }
-
     @Test
     void alignsColumnsAndKeepsEachItemOnOneLine() throws JsonProcessingException {
         JsonNode items = json("[{'bizId': '订单', 'amountMinor': 1099, 'currency': 'USD'}, {'bizId': 'a\\n"

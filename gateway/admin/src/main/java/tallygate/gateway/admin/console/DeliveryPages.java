@@ -55,7 +55,6 @@ public final class DeliveryPages {
         return List.of(
                 AdminRoute.get("/tasks", Permission.READ, this::list),
                 AdminRoute.get("/tasks.csv", Permission.READ, this::export),
-                AdminRoute.get("/failed", Permission.READ, _ -> AdminResponse.seeOther(TaskList.FAILED)),
                 AdminRoute.get(
                         "/replay",
                         Permission.READ,

@@ -62,12 +62,6 @@ public final class PaymentListPages {
     }
 
     private AdminResponse list(AdminRequest call) {
-        if (List.of("from", "through", "account", "zone").stream()
-                .anyMatch(name -> call.query(name).isPresent())) {
-            // Earlier versions showed the totals here.
-            return AdminResponse.seeOther(
-                    "/payments/totals" + call.request().target().substring("/payments".length()));
-        }
         String text = PaymentListApi.text(call);
         boolean isTest = PaymentListApi.isTest(call);
         Map<String, String> given = new LinkedHashMap<>();

@@ -60,8 +60,7 @@ class DeliveryListTest {
     }
 
     @Test
-    void releasedAddressesLeadToTheList() {
-        assertThat(location(lin.get("/failed"))).isEqualTo("/tasks?status=failed");
+    void theReplayAddressLeadsToTheList() {
         assertThat(location(lin.get("/replay?route=orders&from=2020-01-02")))
                 .isEqualTo("/tasks?route=orders&from=2020-01-02T00%3A00%3A00Z&replay=true");
         assertThat(body(lin.get(location(lin.get("/replay")))))

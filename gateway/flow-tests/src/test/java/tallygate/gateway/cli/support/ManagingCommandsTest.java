@@ -59,18 +59,19 @@ class ManagingCommandsTest {
     void tasksAreListedShownRetriedAndResolved() {
         String one = rig.failed("evt-1", "422 from orders");
         String two = rig.failed("evt-2", "422 from orders");
-        assertThat(run("tasks", "list", "--status", "failed").out()).contains(one, two, "422 from orders");
-        assertThat(run("tasks", "list", "--json").json().path("items").size()).isEqualTo(2);
-        assertThat(run("tasks", "list", "--limit", "1").out()).contains("more: --after ");
-        assertThat(run("tasks", "show", one).out()).contains("id: " + one, "status: failed");
-        assertThat(run("tasks", "retry", one, "--reason", "handler fixed", "--json")
+        assertThat(run("deliveries", "list", "--status", "failed").out()).contains(one, two, "422 from orders");
+        assertThat(run("deliveries", "list", "--json").json().path("items").size())
+                .isEqualTo(2);
+        assertThat(run("deliveries", "list", "--limit", "1").out()).contains("more: --after ");
+        assertThat(run("deliveries", "show", one).out()).contains("id: " + one, "status: failed");
+        assertThat(run("deliveries", "retry", one, "--reason", "handler fixed", "--json")
                         .json()
                         .path("status")
                         .asText())
                 .isEqualTo("pending");
-        assertThat(run("tasks", "resolve", two, "--reason", "paid by hand").out())
-                .contains("compensated");
-        assertThat(run("tasks", "timeline", two).out()).contains("task-settle");
+        assertThat(run("deliveries", "resolve", two, "--reason", "paid by hand").out())
+                .contains("resolved");
+        assertThat(run("deliveries", "timeline", two).out()).contains("task-settle");
         assertThat(run("audit", "list").out()).contains("handler fixed", "paid by hand");
     }
 
@@ -134,13 +135,13 @@ class ManagingCommandsTest {
     @Test
     void mapsErrorsToExitCodes() {
         String task = rig.failed("evt-1", "x");
-        assertThat(run("tasks", "show", "999999999").exit()).isEqualTo(Exit.DATA);
-        assertThat(run("tasks", "show", "abc").exit()).isEqualTo(Exit.USAGE);
-        assertThat(run("tasks", "resolve", task).exit()).as("no reason").isEqualTo(Exit.USAGE);
-        assertThat(run("tasks", "retry", task, "--reason", " ").exit()).isEqualTo(Exit.DATA);
-        assertThat(run("tasks", "list", "--status", "lost").exit()).isEqualTo(Exit.DATA);
-        assertThat(run("tasks", "release", task, "--reason", "r").exit()).isEqualTo(Exit.REFUSED);
-        assertThat(run("tasks").exit()).isEqualTo(Exit.USAGE);
+        assertThat(run("deliveries", "show", "999999999").exit()).isEqualTo(Exit.DATA);
+        assertThat(run("deliveries", "show", "abc").exit()).isEqualTo(Exit.USAGE);
+        assertThat(run("deliveries", "resolve", task).exit()).as("no reason").isEqualTo(Exit.USAGE);
+        assertThat(run("deliveries", "retry", task, "--reason", " ").exit()).isEqualTo(Exit.DATA);
+        assertThat(run("deliveries", "list", "--status", "lost").exit()).isEqualTo(Exit.DATA);
+        assertThat(run("deliveries", "release", task, "--reason", "r").exit()).isEqualTo(Exit.REFUSED);
+        assertThat(run("deliveries").exit()).isEqualTo(Exit.USAGE);
         assertThat(run("user", "role", "nobody", "admin", "--reason", "r").exit())
                 .isEqualTo(Exit.DATA);
         assertThat(run("user", "add", "Not A Name").exit()).isEqualTo(Exit.DATA);
@@ -149,10 +150,10 @@ class ManagingCommandsTest {
         assertThat(run("token", "revoke", "4711").exit()).isEqualTo(Exit.REFUSED);
         assertThat(run("jobs", "plan").exit()).as("everything must be said").isEqualTo(Exit.USAGE);
         assertThat(run("jobs", "plan", "--cause", "none").exit()).isEqualTo(Exit.DATA);
-        assertThat(bare("tasks", "list", "--url", "http://127.0.0.1:1", "--token-file", token.toString())
+        assertThat(bare("deliveries", "list", "--url", "http://127.0.0.1:1", "--token-file", token.toString())
                         .exit())
                 .isEqualTo(Exit.UNAVAILABLE);
-        Result noToken = bare("tasks", "list", "--url", rig.url(), "--token-file", "/nowhere/token");
+        Result noToken = bare("deliveries", "list", "--url", rig.url(), "--token-file", "/nowhere/token");
         assertThat(noToken.exit()).isEqualTo(Exit.UNAVAILABLE);
         assertThat(noToken.err()).contains("/nowhere/token");
         assertThat(noToken.out()).isEmpty();
@@ -263,19 +264,22 @@ class ManagingCommandsTest {
     void escapesTerminalControlCharacters() {
         String task = rig.failed("evt-1", HOSTILE);
         for (Result result : List.of(
-                run("tasks", "list"),
-                run("tasks", "list", "--json"),
-                run("tasks", "show", task),
-                run("tasks", "show", task, "--json"),
+                run("deliveries", "list"),
+                run("deliveries", "list", "--json"),
+                run("deliveries", "show", task),
+                run("deliveries", "show", task, "--json"),
                 run("jobs", "causes"),
-                run("tasks", "timeline", task))) {
+                run("deliveries", "timeline", task))) {
             assertThat(result.out()
                             .chars()
                             .filter(c -> c != '\n' && (c < 0x20 || (c > 0x7E && c < 0xA0) || c == 0x202E)))
                     .isEmpty();
         }
-        assertThat(run("tasks", "list").out()).contains("[U+001B]", "[U+202E]");
-        assertThat(run("tasks", "show", task, "--json").json().path("lastError").asText())
+        assertThat(run("deliveries", "list").out()).contains("[U+001B]", "[U+202E]");
+        assertThat(run("deliveries", "show", task, "--json")
+                        .json()
+                        .path("lastError")
+                        .asText())
                 .as("programs get every character")
                 .isEqualTo(HOSTILE);
     }

@@ -247,7 +247,7 @@ class ConsoleBrowserTest {
     }
 
     private static String planned(Page page) {
-        page.navigate("/failed");
+        page.navigate("/tasks?status=failed");
         page.click("text=Retry all…");
         page.waitForURL("**/jobs/*");
         return Notice.removeFrom(page.url()).replaceAll(".*/", "");

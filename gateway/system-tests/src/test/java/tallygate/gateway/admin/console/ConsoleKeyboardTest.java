@@ -28,7 +28,7 @@ class ConsoleKeyboardTest {
     /** Every page with rows that lead somewhere. */
     private static final List<String> LISTS = List.of(
             "/tasks",
-            "/failed",
+            "/tasks?status=failed",
             "/rejected",
             "/conflicts",
             "/discrepancies",
@@ -172,7 +172,7 @@ class ConsoleKeyboardTest {
         page.click("form:has([value=settle]) button");
         assertThat(scene().rig.column("SELECT reason FROM audit_log WHERE object_id = ?", task))
                 .contains("by hand, without script");
-        page.navigate("/failed");
+        page.navigate("/tasks?status=failed");
         page.click("form[action$='/plan'] button >> nth=0");
         page.waitForURL("**/jobs/*");
         page.fill("textarea[name=reason]", "handler fixed");

@@ -178,7 +178,7 @@ class HostileDataTest {
         page.click("button.main");
         page.waitForURL("**/");
         Set<String> seen = new LinkedHashSet<>();
-        Deque<String> open = new ArrayDeque<>(List.of("/", "/tasks", "/failed", "/audit", "/rejected"));
+        Deque<String> open = new ArrayDeque<>(List.of("/", "/tasks", "/tasks?status=failed", "/audit", "/rejected"));
         // Combinations of the list's filters are many and alike, so they must not crowd out other screens.
         Deque<String> last = new ArrayDeque<>();
         while (open.size() + last.size() > 0 && seen.size() < PAGES_MAX) {
