@@ -113,15 +113,6 @@
                 <replace dir="${home}/config/docs" includes="*/*/*.md" encoding="UTF-8" token="](../../../" value="](../../../../"/>
                 <!-- Ant's replace leaves files that only their owner can read. -->
                 <chmod perm="a+r"><fileset dir="${home}"/></chmod>
-                <!-- Alerts of 0.1.0 link to runbooks/NAME.md. Each line PAGE.md#NAME becomes a page that links to that section. -->
-                <copy todir="${home}/config/docs" enablemultiplemappings="true" overwrite="true">
-                  <tokens><file file="src/assembly/released-runbooks.txt"/></tokens>
-                  <compositemapper>
-                    <regexpmapper from="#(.+)" to="en/runbooks/\1.md"/>
-                    <regexpmapper from="#(.+)" to="zh/runbooks/\1.md"/>
-                  </compositemapper>
-                  <filterchain><replaceregex pattern="(.+)" replace="[\1](\1)${line.separator}"/></filterchain>
-                </copy>
               </target>
             </configuration>
           </execution>

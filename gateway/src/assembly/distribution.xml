@@ -20,8 +20,7 @@
     <fileSet>
       <directory>src/distribution</directory>
       <outputDirectory>.</outputDirectory>
-      <!-- config holds the pages that the systemd unit and example configuration of earlier versions name. -->
-      <includes><include>lib/**</include><include>config/**</include></includes>
+      <includes><include>lib/**</include></includes>
     </fileSet>
     <fileSet>
       <directory>${project.build.directory}/licences</directory>

@@ -5,19 +5,13 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import tallygate.config.source.Origin;
-import tallygate.config.source.Problem;
 import tallygate.config.value.Secret;
 
 /** A provider-specific endpoint setting. Never printed. */
 public sealed interface Credential {
 
     /** A single string. */
-    record Text(Secret secret, String path, Origin origin) implements Credential {
-        /** Creates a problem for this value. The message must not contain the value. */
-        public Problem problem(String sentence) {
-            return new Problem(path, origin, sentence);
-        }
-    }
+    record Text(Secret secret, Origin origin) implements Credential {}
 
     /** Several strings that are all valid, as during a rotation. */
     record Texts(List<Text> texts, Origin origin) implements Credential {

@@ -86,6 +86,6 @@ final class CredentialReader {
         }
         var secret = new Secret(scalar.text());
         section.reading().add(new Setting(path, secret.toString(), secret, scalar.origin(), Reload.LIVE, false));
-        return Optional.of(new Credential.Text(secret, path, scalar.origin()));
+        return Optional.of(new Credential.Text(secret, scalar.origin()));
     }
 }

@@ -156,18 +156,9 @@ class EndpointTest {
                 .get()
                 .isInstanceOfSatisfying(
                         Credential.Texts.class,
-                        texts -> assertThat(texts.texts()
-                                        .get(1)
-                                        .problem("is not base64")
-                                        .toString())
-                                .isEqualTo("endpoints.a.secrets[1] (line 9): is not base64"));
+                        texts -> assertThat(texts.texts()).hasSize(2));
         assertThat(credentials.value("public-keys")).get().isInstanceOfSatisfying(Credential.TextMap.class, map -> {
             assertThat(map.texts().keySet()).containsExactly("PUB_KEY_ID_2", "PUB_KEY_ID_1");
-            assertThat(map.texts().values())
-                    .extracting(text -> text.problem("x").toString())
-                    .containsExactly(
-                            "endpoints.a.public-keys.PUB_KEY_ID_2 (line 11): x",
-                            "endpoints.a.public-keys.PUB_KEY_ID_1 (line 12): x");
         });
         assertThat(credentials.problem("public-keys", "has no current key").toString())
                 .isEqualTo("endpoints.a.public-keys (line 10): has no current key");

@@ -55,12 +55,11 @@ public final class SelectExpression {
         return ExpressionCheck.unknownFields(expression);
     }
 
-    /** The fields that the expression reads and that differ between the events of one payment. */
-    public List<String> fieldsOfOneEvent() {
-        return fieldsOfOneEvent(List.of());
-    }
-
-    /** @param typeFields the payload's top-level fields that hold the event's type */
+    /**
+     * The fields that the expression reads and that differ between the events of one payment.
+     *
+     * @param typeFields the payload's top-level fields that hold the event's type
+     */
     public List<String> fieldsOfOneEvent(List<String> typeFields) {
         return ExpressionCheck.envelopeFields(expression).stream()
                 .filter(field -> List.of("eventType", "bizType").contains(field)

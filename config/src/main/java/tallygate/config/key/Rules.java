@@ -40,11 +40,6 @@ public final class Rules {
         }
     }
 
-    /** The earlier name of {@link #throwIfBroken}. */
-    public void hold() {
-        throwIfBroken();
-    }
-
     static final class BrokenRulesException extends IllegalArgumentException {
         private static final long serialVersionUID = 1L;
         private final transient List<Rule> rules;

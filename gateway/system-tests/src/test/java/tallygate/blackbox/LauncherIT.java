@@ -91,7 +91,9 @@ class LauncherIT {
         Path launcher = Files.copy(RunningGateway.launcher(), bin.resolve("tallygate"));
         Path lib = Files.createDirectory(folder.resolve("lib"));
         Path lists = Files.createDirectory(lib.resolve("shipped"));
-        Files.copy(shippedList("0.1.0-0.5.0"), lists.resolve("0.1.0-0.5.0.txt"));
+        Files.write(
+                lists.resolve("0.6.0.txt"),
+                List.of("tallygate-gateway-0.6.0.jar", "netty-common-4.2.18.Final.jar", "snakeyaml-2.5.jar"));
         Files.writeString(lists.resolve("9.0.0.txt"), "later-library-1.0.jar\n");
         Files.createDirectory(lib.resolve("ext"));
         List<String> ofUser =
@@ -101,12 +103,12 @@ class LauncherIT {
         }
         Files.createFile(lib.resolve(gatewayJar()));
         for (String other : List.of(
-                "tallygate-gateway-0.3.0.jar",
+                "tallygate-gateway-0.6.0.jar",
                 "netty-common-4.2.18.Final.jar",
                 "snakeyaml-2.5.jar",
                 "later-library-1.0.jar",
                 "tallygate.aot",
-                "tallygate-gateway-0.3.0.aot")) {
+                "tallygate-gateway-0.6.0.aot")) {
             Files.createFile(lib.resolve(other));
         }
 

@@ -24,7 +24,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
-import org.junit.jupiter.params.provider.ValueSource;
 import tallygate.blackbox.DatabaseGate;
 import tallygate.callback.participant.Guard;
 import tallygate.gateway.saga.SagaStatus;
@@ -122,30 +121,6 @@ class ExampleConsumersTest {
         until(Duration.ofSeconds(1), this::isAllDone);
 
         assertThat(gateway.number("SELECT COUNT(*) FROM booked")).isEqualTo(2);
-    }
-
-    @ParameterizedTest
-    @ValueSource(strings = {"rabbitmq-consumer.php", "redis-consumer.php"})
-    void anEarlierExampleStillRetriesThroughTheBroker(String example) throws Exception {
-        start(Path.of("src/test/resources/consumers-0.9.0", example), "A-FLAKY");
-
-        until(Duration.ofMillis(10), this::isAllDone);
-
-        assertThat(gateway.number("SELECT COUNT(*) FROM booked")).isOne();
-        assertThat(gateway.number("SELECT attempts FROM async_task")).isOne();
-    }
-
-    @ParameterizedTest
-    @ValueSource(strings = {"php", "js"})
-    void anEarlierSagaExampleStillCompletesItsStep(String language) throws Exception {
-        Path earlier = Files.createDirectory(folder.resolve("0.9.0"));
-        String example = "saga-consumer." + language;
-        Files.copy(EXAMPLES.resolve("saga-guard." + language), earlier.resolve("saga-guard." + language));
-        start(Files.copy(Path.of("src/test/resources/consumers-0.9.0", example), earlier.resolve(example)), "A-1");
-
-        until(Duration.ofMillis(10), this::isAllDone);
-
-        assertThat(gateway.number("SELECT COUNT(*) FROM booked")).isOne();
     }
 
     private boolean isAllDone() throws SQLException {

@@ -65,10 +65,6 @@ public final class SignedFeed {
         return chunks.get(chunkOf[message]).slice(offsetOf[message], lengthOf[message]);
     }
 
-    public Callback.Kind kind(int message) {
-        return kindOf[message];
-    }
-
     public String eventId(int message) {
         return eventIdOf[message];
     }

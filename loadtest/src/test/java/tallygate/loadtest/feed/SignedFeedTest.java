@@ -41,7 +41,6 @@ class SignedFeedTest {
         SignedFeed feed = feed(new CallbackPlan(1, 100, 0, 1, 700));
         for (int i = 0; i < feed.size(); i++) {
             Matcher request = parsed(feed.request(i));
-            assertThat(feed.kind(i)).isEqualTo(Callback.Kind.FORGED);
             assertThat(request.group(4)).isNotEqualTo(hmac("1800000000." + request.group(6)));
             assertThat(request.group(6)).hasSize(700);
         }

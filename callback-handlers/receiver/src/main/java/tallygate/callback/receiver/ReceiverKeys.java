@@ -35,20 +35,10 @@ public final class ReceiverKeys {
     }
 
     /**
-     * Stores the key as the first write of a transaction. A new key takes one statement, since no earlier write needs a
-     * savepoint: on a conflict, the whole transaction is rolled back and begun again.
+     * Stores the key as the first write of a transaction, and locks the order until the transaction ends. No earlier
+     * write needs a savepoint: on a conflict, the whole transaction is rolled back and begun again.
      *
      * @param transaction with autocommit off, and nothing written yet
-     * @return false if the key was booked before
-     */
-    public boolean begin(Connection transaction, String key) throws SQLException {
-        return guard.beginWith(transaction, digest("booked", name, key), digest("marker", "", key), key)
-                || claim(transaction, key);
-    }
-
-    /**
-     * Like {@link #begin(Connection, String)}, and locks the order until the transaction ends.
-     *
      * @param order empty for no lock
      * @return false if the key was booked before; the caller must then roll back
      */
@@ -56,7 +46,12 @@ public final class ReceiverKeys {
         return beginLocked(transaction, key, order, false);
     }
 
-    /** Like {@link #beginOwn(Connection, String)}, and locks the order until the transaction ends. */
+    /**
+     * Like {@link #begin}, but locks nothing that another receiver needs. Call {@link #finish} before the commit.
+     *
+     * @return false if this receiver booked the key before; a bare key shows only in {@link #finish} and
+     *     {@link #isBooked}
+     */
     public boolean beginOwn(Connection transaction, String key, String order) throws SQLException {
         return beginLocked(transaction, key, order, true);
     }
@@ -84,16 +79,6 @@ public final class ReceiverKeys {
 
     OrderLock lock(Connection transaction, String order) throws SQLException {
         return new OrderLock(guard, transaction, order.isEmpty() ? "" : digest("order", name, order));
-    }
-
-    /**
-     * Like {@link #begin}, but locks nothing that another receiver needs. Call {@link #finish} before the commit.
-     *
-     * @return false if this receiver booked the key before; a bare key shows only in {@link #finish} and
-     *     {@link #isBooked}
-     */
-    public boolean beginOwn(Connection transaction, String key) throws SQLException {
-        return guard.beginWith(transaction, digest("booked", name, key));
     }
 
     /**

@@ -40,11 +40,6 @@ public final class BodyForms {
      */
     public record Form(String words, byte[] body) {}
 
-    /** All variants that differ from the received body. {@link #find} needs less memory. */
-    public static List<Form> of(byte[] received) {
-        return variants(received).toList();
-    }
-
     /** Builds one variant at a time, and returns the first that passes the test. */
     public static Optional<Form> find(byte[] received, Predicate<Form> test) {
         Set<String> tried = new HashSet<>();

@@ -333,24 +333,6 @@ public final class EventDraft {
         return this;
     }
 
-    /** @deprecated use {@link #digestField(String, String)} */
-    @Deprecated(since = "0.3.0")
-    public EventDraft counting(String name, String value) {
-        return digestField(name, value);
-    }
-
-    /** @deprecated use {@link #digestField(String, JsonValue)} */
-    @Deprecated(since = "0.3.0")
-    public EventDraft counting(String name, JsonValue value) {
-        return digestField(name, value);
-    }
-
-    /** @deprecated use {@link #freezeDigest} */
-    @Deprecated(since = "0.3.0")
-    public EventDraft fixDigest() {
-        return freezeDigest();
-    }
-
     /** @param content the readable content as UTF-8 */
     public PaymentEvent build(byte[] content) {
         freezeDigest();

@@ -6,11 +6,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
-import tallygate.callback.Announcement;
 import tallygate.callback.Announcement.Direction;
-import tallygate.callback.EffectKind;
 import tallygate.callback.PaymentFacts;
-import tallygate.callback.provider.Webhooks;
 import tallygate.callback.provider.read.AmountUnit;
 import tallygate.callback.provider.read.Amounts;
 
@@ -31,7 +28,6 @@ final class EventRuleReader {
                 Expressions.choice(section, "transaction"),
                 Expressions.choice(section, "status"),
                 Expressions.choice(section, "customer"));
-        List<EventRule.EffectChoice> effects = effects();
         EventRule rule = new EventRule(
                 ModeReader.batch(section, "each"),
                 inner(),
@@ -40,7 +36,7 @@ final class EventRuleReader {
                 times("time"),
                 times("restates"),
                 Expressions.templates(section, "digest"),
-                effects,
+                effects(),
                 new EventRule.Identity(
                         Expressions.templates(section, "merchant"), Expressions.templates(section, "app")),
                 Expressions.conditions(section, "test"),
@@ -53,7 +49,7 @@ final class EventRuleReader {
                 section.section("overrides").map(EventRuleReader::overrides).orElse(EventRule.Overrides.NONE),
                 Expressions.conditions(section, "ping"),
                 Expressions.conditions(section, "no-movement"),
-                announces(effects));
+                announces());
         section.rejectUnknownKeys();
         return rule;
     }
@@ -159,7 +155,7 @@ final class EventRuleReader {
     }
 
     /** {@code announces}, followed by the earlier ways to say the same. */
-    private List<EventRule.AnnouncementChoice> announces(List<EventRule.EffectChoice> effects) {
+    private List<EventRule.AnnouncementChoice> announces() {
         List<EventRule.AnnouncementChoice> rules = new ArrayList<>();
         for (Section rule : section.sections("announces")) {
             rule.required("money");
@@ -175,42 +171,6 @@ final class EventRuleReader {
         for (Condition when : Expressions.conditions(section, "unbooked")) {
             rules.add(new EventRule.AnnouncementChoice(when, Direction.UNKNOWN, Choice.NONE, false, Choice.NONE));
         }
-        section.sections("companions").forEach(rule -> rules.add(companion(rule, effects)));
         return rules;
-    }
-
-    /** The direction is that of the first effect whose condition names one of the booking types. */
-    private static EventRule.AnnouncementChoice companion(Section rule, List<EventRule.EffectChoice> effects) {
-        List<String> bookedBy = rule.texts("booked-by");
-        if (bookedBy.isEmpty()) {
-            rule.addError("booked-by", "must list the event types that book the movement");
-        }
-        List<Condition.Test> tests = new ArrayList<>(List.of(test("event:type", List.of(rule.required("type")))));
-        if (!rule.texts("status").isEmpty()) {
-            tests.add(test("event:status", rule.texts("status")));
-        }
-        rule.rejectUnknownKeys();
-        Direction direction = bookedBy.stream()
-                .flatMap(type -> effects.stream().filter(effect -> names(effect.when(), type)))
-                .flatMap(effect -> EffectKind.of(effect.kind()).stream())
-                .map(kind -> Direction.of(kind.sign()))
-                .findFirst()
-                .orElse(Direction.OUT);
-        var any = new Choice.Alternative(Condition.ALWAYS, Template.parse("text:" + Announcement.ANY));
-        return new EventRule.AnnouncementChoice(
-                new Condition(tests), direction, new Choice(List.of(any)), false, Choice.NONE);
-    }
-
-    private static Condition.Test test(String source, List<String> patterns) {
-        return new Condition.Test(
-                Template.parse(source),
-                patterns.stream().map(Condition.Matcher::of).toList());
-    }
-
-    private static boolean names(Condition condition, String type) {
-        return condition.tests().stream()
-                .flatMap(test -> test.anyOf().stream())
-                .filter(matcher -> !matcher.isNegated() && !matcher.pattern().equals("*"))
-                .anyMatch(matcher -> Webhooks.matches(List.of(matcher.pattern()), type));
     }
 }

@@ -26,7 +26,7 @@ class DefinitionReferenceTest {
     /** The sections that no built-in definition has. */
     private static final String RARE = """
         answers: { handshake: {} }
-        events: { companions: {}, announces: {} }
+        events: { announces: {} }
         """;
 
     /** Every key of every section, by path, with the words that it takes. Sections of one shape are listed once. */
