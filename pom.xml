@@ -6,7 +6,7 @@
 
   <groupId>tallygate</groupId>
   <artifactId>tallygate</artifactId>
-  <version>0.12.0</version>
+  <version>0.13.0</version>
   <packaging>pom</packaging>
   <name>Tallygate</name>
   <description>A payment-callback gateway: verify, store once, acknowledge after commit, then work.</description>

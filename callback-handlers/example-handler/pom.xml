@@ -13,7 +13,7 @@
 
   <dependencies>
     <dependency>
-      <groupId>tallygate</groupId><artifactId>tallygate-receiver</artifactId><version>0.12.0</version><scope>provided</scope>
+      <groupId>tallygate</groupId><artifactId>tallygate-receiver</artifactId><version>0.13.0</version><scope>provided</scope>
     </dependency>
     <dependency>
       <groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><version>6.1.3</version><scope>test</scope>

@@ -4,7 +4,7 @@
          xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
   <modelVersion>4.0.0</modelVersion>
   <parent>
-    <groupId>tallygate</groupId><artifactId>tallygate</artifactId><version>0.12.0</version><relativePath>../../pom.xml</relativePath>
+    <groupId>tallygate</groupId><artifactId>tallygate</artifactId><version>0.13.0</version><relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>tallygate-baselines</artifactId>
   <name>Tallygate baselines</name>

@@ -13,7 +13,7 @@ x-logging: &logging
   options: { max-size: 50m, max-file: "5" }
 
 x-gateway: &gateway
-  image: ${TALLYGATE_IMAGE:-tallygate:0.12.0}
+  image: ${TALLYGATE_IMAGE:-tallygate:0.13.0}
   # An image of this name in a registry would be a stranger's. setup.sh and update.sh pull your own.
   pull_policy: never
   user: "10001:10001"

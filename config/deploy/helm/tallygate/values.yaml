@@ -3,7 +3,7 @@
 image:
   # Set this to the registry that you have pushed the image to; see README.md in the deploy folder.
   repository: tallygate
-  # Default: the chart's appVersion. Prefer a digest: tag: "0.12.0@sha256:…"
+  # Default: the chart's appVersion. Prefer a digest: tag: "0.13.0@sha256:…"
   tag: ""
   pullPolicy: IfNotPresent
   pullSecrets: []
