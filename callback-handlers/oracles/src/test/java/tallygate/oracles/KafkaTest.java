@@ -261,7 +261,8 @@ class KafkaTest {
         Map<String, String> careless = Map.of("isolation.level", "read_uncommitted");
         try (var _ = new KafkaTopic(
                 new KafkaConfig(broker.servers(), "aborts", careless, result(Duration.ZERO), Duration.ofSeconds(10)),
-                value -> taken.add(new String(value, StandardCharsets.UTF_8)))) {
+                value -> taken.add(new String(value, StandardCharsets.UTF_8)),
+                () -> false)) {
             assertThat(taken.poll(60, TimeUnit.SECONDS)).isEqualTo("committed");
         }
     }
@@ -278,7 +279,8 @@ class KafkaTest {
                                     Map.of(),
                                     new DoneWhen.Published(),
                                     Duration.ofSeconds(20)),
-                            _ -> true);
+                            _ -> true,
+                            () -> false);
                     var _ = new KafkaTopic(
                             new KafkaConfig(
                                     strict.servers(),
@@ -286,7 +288,8 @@ class KafkaTest {
                                     Map.of(),
                                     result(Duration.ZERO),
                                     Duration.ofSeconds(20)),
-                            taken::add)) {
+                            taken::add,
+                            () -> false)) {
                 assertThat(results.send("k", List.of(), new byte[] {7})).isInstanceOf(Outcome.Done.class);
                 assertThat(taken.poll(60, TimeUnit.SECONDS)).containsExactly(7);
             }
@@ -452,7 +455,8 @@ class KafkaTest {
         };
         try (var _ = new KafkaTopic(
                 new KafkaConfig(broker.servers(), "split", Map.of(), result(Duration.ZERO), Duration.ofSeconds(10)),
-                store)) {
+                store,
+                () -> false)) {
             assertThat(Arrays.asList(settled.poll(60, TimeUnit.SECONDS), settled.poll(60, TimeUnit.SECONDS)))
                     .containsExactlyInAnyOrder("p0", "p1");
         }

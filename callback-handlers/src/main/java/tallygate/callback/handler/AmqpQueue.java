@@ -39,13 +39,9 @@ public final class AmqpQueue implements AutoCloseable {
 
     /**
      * @param results handles a result message; returns false to have it redelivered
+     * @param isPaused no result is read while it holds
      * @param nanos a monotonic clock
      */
-    public AmqpQueue(AmqpConfig config, Predicate<byte[]> results, LongSupplier nanos) {
-        this(config, ResultSink.oneByOne(results), nanos);
-    }
-
-    /** @param isPaused no result is read while it holds */
     public AmqpQueue(AmqpConfig config, Predicate<byte[]> results, BooleanSupplier isPaused, LongSupplier nanos) {
         this(config, ResultSink.oneByOne(results, isPaused), nanos);
     }

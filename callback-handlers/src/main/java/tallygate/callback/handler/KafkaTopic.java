@@ -42,12 +42,10 @@ public final class KafkaTopic implements AutoCloseable {
     private @Nullable Producer<byte[], byte[]> producer;
     private boolean isClosed;
 
-    /** @param results receives each record of the result topic; returns false to have it redelivered */
-    public KafkaTopic(KafkaConfig config, Predicate<byte[]> results) {
-        this(config, ResultSink.oneByOne(results));
-    }
-
-    /** @param isPaused no result is read while it holds */
+    /**
+     * @param results receives each record of the result topic; returns false to have it redelivered
+     * @param isPaused no result is read while it holds
+     */
     public KafkaTopic(KafkaConfig config, Predicate<byte[]> results, BooleanSupplier isPaused) {
         this(config, ResultSink.oneByOne(results, isPaused));
     }
