@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.zaxxer.hikari.HikariConfig;
 import com.zaxxer.hikari.HikariDataSource;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -15,8 +14,6 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.flywaydb.core.Flyway;
 import org.junit.jupiter.api.AfterEach;
@@ -30,7 +27,7 @@ import tallygate.gateway.mysql.jdbc.DatabaseSettings;
 import tallygate.gateway.mysql.jdbc.SessionSettings;
 import tallygate.project.Repository;
 
-/** Rolling upgrade: version 0.1.0 starts, and its statements work, on the latest schema. */
+/** A schema that Flyway has migrated, as in version 0.1.0, is taken over with its data. */
 @Tag("slow")
 @Tag("mysql-ci")
 class UpgradeTest {
@@ -90,54 +87,6 @@ class UpgradeTest {
         }
     }
 
-    private static List<String> statements() throws IOException {
-        String text = resource("statements-0.1.0.sql").replaceAll("(?m)^--.*\n", "");
-        return Stream.of(text.split(";\n"))
-                .map(String::strip)
-                .filter(one -> !one.isEmpty())
-                .toList();
-    }
-
-    private static String resource(String name) throws IOException {
-        try (var in = UpgradeTest.class.getResourceAsStream("/" + name)) {
-            return new String(in.readAllBytes(), StandardCharsets.UTF_8);
-        }
-    }
-
-    /** The statements that the server rejects, with their errors. */
-    private Map<String, String> refused() throws IOException, SQLException {
-        Map<String, String> refused = new TreeMap<>();
-        try (Connection connection = source.getConnection();
-                Statement statement = connection.createStatement()) {
-            for (String one : statements()) {
-                try {
-                    // The server itself resolves tables and columns; nothing is run.
-                    statement.execute(
-                            "PREPARE s FROM '" + one.replace("\\", "\\\\").replace("'", "''") + "'");
-                    statement.execute("DEALLOCATE PREPARE s");
-                } catch (SQLException e) {
-                    refused.put(one, e.getMessage());
-                }
-            }
-        }
-        return refused;
-    }
-
-    @Test
-    @Tag("F-53")
-    void firstReleaseStatementsWorkOnLatestSchema() throws Exception {
-        migrate();
-        assertThat(statements()).hasSizeGreaterThan(100);
-        assertThat(refused()).isEmpty();
-    }
-
-    @Test
-    void detectsDroppedColumn() throws Exception {
-        migrate();
-        sql("ALTER TABLE lane DROP COLUMN route");
-        assertThat(refused()).isNotEmpty();
-    }
-
     /** The migrations of an older version, as its jar has them. */
     private Flyway older(String newest) throws IOException {
         Path own = Files.createDirectories(folder.resolve("older"));
@@ -162,8 +111,7 @@ class UpgradeTest {
     }
 
     @Test
-    @Tag("F-53")
-    void upgradeKeepsDataAndAllowsDowngrade() throws Exception {
+    void upgradeKeepsData() throws Exception {
         Flyway older = older("10");
         assertThat(older.migrate().migrationsExecuted).isGreaterThan(5);
         sql("INSERT INTO async_task (route, biz_type, biz_id, event_id, payload) VALUES ('sms', 'sms', '1',"
@@ -171,10 +119,6 @@ class UpgradeTest {
         migrate();
         sql("INSERT INTO async_task (route, biz_type, biz_id, event_id, payload) VALUES ('sms', 'sms', '1',"
                 + " 'after', '{}')");
-        assertThat(older.migrate().migrationsExecuted)
-                .as("the older version has nothing to do")
-                .isZero();
-        assertThat(refused()).isEmpty();
         try (Connection connection = source.getConnection();
                 Statement statement = connection.createStatement();
                 ResultSet row =

@@ -182,7 +182,7 @@ public final class Console {
     }
 
     /** Makes every reading API call for every object that exists, and returns those that fail. */
-    List<String> brokenApiCalls() throws SQLException {
+    public List<String> brokenApiCalls() throws SQLException {
         String today = LocalDate.ofInstant(gateway.now(), ZoneOffset.UTC).toString();
         Map<String, String> queries =
                 Map.of("from", today, "through", today, "orderId", Site.REFUSED_ORDER, "q", Site.REFUSED_ORDER);

@@ -9,8 +9,10 @@ import tallygate.gateway.mysql.jdbc.JdbcSession;
 
 /** Gives a test database the schema of a release, so that the later migrations can be run over its rows. */
 public final class ReleasedSchema {
-    /** The last migration of version 0.2.0. */
+    /** The last migration of each version. */
     public static final int V0_2_0 = 26;
+
+    public static final int V0_12_0 = 72;
 
     private ReleasedSchema() {}
 
