@@ -1,6 +1,5 @@
 @import tallygate.gateway.admin.console.view.PageContext
 @import tallygate.gateway.admin.console.view.TaskList
-@import tallygate.gateway.discrepancy.OutcomeText
 @import tallygate.gateway.operations.BulkPlans
 @import tallygate.gateway.operations.FailureGroups
 @import tallygate.gateway.operations.OperationsStore
@@ -10,7 +9,7 @@
 <section class="card" aria-labelledby="causes"><header><h2 id="causes">${context.text("failed.causes")}</h2><span>${failures.isCut() ? context.text("failed.latest-only", context.number(BulkPlans.GROUPED_MAX)) : context.text("failed.lead")}</span></header>
 <div class="wide" tabindex="0" role="group" aria-labelledby="causes"><table class="cards"><thead><tr><th scope="col">${context.text("failed.cause")}</th><th scope="col">${context.text("common.route")}</th><th scope="col" class="right">${context.text("failed.task-count")}</th><th scope="col" class="right">${context.text("failed.undelivered-amount")}</th><th scope="col">${context.text("failed.first")}</th><th scope="col">${context.text("common.last")}</th>@if(context.may("operate"))<th scope="col"><span class="hidden">${context.text("common.actions")}</span></th>@endif</tr></thead><tbody>
 @for(FailureGroups.Cause cause : FailureGroups.of(failures.tasks()))
-<tr><th scope="row"><a href="${filters.addressOf(cause)}"><bdi>${context.truncate(cause.message().isEmpty() ? context.text("failed.no-message") : context.text(OutcomeText.read(cause.message())), 200)}</bdi></a></th>
+<tr><th scope="row"><a href="${filters.addressOf(cause)}"><bdi>${context.truncate(cause.message().isEmpty() ? context.text("failed.no-message") : context.text(cause.message()), 200)}</bdi></a></th>
 <td data-label="${context.text("common.route")}"><bdi>${context.truncate(cause.route(), 64)}</bdi></td>
 <td class="right" data-label="${context.text("failed.task-count")}"><strong>${context.number(cause.tasks().size())}</strong></td>
 <td class="right money" data-label="${context.text("failed.undelivered-amount")}">@for(var sum : cause.money().entrySet())<div><data value="${context.truncate(sum.getKey(), 16)}:${sum.getValue()}">${context.money(sum.getValue(), context.truncate(sum.getKey(), 16))}</data></div>@else<span class="faint">–</span>@endfor@for(var sum : cause.testMoney().entrySet())<small>${context.text("failed.test-amount", context.money(sum.getValue(), context.truncate(sum.getKey(), 16)))}</small>@endfor</td>

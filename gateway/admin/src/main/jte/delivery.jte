@@ -5,7 +5,6 @@
 @import tallygate.gateway.admin.console.view.PaymentWording
 @import tallygate.gateway.admin.web.LocalUrls
 @import tallygate.gateway.discrepancy.DiscrepancyRow
-@import tallygate.gateway.discrepancy.OutcomeText
 @import tallygate.gateway.operations.TimelineEntry
 @param PageContext context
 @param List<DiscrepancyRow> discrepancies
@@ -47,6 +46,6 @@
 @if(task.effectKey().isPresent())<dt>${context.text("order.effect")}</dt><dd><code>${context.truncate(task.effectKey().get(), 200)}</code></dd>@endif
 @if(task.effectOf().isPresent())<dt>${context.text("order.carried-by")}</dt><dd><a href="/tasks/${task.effectOf().get()}">${task.effectOf().get()}</a></dd>@endif
 @if(task.test())<dt>${context.text("order.environment")}</dt><dd>${context.text("order.test-event")}</dd>@endif
-@if(task.lastError().isPresent())<dt>${context.text(task.status().equals("success") ? "order.earlier-error" : "order.last-error")}</dt><dd><bdi>${context.truncate(context.text(OutcomeText.read(task.lastError().get())), 512)}</bdi></dd>@endif
+@if(task.lastError().isPresent())<dt>${context.text(task.status().equals("success") ? "order.earlier-error" : "order.last-error")}</dt><dd><bdi>${context.truncate(context.text(task.lastError().get()), 512)}</bdi></dd>@endif
 </dl></aside></div>
 `)

@@ -3,7 +3,6 @@
 @import tallygate.gateway.admin.console.view.PageContext
 @import tallygate.gateway.admin.console.view.PaymentWording
 @import tallygate.gateway.admin.console.view.TaskList
-@import tallygate.gateway.discrepancy.OutcomeText
 @param PageContext context
 @param List<TaskView> tasks
 @param boolean hasBoxes
@@ -14,7 +13,7 @@
 @for(TaskView task : tasks)
 <tr data-href="${PaymentWording.address(task)}" data-id="${task.id()}">
 @if(hasBoxes)<td class="pick">@if((task.status().equals("failed") && !task.followsCarrier()) || TaskList.isOnHold(task))<input type="checkbox" name="task" value="${task.id()}" form="picked" aria-label="${context.text("tasks.select-task", task.id())}">@endif</td>@endif
-<td class="state">@template.state(context, task)@if(List.of("failed", "pending").contains(task.status()) && task.lastError().isPresent())!{String error = context.text(OutcomeText.read(task.lastError().get()));}<small class="clip" title="${context.truncate(error, 300)}"><bdi>${context.truncate(error, 90)}</bdi></small>@endif</td>
+<td class="state">@template.state(context, task)@if(List.of("failed", "pending").contains(task.status()) && task.lastError().isPresent())!{String error = context.text(task.lastError().get());}<small class="clip" title="${context.truncate(error, 300)}"><bdi>${context.truncate(error, 90)}</bdi></small>@endif</td>
 <th scope="row"><a href="${PaymentWording.address(task)}"><bdi>${task.bizId().isEmpty() ? context.text("payments.no-order") : context.shortened(task.bizId())}</bdi></a><small>${task.id()}</small></th>
 <td class="right money">${PaymentWording.amount(context, task)}@if(task.test())<small>${context.text("ledger.test")}</small>@endif</td>
 <td class="all"><bdi>${context.truncate(task.endpoint(), 64)}</bdi>@if(!task.route().equals(context.onlyRoute()))<small>→ <bdi>${context.truncate(task.route(), 64)}</bdi></small>@endif</td>

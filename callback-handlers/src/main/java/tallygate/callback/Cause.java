@@ -64,6 +64,14 @@ public record Cause(String code) {
     /** A saga's step waits because a route that feeds the saga is paused. */
     public static final Cause ROUTE_PAUSED = new Cause("route-paused");
 
+    /** A statement download needs the operator to correct a setting. */
+    public static final Cause DOWNLOAD_MISCONFIGURED = new Cause("download-misconfigured");
+    /** A statement download has failed several times. */
+    public static final Cause DOWNLOAD_FAILING = new Cause("download-failing");
+    /** A downloaded statement cannot be imported. */
+    public static final Cause DOWNLOAD_REFUSED = new Cause("download-refused");
+
+    private static final String OTHER = "error-";
     private static final String HTTP = "http-";
     private static final String SQL = "sql-";
 
@@ -75,6 +83,15 @@ public record Cause(String code) {
     /** A database's error of this number. */
     public static Cause sql(int error) {
         return new Cause(SQL + error);
+    }
+
+    /** Any other fault. Equal names, such as an exception's class, stand for faults that one repair ends. */
+    public static Cause other(String name) {
+        return new Cause(OTHER + Integer.toHexString(name.hashCode()));
+    }
+
+    public boolean isOther() {
+        return code.startsWith(OTHER);
     }
 
     public boolean isHttp() {

@@ -30,7 +30,7 @@ public record Sentence(String key, String text, List<Sentence> arguments, Cause 
     private static final String BUNDLE = "findings";
     private static final String VERBATIM = "common.verbatim";
 
-    /** @param arguments sentences, or values that are inserted as text */
+    /** @param arguments sentences, exceptions for their messages, or values that are inserted as text */
     public static Sentence of(String key, Object... arguments) {
         return new Sentence(
                 key, "", Stream.of(arguments).map(Sentence::argument).toList(), Cause.NONE);
@@ -39,14 +39,27 @@ public record Sentence(String key, String text, List<Sentence> arguments, Cause 
     private static Sentence argument(@Nullable Object value) {
         return switch (value) {
             case Sentence sentence -> sentence;
+            case Throwable failure -> messageOf(failure);
             case Duration duration -> verbatim(DurationText.format(duration));
             case null, default -> verbatim(String.valueOf(value));
         };
     }
 
+    /** The exception's own sentence if it is {@link Explained}, and otherwise its message as plain text. */
+    public static Sentence messageOf(Throwable failure) {
+        return failure instanceof Explained explained
+                ? explained.sentence()
+                : verbatim(String.valueOf(failure.getMessage()));
+    }
+
     /** An HTTP status, as the argument of another sentence. */
     public static Sentence status(int status) {
         return verbatim(Integer.toString(status)).causedBy(Cause.http(status));
+    }
+
+    /** A response of which only the status is told. */
+    public static Sentence http(int status) {
+        return verbatim("HTTP " + status).causedBy(Cause.http(status));
     }
 
     public static boolean isKnown(String key) {

@@ -5,8 +5,10 @@ import java.util.Date;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import tallygate.callback.Cause;
 import tallygate.callback.Delivery;
 import tallygate.callback.Outcome;
+import tallygate.callback.Sentence;
 import tallygate.signature.Header;
 
 /** Publishes tasks to RabbitMQ and completes them with their consumers' results. */
@@ -35,13 +37,16 @@ final class AmqpHandler implements Handler {
             String token = token(delivery);
             return switch (queue.send(properties(delivery, token), Envelope.of(delivery, token))) {
                 case AmqpQueue.Sent.Confirmed _ -> awaited.afterPublishing(config.doneWhen(), "published");
-                case AmqpQueue.Sent.Away(String why) ->
-                    new Outcome.Retry("the broker cannot be reached: " + why, Optional.empty());
-                case AmqpQueue.Sent.Misconfigured(String why) -> new Outcome.Misconfigured(why);
-                case AmqpQueue.Sent.Blocked(String why) -> new Outcome.Retry(why, Optional.empty());
-                case AmqpQueue.Sent.Refused _ -> new Outcome.Retry("the broker refused the message", Optional.empty());
-                case AmqpQueue.Sent.Lost(String why) ->
-                    new Outcome.Unknown("the broker did not confirm the message: " + why);
+                case AmqpQueue.Sent.Away(Sentence why) ->
+                    new Outcome.Retry(
+                            Sentence.of("outcome.broker-away", why).causedBy(Cause.UNREACHABLE), Optional.empty());
+                case AmqpQueue.Sent.Misconfigured(Sentence why) -> new Outcome.Misconfigured(why);
+                case AmqpQueue.Sent.Blocked(Sentence why) -> new Outcome.Retry(why, Optional.empty());
+                case AmqpQueue.Sent.Refused _ ->
+                    new Outcome.Retry(Sentence.of("outcome.broker-refused"), Optional.empty());
+                case AmqpQueue.Sent.Lost(Sentence why) ->
+                    new Outcome.Unknown(
+                            Sentence.of("outcome.broker-unconfirmed", why).causedBy(Cause.UNREACHABLE));
             };
         }
     }

@@ -13,6 +13,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.locks.ReentrantLock;
+import tallygate.callback.Sentence;
 import tallygate.callback.handler.AmqpQueue.Sent;
 
 /**
@@ -35,7 +36,7 @@ final class AmqpLink implements AutoCloseable {
     private final NavigableMap<Long, Outstanding> outstanding = new ConcurrentSkipListMap<>();
     private final Map<String, String> returned = new ConcurrentHashMap<>();
     private volatile boolean isInvalid;
-    private volatile Optional<String> alarm = Optional.empty();
+    private volatile Optional<Sentence> alarm = Optional.empty();
 
     /** Takes ownership of the connections. The topology must already be declared. */
     AmqpLink(Connection connection, Connection publisher, AmqpConfig.Queues queues) throws IOException {
@@ -44,7 +45,7 @@ final class AmqpLink implements AutoCloseable {
         this.publisher = publisher;
         this.channel = AmqpTopology.channel(publisher);
         publisher.addBlockedListener(
-                reason -> alarm = Optional.of("a resource alarm of the broker blocks publishing: " + reason),
+                reason -> alarm = Optional.of(Sentence.of("outcome.broker-alarm", reason)),
                 () -> alarm = Optional.empty());
         channel.confirmSelect();
         channel.addReturnListener(message -> returned.put(
@@ -69,12 +70,11 @@ final class AmqpLink implements AutoCloseable {
     }
 
     private Sent unroutable(String why) {
-        return new Sent.Misconfigured("no queue is bound to exchange " + queues.exchange() + " with routing key "
-                + queues.queue() + ": " + why);
+        return new Sent.Misconfigured(Sentence.of("outcome.unbound", queues.exchange(), queues.queue(), why));
     }
 
     private void failPending(ShutdownSignalException cause) {
-        String why = AmqpTopology.reason(cause);
+        Sentence why = AmqpTopology.reason(cause);
         outstanding.forEach((tag, message) -> {
             if (outstanding.remove(tag, message)) {
                 message.result().complete(new Sent.Lost(why));
@@ -87,7 +87,7 @@ final class AmqpLink implements AutoCloseable {
     }
 
     /** The broker announces an alarm in response to the first message that it blocks. */
-    Optional<String> alarm() {
+    Optional<Sentence> alarm() {
         return alarm;
     }
 
@@ -119,7 +119,7 @@ final class AmqpLink implements AutoCloseable {
         }
         if (!channel.isOpen()) {
             // The channel closed after the shutdown listener had failed the pending publishes.
-            result.complete(new Sent.Lost("the channel closed while the message was sent"));
+            result.complete(new Sent.Lost(Sentence.of("outcome.channel-closed")));
         }
         return result;
     }

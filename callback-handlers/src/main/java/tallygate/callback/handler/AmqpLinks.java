@@ -23,6 +23,7 @@ import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import tallygate.callback.Sentence;
 import tallygate.callback.outbound.ServerAddress;
 
 /** Keeps one {@link AmqpLink} open. It connects on demand, and also in the background if the route consumes results. */
@@ -41,17 +42,17 @@ final class AmqpLinks implements AutoCloseable {
     private volatile @Nullable AmqpLink link;
     private volatile boolean isClosed;
     private long failedNanos;
-    private ConnectResult lastFailure = new ConnectResult.Unreachable("not tried yet");
+    private ConnectResult lastFailure = new ConnectResult.Unreachable(Sentence.of("outcome.not-tried"));
 
     /** A link, or why there is none. */
     sealed interface ConnectResult {
         record Open(AmqpLink link) implements ConnectResult {}
 
         /** The broker cannot be reached. */
-        record Unreachable(String why) implements ConnectResult {}
+        record Unreachable(Sentence why) implements ConnectResult {}
 
         /** The broker rejects our settings: wrong password, missing exchange or conflicting queue declaration. */
-        record Misconfigured(String why) implements ConnectResult {}
+        record Misconfigured(Sentence why) implements ConnectResult {}
     }
 
     AmqpLinks(AmqpConfig config, ResultSink results, LongSupplier nanos) {
@@ -119,7 +120,7 @@ final class AmqpLinks implements AutoCloseable {
                 return new ConnectResult.Open(current);
             }
             if (isClosed) {
-                return new ConnectResult.Unreachable("the handler is closed");
+                return new ConnectResult.Unreachable(Sentence.of("outcome.handler-closed"));
             }
             if (nanos.getAsLong() - failedNanos < PAUSE.toNanos()) {
                 return lastFailure;
@@ -167,10 +168,10 @@ final class AmqpLinks implements AutoCloseable {
 
     private static ConnectResult failure(Exception e) {
         if (e instanceof AuthenticationFailureException) {
-            return new ConnectResult.Misconfigured("the broker rejected the user name or password");
+            return new ConnectResult.Misconfigured(Sentence.of("outcome.broker-login"));
         }
         if (e instanceof UnknownHostException) {
-            return new ConnectResult.Misconfigured("the broker's host name is not known");
+            return new ConnectResult.Misconfigured(Sentence.of("outcome.broker-host"));
         }
         return AmqpTopology.isMisconfiguration(e)
                 ? new ConnectResult.Misconfigured(AmqpTopology.reason(e))
@@ -195,7 +196,7 @@ final class AmqpLinks implements AutoCloseable {
     }
 
     /** Why the queue's messages cannot be answered now; empty if they can, or if that is not known. */
-    Optional<String> obstacle() {
+    Optional<Sentence> obstacle() {
         AmqpLink current = link;
         if (current == null || !current.isOpen()) {
             return Optional.empty();
@@ -205,7 +206,7 @@ final class AmqpLinks implements AutoCloseable {
         return current.alarm()
                 .or(() -> inspect(current, name)
                         .filter(queue -> queue.getConsumerCount() == 0 && queue.getMessageCount() > 0)
-                        .map(_ -> "queue " + name + " has no consumer"));
+                        .map(_ -> Sentence.of("saga-error.no-consumer", name)));
     }
 
     /** The gauges {@code ready}, {@code consumers}, {@code retrying} and {@code manual}; none without a connection. */

@@ -10,6 +10,7 @@ import java.util.Objects;
 import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import tallygate.callback.Sentence;
 import tallygate.callback.outbound.Called;
 import tallygate.callback.outbound.ClientOptions;
 import tallygate.callback.outbound.HttpCall;
@@ -61,9 +62,11 @@ final class AmqpManagement implements AutoCloseable {
         try {
             return switch (calls.call(request)) {
                 case Called.Answered response when response.status() == 200 -> read(response.body());
-                case Called.Answered response -> unavailable("HTTP " + response.status() + response.redirectNote());
-                case Called.NotSent(String why, boolean _) -> unavailable(why);
-                case Called.NoAnswer(String why) -> unavailable(why);
+                case Called.Answered response ->
+                    unavailable("HTTP " + response.status()
+                            + response.redirectNote().english());
+                case Called.NotSent(Sentence why, boolean _) -> unavailable(why.english());
+                case Called.NoAnswer(Sentence why) -> unavailable(why.english());
             };
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();

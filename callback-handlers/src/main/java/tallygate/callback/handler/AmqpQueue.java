@@ -9,6 +9,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
+import tallygate.callback.Sentence;
 import tallygate.callback.outbound.TimeoutText;
 
 /** Publishes to a RabbitMQ work queue with publisher confirms, and consumes its result queue. */
@@ -22,19 +23,19 @@ public final class AmqpQueue implements AutoCloseable {
         record Confirmed() implements Sent {}
 
         /** Nothing was sent: the broker cannot be reached. */
-        record Away(String why) implements Sent {}
+        record Away(Sentence why) implements Sent {}
 
         /** Not sent, or returned: an exchange or queue is missing, or access is denied. */
-        record Misconfigured(String why) implements Sent {}
+        record Misconfigured(Sentence why) implements Sent {}
 
         /** Nothing was sent: the broker has a memory or disk alarm. */
-        record Blocked(String why) implements Sent {}
+        record Blocked(Sentence why) implements Sent {}
 
         /** The broker sent a nack. */
         record Refused() implements Sent {}
 
         /** No confirm arrived, so the message may be queued. */
-        record Lost(String why) implements Sent {}
+        record Lost(Sentence why) implements Sent {}
     }
 
     /**
@@ -59,14 +60,15 @@ public final class AmqpQueue implements AutoCloseable {
      */
     public Sent send(AMQP.BasicProperties properties, byte[] body) throws InterruptedException {
         return switch (links.open()) {
-            case AmqpLinks.ConnectResult.Unreachable(String why) -> new Sent.Away(why);
-            case AmqpLinks.ConnectResult.Misconfigured(String why) -> new Sent.Misconfigured("broker error: " + why);
+            case AmqpLinks.ConnectResult.Unreachable(Sentence why) -> new Sent.Away(why);
+            case AmqpLinks.ConnectResult.Misconfigured(Sentence why) ->
+                new Sent.Misconfigured(Sentence.of("outcome.broker-error", why));
             case AmqpLinks.ConnectResult.Open(AmqpLink link) -> publish(link, properties, body);
         };
     }
 
     private Sent publish(AmqpLink link, AMQP.BasicProperties properties, byte[] body) throws InterruptedException {
-        Optional<String> alarm = link.alarm();
+        Optional<Sentence> alarm = link.alarm();
         if (alarm.isPresent()) {
             return new Sent.Blocked(alarm.get());
         }
@@ -77,7 +79,8 @@ public final class AmqpQueue implements AutoCloseable {
             }
             return sent;
         } catch (TimeoutException _) {
-            return new Sent.Lost(link.alarm().orElse("timed out after " + TimeoutText.of(config.confirmWait())));
+            return new Sent.Lost(
+                    link.alarm().orElse(Sentence.of("outcome.timed-out", TimeoutText.of(config.confirmWait()))));
         } catch (ExecutionException e) {
             throw new IllegalStateException("a publish must not complete exceptionally", e);
         }
@@ -89,7 +92,7 @@ public final class AmqpQueue implements AutoCloseable {
     }
 
     /** Says that the queue has no consumer, or the broker an alarm; empty if neither is known. */
-    public Optional<String> obstacle() {
+    public Optional<Sentence> obstacle() {
         return links.obstacle();
     }
 

@@ -10,6 +10,9 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeoutException;
+import tallygate.callback.Explained;
+import tallygate.callback.ExplainedIOException;
+import tallygate.callback.Sentence;
 import tallygate.callback.handler.AmqpConfig.Queues;
 
 /**
@@ -50,7 +53,7 @@ final class AmqpTopology {
             channel.queueBind(queues.queue(), queues.exchange(), queues.queue());
             channel.queueBind(queues.retryQueue(), queues.retryExchange(), queues.queue());
         } catch (TimeoutException e) {
-            throw new IOException("the broker did not close a channel in time", e);
+            throw new ExplainedIOException(Sentence.of("outcome.channel-stuck"), e);
         }
     }
 
@@ -69,14 +72,14 @@ final class AmqpTopology {
                 channel.queueDeclarePassive(queues.resultQueue());
             }
         } catch (TimeoutException e) {
-            throw new IOException("the broker did not close a channel in time", e);
+            throw new ExplainedIOException(Sentence.of("outcome.channel-stuck"), e);
         }
     }
 
     static Channel channel(Connection connection) throws IOException {
         return connection
                 .openChannel()
-                .orElseThrow(() -> new IOException("the connection has reached its channel limit"));
+                .orElseThrow(() -> new ExplainedIOException(Sentence.of("outcome.channel-limit")));
     }
 
     /** Whether the broker reports a missing resource, a conflicting declaration or denied access. */
@@ -103,7 +106,11 @@ final class AmqpTopology {
     }
 
     /** The broker's reply text, if any. It names exchanges and queues, never message contents. */
-    static String reason(Throwable e) {
+    static Sentence reason(Throwable e) {
+        return e instanceof Explained explained ? explained.sentence() : Sentence.verbatim(brokersWords(e));
+    }
+
+    private static String brokersWords(Throwable e) {
         for (Throwable cause = e; cause != null; cause = cause.getCause()) {
             if (cause instanceof ShutdownSignalException signal) {
                 switch (signal.getReason()) {

@@ -26,6 +26,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import tallygate.callback.Delivery;
 import tallygate.callback.Outcome;
+import tallygate.callback.Sentence;
 
 /**
  * Passes consumer results to waiting attempts, and late ones to the store. Results without a valid token are dropped.
@@ -50,7 +51,7 @@ final class AwaitedResults implements ResultSink {
     private final LateResults late;
     private final ResultTokens tokens;
     private final LongSupplier nanos;
-    private final Supplier<Optional<String>> obstacle;
+    private final Supplier<Optional<Sentence>> obstacle;
     private final AtomicLong lastMessageNanos;
     private final AtomicLong activity = new AtomicLong();
     private final AtomicLong unreadable = new AtomicLong();
@@ -61,7 +62,7 @@ final class AwaitedResults implements ResultSink {
     }
 
     /** @param obstacle the error of an attempt whose result this node could not have read */
-    AwaitedResults(HandlerTools tools, Supplier<Optional<String>> obstacle) {
+    AwaitedResults(HandlerTools tools, Supplier<Optional<Sentence>> obstacle) {
         this.obstacle = obstacle;
         this.late = tools.lateResults();
         this.tokens = tools.tokens();
@@ -88,8 +89,7 @@ final class AwaitedResults implements ResultSink {
                 result.get(wait.toNanos(), TimeUnit.NANOSECONDS);
             } catch (TimeoutException _) {
                 // From here on a result goes to the store.
-                String silent = "published, but the consumer has reported no result; republishing in "
-                        + limit.toSeconds() + " s unless one arrives";
+                Sentence silent = Sentence.of("outcome.no-result", limit.toSeconds());
                 result.complete(new Outcome.Unknown(obstacle.get().orElse(silent), limit));
             } catch (ExecutionException e) {
                 throw new IllegalStateException("a result must not complete exceptionally", e);

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import tallygate.callback.Answer;
+import tallygate.callback.Sentence;
 
 /** An outcome probe that can ask for the balances of orders. */
 public interface BalanceProbe extends OutcomeProbe {
@@ -45,7 +46,7 @@ public interface BalanceProbe extends OutcomeProbe {
             return balances;
         }
         ShopBalance meaning = switch (balances(List.of(NO_SUCH_ORDER))
-                .getOrDefault(NO_SUCH_ORDER, new ShopBalance.Failed("no answer for an invented order"))) {
+                .getOrDefault(NO_SUCH_ORDER, new ShopBalance.Failed(Sentence.of("outcome.probe.no-invented")))) {
             case ShopBalance.Null _ -> new ShopBalance.Amount(0);
             case ShopBalance.Amount _, ShopBalance.Unchecked _ -> new ShopBalance.Unchecked();
             case ShopBalance.Failed failed -> failed;

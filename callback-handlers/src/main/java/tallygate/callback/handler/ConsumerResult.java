@@ -9,6 +9,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import tallygate.callback.Outcome;
+import tallygate.callback.Sentence;
 
 /**
  * A message on the result queue: a JSON object with {@code taskId}, {@code resultToken} and {@code result}, or
@@ -64,7 +65,9 @@ sealed interface ConsumerResult {
     }
 
     private static Optional<Outcome> outcome(Map<String, String> fields) {
-        String error = fields.getOrDefault("error", "the consumer gave no reason");
+        Sentence error = Optional.ofNullable(fields.get("error"))
+                .map(Sentence::verbatim)
+                .orElse(Sentence.of("outcome.consumer-silent"));
         return switch (fields.getOrDefault("result", "")) {
             case "done" -> Optional.of(new Outcome.Done("reported by the consumer"));
             case "retry" -> Optional.of(new Outcome.Retry(error, retryAfter(fields)));

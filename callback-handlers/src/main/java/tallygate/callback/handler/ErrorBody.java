@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import tallygate.callback.Sentence;
 import tallygate.callback.outbound.Called;
 
 /**
@@ -91,7 +92,7 @@ public final class ErrorBody {
      * exception's often is. Parsing stops once both fields are seen, so a stack trace that runs past the size limit
      * hides nothing.
      */
-    public static Optional<String> describe(Called.Answered answer) {
+    public static Optional<Sentence> describe(Called.Answered answer) {
         if (!mayReportError(answer.body())) {
             return Optional.empty();
         }
@@ -127,8 +128,8 @@ public final class ErrorBody {
         }
     }
 
-    private static String reports(Called.Answered answer, String code) {
-        return ResponseClassifier.describe(answer) + ", whose body reports error " + code + advice(code);
+    private static Sentence reports(Called.Answered answer, String code) {
+        return Sentence.of("outcome.error-body", ResponseClassifier.describe(answer), withAdvice(code));
     }
 
     /** Spares the usual success, such as <code>{"received":true}</code>, from being decoded and parsed. */
@@ -156,11 +157,11 @@ public final class ErrorBody {
         return character >= '0' && character <= '9';
     }
 
-    private static String advice(String code) {
+    private static Sentence withAdvice(String code) {
         return switch (code) {
-            case "401", "403" -> ": a login or CSRF check blocks the path, or the secret is wrong";
-            case "404" -> ": the application does not know the path";
-            default -> "";
+            case "401", "403" -> Sentence.of("outcome.blocked", code);
+            case "404" -> Sentence.of("outcome.unknown-path", code);
+            default -> Sentence.verbatim(code);
         };
     }
 }

@@ -18,6 +18,7 @@ import org.slf4j.LoggerFactory;
 import tallygate.callback.Delivery;
 import tallygate.callback.FailedCall;
 import tallygate.callback.Outcome;
+import tallygate.callback.Sentence;
 import tallygate.callback.outbound.Called;
 import tallygate.callback.outbound.HttpCall;
 import tallygate.callback.outbound.HttpCalls;
@@ -126,7 +127,7 @@ final class HttpHandler implements NonBlockingHandler {
     }
 
     private static Outcome cannotForward(IllegalArgumentException e) {
-        return new Outcome.Permanent("the callback cannot be forwarded: " + e.getMessage());
+        return new Outcome.Permanent(Sentence.of("outcome.not-forwarded", e));
     }
 
     private Outcome forwardOriginal(
@@ -153,7 +154,7 @@ final class HttpHandler implements NonBlockingHandler {
         try {
             body = DeliveryPreview.body(delivery, config.body());
         } catch (IllegalArgumentException e) {
-            return new Outcome.Permanent("not sent: " + e.getMessage());
+            return new Outcome.Permanent(Sentence.of("outcome.not-sent", e));
         }
         return send(post(delivery, body), answer -> classifyEnvelopeResponse(delivery, answer, false, success));
     }
@@ -187,7 +188,7 @@ final class HttpHandler implements NonBlockingHandler {
                 yield classifier.apply(answer);
             }
             case Called.NotSent notSent -> notSentOutcome(notSent);
-            case Called.NoAnswer(String why) -> new Outcome.Unknown(why);
+            case Called.NoAnswer(Sentence why) -> new Outcome.Unknown(why);
         };
         long millis = (tools.nanos().getAsLong() - started) / 1_000_000;
         if (!(outcome instanceof Outcome.Done)) {
@@ -231,8 +232,7 @@ final class HttpHandler implements NonBlockingHandler {
             }
         }
         if (isStatusPoll && (answer.status() == 404 || answer.status() == 410)) {
-            return new Outcome.Unknown("the receiver no longer knows the accepted task (HTTP " + answer.status()
-                    + " at its status URL), so it is posted again");
+            return new Outcome.Unknown(Sentence.of("outcome.forgotten", Sentence.status(answer.status())));
         }
         return ReceiverFailure.outcome(answer).orElseGet(() -> classifier.ofEnvelope(answer, success));
     }
@@ -241,10 +241,9 @@ final class HttpHandler implements NonBlockingHandler {
         Duration requestedDelay = classifier.retryAfter(answer).orElse(Duration.ZERO);
         String url = location.map(statusUrls::toStored).orElse(delivery.statusUrl());
         if (url.isEmpty()) {
-            return new Outcome.Park(
-                    "accepted, but its status URL leads to another server, so it is posted again", requestedDelay);
+            return new Outcome.Park(Sentence.of("outcome.foreign-status-url"), requestedDelay);
         }
-        return new Outcome.Park("accepted; polling for the result", requestedDelay, url);
+        return new Outcome.Park(Sentence.of("outcome.polling"), requestedDelay, url);
     }
 
     private static Outcome notSentOutcome(Called.NotSent notSent) {

@@ -18,6 +18,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import tallygate.callback.Answer;
 import tallygate.callback.JsonTags;
+import tallygate.callback.Sentence;
 import tallygate.callback.outbound.Called;
 import tallygate.callback.outbound.ClientOptions;
 import tallygate.callback.outbound.HttpCall;
@@ -46,7 +47,7 @@ public final class HttpProbe implements BalanceProbe, OutcomeProbe {
     private static final String NO_DELIVERY = "tallygate:balance";
 
     /** @param failure why there are no replies; otherwise empty */
-    private record Response(Map<Long, Reply> replies, String failure) {}
+    private record Response(Map<Long, Reply> replies, Sentence failure) {}
 
     private final String digest;
     private final HttpTarget target;
@@ -105,9 +106,7 @@ public final class HttpProbe implements BalanceProbe, OutcomeProbe {
         var missing = new Reply(
                 Optional.empty(),
                 new ShopBalance.Failed(
-                        response.failure().isEmpty()
-                                ? "the response has no answer for the order"
-                                : response.failure()));
+                        response.failure().isEmpty() ? Sentence.of("outcome.probe.no-answer") : response.failure()));
         Map<String, ShopBalance> balances = new HashMap<>();
         for (Question question : questions) {
             balances.put(
@@ -150,13 +149,14 @@ public final class HttpProbe implements BalanceProbe, OutcomeProbe {
             case Called.Answered answer
             when answer.status() == OK && !answer.isCut() ->
                 ErrorBody.describe(answer).map(this::noResults).orElseGet(() -> read(answer.body(), questions));
-            case Called.Answered answer -> noResults("HTTP " + answer.status() + answer.redirectNote());
+            case Called.Answered answer ->
+                noResults(Sentence.http(answer.status()).append(answer.redirectNote()));
             case Called.NotSent notSent -> noResults(notSent.why());
-            case Called.NoAnswer(String why) -> noResults(why);
+            case Called.NoAnswer(Sentence why) -> noResults(why);
         };
     }
 
-    private Response noResults(String why) {
+    private Response noResults(Sentence why) {
         log.warn("probe={} failed: {}; will retry", target.shown(), why);
         return new Response(Map.of(), why);
     }
@@ -193,11 +193,11 @@ public final class HttpProbe implements BalanceProbe, OutcomeProbe {
                 for (JsonValue item : items) {
                     addAnswer(item, asked, answers);
                 }
-                return new Response(answers, "");
+                return new Response(answers, Sentence.EMPTY);
             }
-            return noResults("the response has no 'answers' array");
+            return noResults(Sentence.of("outcome.probe.no-array"));
         } catch (UnreadableException e) {
-            return noResults("the response is not JSON");
+            return noResults(Sentence.of("outcome.probe.not-json"));
         }
     }
 
@@ -226,7 +226,7 @@ public final class HttpProbe implements BalanceProbe, OutcomeProbe {
                 one.applied().equals(other.applied()) ? one.applied() : Optional.of(Answer.UNKNOWN),
                 one.balance().equals(other.balance())
                         ? one.balance()
-                        : new ShopBalance.Failed("the response has two balances for the order"));
+                        : new ShopBalance.Failed(Sentence.of("outcome.probe.two-balances")));
     }
 
     @Override

@@ -21,6 +21,7 @@ import org.apache.kafka.common.errors.InvalidTopicException;
 import org.apache.kafka.common.errors.TimeoutException;
 import org.apache.kafka.common.errors.TopicAuthorizationException;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
+import tallygate.callback.Sentence;
 
 /**
  * Whether the gateway has the topics and rights that it needs. The check sends no record and joins no group.
@@ -28,14 +29,14 @@ import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
  * @param missing what the brokers say is missing, in the words that deliveries would have as their error
  * @param unchecked why the check did not finish
  */
-public record KafkaAccess(List<String> missing, Optional<String> unchecked) {
+public record KafkaAccess(List<Sentence> missing, Optional<String> unchecked) {
     /** For each call. The first also connects and logs in, in a process that has just started. */
     private static final Duration TIMEOUT = Duration.ofSeconds(15);
 
-    static final String BAD_CREDENTIALS = "the brokers rejected the credentials";
+    static final Sentence BAD_CREDENTIALS = Sentence.of("outcome.kafka-login");
 
     public static KafkaAccess check(KafkaConfig config) throws InterruptedException {
-        List<String> missing = new ArrayList<>();
+        List<Sentence> missing = new ArrayList<>();
         try {
             Admin admin = Admin.create(settings(config));
             try {
@@ -70,7 +71,7 @@ public record KafkaAccess(List<String> missing, Optional<String> unchecked) {
         return settings;
     }
 
-    private static Optional<String> checkTopic(Admin admin, String topic, AclOperation needed, String denied)
+    private static Optional<Sentence> checkTopic(Admin admin, String topic, AclOperation needed, Sentence denied)
             throws ExecutionException, InterruptedException {
         try {
             // Null from brokers that do not report it.
@@ -96,7 +97,7 @@ public record KafkaAccess(List<String> missing, Optional<String> unchecked) {
      * Brokers list no rights for a group that does not exist yet. Removing a member takes the same right as joining,
      * and changes nothing if there is no such member.
      */
-    private static Optional<String> checkGroup(Admin admin, KafkaConfig config)
+    private static Optional<Sentence> checkGroup(Admin admin, KafkaConfig config)
             throws ExecutionException, InterruptedException {
         var nobody = new MemberToRemove("tallygate-check-no-such-member");
         try {
@@ -115,28 +116,28 @@ public record KafkaAccess(List<String> missing, Optional<String> unchecked) {
     }
 
     /** Why the consumer of results has failed. */
-    static String causeOf(Throwable failure, KafkaConfig config) {
+    static Sentence causeOf(Throwable failure, KafkaConfig config) {
         return switch (failure) {
             case TopicAuthorizationException _ -> mayNotRead(config);
             case GroupAuthorizationException _ -> mayNotJoin(config);
             case AuthenticationException _ -> BAD_CREDENTIALS;
-            default -> KafkaTopic.reason(failure);
+            default -> Sentence.verbatim(KafkaTopic.reason(failure));
         };
     }
 
-    static String noTopic(String topic) {
-        return "there is no topic " + topic;
+    static Sentence noTopic(String topic) {
+        return Sentence.of("outcome.kafka-no-topic", topic);
     }
 
-    static String mayNotWrite(KafkaConfig config) {
-        return "the Kafka user lacks the right Write on topic " + config.topic();
+    static Sentence mayNotWrite(KafkaConfig config) {
+        return Sentence.of("outcome.kafka-right-write", config.topic());
     }
 
-    private static String mayNotRead(KafkaConfig config) {
-        return "the Kafka user lacks the right Read on topic " + config.resultTopic();
+    private static Sentence mayNotRead(KafkaConfig config) {
+        return Sentence.of("outcome.kafka-right-read", config.resultTopic());
     }
 
-    private static String mayNotJoin(KafkaConfig config) {
-        return "the Kafka user lacks the right Read on group " + config.group();
+    private static Sentence mayNotJoin(KafkaConfig config) {
+        return Sentence.of("outcome.kafka-right-group", config.group());
     }
 }

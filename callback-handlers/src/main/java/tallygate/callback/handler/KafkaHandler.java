@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 import tallygate.callback.Delivery;
 import tallygate.callback.Outcome;
+import tallygate.callback.Sentence;
 import tallygate.signature.Header;
 
 /** Publishes tasks to Kafka and completes them with their consumers' results. */
@@ -29,11 +30,11 @@ final class KafkaHandler implements Handler {
         try (AwaitedResults.PendingResult awaited = results.await(delivery)) {
             String token = awaitsResults() ? tools.token(delivery) : "";
             Outcome sent = topic.send(delivery.bizId(), headers(delivery, token), Envelope.of(delivery, token));
-            return sent instanceof Outcome.Done(String note) ? awaited.afterPublishing(config.doneWhen(), note) : sent;
+            return sent instanceof Outcome.Done done ? awaited.afterPublishing(config.doneWhen(), done.detail()) : sent;
         }
     }
 
-    private Optional<String> obstacle() {
+    private Optional<Sentence> obstacle() {
         return topic.obstacle();
     }
 

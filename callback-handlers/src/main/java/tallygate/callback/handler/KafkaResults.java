@@ -19,6 +19,7 @@ import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import tallygate.callback.Sentence;
 
 /**
  * Consumes the result topic in a group shared by all nodes. An offset is committed only after its result is applied.
@@ -38,7 +39,7 @@ final class KafkaResults implements AutoCloseable {
     private final ResultSink results;
     private volatile @Nullable KafkaConsumer<byte[], byte[]> current;
     private volatile boolean isClosed;
-    private volatile Optional<String> obstacle = Optional.empty();
+    private volatile Optional<Sentence> obstacle = Optional.empty();
     private boolean isSessionRefused;
 
     private KafkaResults(KafkaConfig config, ResultSink results) {
@@ -77,7 +78,7 @@ final class KafkaResults implements AutoCloseable {
         return result;
     }
 
-    Optional<String> obstacle() {
+    Optional<Sentence> obstacle() {
         return obstacle;
     }
 
@@ -124,7 +125,7 @@ final class KafkaResults implements AutoCloseable {
         }
     }
 
-    private void report(String cause) {
+    private void report(Sentence cause) {
         if (!isClosed && !obstacle.equals(Optional.of(cause))) {
             log.warn("topic={} cannot read results; trying again: {}", config.resultTopic(), cause);
         }

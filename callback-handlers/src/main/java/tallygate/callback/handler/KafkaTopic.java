@@ -27,7 +27,9 @@ import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import tallygate.callback.Cause;
 import tallygate.callback.Outcome;
+import tallygate.callback.Sentence;
 import tallygate.signature.Header;
 
 /**
@@ -68,7 +70,7 @@ public final class KafkaTopic implements AutoCloseable {
         try {
             client = producer();
         } catch (KafkaException e) {
-            return new Outcome.Misconfigured("the Kafka client cannot start: " + reason(e));
+            return new Outcome.Misconfigured(Sentence.of("outcome.kafka-start", reason(e)));
         }
         var record = new ProducerRecord<>(config.topic(), key.getBytes(StandardCharsets.UTF_8), value);
         headers.forEach(
@@ -79,7 +81,7 @@ public final class KafkaTopic implements AutoCloseable {
         } catch (ExecutionException e) {
             return failed(e.getCause() == null ? e : e.getCause());
         } catch (TimeoutException _) {
-            return new Outcome.Unknown("the brokers did not confirm the message");
+            return new Outcome.Unknown(Sentence.of("outcome.kafka-unconfirmed").causedBy(Cause.UNREACHABLE));
         } catch (KafkaException e) {
             if (Thread.interrupted()) {
                 throw new InterruptedException("interrupted while sending to Kafka");
@@ -90,8 +92,8 @@ public final class KafkaTopic implements AutoCloseable {
     }
 
     /** Why this node cannot read results at present. */
-    public Optional<String> obstacle() {
-        return listener.flatMap(KafkaResults::obstacle).map(why -> "published, but its result cannot be read: " + why);
+    public Optional<Sentence> obstacle() {
+        return listener.flatMap(KafkaResults::obstacle).map(why -> Sentence.of("outcome.kafka-result-unread", why));
     }
 
     private static void warnAboutOverrides(KafkaConfig config) {
@@ -147,12 +149,9 @@ public final class KafkaTopic implements AutoCloseable {
 
     private Outcome failed(Throwable cause) {
         return switch (cause) {
-            case RecordTooLargeException _ -> new Outcome.Permanent("the message exceeds the topic's size limit");
+            case RecordTooLargeException _ -> new Outcome.Permanent(Sentence.of("outcome.kafka-size"));
             case AuthenticationException _ -> new Outcome.Misconfigured(KafkaAccess.BAD_CREDENTIALS);
-            case ClusterAuthorizationException _ ->
-                new Outcome.Misconfigured(
-                        "the brokers refuse an idempotent producer: grant IdempotentWrite, or set enable.idempotence"
-                                + " to false in client-properties");
+            case ClusterAuthorizationException _ -> new Outcome.Misconfigured(Sentence.of("outcome.kafka-idempotence"));
             case AuthorizationException _ -> new Outcome.Misconfigured(KafkaAccess.mayNotWrite(config));
             case UnknownTopicOrPartitionException _, InvalidTopicException _ ->
                 new Outcome.Misconfigured(KafkaAccess.noTopic(config.topic()));
@@ -160,12 +159,15 @@ public final class KafkaTopic implements AutoCloseable {
             case org.apache.kafka.common.errors.TimeoutException late
             when isAboutMetadata(late) ->
                 new Outcome.Retry(
-                        "no metadata for topic " + config.topic()
-                                + ": the brokers are unreachable or the topic does not exist",
+                        Sentence.of("outcome.kafka-metadata", config.topic()).causedBy(Cause.UNREACHABLE),
                         Optional.empty());
             default ->
                 new Outcome.Unknown(
-                        "the brokers rejected the message: " + cause.getClass().getSimpleName());
+                        Sentence.of("outcome.kafka-rejected", cause.getClass().getSimpleName())
+                                .causedBy(
+                                        cause instanceof org.apache.kafka.common.errors.TimeoutException
+                                                ? Cause.UNREACHABLE
+                                                : Cause.NONE));
         };
     }
 

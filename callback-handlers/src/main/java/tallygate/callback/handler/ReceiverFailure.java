@@ -3,6 +3,7 @@ package tallygate.callback.handler;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import tallygate.callback.Outcome;
+import tallygate.callback.Sentence;
 import tallygate.callback.outbound.Called;
 import tallygate.callback.provider.read.JsonReader;
 
@@ -28,8 +29,8 @@ public final class ReceiverFailure {
         }
         String reason = JsonReader.readOrNothing(new String(answer.body(), StandardCharsets.UTF_8))
                 .scalarAt("/reason");
-        return Optional.of(new Outcome.Permanent(
-                "the receiver refused: " + reason.substring(0, Math.min(REASON_CHARS_MAX, reason.length()))));
+        return Optional.of(new Outcome.Permanent(Sentence.of(
+                "outcome.receiver-refused.quote", reason.substring(0, Math.min(REASON_CHARS_MAX, reason.length())))));
     }
 
     private static boolean says(Called.Answered answer, String word) {

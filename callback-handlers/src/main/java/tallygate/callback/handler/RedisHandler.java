@@ -10,8 +10,10 @@ import java.util.stream.Stream;
 import redis.clients.jedis.exceptions.JedisAccessControlException;
 import redis.clients.jedis.exceptions.JedisDataException;
 import redis.clients.jedis.exceptions.JedisException;
+import tallygate.callback.Cause;
 import tallygate.callback.Delivery;
 import tallygate.callback.Outcome;
+import tallygate.callback.Sentence;
 
 /** Pushes tasks to a Redis list and completes them with their consumers' results. */
 final class RedisHandler implements Handler {
@@ -33,21 +35,26 @@ final class RedisHandler implements Handler {
             queue.push(Envelope.of(delivery, awaitsResults() ? tools.token(delivery) : ""));
             return awaited.afterPublishing(config.doneWhen(), "pushed");
         } catch (JedisAccessControlException e) {
-            return new Outcome.Misconfigured("Redis rejected the user name or password");
+            return new Outcome.Misconfigured(Sentence.of("outcome.redis-login"));
         } catch (JedisDataException e) {
             // An error reply, so nothing was pushed. READONLY and OOM are transient; WRONGTYPE and NOPERM are not.
             return isTransient(e)
-                    ? new Outcome.Retry("Redis error: " + RedisQueue.reason(e), Optional.empty())
-                    : new Outcome.Misconfigured("Redis error: " + RedisQueue.reason(e));
+                    ? new Outcome.Retry(Sentence.of("outcome.redis-error", RedisQueue.reason(e)), Optional.empty())
+                    : new Outcome.Misconfigured(Sentence.of("outcome.redis-error", RedisQueue.reason(e)));
         } catch (JedisException e) {
             return isNotSent(e)
-                    ? new Outcome.Retry("Redis cannot be reached: " + RedisQueue.reason(e), Optional.empty())
-                    : new Outcome.Unknown("Redis did not respond: " + RedisQueue.reason(e));
+                    ? new Outcome.Retry(
+                            Sentence.of("outcome.redis-away", RedisQueue.reason(e))
+                                    .causedBy(Cause.UNREACHABLE),
+                            Optional.empty())
+                    : new Outcome.Unknown(Sentence.of("outcome.redis-silent", RedisQueue.reason(e))
+                            .causedBy(Cause.UNREACHABLE));
         }
     }
 
     private static boolean isTransient(JedisDataException e) {
-        return Stream.of("READONLY", "OOM", "LOADING", "MISCONF", "BUSY").anyMatch(RedisQueue.reason(e)::startsWith);
+        return Stream.of("READONLY", "OOM", "LOADING", "MISCONF", "BUSY")
+                .anyMatch(String.valueOf(e.getMessage())::startsWith);
     }
 
     /** The client attaches each address's connection failure as a suppressed exception. */

@@ -24,6 +24,7 @@ import redis.clients.jedis.SslOptions;
 import redis.clients.jedis.args.ListDirection;
 import redis.clients.jedis.exceptions.JedisException;
 import redis.clients.jedis.util.JedisURIHelper;
+import tallygate.callback.Sentence;
 import tallygate.callback.outbound.ServerAddress;
 
 /** The Redis keys of one queue, with loops that consume results and requeue due delayed messages. */
@@ -260,19 +261,17 @@ final class RedisQueue implements AutoCloseable {
     }
 
     /** Messages of the client name addresses and commands, never values. */
-    static String reason(RuntimeException e) {
+    static Sentence reason(RuntimeException e) {
         String message = e.getMessage();
         if (message == null || !(e instanceof JedisException)) {
-            return e.getClass().getSimpleName();
+            return Sentence.verbatim(e.getClass().getSimpleName());
         }
         if (message.startsWith("CROSSSLOT") || message.startsWith("MOVED")) {
-            return message
-                    + "; Redis Cluster needs a queue name with a hash tag, such as {orders}, and the url of the"
-                    + " primary that owns its slot";
+            return Sentence.of("outcome.redis-cluster", message);
         }
         return message.startsWith("ERR unknown command") && message.contains("LMOVE")
-                ? "results need Redis 6.2 or later (LMOVE)"
-                : message;
+                ? Sentence.of("outcome.redis-version")
+                : Sentence.verbatim(message);
     }
 
     @Override

@@ -10,8 +10,10 @@ import java.time.format.DateTimeParseException;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
+import tallygate.callback.Cause;
 import tallygate.callback.HtmlPage;
 import tallygate.callback.Outcome;
+import tallygate.callback.Sentence;
 import tallygate.callback.outbound.Called;
 
 /** Maps a receiver's response to an outcome, as documented in the receiver guide. Has no side effects. */
@@ -27,6 +29,9 @@ final class ResponseClassifier {
              | \\{ [^{]* (?: "(?:code|return_code|status|result|data)" \\s*:\\s* "success" | "success" \\s*:\\s* true ) .*
              | <xml> .* <return_code> (?:<!\\[CDATA\\[)? success .*
         """);
+
+    /** The usual tolerance of Standard Webhooks and of providers' libraries. */
+    private static final Duration CLOCK_TOLERANCE = Duration.ofMinutes(5);
 
     private final HttpConfig.Answers answers;
     private final InstantSource clock;
@@ -55,10 +60,10 @@ final class ResponseClassifier {
             return Optional.of(new Outcome.Done("HTTP " + status + ", which this route reads as already done"));
         }
         if (answers.permanent().contains(status)) {
-            return Optional.of(new Outcome.Permanent(describe(answer) + answer.redirectNote()));
+            return Optional.of(new Outcome.Permanent(describe(answer).append(answer.redirectNote())));
         }
         if (answers.retry().contains(status)) {
-            return Optional.of(new Outcome.Retry(describe(answer) + answer.redirectNote(), retryAfter(answer)));
+            return Optional.of(new Outcome.Retry(describe(answer).append(answer.redirectNote()), retryAfter(answer)));
         }
         if (!success.statuses().contains(status)) {
             return Optional.empty();
@@ -72,16 +77,16 @@ final class ResponseClassifier {
         if (providerTest.isPresent()) {
             return providerTest.get().test(trimmedBody(answer))
                     ? done
-                    : Optional.of(new Outcome.Unknown(
-                            describe(answer) + ", whose body the provider would not count as success"));
+                    : Optional.of(
+                            new Outcome.Unknown(Sentence.of("outcome.not-success-for-provider", describe(answer))));
         }
-        Optional<String> error =
+        Optional<Sentence> error =
                 success.retriesErrorBody() && status / 100 == 2 ? ErrorBody.describe(answer) : Optional.empty();
         if (error.isPresent()) {
             return Optional.of(new Outcome.Unknown(error.get()));
         }
         if (success.retriesHtmlPage() && HtmlPage.matches(trimmedBody(answer))) {
-            return Optional.of(new Outcome.Unknown(describe(answer) + ", an HTML page, such as a maintenance page"));
+            return Optional.of(new Outcome.Unknown(Sentence.of("outcome.html", describe(answer))));
         }
         Optional<String> doubt = success.retriesErrorBody() ? ErrorBody.doubt(answer) : Optional.empty();
         return doubt.isPresent() ? doubt.map(new Outcome.Done("HTTP " + status)::doubted) : done;
@@ -97,12 +102,11 @@ final class ResponseClassifier {
 
     /** Names what the body is, where that shows the cause: the setting is right to refuse a login wall. */
     private static Outcome notSuccess(Called.Answered answer) {
-        String page = answer.status() / 100 == 2 && HtmlPage.matches(trimmedBody(answer))
-                ? ": an HTML page, such as a login or maintenance page"
-                : "";
-        return new Outcome.Unknown(
-                ErrorBody.describe(answer).orElse(describe(answer) + ", which does not match success-when" + page)
-                        + answer.redirectNote());
+        Sentence mismatch = Sentence.of("outcome.no-success", describe(answer));
+        boolean isPage = answer.status() / 100 == 2 && HtmlPage.matches(trimmedBody(answer));
+        return new Outcome.Unknown(ErrorBody.describe(answer)
+                .orElse(isPage ? Sentence.of("outcome.html-login", mismatch) : mismatch)
+                .append(answer.redirectNote()));
     }
 
     private Outcome byDefault(Called.Answered answer) {
@@ -111,7 +115,7 @@ final class ResponseClassifier {
             case 409 ->
                 hasHeaderValue(answer, DONE_HEADER, "done")
                         ? new Outcome.Done("HTTP 409, already done")
-                        : new Outcome.Permanent(describe(answer) + " without Idempotency-Status: done");
+                        : new Outcome.Permanent(Sentence.of("outcome.conflict", describe(answer)));
             case 425 -> early(answer);
             case 429, 503 -> new Outcome.Retry(describe(answer), retryAfter(answer));
             case 401 -> unauthorized(answer);
@@ -121,12 +125,18 @@ final class ResponseClassifier {
         };
     }
 
+    /** Says so if the receiver's clock differs from the gateway's by more than a signature's timestamp may. */
     private Outcome unauthorized(Called.Answered answer) {
-        return new Outcome.Misconfigured(describe(answer)
-                + answer.header("Date")
-                        .flatMap(ResponseClassifier::parseDate)
-                        .map(date -> ClockNote.of(date, clock.instant()))
-                        .orElse(""));
+        return new Outcome.Misconfigured(answer.header("Date")
+                .flatMap(ResponseClassifier::parseDate)
+                .map(date -> Duration.between(date, clock.instant()).abs())
+                .filter(difference -> difference.compareTo(CLOCK_TOLERANCE) > 0)
+                .map(difference -> Sentence.of(
+                                "outcome.clock-differs",
+                                describe(answer),
+                                difference.plusSeconds(30).toMinutes())
+                        .causedBy(Cause.CLOCK))
+                .orElse(describe(answer)));
     }
 
     private Outcome early(Called.Answered answer) {
@@ -137,8 +147,8 @@ final class ResponseClassifier {
         return switch (answer.status() / 100) {
             case 2 -> notSuccess(answer);
             case 3 ->
-                new Outcome.Misconfigured(describe(answer)
-                        + ", redirects are not followed: the url must be the final one" + answer.redirectNote());
+                new Outcome.Misconfigured(
+                        Sentence.of("outcome.redirect", describe(answer)).append(answer.redirectNote()));
             case 4 -> new Outcome.Permanent(describe(answer));
             default -> new Outcome.Unknown(describe(answer));
         };
@@ -157,7 +167,7 @@ final class ResponseClassifier {
                         : outcome)
                 .orElseGet(() -> switch (answer.status()) {
                     case DeliveryMark.LOOP_STATUS ->
-                        new Outcome.Misconfigured(describe(answer) + ": the route's url may lead back to the gateway");
+                        new Outcome.Misconfigured(Sentence.of("outcome.loop", describe(answer)));
                     case 401 -> unauthorized(answer);
                     case 403, 404 -> new Outcome.Misconfigured(describe(answer));
                     case 425, 429, 503 -> new Outcome.Retry(describe(answer), retryAfter(answer));
@@ -207,15 +217,19 @@ final class ResponseClassifier {
     }
 
     /** Status, content type and size. Omits the body, which may be sensitive. */
-    static String describe(Called.Answered answer) {
+    static Sentence describe(Called.Answered answer) {
         String kind = answer.header("Content-Type")
                 .map(type -> type.split(";", 2)[0].strip())
                 .filter(type -> type.matches("[A-Za-z0-9.+-]{1,64}/[A-Za-z0-9.+-]{1,64}"))
                 .map(type -> " " + type)
                 .orElse("");
-        String size = answer.body().length == 0
-                ? "empty"
-                : (answer.isCut() ? "more than " : "") + answer.body().length + " bytes";
-        return "HTTP " + answer.status() + " (" + size + kind + ")";
+        Sentence response = answer.body().length == 0
+                ? Sentence.of("outcome.empty-response", answer.status(), kind)
+                : Sentence.of(
+                        answer.isCut() ? "outcome.long-response" : "outcome.response",
+                        answer.status(),
+                        answer.body().length,
+                        kind);
+        return response.causedBy(Cause.http(answer.status()));
     }
 }

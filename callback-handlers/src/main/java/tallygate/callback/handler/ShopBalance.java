@@ -1,6 +1,7 @@
 package tallygate.callback.handler;
 
 import tallygate.callback.DecimalText;
+import tallygate.callback.Sentence;
 
 /** What a shop says that it has booked for one order. */
 public sealed interface ShopBalance {
@@ -14,15 +15,14 @@ public sealed interface ShopBalance {
     record Unchecked() implements ShopBalance {}
 
     /** No answer. It never counts as 0. */
-    record Failed(String error) implements ShopBalance {}
+    record Failed(Sentence error) implements ShopBalance {}
 
     /** The error does not quote the text, since a wrong column may hold a customer's data. */
     static ShopBalance parse(String number) {
         return DecimalText.parse(number)
                 .map(decimal -> DecimalText.whole(decimal)
                         .<ShopBalance>map(Amount::new)
-                        .orElse(new Failed(
-                                "the balance is not a whole number; it must be in minor units, such as cents")))
-                .orElse(new Failed("the balance is not a number"));
+                        .orElse(new Failed(Sentence.of("outcome.probe.fraction"))))
+                .orElse(new Failed(Sentence.of("outcome.probe.no-number")));
     }
 }

@@ -37,7 +37,10 @@ public record TrialDelivery(Outcome outcome, int status, String body, String red
             return answer == null
                     ? new TrialDelivery(outcome, 0, "")
                     : new TrialDelivery(
-                            outcome, answer.status(), ResponseClassifier.trimmedBody(answer), answer.redirectNote());
+                            outcome,
+                            answer.status(),
+                            ResponseClassifier.trimmedBody(answer),
+                            answer.redirectNote().english());
         }
     }
 
@@ -52,12 +55,12 @@ public record TrialDelivery(Outcome outcome, int status, String body, String red
     /** The outcome's text, which names the status but never quotes the body. */
     public String summary() {
         return switch (outcome) {
-            case Outcome.Done done -> done.detail();
-            case Outcome.Retry retry -> retry.error();
-            case Outcome.Misconfigured misconfigured -> misconfigured.error();
-            case Outcome.Unknown unknown -> unknown.error();
-            case Outcome.Park park -> park.reason();
-            case Outcome.Permanent permanent -> permanent.error();
+            case Outcome.Done done -> done.describe();
+            case Outcome.Retry retry -> retry.error().english();
+            case Outcome.Misconfigured misconfigured -> misconfigured.error().english();
+            case Outcome.Unknown unknown -> unknown.error().english();
+            case Outcome.Park park -> park.reason().english();
+            case Outcome.Permanent permanent -> permanent.error().english();
         };
     }
 

@@ -2,6 +2,7 @@ package tallygate.callback.outbound;
 
 import java.util.List;
 import java.util.Optional;
+import tallygate.callback.Sentence;
 import tallygate.signature.Header;
 
 /** The result of an HTTP call, classified by whether the server may have acted on it. */
@@ -30,7 +31,7 @@ public sealed interface Called {
          * What to append to an error about a redirect, such as {@code ; Location: /login}; empty for other responses.
          * It omits the parts that may hold a secret: user information, path parameters, query and fragment.
          */
-        public String redirectNote() {
+        public Sentence redirectNote() {
             String target = header("Location")
                     .filter(_ -> status / 100 == 3)
                     .orElse("")
@@ -40,10 +41,11 @@ public sealed interface Called {
                     .replaceAll(";[^/]*", "")
                     .replaceAll("[^!-~]", "_");
             if (target.isEmpty()) {
-                return "";
+                return Sentence.EMPTY;
             }
-            return "; Location: "
-                    + (target.length() > TARGET_CHARS_MAX ? target.substring(0, TARGET_CHARS_MAX) + "..." : target);
+            return Sentence.of(
+                    "outcome.redirect-target",
+                    target.length() > TARGET_CHARS_MAX ? target.substring(0, TARGET_CHARS_MAX) + "..." : target);
         }
     }
 
@@ -52,8 +54,8 @@ public sealed interface Called {
      *
      * @param isDeployFault an unknown host or rejected certificate, which affects every call
      */
-    record NotSent(String why, boolean isDeployFault) implements Called {}
+    record NotSent(Sentence why, boolean isDeployFault) implements Called {}
 
     /** Bytes were sent but no valid response arrived, so the server may have acted. */
-    record NoAnswer(String why) implements Called {}
+    record NoAnswer(Sentence why) implements Called {}
 }

@@ -16,6 +16,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
+import tallygate.callback.Cause;
+import tallygate.callback.Sentence;
 import tallygate.signature.Header;
 
 /**
@@ -87,12 +89,12 @@ public final class GuardedOutbound implements Outbound {
         } catch (ForbiddenException e) {
             return forbidden(e);
         } catch (UnknownHostException | TimeoutException _) {
-            return new OutboundAnswer.NotSent(
-                    "host " + target.host() + " could not be looked up; check that DNS resolves it", false);
+            return new OutboundAnswer.NotSent(Sentence.of("outcome.lookup-failed", target.host()), false);
         }
         Duration left = request.limits().total().minusNanos(nanos.getAsLong() - startNanos);
         if (left.toMillis() < 1) {
-            return new OutboundAnswer.NotSent("looking up host " + target.host() + " timed out", false);
+            return new OutboundAnswer.NotSent(
+                    Sentence.of("outcome.lookup-timeout", target.host()).causedBy(Cause.UNREACHABLE), false);
         }
         return exchange(call, addresses, isForeign, request.limits().withTotal(left), into, onCertificate);
     }
@@ -114,12 +116,18 @@ public final class GuardedOutbound implements Outbound {
                 case Called.Answered answer
                 when answer.isCut() ->
                     new OutboundAnswer.Unknown(
-                            host + " returned HTTP " + answer.status() + OutboundAnswer.Unknown.TOO_LARGE
-                                    + into.map(BodySink::bytesMax).orElse((long) limits.bodyBytesMax()) + " bytes");
+                            Sentence.of(
+                                    "outcome.query.too-large",
+                                    host,
+                                    Sentence.status(answer.status()),
+                                    into.map(BodySink::bytesMax).orElse((long) limits.bodyBytesMax())),
+                            true);
                 case Called.Answered answer ->
                     new OutboundAnswer.Answered(answer.status(), answer.headers(), answer.body());
-                case Called.NotSent(String why, boolean _) -> new OutboundAnswer.NotSent(host + ": " + why, false);
-                case Called.NoAnswer(String why) -> new OutboundAnswer.Unknown(host + ": " + why);
+                case Called.NotSent(Sentence why, boolean _) ->
+                    new OutboundAnswer.NotSent(Sentence.of("outcome.of-host", host, why), false);
+                case Called.NoAnswer(Sentence why) ->
+                    new OutboundAnswer.Unknown(Sentence.of("outcome.of-host", host, why));
             };
         }
     }
@@ -134,7 +142,7 @@ public final class GuardedOutbound implements Outbound {
     }
 
     private static OutboundAnswer forbidden(Exception e) {
-        return new OutboundAnswer.NotSent("not called: " + e.getMessage(), true);
+        return new OutboundAnswer.NotSent(Sentence.of("outcome.not-called", e), true);
     }
 
     /** DNS lookups have no timeout parameter, so they run on a thread that can be abandoned. */

@@ -19,6 +19,8 @@ import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLException;
+import tallygate.callback.Cause;
+import tallygate.callback.Sentence;
 import tallygate.callback.outbound.HttpExchange.Deadline;
 import tallygate.signature.Header;
 
@@ -131,7 +133,7 @@ public final class HttpCalls implements Closeable {
 
     private static Called checkProxyResponse(Called result, Optional<ServerAddress> proxy) {
         return proxy.isPresent() && result instanceof Called.Answered response && response.status() == 407
-                ? new Called.NotSent("the proxy rejected our credentials (HTTP 407)", true)
+                ? new Called.NotSent(Sentence.of("outcome.proxy-credentials"), true)
                 : result;
     }
 
@@ -154,23 +156,22 @@ public final class HttpCalls implements Closeable {
     }
 
     private static Called.NotSent notSent(IOException e) {
-        String reason = HttpConnector.reason(e);
+        Sentence reason = HttpConnector.reason(e);
         return switch (e) {
-            case UnknownHostException _ -> new Called.NotSent("the host name is not known", true);
+            case UnknownHostException _ -> new Called.NotSent(Sentence.of("saga-error.unknown-host"), true);
             case SSLException _
             when hasCause(e, CertificateExpiredException.class) ->
-                new Called.NotSent("TLS handshake failed: the server's certificate has expired", true);
+                new Called.NotSent(Sentence.of("outcome.certificate-expired").causedBy(Cause.CERTIFICATE), true);
             case SSLException _
             when hasCause(e, CertPathBuilderException.class) ->
-                new Called.NotSent(
-                        "TLS handshake failed: the server's certificate is not trusted. The server may not be sending"
-                            + " its intermediate certificate. If a receiver's is self-signed or from a private CA, set"
-                            + " its tls.ca",
-                        true);
-            case SSLException _ -> new Called.NotSent("TLS handshake failed: " + reason, isAboutCertificate(e));
-            case ConnectTimeoutException _ -> new Called.NotSent("no connection within the connect timeout", false);
+                new Called.NotSent(Sentence.of("outcome.untrusted").causedBy(Cause.CERTIFICATE), true);
+            case SSLException _ -> new Called.NotSent(Sentence.of("outcome.tls", reason), isAboutCertificate(e));
+            case ConnectTimeoutException _ ->
+                new Called.NotSent(Sentence.of("saga-error.connect-timeout").causedBy(Cause.UNREACHABLE), false);
             case HttpConnector.TunnelException tunnel -> new Called.NotSent(reason, tunnel.isDenied());
-            default -> new Called.NotSent("no connection: " + reason, false);
+            default ->
+                new Called.NotSent(
+                        Sentence.of("saga-error.no-connection", reason).causedBy(Cause.UNREACHABLE), false);
         };
     }
 

@@ -19,6 +19,8 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
+import tallygate.callback.Cause;
+import tallygate.callback.Sentence;
 import tallygate.signature.LetterCase;
 
 /** One HTTP/1.1 connection with at most one exchange at a time. Its state is confined to the channel's event loop. */
@@ -73,7 +75,7 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
     /** Starts the exchange. Call on the event loop only. */
     void write(FullHttpRequest request, HttpExchange exchange) {
         if (!isOpen()) {
-            exchange.complete(new Called.NotSent("the server closed the connection before the request", false));
+            exchange.complete(new Called.NotSent(Sentence.of("outcome.closed-before"), false));
             return;
         }
         current = exchange;
@@ -85,7 +87,7 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
     void cancel(HttpExchange exchange) {
         channel.eventLoop().execute(() -> {
             if (exchange.equals(current)) {
-                abort("the call was cancelled");
+                abort(Sentence.of("outcome.cancelled"));
             }
         });
     }
@@ -127,7 +129,7 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
 
     @Override
     public void channelInactive(ChannelHandlerContext context) {
-        abort("the connection closed before the response was complete");
+        abort(Sentence.of("outcome.closed-during").causedBy(Cause.UNREACHABLE));
     }
 
     /**
@@ -136,10 +138,10 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
     @Override
     public void exceptionCaught(ChannelHandlerContext context, Throwable failure) {
         Throwable cause = failure.getCause() instanceof SSLException tls ? tls : failure;
-        abort(cause instanceof IOException io ? HttpConnector.reason(io) : "the response cannot be decoded");
+        abort(cause instanceof IOException io ? HttpConnector.reason(io) : Sentence.of("outcome.undecodable"));
     }
 
-    private void abort(String why) {
+    private void abort(Sentence why) {
         HttpExchange exchange = current;
         current = null; // closing fails a pending write, which calls this method again
         close();

@@ -41,6 +41,9 @@ import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLPeerUnverifiedException;
 import org.jspecify.annotations.Nullable;
+import tallygate.callback.Explained;
+import tallygate.callback.ExplainedIOException;
+import tallygate.callback.Sentence;
 import tallygate.callback.outbound.HttpExchange.Deadline;
 
 /** Opens connections: TCP, a proxy tunnel if needed, then TLS. A failure here proves that no request was sent. */
@@ -69,13 +72,13 @@ final class HttpConnector {
     private record Resolved(List<InetAddress> addresses, long atNanos) {}
 
     /** A proxy refused to open a tunnel. */
-    static final class TunnelException extends IOException {
+    static final class TunnelException extends ExplainedIOException {
         private static final long serialVersionUID = 1L;
 
         private final int status;
 
         TunnelException(int status) {
-            super("the proxy responded to CONNECT with HTTP " + status);
+            super(Sentence.of("outcome.proxy-status", Sentence.status(status)));
             this.status = status;
         }
 
@@ -212,7 +215,7 @@ final class HttpConnector {
         Called result =
                 connection.send(request, new HttpExchange(request.method(), limits, deadline, Optional.empty()));
         if (!(result instanceof Called.Answered response)) {
-            throw new IOException("the proxy did not respond to CONNECT");
+            throw new ExplainedIOException(Sentence.of("outcome.proxy-silent"));
         }
         if (response.status() >= 300) {
             throw new TunnelException(response.status());
@@ -256,9 +259,9 @@ final class HttpConnector {
         try {
             return List.of(new SNIHostName(host.endsWith(".") ? host.substring(0, host.length() - 1) : host));
         } catch (IllegalArgumentException e) {
-            var unverifiable = new SSLPeerUnverifiedException("no certificate can match " + host
-                    + ": with HTTPS, a host name has only letters, digits, hyphens and dots");
-            unverifiable.initCause(new CertificateException(e));
+            var why = new ExplainedIOException(Sentence.of("outcome.host-name", host), new CertificateException(e));
+            var unverifiable = new SSLPeerUnverifiedException(why.getMessage());
+            unverifiable.initCause(why);
             throw unverifiable;
         }
     }
@@ -274,11 +277,17 @@ final class HttpConnector {
         return failure instanceof IOException io ? io : new IOException(failure);
     }
 
-    static String reason(IOException failure) {
+    static Sentence reason(IOException failure) {
         if (failure instanceof NotSslRecordException) {
-            return "the server does not speak TLS"; // Netty's message may dump the bytes received
+            return Sentence.of("outcome.no-tls"); // Netty's message may dump the bytes received
         }
-        return Objects.requireNonNullElse(
-                failure.getMessage(), failure.getClass().getSimpleName());
+        if (failure instanceof Explained explained) {
+            return explained.sentence();
+        }
+        if (failure.getCause() instanceof Explained explained) {
+            return explained.sentence();
+        }
+        return Sentence.verbatim(Objects.requireNonNullElse(
+                failure.getMessage(), failure.getClass().getSimpleName()));
     }
 }

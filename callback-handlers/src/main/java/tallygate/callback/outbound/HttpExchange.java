@@ -15,6 +15,9 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.function.LongSupplier;
+import tallygate.callback.Cause;
+import tallygate.callback.ExplainedIOException;
+import tallygate.callback.Sentence;
 import tallygate.signature.Header;
 
 /** One request and its response as far as it has arrived, within limits of time and size. */
@@ -52,7 +55,7 @@ final class HttpExchange {
 
     void accept(HttpObject part) throws IOException {
         if (part.decoderResult().isFailure()) {
-            throw new IOException("the response is incomplete, is not valid HTTP, or its headers are too long");
+            throw new ExplainedIOException(Sentence.of("outcome.not-http"));
         }
         if (part instanceof HttpResponse head) {
             acceptHead(head);
@@ -66,12 +69,12 @@ final class HttpExchange {
     private void acceptHead(HttpResponse head) throws IOException {
         status = head.status().code();
         if (status == 101) {
-            throw new IOException("the server switched protocols without being asked");
+            throw new ExplainedIOException(Sentence.of("outcome.switched"));
         }
         if (status < 200) {
             interimResponses++;
             if (interimResponses > MAX_INTERIM_RESPONSES) {
-                throw new IOException("more than " + MAX_INTERIM_RESPONSES + " interim responses");
+                throw new ExplainedIOException(Sentence.of("outcome.interim", MAX_INTERIM_RESPONSES));
             }
             return;
         }
@@ -107,8 +110,9 @@ final class HttpExchange {
         return Math.min(deadline.remainingNanos(), limits.silence().toNanos());
     }
 
-    String timeoutMessage() {
-        return "no complete answer within " + TimeoutText.of(deadline.total());
+    Sentence timeoutMessage() {
+        return Sentence.of("saga-error.no-answer", TimeoutText.of(deadline.total()))
+                .causedBy(Cause.TIMEOUT);
     }
 
     void complete(Called outcome) {

@@ -3,6 +3,7 @@ package tallygate.callback.outbound;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
+import tallygate.callback.Sentence;
 import tallygate.signature.Header;
 
 /** The result of an outbound request. Its messages name hosts and causes, never paths, headers or bodies. */
@@ -26,7 +27,7 @@ public sealed interface OutboundAnswer {
         }
 
         /** See {@link Called.Answered#redirectNote}. */
-        public String redirectNote() {
+        public Sentence redirectNote() {
             return new Called.Answered(status, headers, body, false).redirectNote();
         }
 
@@ -50,15 +51,16 @@ public sealed interface OutboundAnswer {
      *
      * @param isForbidden whether the SSRF guard rejected the URL, in which case retrying cannot help
      */
-    record NotSent(String why, boolean isForbidden) implements OutboundAnswer {}
+    record NotSent(Sentence why, boolean isForbidden) implements OutboundAnswer {}
 
-    /** Bytes were sent but no valid response arrived, so the server may have acted. */
-    record Unknown(String why) implements OutboundAnswer {
-        static final String TOO_LARGE = " with more than ";
-
-        /** Whether the response exceeded the request's size limit. */
-        public boolean isTooLarge() {
-            return why.contains(TOO_LARGE);
+    /**
+     * Bytes were sent but no valid response arrived, so the server may have acted.
+     *
+     * @param isTooLarge the response exceeded the request's size limit
+     */
+    record Unknown(Sentence why, boolean isTooLarge) implements OutboundAnswer {
+        public Unknown(Sentence why) {
+            this(why, false);
         }
     }
 }

@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import tallygate.callback.Sentence;
 import tallygate.signature.RawRequest;
 
 /** Downloads and validates a provider's signing certificates. Blocking; used by one thread at a time. */
@@ -49,6 +50,6 @@ public interface CertificateSource {
          *
          * @param isOurs whether our credentials were rejected or the response failed verification
          */
-        record Failed(String why, boolean isOurs) implements Fetched {}
+        record Failed(Sentence why, boolean isOurs) implements Fetched {}
     }
 }

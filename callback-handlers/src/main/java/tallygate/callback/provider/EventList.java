@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import tallygate.callback.PaymentEvent;
+import tallygate.callback.Sentence;
 
 /** Lists a provider's events for a time range. Blocking and thread-safe. */
 public interface EventList {
@@ -22,7 +23,7 @@ public interface EventList {
 
     /** Reads the account's webhooks, with the event types that each is subscribed to. */
     default Webhooks webhooks(QueryTools tools) throws InterruptedException {
-        return new Webhooks.Unknown("the provider does not list its webhooks");
+        return new Webhooks.Unknown(Sentence.of("outcome.query.no-webhooks"));
     }
 
     /**
@@ -75,7 +76,7 @@ public interface EventList {
      * @param isOurs whether our credentials were rejected or the list is disabled, which affects every call
      * @param notBefore the provider's Retry-After
      */
-    record Failed(String why, boolean isOurs, Optional<Duration> notBefore) implements Listed {}
+    record Failed(Sentence why, boolean isOurs, Optional<Duration> notBefore) implements Listed {}
 
     /**
      * One listed event.

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import tallygate.callback.PaymentEvent;
+import tallygate.callback.Sentence;
 import tallygate.signature.RawRequest;
 
 /** Queries a provider for the state of a payment or refund. Blocking and thread-safe. */
@@ -115,10 +116,10 @@ public interface StateQuery {
         /**
          * The provider confirms that the object does not exist. This is not final for an order that can still be paid.
          */
-        record NoSuch(String detail) implements Found {}
+        record NoSuch(Sentence detail) implements Found {}
 
         /** The subject has no usable identifier, so retrying cannot help. */
-        record NotAskable(String detail) implements Found {}
+        record NotAskable(Sentence detail) implements Found {}
 
         /**
          * The query failed.
@@ -126,13 +127,13 @@ public interface StateQuery {
          * @param isOurs whether our credentials or address were rejected, which affects every query
          * @param notBefore the provider's Retry-After
          */
-        record Failed(String why, boolean isOurs, Optional<Duration> notBefore) implements Found {
-            public static Failed later(String why) {
+        record Failed(Sentence why, boolean isOurs, Optional<Duration> notBefore) implements Found {
+            public static Failed later(Sentence why) {
                 return new Failed(why, false, Optional.empty());
             }
 
             /** A failure that lasts until an operator corrects the credentials or the address. */
-            public static Failed misconfigured(String why) {
+            public static Failed misconfigured(Sentence why) {
                 return new Failed(why, true, Optional.empty());
             }
         }

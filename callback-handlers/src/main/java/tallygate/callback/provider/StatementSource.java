@@ -7,6 +7,7 @@ import java.time.LocalDate;
 import java.time.ZoneId;
 import java.util.List;
 import java.util.Optional;
+import tallygate.callback.Sentence;
 
 /** Downloads an account's statements. Blocking and thread-safe. */
 public interface StatementSource {
@@ -71,7 +72,7 @@ public interface StatementSource {
         record Whole(String sha1) implements Fetched {}
 
         /** The provider reports no transactions for that day. */
-        record NothingThatDay(String detail) implements Fetched {}
+        record NothingThatDay(Sentence detail) implements Fetched {}
 
         /**
          * Not available or not complete yet.
@@ -79,7 +80,7 @@ public interface StatementSource {
          * @param going resume state for the next attempt
          * @param notBefore the minimum delay
          */
-        record NotYet(String why, String going, Duration notBefore) implements Fetched {}
+        record NotYet(Sentence why, String going, Duration notBefore) implements Fetched {}
 
         /**
          * The download failed.
@@ -87,8 +88,8 @@ public interface StatementSource {
          * @param isOurs whether our credentials were rejected, which affects every attempt
          * @param notBefore the provider's Retry-After
          */
-        record Failed(String why, boolean isOurs, Optional<Duration> notBefore) implements Fetched {
-            public static Failed later(String why) {
+        record Failed(Sentence why, boolean isOurs, Optional<Duration> notBefore) implements Fetched {
+            public static Failed later(Sentence why) {
                 return new Failed(why, false, Optional.empty());
             }
         }

@@ -3,6 +3,7 @@ package tallygate.callback.provider;
 import java.util.Collection;
 import java.util.List;
 import java.util.Set;
+import tallygate.callback.Sentence;
 
 /** The webhooks that are registered in a provider account. */
 public sealed interface Webhooks {
@@ -19,8 +20,8 @@ public sealed interface Webhooks {
      *
      * @param isRefused the credentials may not read it
      */
-    record Unknown(String why, boolean isRefused) implements Webhooks {
-        public Unknown(String why) {
+    record Unknown(Sentence why, boolean isRefused) implements Webhooks {
+        public Unknown(Sentence why) {
             this(why, false);
         }
     }

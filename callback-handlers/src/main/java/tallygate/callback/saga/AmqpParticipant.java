@@ -8,6 +8,8 @@ import java.util.Date;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.function.LongSupplier;
+import tallygate.callback.Cause;
+import tallygate.callback.Sentence;
 import tallygate.callback.handler.AmqpConfig;
 import tallygate.callback.handler.AmqpQueue;
 import tallygate.callback.handler.ResultTokens;
@@ -50,13 +52,14 @@ public final class AmqpParticipant implements Participant {
         return switch (queue.send(properties(call, token), body)) {
             case AmqpQueue.Sent.Confirmed _ ->
                 QueuedStep.published(config.queues().queue(), call, resultWithin);
-            case AmqpQueue.Sent.Away(String why) ->
-                new Reply.Later("the broker cannot be reached: " + why, Duration.ZERO);
-            case AmqpQueue.Sent.Misconfigured(String why) -> new Reply.Later(why, Duration.ZERO);
-            case AmqpQueue.Sent.Blocked(String why) -> new Reply.Later(why, Duration.ZERO);
-            case AmqpQueue.Sent.Refused _ -> new Reply.Unknown("the broker refused the message");
-            case AmqpQueue.Sent.Lost(String why) ->
-                Reply.Unknown.unavailable("the broker did not confirm the message: " + why);
+            case AmqpQueue.Sent.Away(Sentence why) ->
+                new Reply.Later(Sentence.of("outcome.broker-away", why).causedBy(Cause.UNREACHABLE), Duration.ZERO);
+            case AmqpQueue.Sent.Misconfigured(Sentence why) -> new Reply.Later(why, Duration.ZERO);
+            case AmqpQueue.Sent.Blocked(Sentence why) -> new Reply.Later(why, Duration.ZERO);
+            case AmqpQueue.Sent.Refused _ -> new Reply.Unknown(Sentence.of("outcome.broker-refused"));
+            case AmqpQueue.Sent.Lost(Sentence why) ->
+                Reply.Unknown.unavailable(
+                        Sentence.of("outcome.broker-unconfirmed", why).causedBy(Cause.UNREACHABLE));
         };
     }
 

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.LongSupplier;
 import tallygate.callback.JsonTags;
+import tallygate.callback.Sentence;
 import tallygate.callback.handler.HttpConfig;
 import tallygate.callback.handler.ReceiverFailure;
 import tallygate.callback.handler.WebhookSigner;
@@ -96,10 +97,10 @@ public final class HttpParticipant implements Participant {
             target = HttpTarget.of(
                     base.resolve(new URI(statusUrl.contains("://") ? statusUrl : withoutLeadingSlash(statusUrl))));
         } catch (URISyntaxException | IllegalArgumentException _) {
-            return new Reply.Unknown("the status URL is invalid");
+            return new Reply.Unknown(Sentence.of("outcome.invalid-status-url"));
         }
         if (!target.isSameServerAs(server)) {
-            return new Reply.Unknown("the status URL points to another server and is not polled");
+            return new Reply.Unknown(Sentence.of("outcome.status-url-not-polled"));
         }
         byte[] emptyBody = new byte[0];
         Called answer = calls.call(new HttpCall("GET", target, headers(call, emptyBody), emptyBody), call.timeout());

@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import tallygate.callback.Outcome;
+import tallygate.callback.Sentence;
 import tallygate.callback.handler.DoneWhen;
 import tallygate.callback.handler.KafkaConfig;
 import tallygate.callback.handler.KafkaTopic;
@@ -42,11 +43,11 @@ public final class KafkaParticipant implements Participant {
         byte[] body = StepMessage.of(call, token).getBytes(StandardCharsets.UTF_8);
         return switch (topic.send(call.request().sagaId(), headers, body)) {
             case Outcome.Done _ -> QueuedStep.published(topicName, call, resultWithin);
-            case Outcome.Unknown(String error, var _) -> Reply.Unknown.unavailable(error);
+            case Outcome.Unknown(Sentence error, var _) -> Reply.Unknown.unavailable(error);
             // The participant has seen nothing, so none of these is a refusal of the step.
-            case Outcome.Retry(String error, var _) -> new Reply.Later(error, Duration.ZERO);
-            case Outcome.Misconfigured(String error) -> new Reply.Later(error, Duration.ZERO);
-            case Outcome.Permanent(String error) -> new Reply.Later(error, Duration.ZERO);
+            case Outcome.Retry(Sentence error, var _) -> new Reply.Later(error, Duration.ZERO);
+            case Outcome.Misconfigured(Sentence error) -> new Reply.Later(error, Duration.ZERO);
+            case Outcome.Permanent(Sentence error) -> new Reply.Later(error, Duration.ZERO);
             case Outcome.Park _ -> throw new IllegalStateException("publishing never parks");
         };
     }

@@ -17,6 +17,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import tallygate.callback.Sentence;
 import tallygate.callback.outbound.TimeoutText;
 
 /**
@@ -123,7 +124,7 @@ public final class LocalParticipant implements Participant {
     public Reply send(StepCall call) throws InterruptedException {
         LocalStep step = steps.get(call.operation());
         return step == null
-                ? new Reply.Later("no local step is called " + call.operation(), Duration.ZERO)
+                ? new Reply.Later(Sentence.of("outcome.no-local-step", call.operation()), Duration.ZERO)
                 : runWithTimeout(step, call);
     }
 
@@ -138,7 +139,7 @@ public final class LocalParticipant implements Participant {
                         other.request().requestId().equals(call.request().requestId()))
                 .count();
         if (stuck.size() >= STUCK_PER_STEP_MAX || ofRequest >= STUCK_PER_REQUEST_MAX) {
-            return new Reply.Later("earlier calls of the local step have not returned", Duration.ZERO);
+            return new Reply.Later(Sentence.of("outcome.step-busy"), Duration.ZERO);
         }
         var started = new CountDownLatch(1);
         var task = new FutureTask<>(() -> {
@@ -153,13 +154,13 @@ public final class LocalParticipant implements Participant {
             });
         } catch (OutOfMemoryError _) {
             running.remove(task);
-            return new Reply.Later("no thread could be started for the local step", Duration.ZERO);
+            return new Reply.Later(Sentence.of("outcome.step-no-thread"), Duration.ZERO);
         }
         try {
             started.await();
             return task.get(call.timeout().toNanos(), TimeUnit.NANOSECONDS);
         } catch (TimeoutException _) {
-            return new Reply.Unknown("the local step did not finish within " + TimeoutText.of(call.timeout()));
+            return new Reply.Unknown(Sentence.of("saga-error.local-timeout", TimeoutText.of(call.timeout())));
         } catch (ExecutionException e) {
             throw e.getCause() instanceof RuntimeException thrown
                     ? thrown
@@ -171,6 +172,6 @@ public final class LocalParticipant implements Participant {
 
     @Override
     public Reply ask(StepCall call) {
-        return new Reply.Unknown("local steps have no status query");
+        return new Reply.Unknown(Sentence.of("outcome.local-no-query"));
     }
 }

@@ -4,7 +4,9 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Optional;
+import tallygate.callback.Cause;
 import tallygate.callback.HtmlPage;
+import tallygate.callback.Sentence;
 import tallygate.callback.handler.ErrorBody;
 import tallygate.callback.handler.HttpConfig;
 import tallygate.callback.outbound.Called;
@@ -20,7 +22,7 @@ final class ParticipantResponses {
     static Reply ofSend(Called called) {
         return switch (called) {
             case Called.NotSent notSent -> new Reply.Later(notSent.why(), Duration.ZERO);
-            case Called.NoAnswer(String why) -> new Reply.Unknown(why);
+            case Called.NoAnswer(Sentence why) -> new Reply.Unknown(why);
             case Called.Answered answer -> answered(answer);
         };
     }
@@ -41,27 +43,30 @@ final class ParticipantResponses {
             return new Reply.Done(json.isEmpty() ? "{}" : json);
         }
         return answer.status() / 100 == 2 && answer.status() != 202
-                ? new Reply.Unknown("HTTP " + answer.status() + ", which does not match success-when")
+                ? new Reply.Unknown(
+                        Sentence.of("saga-error.no-success", answer.status()).causedBy(Cause.http(answer.status())))
                 : answered(answer);
     }
 
     private static Reply answered(Called.Answered answer) {
         int status = answer.status();
-        String description = "HTTP " + status;
+        Sentence description = Sentence.http(status);
         return switch (status) {
             case 202 -> new Reply.Accepted(answer.header("Location").orElse(""), atLeastDefault(retryAfter(answer)));
             case 408 -> new Reply.Unknown(description);
             case 502, 504 -> Reply.Unknown.unavailable(description);
             case 425, 429, 503 -> new Reply.Later(description, retryAfter(answer));
             case 401, 403, 404 ->
-                new Reply.Later(description + ": check the participant's credentials and path", Duration.ZERO);
+                new Reply.Later(Sentence.of("saga-error.credentials", Sentence.status(status)), Duration.ZERO);
             default ->
                 switch (status / 100) {
                     case 2 -> errorInBody(answer).orElseGet(() -> done(answer));
                     case 4 -> new Reply.Failed(reason(description, answer), json(answer));
                     case 3 ->
                         new Reply.Later(
-                                description + ", redirects are not followed" + answer.redirectNote(), Duration.ZERO);
+                                Sentence.of("saga-error.redirect", Sentence.status(status))
+                                        .append(answer.redirectNote()),
+                                Duration.ZERO);
                     default -> new Reply.Unknown(description);
                 };
         };
@@ -82,7 +87,8 @@ final class ParticipantResponses {
         }
         String json = json(answer);
         return json.isEmpty()
-                ? new Reply.Unknown("HTTP " + answer.status() + " with a body that is not JSON, or too long")
+                ? new Reply.Unknown(
+                        Sentence.of("saga-error.not-json", answer.status()).causedBy(Cause.http(answer.status())))
                 : new Reply.Done(json);
     }
 
@@ -99,11 +105,13 @@ final class ParticipantResponses {
     }
 
     /** Includes the participant's reason, if it gives one: {@code {"reason": "sold out"}}. */
-    private static String reason(String description, Called.Answered answer) {
+    private static Sentence reason(Sentence description, Called.Answered answer) {
         String reason = JsonReader.readOrNothing(
                         new String(answer.body(), StandardCharsets.UTF_8).replaceFirst("^\uFEFF", ""))
                 .scalarAt("/reason");
-        return reason.isEmpty() ? description : description + " " + reason.substring(0, Math.min(200, reason.length()));
+        return reason.isEmpty()
+                ? description
+                : description.append(Sentence.verbatim(" " + reason.substring(0, Math.min(200, reason.length()))));
     }
 
     private static Duration retryAfter(Called.Answered answer) {
@@ -119,7 +127,7 @@ final class ParticipantResponses {
         if (!(called instanceof Called.Answered answer)) {
             // A status query that fails says nothing about the step, even if it was never sent.
             Reply failure = ofSend(called);
-            return failure instanceof Reply.Later later ? Reply.Unknown.unavailable(later.error()) : failure;
+            return failure instanceof Reply.Later later ? Reply.Unknown.unavailable(later.why()) : failure;
         }
         if (answer.status() == 404 || answer.status() == 410) {
             return new Reply.NotSeen();
@@ -128,7 +136,9 @@ final class ParticipantResponses {
             return new Reply.Accepted("", pollInterval);
         }
         if (answer.status() != 200) {
-            String error = "HTTP " + answer.status() + " to a status query" + answer.redirectNote();
+            Sentence error = Sentence.of("saga-error.status-query", answer.status())
+                    .causedBy(Cause.http(answer.status()))
+                    .append(answer.redirectNote());
             return answer.status() >= 502 && answer.status() <= 504
                     ? Reply.Unknown.unavailable(error)
                     : new Reply.Unknown(error);
@@ -139,7 +149,7 @@ final class ParticipantResponses {
             // A step that has failed may well give its reason beside a code.
             return reply instanceof Reply.Failed ? reply : errorInBody(answer).orElse(reply);
         } catch (UnreadableException _) {
-            return new Reply.Unknown("HTTP 200 to a status query, with a body that is not JSON");
+            return new Reply.Unknown(Sentence.of("outcome.status-not-json"));
         }
     }
 
@@ -149,10 +159,10 @@ final class ParticipantResponses {
             case "done", "compensated" ->
                 new Reply.Done(JsonWriter.write(
                         answer.members().getOrDefault("result", new JsonValue.Fields(new LinkedHashMap<>()))));
-            case "failed", "refused" -> new Reply.Failed(answer.scalarAt("/reason"), "");
+            case "failed", "refused" -> new Reply.Failed(Sentence.verbatim(answer.scalarAt("/reason")), "");
             case "running" -> new Reply.Accepted("", pollInterval);
             case "unknown" -> new Reply.NotSeen();
-            default -> new Reply.Unknown("the status query returned a state other than done, failed or running");
+            default -> new Reply.Unknown(Sentence.of("outcome.status-unknown"));
         };
     }
 }

@@ -3,6 +3,7 @@ package tallygate.callback.saga;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
+import tallygate.callback.Sentence;
 
 /**
  * The replies about a request that a broker has. Its status URL names the queue, so when its result is overdue, the saga
@@ -18,7 +19,7 @@ public final class QueuedStep {
     }
 
     static Reply.Unknown unanswered(String queue) {
-        return new Reply.Unknown("no result from " + queue);
+        return new Reply.Unknown(Sentence.of("saga-error.no-result", queue));
     }
 
     /** Whether a request with this status URL was published. */

@@ -1,6 +1,8 @@
 package tallygate.callback.saga;
 
 import java.time.Duration;
+import tallygate.callback.Cause;
+import tallygate.callback.Sentence;
 
 /** The result of calling a saga participant, or of querying it for a step's status. */
 public sealed interface Reply {
@@ -12,35 +14,53 @@ public sealed interface Reply {
     record Done(String response) implements Reply {}
 
     /** A permanent rejection with no effect, such as HTTP 409. */
-    record Failed(String reason, String response) implements Reply {}
+    record Failed(Sentence why, String response) implements Reply {
+        public Failed(String reason, String response) {
+            this(Sentence.verbatim(reason), response);
+        }
+
+        /** In English. */
+        public String reason() {
+            return why.english();
+        }
+    }
 
     /** Nothing was done this time: no connection, 429, 503, or a path that is not deployed. */
-    record Later(String error, Duration notBefore) implements Reply {}
+    record Later(Sentence why, Duration notBefore) implements Reply {
+        public Later(String error, Duration notBefore) {
+            this(Sentence.verbatim(error), notBefore);
+        }
+
+        /** In English. */
+        public String error() {
+            return why.english();
+        }
+    }
 
     /** The step may or may not have run. */
-    record Unknown(String error) implements Reply {
-        private static final String UNAVAILABLE = "unavailable: ";
-        private static final String BOOKED_APART = "booked-apart: ";
+    record Unknown(Sentence why) implements Reply {
+        public Unknown(String error) {
+            this(Sentence.verbatim(error));
+        }
+
+        /** In English. */
+        public String error() {
+            return why.english();
+        }
 
         /** The step may have taken effect without its guard row, so neither a retry nor a rollback is safe. */
         public static Unknown bookedApart() {
-            return new Unknown("booked-apart: the step may have written in another transaction or data source. Check"
-                    + " the order, then skip the request if nothing is left to do, or retry it");
-        }
-
-        /** Whether the request waits for an operator. */
-        public boolean isBookedApart() {
-            return error.startsWith(BOOKED_APART);
+            return new Unknown(Sentence.of("saga-error.booked-apart").causedBy(Cause.BOOKED_APART));
         }
 
         /** The participant is away, but may have got the call: a proxy's 502 or 504, or a broker that went silent. */
-        public static Unknown unavailable(String error) {
-            return new Unknown(UNAVAILABLE + error);
+        public static Unknown unavailable(Sentence error) {
+            return new Unknown(Sentence.of("saga-error.unavailable", error).causedBy(Cause.PARTICIPANT_AWAY));
         }
 
         /** Whether the saga waits for the participant, as after {@link Later}, instead of using a retry. */
         public boolean isUnavailable() {
-            return error.startsWith(UNAVAILABLE);
+            return why.is(Cause.PARTICIPANT_AWAY);
         }
     }
 

@@ -123,7 +123,7 @@ class BodyExpressionTest {
             assertThat(handler.handle(delivery("{}")))
                     .isInstanceOfSatisfying(
                             Outcome.Permanent.class,
-                            failure -> assertThat(failure.error()).contains(cause));
+                            failure -> assertThat(failure.error().english()).contains(cause));
             assertThat(receiver.got()).isEmpty();
         } finally {
             receiver.stop();

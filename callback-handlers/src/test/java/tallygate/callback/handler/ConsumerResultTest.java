@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
+import tallygate.callback.Cause;
 import tallygate.callback.Outcome;
+import tallygate.callback.Sentence;
 
 /** RabbitMQ, Redis, Kafka and {@code POST /api/v1/results} all read their results here. */
 class ConsumerResultTest {
@@ -15,6 +17,10 @@ class ConsumerResultTest {
 
         assertThat(ConsumerResult.of(message.getBytes(UTF_8)))
                 .isEqualTo(new ConsumerResult.Ended(
-                        7, "", new Outcome.Park("too early: no such order", Duration.ofSeconds(9))));
+                        7,
+                        "",
+                        new Outcome.Park(
+                                Sentence.of("outcome.early", "no such order").causedBy(Cause.TOO_EARLY),
+                                Duration.ofSeconds(9))));
     }
 }

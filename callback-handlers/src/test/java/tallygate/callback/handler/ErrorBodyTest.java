@@ -42,7 +42,7 @@ class ErrorBodyTest {
         assertThat(outcome(body))
                 .isInstanceOfSatisfying(
                         Outcome.Unknown.class,
-                        unknown -> assertThat(unknown.error())
+                        unknown -> assertThat(unknown.error().english())
                                 .endsWith("reports error " + code)
                                 .doesNotContain("secret"));
     }
@@ -63,7 +63,7 @@ class ErrorBodyTest {
         assertThat(outcome(body + "\r\n"))
                 .isInstanceOfSatisfying(
                         Outcome.Unknown.class,
-                        unknown -> assertThat(unknown.error()).endsWith("reports error " + word));
+                        unknown -> assertThat(unknown.error().english()).endsWith("reports error " + word));
     }
 
     @ParameterizedTest
@@ -124,7 +124,7 @@ class ErrorBodyTest {
                 .allSatisfy(outcome -> assertThat(outcome)
                         .isInstanceOfSatisfying(
                                 Outcome.Unknown.class,
-                                unknown -> assertThat(unknown.error())
+                                unknown -> assertThat(unknown.error().english())
                                         .contains(cause)
                                         .doesNotContain("private")));
     }
@@ -149,7 +149,7 @@ class ErrorBodyTest {
         Fatal error: Uncaught secret         | Fatal error
         """)
     void aBodyThatOnlySuggestsAnErrorIsDoneButDoubted(String body, String sign) {
-        assertThat(outcome(body)).isEqualTo(new Outcome.Done("HTTP 200, whose body may report an error: " + sign));
+        assertThat(outcome(body)).isEqualTo(new Outcome.Done("HTTP 200", sign, false));
     }
 
     @ParameterizedTest

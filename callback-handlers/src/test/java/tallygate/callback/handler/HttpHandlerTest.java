@@ -22,7 +22,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import tallygate.callback.Cause;
 import tallygate.callback.Outcome;
+import tallygate.callback.Sentence;
 import tallygate.callback.outbound.ClientOptions;
 
 class HttpHandlerTest {
@@ -258,7 +260,9 @@ class HttpHandlerTest {
     void errorOmitsResponseBody() throws InterruptedException {
         var answer =
                 new Receiver.Answer(400, Map.of("Content-Type", "text/plain; charset=utf-8"), "card 4111111111111111");
-        assertThat(outcomeOf(answer)).isEqualTo(new Outcome.Permanent("HTTP 400 (21 bytes text/plain)"));
+        assertThat(outcomeOf(answer))
+                .isEqualTo(new Outcome.Permanent(Sentence.of("outcome.response", 400, "21", " text/plain")
+                        .causedBy(Cause.http(400))));
     }
 
     @Test
@@ -272,7 +276,7 @@ class HttpHandlerTest {
         Handler handler = handler(HttpConfig.of(receiver.url("/events")));
         String statusUrl = receiver.url("/jobs/7").toString();
         assertThat(handler.handle(Deliveries.plain()))
-                .isEqualTo(new Outcome.Park("accepted; polling for the result", Duration.ofSeconds(3), statusUrl));
+                .isEqualTo(new Outcome.Park(Sentence.of("outcome.polling"), Duration.ofSeconds(3), statusUrl));
         Handler ofAnotherNode = handler(HttpConfig.of(receiver.url("/events")));
         assertThat(ofAnotherNode.handle(Deliveries.accepted(statusUrl))).isInstanceOf(Outcome.Done.class);
         assertThat(receiver.got())

@@ -18,6 +18,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import tallygate.callback.Delivery;
 import tallygate.callback.FailedCall;
 import tallygate.callback.Outcome;
+import tallygate.callback.Sentence;
 
 @Timeout(60)
 class NonBlockingDeliveryTest {
@@ -109,7 +110,7 @@ class NonBlockingDeliveryTest {
 
         cancelled.complete(true);
 
-        assertThat(outcome.join()).contains(new Outcome.Unknown("the call was cancelled"));
+        assertThat(outcome.join()).contains(new Outcome.Unknown(Sentence.of("outcome.cancelled")));
     }
 
     @Test

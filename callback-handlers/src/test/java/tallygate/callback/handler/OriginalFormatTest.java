@@ -16,9 +16,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import tallygate.callback.Cause;
 import tallygate.callback.Delivery;
 import tallygate.callback.FailedCall;
 import tallygate.callback.Outcome;
+import tallygate.callback.Sentence;
 import tallygate.callback.outbound.ClientOptions;
 import tallygate.signature.Header;
 
@@ -179,7 +181,9 @@ class OriginalFormatTest {
                         "/",
                         new HttpConfig.SuccessWhen(Set.of(200), Optional.of("success"), false, false),
                         callback("POST", "/", List.of(), "x")))
-                .isEqualTo(new Outcome.Unknown("HTTP 200 (more than 65536 bytes), which does not match success-when"));
+                .isEqualTo(new Outcome.Unknown(Sentence.of(
+                        "outcome.no-success",
+                        Sentence.of("outcome.long-response", 200, "65536", "").causedBy(Cause.http(200)))));
     }
 
     @Test

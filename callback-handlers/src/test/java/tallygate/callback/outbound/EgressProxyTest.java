@@ -82,7 +82,7 @@ class EgressProxyTest {
             assertThat(get(scheme + "://shop.example/", via(proxy), NO_DNS))
                     .isInstanceOfSatisfying(
                             OutboundAnswer.NotSent.class,
-                            failure -> assertThat(failure.why()).contains("407"));
+                            failure -> assertThat(failure.why().english()).contains("407"));
         }
     }
 

@@ -15,6 +15,7 @@ import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import tallygate.callback.Sentence;
 import tallygate.callback.outbound.OutboundAnswer.Answered;
 import tallygate.callback.outbound.OutboundAnswer.NotSent;
 import tallygate.callback.outbound.OutboundAnswer.Unknown;
@@ -68,7 +69,9 @@ class GuardedOutboundTest {
             assertThat(send(new Destination.Configured(canary.url("/")), NameService.SYSTEM))
                     .isInstanceOfSatisfying(
                             Unknown.class,
-                            u -> assertThat(u.why()).contains("HTTP 200").contains("1000 bytes"));
+                            u -> assertThat(u.why().english())
+                                    .contains("HTTP 200")
+                                    .contains("1000 bytes"));
         }
     }
 
@@ -101,11 +104,11 @@ class GuardedOutboundTest {
         Destination to = new Destination.Configured(URI.create("http://shop.example/"));
         var never = new CompletableFuture<List<InetAddress>>();
         assertThat(send(to, _ -> never.join(), Duration.ofSeconds(1)))
-                .isEqualTo(new NotSent("host shop.example could not be looked up; check that DNS resolves it", false));
+                .isEqualTo(new NotSent(Sentence.of("outcome.lookup-failed", "shop.example"), false));
         assertThat(send(to, host -> {
                     throw new UnknownHostException(host);
                 }))
-                .isEqualTo(new NotSent("host shop.example could not be looked up; check that DNS resolves it", false));
+                .isEqualTo(new NotSent(Sentence.of("outcome.lookup-failed", "shop.example"), false));
         never.complete(List.of());
     }
 
@@ -126,7 +129,8 @@ class GuardedOutboundTest {
             URI url = URI.create("https://localhost:" + server.port() + "/");
             assertThat(send(new Destination.Configured(url), _ -> List.of(Canary.LOOPBACK)))
                     .isInstanceOfSatisfying(
-                            NotSent.class, n -> assertThat(n.why()).contains("TLS handshake failed", "tls.ca"));
+                            NotSent.class,
+                            n -> assertThat(n.why().english()).contains("TLS handshake failed", "tls.ca"));
             assertThat(server.requests()).isZero();
         }
     }

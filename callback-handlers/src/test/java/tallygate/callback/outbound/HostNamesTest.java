@@ -15,6 +15,7 @@ import javax.net.ssl.SNIHostName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
+import tallygate.callback.Sentence;
 
 /** Calls follow a name when its address changes, and indicate it to a TLS server. */
 class HostNamesTest {
@@ -73,7 +74,7 @@ class HostNamesTest {
                     .as("a short failure of the resolver")
                     .isEqualTo(202);
             statusAfter(50, calls, url);
-            assertThat(post(calls, url)).isEqualTo(new Called.NotSent("the host name is not known", true));
+            assertThat(post(calls, url)).isEqualTo(new Called.NotSent(Sentence.of("saga-error.unknown-host"), true));
         } finally {
             old.stop(0);
             moved.stop(0);

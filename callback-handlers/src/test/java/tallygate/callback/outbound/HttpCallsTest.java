@@ -32,6 +32,8 @@ import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import tallygate.callback.Cause;
+import tallygate.callback.Sentence;
 
 /** A receiver that speaks bytes, so that it can be as wrong as real ones are. */
 @Timeout(60)
@@ -208,7 +210,9 @@ class HttpCallsTest {
             }
         };
         long began = System.nanoTime();
-        assertThat(post()).isEqualTo(new Called.NoAnswer("no complete answer within 2s"));
+        assertThat(post())
+                .isEqualTo(new Called.NoAnswer(
+                        Sentence.of("saga-error.no-answer", "2s").causedBy(Cause.TIMEOUT)));
         assertThat(Duration.ofNanos(System.nanoTime() - began)).isBetween(TOTAL.minusMillis(100), TOTAL.plusSeconds(5));
     }
 
@@ -219,7 +223,8 @@ class HttpCallsTest {
         behaviour = (_, _) -> end.await();
         HttpTarget target = HttpTarget.of(URI.create("http://127.0.0.1:" + server.getLocalPort() + "/x"));
         assertThat(calls.call(new HttpCall("POST", target, List.of(), new byte[64 * 1024 * 1024])))
-                .isEqualTo(new Called.NoAnswer("no complete answer within 2s"));
+                .isEqualTo(new Called.NoAnswer(
+                        Sentence.of("saga-error.no-answer", "2s").causedBy(Cause.TIMEOUT)));
     }
 
     @Test
@@ -242,7 +247,7 @@ class HttpCallsTest {
         });
         HttpTarget target = HttpTarget.of(URI.create("http://no-such-host.invalid/"));
         assertThat(calls.call(new HttpCall("GET", target, List.of(), new byte[0])))
-                .isEqualTo(new Called.NotSent("the host name is not known", true));
+                .isEqualTo(new Called.NotSent(Sentence.of("saga-error.unknown-host"), true));
     }
 
     @Test

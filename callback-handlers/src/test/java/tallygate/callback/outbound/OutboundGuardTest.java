@@ -59,7 +59,7 @@ class OutboundGuardTest {
         assertThat(answer)
                 .isInstanceOfSatisfying(
                         NotSent.class,
-                        n -> assertThat(n.isForbidden()).as(n.why()).isTrue());
+                        n -> assertThat(n.isForbidden()).as(n.why().english()).isTrue());
         assertThat(canary.connections).hasValue(0);
     }
 

@@ -11,7 +11,8 @@ import tallygate.signature.Header;
 class RedirectNoteTest {
     private static String note(int status, String location) {
         return new Called.Answered(status, List.of(new Header("location", location)), new byte[0], false)
-                .redirectNote();
+                .redirectNote()
+                .english();
     }
 
     @ParameterizedTest

@@ -7,6 +7,8 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import tallygate.callback.Cause;
+import tallygate.callback.Sentence;
 import tallygate.callback.outbound.Called;
 import tallygate.signature.Header;
 
@@ -27,12 +29,14 @@ class ParticipantResponsesTest {
     @Tag("O-135")
     void distinguishesRejectionFromUnknownOutcome() {
         assertThat(sent(409, "{\"reason\":\"FAILURE\"}"))
-                .isEqualTo(new Reply.Failed("HTTP 409 FAILURE", "{\"reason\":\"FAILURE\"}"));
+                .isEqualTo(new Reply.Failed(
+                        Sentence.http(409).append(Sentence.verbatim(" FAILURE")), "{\"reason\":\"FAILURE\"}"));
         assertThat(sent(422, "")).isInstanceOf(Reply.Failed.class);
         assertThat(sent(500, "{\"reason\":\"FAILURE\"}")).isInstanceOf(Reply.Unknown.class);
         assertThat(sent(200, "<html>maintenance</html>")).isInstanceOf(Reply.Unknown.class);
         assertThat(sent(408, "")).isInstanceOf(Reply.Unknown.class);
-        assertThat(ParticipantResponses.ofSend(new Called.NoAnswer("no complete answer within PT1S")))
+        assertThat(ParticipantResponses.ofSend(new Called.NoAnswer(
+                        Sentence.of("saga-error.no-answer", "PT1S").causedBy(Cause.TIMEOUT))))
                 .isInstanceOf(Reply.Unknown.class);
     }
 
@@ -44,21 +48,24 @@ class ParticipantResponsesTest {
 
     @Test
     void anErrorInTheBodyOfA2xxIsUnknown() {
-        var unknown = new Reply.Unknown("HTTP 200 (40 bytes), whose body reports error 500");
+        var unknown = new Reply.Unknown(Sentence.of(
+                "outcome.error-body",
+                Sentence.of("outcome.response", 200, "40", "").causedBy(Cause.http(200)),
+                "500"));
         String body = "{\"state\":\"done\",\"code\":500,\"msg\":\"oops\"}";
         assertThat(sent(200, body)).isEqualTo(unknown);
         assertThat(asked(200, body)).isEqualTo(unknown);
         assertThat(sent(200, "{\"code\":200,\"msg\":\"ok\"}")).isInstanceOf(Reply.Done.class);
         assertThat(asked(200, "{\"state\":\"failed\",\"code\":409,\"reason\":\"sold out\"}"))
-                .isEqualTo(new Reply.Failed("sold out", ""));
+                .isEqualTo(new Reply.Failed(Sentence.verbatim("sold out"), ""));
     }
 
     @Test
     void retriesTemporaryFailureAfterRequestedDelay() {
         assertThat(sent(503, "", new Header("Retry-After", "7")))
-                .isEqualTo(new Reply.Later("HTTP 503", Duration.ofSeconds(7)));
+                .isEqualTo(new Reply.Later(Sentence.http(503), Duration.ofSeconds(7)));
         assertThat(sent(404, "")).isInstanceOf(Reply.Later.class);
-        assertThat(ParticipantResponses.ofSend(new Called.NotSent("no connection", false)))
+        assertThat(ParticipantResponses.ofSend(new Called.NotSent(Sentence.verbatim("no connection"), false)))
                 .isInstanceOf(Reply.Later.class);
     }
 
@@ -66,7 +73,7 @@ class ParticipantResponsesTest {
     void mapsStatusQueryResponses() {
         assertThat(asked(200, "{\"state\":\"done\",\"result\":{\"id\":1}}")).isEqualTo(new Reply.Done("{\"id\":1}"));
         assertThat(asked(200, "{\"state\":\"failed\",\"reason\":\"sold out\"}"))
-                .isEqualTo(new Reply.Failed("sold out", ""));
+                .isEqualTo(new Reply.Failed(Sentence.verbatim("sold out"), ""));
         assertThat(asked(200, "{\"state\":\"running\"}")).isInstanceOf(Reply.Accepted.class);
         assertThat(asked(404, "")).isInstanceOf(Reply.NotSeen.class);
         assertThat(asked(200, "{\"state\":\"maybe\"}")).isInstanceOf(Reply.Unknown.class);

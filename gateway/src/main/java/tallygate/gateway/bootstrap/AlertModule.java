@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
+import tallygate.callback.Sentence;
 import tallygate.callback.outbound.HttpTarget;
 import tallygate.callback.outbound.Outbound;
 import tallygate.config.AlertsConfig;
@@ -68,7 +69,7 @@ final class AlertModule implements AutoCloseable {
         this.jobs = this.runtime.newScheduler();
     }
 
-    void start(Supplier<Optional<String>> storeError) {
+    void start(Supplier<Optional<Sentence>> storeError) {
         jobs.schedule("database-health", INTERVAL, database::updateAlert);
         jobs.schedule("alert-rules", INTERVAL, rules::round);
         jobs.schedule(

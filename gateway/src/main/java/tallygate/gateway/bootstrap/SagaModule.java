@@ -11,6 +11,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import tallygate.callback.Outcome;
+import tallygate.callback.Sentence;
 import tallygate.callback.handler.Handler;
 import tallygate.callback.handler.ResultTokens;
 import tallygate.callback.provider.read.JsonValue;
@@ -171,7 +172,7 @@ public final class SagaModule {
     Handler handler(SagaHandlerConfig handler) {
         SagaWorker current = worker;
         if (current == null) {
-            return _ -> new Outcome.Misconfigured("the saga worker has not started");
+            return _ -> new Outcome.Misconfigured(Sentence.of("outcome.saga-worker"));
         }
         SagaFeeds links = Objects.requireNonNull(feeds);
         String saga = handler.saga();
@@ -189,7 +190,7 @@ public final class SagaModule {
     StartResult begin(String type, String key, String bizId, JsonValue payload, BooleanSupplier isStale) {
         SagaWorker current = worker;
         if (current == null) {
-            throw new StoreException(StoreException.Kind.UNAVAILABLE, "the saga worker has not started");
+            throw new StoreException(StoreException.Kind.UNAVAILABLE, Sentence.of("outcome.saga-worker"));
         }
         return new SagaStarter(current, stores.arrivals()).begin(type, key, bizId, payload, isStale);
     }

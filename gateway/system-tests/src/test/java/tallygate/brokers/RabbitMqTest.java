@@ -33,6 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import tallygate.callback.Outcome;
+import tallygate.callback.Sentence;
 import tallygate.callback.handler.AmqpConfig;
 import tallygate.callback.handler.DoneWhen;
 import tallygate.callback.handler.Handler;
@@ -149,7 +150,7 @@ class RabbitMqTest {
         Channel channel = emptyQueue();
         consumer(channel, "\"result\":\"retry\",\"error\":\"stock is locked\",\"retryAfterSeconds\":7");
         assertThat(handler.handle(BrokerDeliveries.of(2, 1)))
-                .isEqualTo(new Outcome.Retry("stock is locked", Optional.of(Duration.ofSeconds(7))));
+                .isEqualTo(new Outcome.Retry(Sentence.verbatim("stock is locked"), Optional.of(Duration.ofSeconds(7))));
     }
 
     @Test
@@ -235,7 +236,7 @@ class RabbitMqTest {
         assertThat(outcome)
                 .isInstanceOfSatisfying(
                         Outcome.Misconfigured.class,
-                        fault -> assertThat(fault.error()).contains("no exchange 'x." + queue + "'"));
+                        fault -> assertThat(fault.error().english()).contains("no exchange 'x." + queue + "'"));
     }
 
     @Test
@@ -246,7 +247,7 @@ class RabbitMqTest {
         assertThat(outcome)
                 .isInstanceOfSatisfying(
                         Outcome.Misconfigured.class,
-                        fault -> assertThat(fault.error()).contains("NO_ROUTE"));
+                        fault -> assertThat(fault.error().english()).contains("NO_ROUTE"));
     }
 
     @Test
@@ -256,7 +257,7 @@ class RabbitMqTest {
         assertThat(outcome)
                 .isInstanceOfSatisfying(
                         Outcome.Misconfigured.class,
-                        fault -> assertThat(fault.error()).contains(queue));
+                        fault -> assertThat(fault.error().english()).contains(queue));
     }
 
     @Test

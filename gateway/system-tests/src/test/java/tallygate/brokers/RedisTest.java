@@ -24,6 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.RedisClient;
 import tallygate.callback.Outcome;
+import tallygate.callback.Sentence;
 import tallygate.callback.handler.DoneWhen;
 import tallygate.callback.handler.Handler;
 import tallygate.callback.handler.HandlerTools;
@@ -130,8 +131,8 @@ class RedisTest {
                 .until(() -> shop.llen(queue + ":results:taken") == 1 && shop.llen(queue + ":results") == 0);
         late.isAway = false;
         await().atMost(SOON)
-                .untilAsserted(
-                        () -> assertThat(late.settled.get(6L)).isEqualTo(new Outcome.Permanent("no such order")));
+                .untilAsserted(() -> assertThat(late.settled.get(6L))
+                        .isEqualTo(new Outcome.Permanent(Sentence.verbatim("no such order"))));
         await().atMost(SOON)
                 .until(() -> shop.llen(queue + ":results:taken") == 0 && shop.llen(queue + ":results") == 0);
     }
@@ -196,7 +197,7 @@ class RedisTest {
         assertThat(handler(new DoneWhen.Published()).handle(BrokerDeliveries.of(1, 1)))
                 .isInstanceOfSatisfying(
                         Outcome.Misconfigured.class,
-                        fault -> assertThat(fault.error()).contains("WRONGTYPE"));
+                        fault -> assertThat(fault.error().english()).contains("WRONGTYPE"));
     }
 
     @Test
@@ -242,7 +243,7 @@ class RedisTest {
             assertThat(handler(cluster.uri(), result(Duration.ZERO)).handle(BrokerDeliveries.of(1, 1)))
                     .isInstanceOfSatisfying(
                             Outcome.Misconfigured.class,
-                            fault -> assertThat(fault.error()).contains("hash tag"));
+                            fault -> assertThat(fault.error().english()).contains("hash tag"));
             assertThat(consumer.llen(queue)).isZero();
 
             queue = "{orders}";

@@ -5,6 +5,7 @@ import java.time.Instant;
 import java.util.Optional;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Function;
+import tallygate.callback.Sentence;
 import tallygate.callback.outbound.OutboundRequest;
 import tallygate.callback.provider.QueryTools;
 import tallygate.callback.provider.read.JsonValue;
@@ -72,7 +73,11 @@ final class AccessTokenCache {
         }
         boolean needsOperator = response.status() >= 400;
         return new Grant.None(new ApiResult.Failure(
-                "no access token: the provider returned HTTP " + response.status(), needsOperator, Optional.empty()));
+                Sentence.of(
+                        "outcome.query.no-token",
+                        Sentence.of("outcome.query.status", Sentence.status(response.status()))),
+                needsOperator,
+                Optional.empty()));
     }
 
     /** Discards a token that the provider rejected. */

@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.regex.Pattern;
+import tallygate.callback.Sentence;
 import tallygate.callback.outbound.OutboundRequest;
 import tallygate.callback.provider.QueryTools;
 import tallygate.callback.provider.StatementSource;
@@ -59,7 +60,7 @@ final class AdyenReports implements StatementSource {
     @Override
     public Fetched fetch(Wanted wanted, Path into, QueryTools tools) throws IOException, InterruptedException {
         if (!SETTLEMENT.matcher(wanted.report()).matches()) {
-            return new Fetched.NothingThatDay("report " + wanted.report() + " is not a settlement detail report");
+            return new Fetched.NothingThatDay(Sentence.of("outcome.query.adyen-report", wanted.report()));
         }
         OutboundRequest request = api.get(
                 "/reports/download/MerchantAccount/" + Api.encoded(account) + "/" + Api.encoded(wanted.report()));

@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import tallygate.callback.Sentence;
 import tallygate.callback.outbound.OutboundRequest;
 import tallygate.callback.provider.QueryTools;
 import tallygate.callback.provider.read.JsonReader;
@@ -118,13 +119,15 @@ final class AlipayApi {
         String code = json.firstScalar("/error_response/code", "/" + node + "/code");
         String detail = json.firstScalar("/error_response/sub_code", "/" + node + "/sub_code");
         return failure(
-                "Alipay's response (HTTP " + response.status() + ", code " + ApiJson.errorCode(code) + " "
-                        + ApiJson.errorCode(detail) + ") has no valid signature",
+                Sentence.of(
+                        "outcome.query.alipay-signature",
+                        Sentence.status(response.status()),
+                        ApiJson.errorCode(code) + " " + ApiJson.errorCode(detail)),
                 code);
     }
 
     /** A rate limit is a request to wait, as HTTP 429 is. */
-    static ApiResult.Failure failure(String why, String code) {
+    static ApiResult.Failure failure(Sentence why, String code) {
         return new ApiResult.Failure(
                 why,
                 CREDENTIAL_ERRORS.contains(code),

@@ -7,6 +7,7 @@ import java.util.Set;
 import java.util.function.BiFunction;
 import tallygate.callback.EffectKind;
 import tallygate.callback.PaymentEvent;
+import tallygate.callback.Sentence;
 import tallygate.callback.provider.QueryTools;
 import tallygate.callback.provider.StateQuery;
 import tallygate.callback.provider.read.AmountUnit;
@@ -79,10 +80,10 @@ final class AlipayQuery implements StateQuery {
         boolean isByTrade = !subject.transactionId().isEmpty();
         String number = isByTrade ? subject.transactionId() : subject.orderId();
         if (number.isEmpty()) {
-            return new Found.NotAskable("Alipay is queried by trade or order number");
+            return new Found.NotAskable(Sentence.of("outcome.query.alipay-id"));
         }
         if (!isByTrade && number.length() > ORDER_NUMBER_MAX) {
-            return new Found.NoSuch("Alipay does not allow this order number");
+            return new Found.NoSuch(Sentence.of("outcome.query.bad-order", "Alipay"));
         }
         String arguments = "{\"" + (isByTrade ? "trade_no" : "out_trade_no") + "\":" + JsonWriter.quoted(number) + "}";
         return call("alipay.trade.query", arguments, tools, AlipayQuery::trade);
@@ -99,7 +100,7 @@ final class AlipayQuery implements StateQuery {
     private static Found refund(JsonValue refund, byte[] content) {
         String status = refund.scalarAt("/refund_status");
         if (!status.equals("REFUND_SUCCESS")) {
-            return new Found.NoSuch("Alipay does not report the refund as successful");
+            return new Found.NoSuch(Sentence.of("outcome.query.alipay-refund"));
         }
         String trade = refund.scalarAt("/trade_no");
         String id = trade + ":" + refund.scalarAt("/out_request_no");
@@ -132,11 +133,11 @@ final class AlipayQuery implements StateQuery {
             String subCode = result.scalarAt("/sub_code");
             if (subCode.equals("ACQ.TRADE_NOT_EXIST")) {
                 // The order can still be paid: its trade exists only once the buyer has scanned the QR code.
-                return new Found.NoSuch("Alipay has no such trade (yet)");
+                return new Found.NoSuch(Sentence.of("outcome.query.alipay-trade"));
             }
             return code.equals(CALL_SUCCEEDED)
                     ? reader.apply(result, verified.get())
-                    : AlipayApi.failure("Alipay returned " + code + " " + subCode, code)
+                    : AlipayApi.failure(Sentence.of("outcome.query.alipay-code", code + " " + subCode), code)
                             .asStateResult();
         });
     }

@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import tallygate.callback.Sentence;
 import tallygate.callback.outbound.Destination;
 import tallygate.callback.outbound.OutboundRequest;
 import tallygate.callback.provider.QueryTools;
@@ -72,20 +73,21 @@ final class AlipayStatements implements StatementSource {
         String code = answer.scalarAt("/code");
         String detail = answer.scalarAt("/sub_code");
         if (LetterCase.upper(detail).matches(".*(NO_BILL_DATA|BILL_DATE_BEFORE_REGISTRATION)")) {
-            return new Fetched.NothingThatDay("Alipay has no bill data for " + wanted.day());
+            return new Fetched.NothingThatDay(Sentence.of("outcome.query.alipay-no-data", wanted.day()));
         }
         if (NOT_READY_CODES.contains(LetterCase.lower(detail))) {
-            return new Fetched.NotYet("Alipay has no bill for " + wanted.day() + " (yet)", MAY_BE_EMPTY, POLL_INTERVAL);
+            return new Fetched.NotYet(
+                    Sentence.of("outcome.query.alipay-no-bill", wanted.day()), MAY_BE_EMPTY, POLL_INTERVAL);
         }
         if (!code.equals("10000")) {
             return new Fetched.Failed(
-                    "Alipay returned " + code + " " + detail,
+                    Sentence.of("outcome.query.alipay-code", code + " " + detail),
                     AlipayApi.CREDENTIAL_ERRORS.contains(code),
                     Optional.empty());
         }
         Optional<Destination> file = file(answer.scalarAt("/bill_download_url"));
         if (file.isEmpty()) {
-            return Fetched.Failed.later("the download URL is not on an Alipay host");
+            return Fetched.Failed.later(Sentence.of("outcome.query.alipay-host"));
         }
         return Downloads.into(into, OutboundRequest.get(file.get()), wanted.bytesMax(), tools)
                 .orElse(new Fetched.Whole(""));

@@ -4,6 +4,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
+import tallygate.callback.Sentence;
 import tallygate.callback.provider.EventList;
 import tallygate.callback.provider.read.JsonValue;
 import tallygate.callback.provider.read.JsonWriter;
@@ -31,7 +32,7 @@ final class ApiJson {
     }
 
     static UnreadableException missing(String name) {
-        return UnreadableException.notThisForm("the response has no usable " + name);
+        return UnreadableException.notThisForm(Sentence.of("outcome.query.no-field", name));
     }
 
     /** An error code from an unverified response, if it is safe to log. */

@@ -3,6 +3,8 @@ package tallygate.callback.provider.query;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import tallygate.callback.Sentence;
 import tallygate.callback.outbound.OutboundAnswer;
 import tallygate.callback.outbound.OutboundAnswer.Answered;
 import tallygate.callback.outbound.OutboundLimits;
@@ -23,6 +25,10 @@ sealed interface ApiResult {
 
     /** A 2xx response, or a 4xx that concerns the requested resource. */
     record Response(int status, List<Header> headers, byte[] body) implements ApiResult {
+        /** Those that a message names in each language. Others are the provider's own terms. */
+        private static final Set<String> OBJECTS =
+                Set.of("payment", "refund", "order", "completed order", "event or its object");
+
         public Response {
             headers = List.copyOf(headers);
         }
@@ -52,7 +58,13 @@ sealed interface ApiResult {
 
         /** A temporary failure: the response lacks the requested object, but does not say that there is none. */
         Found.Failed without(String provider, String object) {
-            return Found.Failed.later(provider + " returned HTTP " + status + " without the " + object);
+            return Found.Failed.later(Sentence.of(
+                    "outcome.query.without",
+                    provider,
+                    Sentence.status(status),
+                    OBJECTS.contains(object)
+                            ? Sentence.of("outcome.query.object." + object.replace(' ', '-'))
+                            : object));
         }
     }
 
@@ -62,7 +74,7 @@ sealed interface ApiResult {
      * @param needsOperator whether it lasts until our credentials or settings are corrected
      * @param notBefore the provider's Retry-After
      */
-    record Failure(String why, boolean needsOperator, Optional<Duration> notBefore) implements ApiResult {
+    record Failure(Sentence why, boolean needsOperator, Optional<Duration> notBefore) implements ApiResult {
         Found.Failed asStateResult() {
             return new Found.Failed(why, needsOperator, notBefore);
         }
@@ -103,7 +115,7 @@ sealed interface ApiResult {
             case Response response -> {
                 Found found = read(response, reader);
                 yield response.isMissing() && found instanceof Found.Failed failed && !failed.isOurs()
-                        ? Found.Failed.misconfigured(failed.why() + "; check api-url, the proxy and the API key")
+                        ? Found.Failed.misconfigured(Sentence.of("outcome.query.check-url", failed.why()))
                         : found;
             }
         };
@@ -123,7 +135,10 @@ sealed interface ApiResult {
             case Failure failure -> failure.asListResult();
             case Response response
             when !response.isSuccess() ->
-                new EventList.Failed("the list returned HTTP " + response.status(), true, Optional.empty());
+                new EventList.Failed(
+                        Sentence.of("outcome.query.list-status", Sentence.status(response.status())),
+                        true,
+                        Optional.empty());
             case Response response -> {
                 try {
                     yield reader.read(response);
@@ -144,7 +159,8 @@ sealed interface ApiResult {
         return switch (result) {
             case Failure failure -> new Webhooks.Unknown(failure.why(), failure.needsOperator());
             case Response response
-            when !response.isSuccess() -> new Webhooks.Unknown("the provider returned HTTP " + response.status());
+            when !response.isSuccess() ->
+                new Webhooks.Unknown(Sentence.of("outcome.query.status", Sentence.status(response.status())));
             case Response response -> {
                 try {
                     yield new Webhooks.Listed(reader.read(response.json()));
@@ -157,7 +173,7 @@ sealed interface ApiResult {
 
     static ApiResult send(OutboundRequest request, QueryTools tools) throws InterruptedException {
         return switch (tools.outbound().send(request)) {
-            case OutboundAnswer.NotSent(String why, boolean isForbidden) ->
+            case OutboundAnswer.NotSent(Sentence why, boolean isForbidden) ->
                 new Failure(why, isForbidden, Optional.empty());
             // A response over the size limit will be just as large next time, so an operator must know.
             case OutboundAnswer.Unknown unknown -> new Failure(unknown.why(), unknown.isTooLarge(), Optional.empty());
@@ -167,15 +183,15 @@ sealed interface ApiResult {
 
     private static ApiResult of(Answered answer) {
         int status = answer.status();
-        String message = "the provider returned HTTP " + status;
+        Sentence message = Sentence.of("outcome.query.status", Sentence.status(status));
         if (status == 429 || (status == 403 && asksToWait(answer.body()))) {
             // This is a request to wait, even without Retry-After. Zero leaves the time to the caller's backoff.
             return new Failure(message, false, retryAfter(answer).or(() -> Optional.of(Duration.ZERO)));
         }
         if (status == 401 || status == 403) {
             return new Failure(
-                    message + ": it rejects these credentials, their permissions or this IP address"
-                            + WechatApi.refusalReason(answer.body()),
+                    Sentence.of("outcome.query.refused", Sentence.status(status))
+                            .append(Sentence.verbatim(WechatApi.refusalReason(answer.body()))),
                     true,
                     Optional.empty());
         }
@@ -183,7 +199,11 @@ sealed interface ApiResult {
             return new Failure(message, false, retryAfter(answer));
         }
         if (status >= 300 && status < 400) {
-            return new Failure(message + ", which is not followed" + answer.redirectNote(), true, Optional.empty());
+            return new Failure(
+                    Sentence.of("outcome.query.redirect", Sentence.status(status))
+                            .append(answer.redirectNote()),
+                    true,
+                    Optional.empty());
         }
         return new Response(status, answer.headers(), answer.body());
     }
@@ -205,8 +225,7 @@ sealed interface ApiResult {
                 .map(text -> Duration.ofSeconds(Long.parseLong(text)));
     }
 
-    private static String unreadable(Response response) {
-        return "the provider's response (HTTP " + response.status() + ", " + response.body().length
-                + " bytes) cannot be read";
+    private static Sentence unreadable(Response response) {
+        return Sentence.of("outcome.query.unreadable", Sentence.status(response.status()), response.body().length);
     }
 }

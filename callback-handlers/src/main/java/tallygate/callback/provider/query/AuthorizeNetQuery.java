@@ -9,6 +9,7 @@ import tallygate.callback.Customer;
 import tallygate.callback.EffectKind;
 import tallygate.callback.PaymentEvent;
 import tallygate.callback.PaymentFacts;
+import tallygate.callback.Sentence;
 import tallygate.callback.provider.QueryTools;
 import tallygate.callback.provider.StateQuery;
 import tallygate.callback.provider.read.JsonReader;
@@ -62,7 +63,7 @@ final class AuthorizeNetQuery implements StateQuery {
     @Override
     public Found ask(Subject subject, QueryTools tools) throws InterruptedException {
         if (subject.claimed().isEmpty()) {
-            return new Found.NotAskable("Authorize.Net is queried only to complete a webhook");
+            return new Found.NotAskable(Sentence.of("outcome.query.only-webhook", "Authorize.Net"));
         }
         PaymentEvent webhook = subject.claimed().getFirst();
         // The API validates the order of the members.
@@ -83,10 +84,13 @@ final class AuthorizeNetQuery implements StateQuery {
         if (!details.scalarAt("/transaction/transId").equals(id)) {
             String code = ApiJson.errorCode(details.scalarAt("/messages/message/0/code"));
             return ACCESS_DENIED.contains(code)
-                    ? Found.Failed.misconfigured("Authorize.Net returned " + code
-                            + "; check the credentials and enable the Transaction Details API")
-                    : Found.Failed.later("Authorize.Net returned HTTP " + response.status() + " " + code
-                            + " without the transaction");
+                    ? Found.Failed.misconfigured(Sentence.of(
+                            "outcome.query.authorize-code", Sentence.of("outcome.query.check-details-api", code)))
+                    : Found.Failed.later(Sentence.of(
+                            "outcome.query.code-without-transaction",
+                            "Authorize.Net",
+                            Sentence.status(response.status()),
+                            code));
         }
         String type = details.scalarAt("/transaction/transactionType");
         if (webhook.eventType().equals(APPROVED)) {

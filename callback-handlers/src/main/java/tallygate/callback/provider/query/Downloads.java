@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
+import tallygate.callback.Sentence;
 import tallygate.callback.outbound.OutboundAnswer;
 import tallygate.callback.outbound.OutboundLimits;
 import tallygate.callback.outbound.OutboundRequest;
@@ -30,12 +31,12 @@ final class Downloads {
                 case OutboundAnswer.Answered answer when answer.isSuccess() -> Optional.empty();
                 case OutboundAnswer.Answered answer ->
                     Optional.of(new Fetched.Failed(
-                            "the download returned HTTP " + answer.status(),
+                            Sentence.of("outcome.query.download-status", Sentence.status(answer.status())),
                             answer.status() == 401 || answer.status() == 403,
                             Optional.empty()));
-                case OutboundAnswer.NotSent(String why, boolean isForbidden) ->
+                case OutboundAnswer.NotSent(Sentence why, boolean isForbidden) ->
                     Optional.of(new Fetched.Failed(why, isForbidden, Optional.empty()));
-                case OutboundAnswer.Unknown(String why) -> Optional.of(Fetched.Failed.later(why));
+                case OutboundAnswer.Unknown(Sentence why, boolean _) -> Optional.of(Fetched.Failed.later(why));
             };
         }
     }
@@ -54,8 +55,8 @@ final class Downloads {
                 try {
                     yield reading.of(response);
                 } catch (UnreadableException e) {
-                    yield Fetched.Failed.later(
-                            providerName + "'s response (HTTP " + response.status() + ") cannot be read");
+                    yield Fetched.Failed.later(Sentence.of(
+                            "outcome.query.named-unreadable", providerName, Sentence.status(response.status())));
                 }
             }
         };

@@ -10,6 +10,7 @@ import java.util.stream.Collectors;
 import tallygate.callback.EffectKind;
 import tallygate.callback.PaymentEvent;
 import tallygate.callback.PaymentFacts;
+import tallygate.callback.Sentence;
 import tallygate.callback.provider.QueryTools;
 import tallygate.callback.provider.StateQuery;
 import tallygate.callback.provider.read.AmountUnit;
@@ -90,13 +91,13 @@ final class GmoQuery implements StateQuery {
     @Override
     public Found ask(Subject subject, QueryTools tools) throws InterruptedException {
         if (subject.orderId().isEmpty()) {
-            return new Found.NotAskable("GMO is queried by order, but the notification has none");
+            return new Found.NotAskable(Sentence.of("outcome.query.gmo-id"));
         }
         FormFields notification;
         try {
             notification = FormFields.decode(subject.request().body(), SHIFT_JIS);
         } catch (UnreadableException e) {
-            return new Found.NotAskable("the notification is not a form");
+            return new Found.NotAskable(Sentence.of("outcome.query.gmo-form"));
         }
         String method = notification.text("PayType");
         boolean isCard = isCard(method);
@@ -116,24 +117,28 @@ final class GmoQuery implements StateQuery {
         String error = trade.text("ErrInfo");
         if (error.contains(RATE_LIMITED)) {
             return new Found.Failed(
-                    "GMO returned " + RATE_LIMITED + ": too many requests at once", false, Optional.of(Duration.ZERO));
+                    Sentence.of("outcome.query.gmo-busy", RATE_LIMITED), false, Optional.of(Duration.ZERO));
         }
         if (error.contains(NO_SUCH_ORDER)
                 || (!error.isEmpty() && subject.isOrderOnly() && !order.matches(ORDER_NUMBER))) {
-            return new Found.NoSuch("GMO has no such order of this shop");
+            return new Found.NoSuch(Sentence.of("outcome.query.gmo-none"));
         }
         String status = trade.text("Status");
         if (!error.isEmpty() || status.isEmpty()) {
             // These codes concern the shop id or its password.
             boolean needsOperator = error.contains("E01010") || error.contains("E01030002");
             return new Found.Failed(
-                    "GMO returned HTTP " + response.status() + " " + error.replaceAll("[^A-Z0-9|]", ""),
+                    Sentence.of(
+                            "outcome.query.named-code",
+                            "GMO",
+                            Sentence.status(response.status()),
+                            error.replaceAll("[^A-Z0-9|]", "")),
                     needsOperator,
                     Optional.empty());
         }
         String access = trade.text("AccessID");
         if (!accessId.isEmpty() && !access.equals(accessId)) {
-            return new Found.NoSuch("the trade's access id differs from the notification's");
+            return new Found.NoSuch(Sentence.of("outcome.query.gmo-access"));
         }
         // A cancelled authorisation has this status too, so the order alone does not show that money has moved.
         Standing standing = subject.isOrderOnly() && status.equals("VOID")

@@ -10,6 +10,7 @@ import java.util.Set;
 import tallygate.callback.EffectKind;
 import tallygate.callback.PaymentEvent;
 import tallygate.callback.PaymentFacts;
+import tallygate.callback.Sentence;
 import tallygate.callback.provider.EventList;
 import tallygate.callback.provider.QueryTools;
 import tallygate.callback.provider.StateQuery;
@@ -77,7 +78,7 @@ final class GoCardlessQuery implements StateQuery, EventList {
     @Override
     public Found ask(Subject subject, QueryTools tools) throws InterruptedException {
         if (subject.transactionId().isEmpty()) {
-            return new Found.NotAskable("GoCardless is queried for payments by their id");
+            return new Found.NotAskable(Sentence.of("outcome.query.by-id", "GoCardless"));
         }
         if (subject.transactionId().startsWith("RF")) {
             return ApiResult.queryState(
@@ -94,7 +95,7 @@ final class GoCardlessQuery implements StateQuery, EventList {
 
     private static Found payment(ApiResult.Response response) throws UnreadableException {
         if (isUnknownId(response)) {
-            return new Found.NoSuch("GoCardless has no such payment");
+            return new Found.NoSuch(Sentence.of("outcome.query.no-payment", "GoCardless"));
         }
         JsonValue payment = response.json().members().get("payments");
         if (!response.isSuccess() || payment == null) {
@@ -121,7 +122,7 @@ final class GoCardlessQuery implements StateQuery, EventList {
 
     private static Found refund(ApiResult.Response response) throws UnreadableException {
         if (isUnknownId(response)) {
-            return new Found.NoSuch("GoCardless has no such refund");
+            return new Found.NoSuch(Sentence.of("outcome.query.no-refund", "GoCardless"));
         }
         JsonValue refund = response.json().members().get("refunds");
         if (!response.isSuccess() || refund == null) {

@@ -3,6 +3,7 @@ package tallygate.callback.provider.query;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import tallygate.callback.Sentence;
 import tallygate.callback.provider.CertificateSource;
 import tallygate.callback.provider.QueryTools;
 import tallygate.callback.provider.read.CompactJws;
@@ -56,7 +57,11 @@ final class GoogleCertificates implements CertificateSource {
                 List<String> pems = certificates(response);
                 yield pems.isEmpty()
                         ? new Fetched.Failed(
-                                "Google returned HTTP " + response.status() + " without certificates", true)
+                                Sentence.of(
+                                        "outcome.query.without-certificates",
+                                        "Google",
+                                        Sentence.status(response.status())),
+                                true)
                         : new Fetched.Certificates(pems);
             }
         };

@@ -1,5 +1,6 @@
 package tallygate.callback.provider.query;
 
+import tallygate.callback.Sentence;
 import tallygate.callback.outbound.OutboundRequest;
 import tallygate.callback.provider.QueryTools;
 import tallygate.callback.provider.StateQuery.Found;
@@ -14,7 +15,7 @@ final class GooglePlayApi {
         private final transient Found.Failed result;
 
         QueryFailure(Found.Failed result) {
-            super(result.why(), null, false, false);
+            super(result.why().english(), null, false, false);
             this.result = result;
         }
 
@@ -79,10 +80,14 @@ final class GooglePlayApi {
         if (response.isMissing() && !reason.isEmpty() && !reason.equals("applicationNotFound")) {
             return new JsonValue.Nothing();
         }
-        String why = ("Google Play returned HTTP " + response.status() + " " + reason).strip();
+        Sentence why = Sentence.of(
+                reason.isEmpty() ? "outcome.query.named-status" : "outcome.query.named-code",
+                "Google Play",
+                Sentence.status(response.status()),
+                reason);
         throw new QueryFailure(
                 response.isMissing()
-                        ? Found.Failed.misconfigured(why + "; check package-name, api-url and the proxy")
+                        ? Found.Failed.misconfigured(Sentence.of("outcome.query.check-package", why))
                         : Found.Failed.later(why));
     }
 }

@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import tallygate.callback.Announcement;
 import tallygate.callback.PaymentEvent;
+import tallygate.callback.Sentence;
 import tallygate.callback.provider.CertificateSource;
 import tallygate.callback.provider.QueryTools;
 import tallygate.callback.provider.StateQuery;
@@ -65,14 +66,14 @@ final class GooglePlayQuery implements StateQuery {
     @Override
     public Found ask(Subject subject, QueryTools tools) throws InterruptedException {
         if (subject.claimed().isEmpty()) {
-            return new Found.NotAskable("Google Play is queried only to complete a notification");
+            return new Found.NotAskable(Sentence.of("outcome.query.play-only"));
         }
         try {
             return complete(subject.claimed().getFirst(), tools);
         } catch (QueryFailure e) {
             return e.result();
         } catch (UnreadableException _) {
-            return Found.Failed.later("Google Play's response cannot be read");
+            return Found.Failed.later(Sentence.of("outcome.query.play-unreadable"));
         }
     }
 
@@ -107,7 +108,7 @@ final class GooglePlayQuery implements StateQuery {
                     && !order.state().equals("CANCELED");
             if (movesMoney && (order.isInProgress() || awaitsRefund)) {
                 // No further notification follows when the order catches up.
-                return Found.Failed.later("the order is still " + ApiJson.errorCode(order.state()));
+                return Found.Failed.later(Sentence.of("outcome.query.play-state", ApiJson.errorCode(order.state())));
             }
             events.addAll(order.events());
         }

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import tallygate.callback.PaymentEvent;
+import tallygate.callback.Sentence;
 import tallygate.callback.provider.EventList;
 import tallygate.callback.provider.EventList.ListedEvent;
 import tallygate.callback.provider.EventList.Span;
@@ -57,7 +58,7 @@ final class GooglePlayVoidedPurchases implements EventList {
         try {
             JsonValue list = api.get(app, resource, tools);
             if (list instanceof JsonValue.Nothing) {
-                return new Failed("Google Play has no list of voided purchases for " + app, false, Optional.empty());
+                return new Failed(Sentence.of("outcome.query.play-no-list", app), false, Optional.empty());
             }
             List<ListedEvent> events = new ArrayList<>();
             for (JsonValue voided : list.member("voidedPurchases").elements()) {
@@ -67,7 +68,7 @@ final class GooglePlayVoidedPurchases implements EventList {
         } catch (QueryFailure e) {
             return new Failed(e.result().why(), e.result().isOurs(), e.result().notBefore());
         } catch (UnreadableException _) {
-            return new Failed("Google Play's response cannot be read", false, Optional.empty());
+            return new Failed(Sentence.of("outcome.query.play-unreadable"), false, Optional.empty());
         }
     }
 

@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.Set;
 import tallygate.callback.EffectKind;
 import tallygate.callback.PaymentEvent;
+import tallygate.callback.Sentence;
 import tallygate.callback.outbound.OutboundRequest;
 import tallygate.callback.provider.QueryTools;
 import tallygate.callback.provider.StateQuery;
@@ -74,7 +75,7 @@ final class LinePayQuery implements StateQuery {
     public Found ask(Subject subject, QueryTools tools) throws InterruptedException {
         String transaction = subject.transactionId();
         if (!transaction.matches("[0-9]{1,24}")) {
-            return new Found.NotAskable("LINE Pay is queried by transaction id");
+            return new Found.NotAskable(Sentence.of("outcome.query.line-id"));
         }
         Found checked = ApiResult.queryState(
                 signedGet("/v3/payments/requests/" + transaction + "/check", "", tools),
@@ -108,7 +109,7 @@ final class LinePayQuery implements StateQuery {
             throws UnreadableException {
         String code = response.json().scalarAt("/returnCode");
         if (NO_SUCH.contains(code)) {
-            return new Found.NoSuch("LINE Pay has no such transaction of this channel");
+            return new Found.NoSuch(Sentence.of("outcome.query.line-none"));
         }
         Standing standing = STANDINGS.get(code);
         if (standing == null) {
@@ -127,7 +128,7 @@ final class LinePayQuery implements StateQuery {
 
     private static Found failed(ApiResult.Response response, String code) {
         return new Found.Failed(
-                "LINE Pay returned HTTP " + response.status() + ", returnCode " + code,
+                Sentence.of("outcome.query.line-code", Sentence.status(response.status()), code),
                 CREDENTIAL_ERRORS.contains(code),
                 Optional.empty());
     }
@@ -137,7 +138,7 @@ final class LinePayQuery implements StateQuery {
         String code = answer.scalarAt("/returnCode");
         if (!code.equals(DONE)) {
             return NO_SUCH.contains(code)
-                    ? Found.Failed.later("LINE Pay reports the request as paid but does not return the payment yet")
+                    ? Found.Failed.later(Sentence.of("outcome.query.line-later"))
                     : failed(response, code);
         }
         for (JsonValue payment : ApiJson.list(answer, "info")) {
@@ -145,7 +146,7 @@ final class LinePayQuery implements StateQuery {
                 return paymentAndRefunds(payment, transaction, response.body());
             }
         }
-        return Found.Failed.later("LINE Pay's response does not contain the requested payment");
+        return Found.Failed.later(Sentence.of("outcome.query.line-other"));
     }
 
     private static Found paymentAndRefunds(JsonValue payment, String transaction, byte[] body)

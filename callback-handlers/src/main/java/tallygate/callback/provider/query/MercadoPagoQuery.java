@@ -6,6 +6,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import tallygate.callback.EffectKind;
 import tallygate.callback.PaymentEvent;
+import tallygate.callback.Sentence;
 import tallygate.callback.provider.QueryTools;
 import tallygate.callback.provider.StateQuery;
 import tallygate.callback.provider.read.AmountUnit;
@@ -62,7 +63,7 @@ final class MercadoPagoQuery implements StateQuery {
     public Found ask(Subject subject, QueryTools tools) throws InterruptedException {
         String id = subject.transactionId();
         if (id.isEmpty()) {
-            return new Found.NotAskable("Mercado Pago is queried for payments by their id");
+            return new Found.NotAskable(Sentence.of("outcome.query.by-id", "Mercado Pago"));
         }
         return subject.claimed().stream().anyMatch(MercadoPagoQuery::isChargeback)
                 ? queryChargeback(id, tools)
@@ -118,7 +119,7 @@ final class MercadoPagoQuery implements StateQuery {
     private static Found failure(ApiResult.Response response, String object) throws UnreadableException {
         // "not_found" is about the object. A wrong URL gives "resource not found" instead.
         return response.isMissing() && response.json().scalarAt("/error").equals("not_found")
-                ? new Found.NoSuch("Mercado Pago has no such " + object)
+                ? new Found.NoSuch(Sentence.of("outcome.query.mercado-none", object))
                 : response.without("Mercado Pago", object);
     }
 
@@ -129,7 +130,7 @@ final class MercadoPagoQuery implements StateQuery {
         }
         String collector = payment.firstScalar("/collector_id", "/collector/id");
         if (!collector.isEmpty() && !collectorIds.isEmpty() && !collectorIds.contains(collector)) {
-            return new Found.NoSuch("the payment was made to another merchant");
+            return new Found.NoSuch(Sentence.of("outcome.query.other-merchant"));
         }
         String status = payment.scalarAt("/status");
         boolean wasPaid = status.equals(APPROVED) || AFTER_APPROVAL.contains(status);

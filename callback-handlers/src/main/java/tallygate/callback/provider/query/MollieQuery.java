@@ -7,6 +7,7 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import tallygate.callback.EffectKind;
 import tallygate.callback.PaymentEvent;
+import tallygate.callback.Sentence;
 import tallygate.callback.provider.QueryTools;
 import tallygate.callback.provider.StateQuery;
 import tallygate.callback.provider.read.AmountUnit;
@@ -73,7 +74,7 @@ final class MollieQuery implements StateQuery {
             return queryOrder(id, tools);
         }
         if (!id.matches("tr_[A-Za-z0-9]{1,60}")) {
-            return new Found.NotAskable("Mollie is queried for payments (tr_) and orders (ord_) only");
+            return new Found.NotAskable(Sentence.of("outcome.query.mollie-id"));
         }
         Found found = queryPayment(id, Optional.empty(), tools);
         if (found instanceof Found.Known known
@@ -112,7 +113,7 @@ final class MollieQuery implements StateQuery {
             if (!(payment instanceof Found.Known paid)) {
                 return payment instanceof Found.Failed
                         ? payment
-                        : Found.Failed.later("Mollie does not return a payment of the order yet");
+                        : Found.Failed.later(Sentence.of("outcome.query.mollie-later"));
             }
             events.addAll(paid.events());
         }
@@ -172,11 +173,10 @@ final class MollieQuery implements StateQuery {
     private static Found missing(ApiResult.Response response, String object) throws UnreadableException {
         String detail = response.json().scalarAt("/detail");
         if (detail.contains("wrong mode")) {
-            return Found.Failed.misconfigured(
-                    "the " + object + " exists, but api-key is for the other mode (live or test)");
+            return Found.Failed.misconfigured(Sentence.of("outcome.query.other-mode", object));
         }
         return NO_SUCH_ID.matcher(detail).find()
-                ? new Found.NoSuch("Mollie has no " + object + " with this id")
+                ? new Found.NoSuch(Sentence.of("outcome.query.mollie-none", object))
                 : response.without("Mollie", object);
     }
 

@@ -15,6 +15,7 @@ import java.util.Set;
 import javax.net.ssl.TrustManager;
 import javax.net.ssl.TrustManagerFactory;
 import javax.net.ssl.X509TrustManager;
+import tallygate.callback.Sentence;
 import tallygate.callback.outbound.Destination;
 import tallygate.callback.outbound.OutboundLimits;
 import tallygate.callback.outbound.OutboundRequest;
@@ -88,7 +89,7 @@ final class PayPalCertificates implements CertificateSource {
     @Override
     public Fetched fetch(String name, QueryTools tools) throws InterruptedException {
         if (!isCertificateUrl(name)) {
-            return new Fetched.Failed("the URL is not a PayPal certificate URL", false);
+            return new Fetched.Failed(Sentence.of("outcome.query.paypal-url"), false);
         }
         OutboundRequest request = OutboundRequest.get(new Destination.Listed(URI.create(name), hosts))
                 .within(OutboundLimits.STANDARD.withTotal(TOTAL).withBodyBytesMax(BYTES_MAX));
@@ -98,7 +99,8 @@ final class PayPalCertificates implements CertificateSource {
             when response.isMissing() || response.status() == 400 -> new Fetched.Certificates(List.of());
             case ApiResult.Response response
             when !response.isSuccess() ->
-                new Fetched.Failed("PayPal returned HTTP " + response.status() + " instead of a certificate", false);
+                new Fetched.Failed(
+                        Sentence.of("outcome.query.paypal-no-certificate", Sentence.status(response.status())), false);
             case ApiResult.Response response ->
                 validated(
                         new String(response.body(), StandardCharsets.US_ASCII),
@@ -110,13 +112,16 @@ final class PayPalCertificates implements CertificateSource {
         try {
             List<ProviderCertificate> chain = ProviderCertificate.readAll(pem);
             ProviderCertificate leaf = chain.getFirst();
-            Optional<String> error = isPayPalSigner(leaf.commonName())
-                    ? TrustedRoots.of(roots.isEmpty() ? jvmRoots() : roots).objection(leaf, chain, Optional.of(now))
-                    : Optional.of("it is issued to '" + leaf.commonName() + "'");
-            return error.<Fetched>map(why -> new Fetched.Failed("PayPal's certificate was rejected: " + why, true))
+            Optional<Sentence> error = isPayPalSigner(leaf.commonName())
+                    ? TrustedRoots.of(roots.isEmpty() ? jvmRoots() : roots)
+                            .objection(leaf, chain, Optional.of(now))
+                            .map(Sentence::verbatim)
+                    : Optional.of(Sentence.of("outcome.query.paypal-issued.quote", leaf.commonName()));
+            return error.<Fetched>map(
+                            why -> new Fetched.Failed(Sentence.of("outcome.query.paypal-rejected", why), true))
                     .orElseGet(() -> new Fetched.Certificates(List.of(pem)));
         } catch (UnusableKeyException | GeneralSecurityException e) {
-            return new Fetched.Failed("PayPal's certificate cannot be read: " + e.getMessage(), false);
+            return new Fetched.Failed(Sentence.of("outcome.query.paypal-certificate", e), false);
         }
     }
 

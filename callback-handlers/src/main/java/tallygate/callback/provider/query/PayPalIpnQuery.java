@@ -3,6 +3,7 @@ package tallygate.callback.provider.query;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import tallygate.callback.Sentence;
 import tallygate.callback.outbound.OutboundRequest;
 import tallygate.callback.provider.QueryTools;
 import tallygate.callback.provider.StateQuery;
@@ -33,13 +34,13 @@ final class PayPalIpnQuery implements StateQuery {
     @Override
     public Found ask(Subject subject, QueryTools tools) throws InterruptedException {
         if (!hasMerchantId) {
-            return Found.Failed.misconfigured(
+            return Found.Failed.misconfigured(Sentence.verbatim(
                     "set merchant-id (receiver_id of your notifications): PayPal verifies notifications to other"
-                            + " accounts too");
+                            + " accounts too"));
         }
         byte[] notification = subject.request().body();
         if (notification.length == 0 || subject.claimed().isEmpty()) {
-            return new Found.NotAskable("PayPal IPN can only validate a received notification");
+            return new Found.NotAskable(Sentence.of("outcome.query.ipn-only"));
         }
         byte[] body = ByteBuffer.allocate(COMMAND.length + notification.length)
                 .put(COMMAND)
@@ -56,9 +57,9 @@ final class PayPalIpnQuery implements StateQuery {
             return new Found.Known(standing(subject), subject.claimed());
         }
         if (response.isSuccess() && answer.equals("INVALID")) {
-            return new Found.NoSuch("PayPal says that it did not send this notification");
+            return new Found.NoSuch(Sentence.of("outcome.query.ipn-denied"));
         }
-        return Found.Failed.later("PayPal returned HTTP " + response.status() + ", neither VERIFIED nor INVALID");
+        return Found.Failed.later(Sentence.of("outcome.query.ipn-unclear", Sentence.status(response.status())));
     }
 
     private static Standing standing(Subject subject) {

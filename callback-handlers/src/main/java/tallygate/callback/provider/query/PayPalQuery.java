@@ -12,6 +12,7 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import tallygate.callback.EffectKind;
 import tallygate.callback.PaymentEvent;
+import tallygate.callback.Sentence;
 import tallygate.callback.outbound.OutboundRequest;
 import tallygate.callback.provider.CertificateSource;
 import tallygate.callback.provider.EndpointOptions.Environment;
@@ -117,7 +118,7 @@ final class PayPalQuery implements StateQuery, EventList {
     public Found ask(Subject subject, QueryTools tools) throws InterruptedException {
         String id = subject.transactionId();
         if (id.isEmpty()) {
-            return new Found.NotAskable("PayPal is queried for captures and refunds by their id");
+            return new Found.NotAskable(Sentence.of("outcome.query.paypal-id"));
         }
         return switch (tokens.current(tools)) {
             case AccessTokenCache.Grant.None none -> none.why().asStateResult();
@@ -145,7 +146,7 @@ final class PayPalQuery implements StateQuery, EventList {
 
     private static Found capture(ApiResult.Response response) throws UnreadableException {
         if (isUnknownId(response)) {
-            return new Found.NoSuch("PayPal has no such capture or refund");
+            return new Found.NoSuch(Sentence.of("outcome.query.paypal-none"));
         }
         JsonValue capture = response.json();
         String id = capture.scalarAt("/id");
@@ -163,7 +164,7 @@ final class PayPalQuery implements StateQuery, EventList {
 
     private static Found refund(ApiResult.Response response) throws UnreadableException {
         if (isUnknownId(response)) {
-            return new Found.NoSuch("PayPal has no such capture or refund");
+            return new Found.NoSuch(Sentence.of("outcome.query.paypal-none"));
         }
         JsonValue refund = response.json();
         String id = refund.scalarAt("/id");
@@ -253,6 +254,6 @@ final class PayPalQuery implements StateQuery, EventList {
                         .findFirst());
         return cursor.isPresent()
                 ? new Page(events, cursor)
-                : new Failed("the link to the next page does not lead to PayPal's event list", false, Optional.empty());
+                : new Failed(Sentence.of("outcome.query.paypal-link"), false, Optional.empty());
     }
 }

@@ -18,6 +18,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import tallygate.callback.Sentence;
 import tallygate.callback.outbound.OutboundRequest;
 import tallygate.callback.provider.QueryTools;
 import tallygate.callback.provider.StatementSource;
@@ -149,7 +150,7 @@ final class PayPalTransactions implements StatementSource {
             when failure.needsOperator() -> {
                 tokens.invalidate();
                 yield new End(new Fetched.Failed(
-                        failure.why() + "; the REST app needs the Transaction Search feature", true, Optional.empty()));
+                        Sentence.of("outcome.query.check-search", failure.why()), true, Optional.empty()));
             }
             case ApiResult.Failure failure ->
                 new End(new Fetched.NotYet(
@@ -159,7 +160,7 @@ final class PayPalTransactions implements StatementSource {
                     yield read(response, window, position, into);
                 } catch (UnreadableException | ArithmeticException | NumberFormatException e) {
                     yield new End(Fetched.Failed.later(
-                            "PayPal's response (HTTP " + response.status() + ") cannot be read: " + e.getMessage()));
+                            Sentence.of("outcome.query.paypal-unreadable", Sentence.status(response.status()), e)));
                 }
             }
         };
@@ -173,13 +174,14 @@ final class PayPalTransactions implements StatementSource {
             return new Position(1, position.rows(), position.bytes(), position.start(), window.seconds() / 2);
         }
         if (!response.isSuccess()) {
-            return new End(Fetched.Failed.later("PayPal returned HTTP " + response.status() + " " + error));
+            return new End(Fetched.Failed.later(
+                    Sentence.of("outcome.query.named-code", "PayPal", Sentence.status(response.status()), error)));
         }
         boolean coversDay = Moments.iso(zoned(page.scalarAt("/last_refreshed_datetime")))
                 .filter(refreshed -> refreshed.isAfter(window.lastOfDay().toInstant()))
                 .isPresent();
         if (!coversDay) {
-            return new End(new Fetched.NotYet("PayPal's search does not reach the end of the day yet", "", REFRESH));
+            return new End(new Fetched.NotYet(Sentence.of("outcome.query.paypal-search"), "", REFRESH));
         }
         StringBuilder text = new StringBuilder();
         if (position.bytes() == 0) {

@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.Set;
 import tallygate.callback.EffectKind;
 import tallygate.callback.PaymentEvent;
+import tallygate.callback.Sentence;
 import tallygate.callback.provider.QueryTools;
 import tallygate.callback.provider.StateQuery;
 import tallygate.callback.provider.read.AmountUnit;
@@ -66,11 +67,10 @@ final class PayuIndiaQuery implements StateQuery {
     @Override
     public Found ask(Subject subject, QueryTools tools) throws InterruptedException {
         if (subject.claimed().isEmpty()) {
-            return new Found.NotAskable("PayU India is queried only to confirm a refund callback");
+            return new Found.NotAskable(Sentence.of("outcome.query.payu-only"));
         }
         if (!isEnabled) {
-            return Found.Failed.misconfigured(
-                    "a refund was announced, but PayU does not sign refund callbacks; set " + ENABLE + ": true");
+            return Found.Failed.misconfigured(Sentence.of("outcome.query.payu-unsigned", ENABLE));
         }
         return refundStatus(subject.transactionId(), tools);
     }
@@ -101,11 +101,11 @@ final class PayuIndiaQuery implements StateQuery {
         // PayU's samples nest the refund under its id twice, its schema once.
         String refund = result.scalarAt(details + "/action").isEmpty() ? details + "/" + id : details;
         if (result.scalarAt(details).startsWith("No action status found")) {
-            return new Found.NoSuch("PayU has no such refund request");
+            return new Found.NoSuch(Sentence.of("outcome.query.payu-none"));
         }
         if (!result.scalarAt(refund + "/action").equals("refund")) {
             return result.scalarAt("/msg").contains("Invalid Hash")
-                    ? Found.Failed.misconfigured("PayU rejects the merchant key or the first salt")
+                    ? Found.Failed.misconfigured(Sentence.of("outcome.query.payu-key"))
                     : response.without("PayU", "refund");
         }
         String status = result.scalarAt(refund + "/status");

@@ -5,6 +5,7 @@ import java.util.Map;
 import java.util.Optional;
 import tallygate.callback.EffectKind;
 import tallygate.callback.PaymentEvent;
+import tallygate.callback.Sentence;
 import tallygate.callback.provider.QueryTools;
 import tallygate.callback.provider.StateQuery;
 import tallygate.callback.provider.read.AmountUnit;
@@ -45,7 +46,7 @@ final class RevolutQuery implements StateQuery {
     public Found ask(Subject subject, QueryTools tools) throws InterruptedException {
         // An event stored before api-key was set may be a refund under a "paid" key, so it must not get an amount.
         if (subject.claimed().isEmpty()) {
-            return new Found.NotAskable("Revolut is queried only to complete a webhook");
+            return new Found.NotAskable(Sentence.of("outcome.query.only-webhook", "Revolut"));
         }
         PaymentEvent webhook = subject.claimed().getFirst();
         return ApiResult.queryState(

@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import tallygate.callback.EffectKind;
 import tallygate.callback.PaymentEvent;
+import tallygate.callback.Sentence;
 import tallygate.callback.provider.EventList;
 import tallygate.callback.provider.QueryTools;
 import tallygate.callback.provider.StateQuery;
@@ -86,7 +87,7 @@ final class SquareQuery implements StateQuery, EventList {
     @Override
     public Found ask(Subject subject, QueryTools tools) throws InterruptedException {
         if (subject.transactionId().isEmpty()) {
-            return new Found.NotAskable("Square is queried for payments by their id");
+            return new Found.NotAskable(Sentence.of("outcome.query.by-id", "Square"));
         }
         return ApiResult.queryState(
                 api.get("/v2/payments/" + Api.encoded(subject.transactionId())), tools, SquareQuery::payment);
@@ -97,7 +98,7 @@ final class SquareQuery implements StateQuery, EventList {
         if (response.isMissing()
                 && response.json().scalarAt("/errors/0/code").equals("NOT_FOUND")
                 && !response.json().scalarAt("/errors/0/detail").contains("endpoint")) {
-            return new Found.NoSuch("Square has no such payment");
+            return new Found.NoSuch(Sentence.of("outcome.query.no-payment", "Square"));
         }
         JsonValue payment = response.json().members().get("payment");
         if (!response.isSuccess() || payment == null) {

@@ -17,6 +17,7 @@ import java.util.stream.Stream;
 import tallygate.callback.EffectKind;
 import tallygate.callback.PaymentEvent;
 import tallygate.callback.PaymentFacts;
+import tallygate.callback.Sentence;
 import tallygate.callback.provider.EventList;
 import tallygate.callback.provider.QueryTools;
 import tallygate.callback.provider.StateQuery;
@@ -130,7 +131,7 @@ final class StripeQuery implements StateQuery, EventList {
         }
         Optional<List<Webhooks.Webhook>> thin = thinEvents.destinations(tools);
         return thin.isEmpty() && webhooks.isEmpty()
-                ? new Webhooks.Unknown("the destinations of thin events could not be listed")
+                ? new Webhooks.Unknown(Sentence.of("outcome.query.thin-unlisted"))
                 : new Webhooks.Listed(Stream.concat(webhooks.stream(), thin.orElse(List.of()).stream())
                         .distinct()
                         .toList());
@@ -167,7 +168,7 @@ final class StripeQuery implements StateQuery, EventList {
                     tools,
                     StripeQuery::payment);
         }
-        return new Found.NotAskable("Stripe is queried for PaymentIntents (pi_…) and refunds (re_…, pyr_…)");
+        return new Found.NotAskable(Sentence.of("outcome.query.stripe-id"));
     }
 
     @Override
@@ -258,7 +259,8 @@ final class StripeQuery implements StateQuery, EventList {
         if (!response.isSuccess()) {
             return json.scalarAt("/error/code").equals("resource_missing")
                     ? missing(json, "payment")
-                    : Found.Failed.misconfigured("Stripe returned HTTP " + response.status());
+                    : Found.Failed.misconfigured(
+                            Sentence.of("outcome.query.named-status", "Stripe", Sentence.status(response.status())));
         }
         List<JsonValue> objects = json.members().containsKey("data") ? ApiJson.list(json, "data") : List.of(json);
         return new Found.Known(Standing.PAID, objects.stream().flatMap(reader).toList());
@@ -290,9 +292,8 @@ final class StripeQuery implements StateQuery, EventList {
     /** Stripe uses the same code for an object of the other mode. */
     private static Found missing(JsonValue error, String object) {
         return error.scalarAt("/error/message").contains("a similar object exists in")
-                ? Found.Failed.misconfigured(
-                        "the " + object + " exists, but api-key is for the other mode (live or test)")
-                : new Found.NoSuch("Stripe has no such " + object);
+                ? Found.Failed.misconfigured(Sentence.of("outcome.query.other-mode", object))
+                : new Found.NoSuch(Sentence.of("outcome.query.stripe-none", object));
     }
 
     private static Standing standing(JsonValue intent, String status) {

@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import tallygate.callback.Sentence;
 import tallygate.callback.outbound.Destination;
 import tallygate.callback.outbound.OutboundRequest;
 import tallygate.callback.provider.QueryTools;
@@ -121,15 +122,25 @@ final class StripeReports implements StatementSource {
         JsonValue run = response.json();
         String id = run.scalarAt("/id");
         if (!response.isSuccess() || id.isEmpty()) {
-            String why = "Stripe returned HTTP " + response.status() + " " + run.scalarAt("/error/code");
+            Sentence why = Sentence.of(
+                    "outcome.query.named-code",
+                    "Stripe",
+                    Sentence.status(response.status()),
+                    run.scalarAt("/error/code"));
             return wanted.going().isEmpty() && response.status() == 400
-                    ? new Fetched.NotYet(why + ": the day's data may not be available yet", "", NO_DATA_YET)
-                    : new Fetched.NotYet(why + " for the report; requesting a new one", "", POLL_INTERVAL);
+                    ? new Fetched.NotYet(Sentence.of("outcome.query.stripe-no-data", why), "", NO_DATA_YET)
+                    : new Fetched.NotYet(
+                            Sentence.of(
+                                    "outcome.query.stripe-report",
+                                    Sentence.status(response.status()),
+                                    run.scalarAt("/error/code")),
+                            "",
+                            POLL_INTERVAL);
         }
         return switch (run.scalarAt("/status")) {
             case "succeeded" -> download(run.scalarAt("/result/url"), wanted, into, tools);
-            case "failed" -> new Fetched.NotYet("the Stripe report run failed; requesting a new one", "", NO_DATA_YET);
-            default -> new Fetched.NotYet("Stripe is generating the report", id, POLL_INTERVAL);
+            case "failed" -> new Fetched.NotYet(Sentence.of("outcome.query.stripe-run"), "", NO_DATA_YET);
+            default -> new Fetched.NotYet(Sentence.of("outcome.query.stripe-generating"), id, POLL_INTERVAL);
         };
     }
 
@@ -137,7 +148,7 @@ final class StripeReports implements StatementSource {
             throws IOException, InterruptedException {
         Optional<Destination> file = file(link);
         if (file.isEmpty()) {
-            return Fetched.Failed.later("the download URL is not on a Stripe host");
+            return Fetched.Failed.later(Sentence.of("outcome.query.stripe-host"));
         }
         OutboundRequest request = api.withHeaders(OutboundRequest.get(file.get()));
         return Downloads.into(into, request, wanted.bytesMax(), tools).orElse(new Fetched.Whole(""));

@@ -11,6 +11,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import tallygate.callback.PaymentEvent;
 import tallygate.callback.PaymentFacts;
+import tallygate.callback.Sentence;
 import tallygate.callback.provider.QueryTools;
 import tallygate.callback.provider.StateQuery;
 import tallygate.callback.provider.StateQuery.Found;
@@ -65,7 +66,7 @@ final class StripeThinEvents {
         String context = notification.scalarAt("/context");
         String object = notification.scalarAt("/related_object/url");
         if (!context.matches("[\\w/-]*") || !object.matches("(/v1/[\\w/-]+)?")) {
-            return new Found.NotAskable("the thin event has an invalid context or related_object.url");
+            return new Found.NotAskable(Sentence.of("outcome.query.thin-invalid"));
         }
         Api account = context.isEmpty() ? api : api.withHeader("Stripe-Context", context);
         Found found = get(account, "/v2/core/events/" + Api.encoded(thin.eventId()), tools, ApiResult.Response::body);
@@ -82,7 +83,7 @@ final class StripeThinEvents {
         }
         Optional<Instant> created = Moments.iso(event.scalarAt("/created"));
         return object.isEmpty() || created.isEmpty()
-                ? new Found.NotAskable("the thin event names no object or no time")
+                ? new Found.NotAskable(Sentence.of("outcome.query.thin-empty"))
                 : get(account, object, tools, response -> snapshotOf(event, created.get(), response.body()));
     }
 

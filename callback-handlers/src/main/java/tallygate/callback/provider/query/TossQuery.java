@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.Set;
 import tallygate.callback.EffectKind;
 import tallygate.callback.PaymentEvent;
+import tallygate.callback.Sentence;
 import tallygate.callback.provider.QueryTools;
 import tallygate.callback.provider.StateQuery;
 import tallygate.callback.provider.read.AmountUnit;
@@ -76,7 +77,7 @@ final class TossQuery implements StateQuery {
         } else if (!subject.orderId().isEmpty()) {
             resource = "/v1/payments/orders/" + Api.encoded(subject.orderId());
         } else {
-            return new Found.NotAskable("the notification names neither a payment key nor an order");
+            return new Found.NotAskable(Sentence.of("outcome.query.toss-id"));
         }
         return ApiResult.queryState(api.get(resource), tools, response -> read(response, subject));
     }
@@ -85,12 +86,12 @@ final class TossQuery implements StateQuery {
         if (response.status() == 400
                 && subject.isOrderOnly()
                 && !subject.orderId().matches(ORDER_NUMBER)) {
-            return new Found.NoSuch("Toss Payments does not allow this order number");
+            return new Found.NoSuch(Sentence.of("outcome.query.bad-order", "Toss Payments"));
         }
         JsonValue payment = response.json();
         String code = payment.scalarAt("/code");
         if (code.equals("NOT_FOUND_PAYMENT") || (response.isMissing() && code.equals("NOT_FOUND"))) {
-            return new Found.NoSuch("Toss Payments has no such payment");
+            return new Found.NoSuch(Sentence.of("outcome.query.no-payment", "Toss Payments"));
         }
         String key = payment.scalarAt("/paymentKey");
         boolean isAnother =

@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
+import tallygate.callback.Sentence;
 import tallygate.callback.outbound.OutboundRequest;
 import tallygate.callback.provider.QueryTools;
 import tallygate.callback.provider.read.JsonReader;
@@ -104,35 +105,35 @@ final class WechatApi {
     }
 
     /** @return the verification error; empty if the response has a valid, recent signature */
-    Optional<String> verificationError(ApiResult.Response response, Instant now) {
+    Optional<Sentence> verificationError(ApiResult.Response response, Instant now) {
         if (isUnsignedError(response)) {
-            return Optional.of(
-                    "HTTP " + response.status() + " " + errorCode(response) + " (the response is not signed)");
+            return Optional.of(Sentence.of(
+                    "outcome.query.unsigned-status", Sentence.status(response.status()), errorCode(response)));
         }
         String serial = WechatSigning.normalizeKeyId(response.header("Wechatpay-Serial"));
         SignatureVerifier verifier = platform.get(serial);
         if (verifier == null) {
             unknownKeyListener.accept(response.header("Wechatpay-Serial"));
-            return Optional.of("the response is signed by a key that is not configured here");
+            return Optional.of(Sentence.of("outcome.query.unknown-key"));
         }
         return verificationError(response, now, verifier);
     }
 
-    static Optional<String> verificationError(ApiResult.Response response, Instant now, SignatureVerifier verifier) {
+    static Optional<Sentence> verificationError(ApiResult.Response response, Instant now, SignatureVerifier verifier) {
         String timestamp = response.header("Wechatpay-Timestamp");
         String nonce = response.header("Wechatpay-Nonce");
         Optional<byte[]> signature = WireText.BASE64.decode(response.header("Wechatpay-Signature"));
         if (!timestamp.matches("[0-9]{1,11}") || nonce.isEmpty() || signature.isEmpty()) {
-            return Optional.of("the response is not signed");
+            return Optional.of(Sentence.of("outcome.query.unsigned"));
         }
         Duration skew = Duration.between(Instant.ofEpochSecond(Long.parseLong(timestamp)), now)
                 .abs();
         if (skew.compareTo(WINDOW) > 0) {
-            return Optional.of("the response was signed " + skew.toSeconds() + " s away from this node's time");
+            return Optional.of(Sentence.of("outcome.query.skew", skew.toSeconds()));
         }
         return verifier.verify(WechatSigning.signedText(timestamp, nonce, response.body()), signature.get())
                 ? Optional.empty()
-                : Optional.of("the response signature is invalid");
+                : Optional.of(Sentence.of("outcome.query.bad-signature"));
     }
 
     /**
@@ -159,11 +160,11 @@ final class WechatApi {
         return !response.isSuccess() && response.header("Wechatpay-Signature").isEmpty();
     }
 
-    private static String errorCode(ApiResult.Response response) {
+    private static Sentence errorCode(ApiResult.Response response) {
         try {
-            return ApiJson.errorCode(response.json().scalarAt("/code"));
+            return Sentence.verbatim(ApiJson.errorCode(response.json().scalarAt("/code")));
         } catch (UnreadableException _) {
-            return "without an error code";
+            return Sentence.of("outcome.query.no-code");
         }
     }
 }

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import tallygate.callback.Sentence;
 import tallygate.callback.provider.CertificateSource;
 import tallygate.callback.provider.QueryTools;
 import tallygate.callback.provider.read.JsonValue;
@@ -74,12 +75,13 @@ final class WechatCertificates implements CertificateSource {
             case ApiResult.Failure failure -> new Fetched.Failed(failure.why(), failure.needsOperator());
             case ApiResult.Response response
             when !response.isSuccess() ->
-                new Fetched.Failed("WeChat Pay returned HTTP " + response.status() + " instead of certificates", true);
+                new Fetched.Failed(
+                        Sentence.of("outcome.query.wechat-no-certificates", Sentence.status(response.status())), true);
             case ApiResult.Response response -> {
                 try {
                     yield verified(response, tools.clock().instant());
                 } catch (UnreadableException | UnusableKeyException e) {
-                    yield new Fetched.Failed("the list of certificates cannot be read: " + e.getMessage(), true);
+                    yield new Fetched.Failed(Sentence.of("outcome.query.certificates", e), true);
                 }
             }
         };
@@ -92,7 +94,7 @@ final class WechatCertificates implements CertificateSource {
             String pem = decrypt(item);
             ProviderCertificate certificate = ProviderCertificate.read(pem);
             if (!certificate.serial().equals(WechatSigning.normalizeKeyId(item.scalarAt("/serial_no")))) {
-                throw UnreadableException.notThisForm("a certificate's serial differs from the listed one");
+                throw UnreadableException.notThisForm(Sentence.of("outcome.query.serial"));
             }
             if (now.isBefore(certificate.notAfter())) {
                 pems.put(certificate.serial(), pem);
@@ -101,10 +103,11 @@ final class WechatCertificates implements CertificateSource {
         }
         SignatureVerifier signer =
                 knownAndIncluded.get(WechatSigning.normalizeKeyId(response.header("Wechatpay-Serial")));
-        Optional<String> error = signer == null
-                ? Optional.of("the response is signed by a key that is neither configured nor included")
+        Optional<Sentence> error = signer == null
+                ? Optional.of(Sentence.of("outcome.query.foreign-key"))
                 : WechatApi.verificationError(response, now, signer);
-        return error.<Fetched>map(why -> new Fetched.Failed("WeChat Pay's certificates were rejected: " + why, true))
+        return error.<Fetched>map(
+                        why -> new Fetched.Failed(Sentence.of("outcome.query.wechat-certificates", why), true))
                 .orElseGet(() -> new Fetched.Certificates(List.copyOf(pems.values())));
     }
 
@@ -117,6 +120,6 @@ final class WechatCertificates implements CertificateSource {
                 item.scalarAt("/encrypt_certificate/associated_data").getBytes(StandardCharsets.UTF_8);
         return cipher.decrypt(nonce, associated, ciphertext)
                 .map(pem -> new String(pem, StandardCharsets.UTF_8))
-                .orElseThrow(() -> UnreadableException.notThisForm("api-v3-key cannot decrypt a certificate"));
+                .orElseThrow(() -> UnreadableException.notThisForm(Sentence.of("outcome.query.v3-key")));
     }
 }

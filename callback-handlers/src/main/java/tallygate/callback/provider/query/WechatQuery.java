@@ -10,6 +10,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import tallygate.callback.EffectKind;
 import tallygate.callback.PaymentEvent;
+import tallygate.callback.Sentence;
 import tallygate.callback.provider.QueryTools;
 import tallygate.callback.provider.StateQuery;
 import tallygate.callback.provider.read.AmountUnit;
@@ -60,7 +61,7 @@ final class WechatQuery implements StateQuery {
     @Override
     public Found ask(Subject subject, QueryTools tools) throws InterruptedException {
         if (subject.orderId().isEmpty() && subject.transactionId().isEmpty()) {
-            return new Found.NotAskable("WeChat Pay is queried by order or transaction number");
+            return new Found.NotAskable(Sentence.of("outcome.query.wechat-id"));
         }
         // An open order is mostly unknown, and WeChat Pay does not sign every such response.
         Found result = queryEach(
@@ -149,7 +150,7 @@ final class WechatQuery implements StateQuery {
             ApiResult.Reader reader,
             String object)
             throws InterruptedException {
-        Found result = new Found.NoSuch("WeChat Pay has no such " + object);
+        Found result = new Found.NoSuch(Sentence.of("outcome.query.wechat-none", object));
         for (String resource : resources) {
             Found found = query(resource, tools, readsUnsignedErrors, reader);
             if (found instanceof Found.Known
@@ -168,10 +169,11 @@ final class WechatQuery implements StateQuery {
         JsonValue refund = response.json();
         String id = refund.scalarAt("/refund_id");
         if (response.status() != 404 && (!response.isSuccess() || id.isEmpty())) {
-            return Found.Failed.later("WeChat Pay responded HTTP " + response.status() + " without the refund");
+            return Found.Failed.later(
+                    Sentence.of("outcome.query.wechat-without-refund", Sentence.status(response.status())));
         }
         if (!refund.scalarAt("/transaction_id").equals(payment)) {
-            return new Found.NoSuch("WeChat Pay has no such refund of this payment");
+            return new Found.NoSuch(Sentence.of("outcome.query.wechat-refund"));
         }
         String status = refund.scalarAt("/status");
         EventDraft draft = new EventDraft(id + ":" + status)
@@ -210,7 +212,7 @@ final class WechatQuery implements StateQuery {
                 .map(order -> event(order, response.body()))
                 .toList();
         return events.isEmpty()
-                ? new Found.NoSuch("WeChat Pay has no such combined order")
+                ? new Found.NoSuch(Sentence.of("outcome.query.wechat-combined"))
                 : new Found.Known(standingOfAll(events), events);
     }
 
@@ -233,7 +235,7 @@ final class WechatQuery implements StateQuery {
         }
         Optional<Found> unverified = wechat.verificationError(
                         response, tools.clock().instant())
-                .map(error -> Found.Failed.later("WeChat Pay: " + error));
+                .map(error -> Found.Failed.later(Sentence.of("outcome.of-host", "WeChat Pay", error)));
         if (unverified.isPresent() && !WechatApi.isUnsignedError(response)) {
             // WeChat Pay signs a few responses wrongly on purpose, so even a 404 does not show that the URL is wrong.
             return unverified.get();
@@ -245,21 +247,24 @@ final class WechatQuery implements StateQuery {
         if (response.status() == 400
                 && subject.isOrderOnly()
                 && !subject.orderId().matches(ORDER_NUMBER)) {
-            return new Found.NoSuch("WeChat Pay does not allow this order number");
+            return new Found.NoSuch(Sentence.of("outcome.query.bad-order", "WeChat Pay"));
         }
         JsonValue order = response.json();
         if (response.status() == 404
                 && Set.of("ORDER_NOT_EXIST", "ORDERNOTEXIST", "RESOURCE_NOT_EXISTS")
                         .contains(order.scalarAt("/code"))) {
-            return new Found.NoSuch("WeChat Pay has no such order of this merchant");
+            return new Found.NoSuch(Sentence.of("outcome.query.wechat-order"));
         }
         String state = order.scalarAt("/trade_state");
         if (!response.isSuccess() || state.isEmpty()) {
-            return Found.Failed.later("WeChat Pay returned HTTP " + response.status() + " " + order.scalarAt("/code")
-                    + " without the order");
+            return Found.Failed.later(Sentence.of(
+                    "outcome.query.code-without-order",
+                    "WeChat Pay",
+                    Sentence.status(response.status()),
+                    order.scalarAt("/code")));
         }
         return subject.isOrderOnly() && isOfAnotherApp(order)
-                ? new Found.NoSuch("the order belongs to another app of this merchant")
+                ? new Found.NoSuch(Sentence.of("outcome.query.other-app"))
                 : new Found.Known(standing(state), List.of(event(order, response.body())));
     }
 

@@ -11,6 +11,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.zip.GZIPInputStream;
+import tallygate.callback.Sentence;
 import tallygate.callback.provider.QueryTools;
 import tallygate.callback.provider.StatementSource;
 import tallygate.callback.provider.read.JsonValue;
@@ -64,25 +65,25 @@ final class WechatStatements implements StatementSource {
 
     private Fetched handleResponse(ApiResult.Response response, Wanted wanted, Path into, QueryTools tools)
             throws UnreadableException, IOException, InterruptedException {
-        Optional<String> error =
+        Optional<Sentence> error =
                 wechat.verificationError(response, tools.clock().instant());
         if (error.isPresent()) {
-            return Fetched.Failed.later("WeChat Pay: " + error.get());
+            return Fetched.Failed.later(Sentence.of("outcome.of-host", "WeChat Pay", error.get()));
         }
         JsonValue answer = response.json();
         String code = answer.scalarAt("/code");
         if (code.equals("NO_STATEMENT_EXIST")) {
-            return new Fetched.NothingThatDay("WeChat Pay has no bill for " + wanted.day());
+            return new Fetched.NothingThatDay(Sentence.of("outcome.query.wechat-no-bill", wanted.day()));
         }
         if (code.equals("STATEMENT_CREATING")) {
-            return new Fetched.NotYet("WeChat Pay is generating the statement", "", POLL_INTERVAL);
+            return new Fetched.NotYet(Sentence.of("outcome.query.wechat-generating"), "", POLL_INTERVAL);
         }
         Optional<String> file = wechat.api().resourceOf(answer.scalarAt("/download_url"));
         String sha1 = LetterCase.lower(answer.scalarAt("/hash_value"));
         boolean isKnownHash = answer.scalarAt("/hash_type").equals("SHA1") && sha1.matches("[0-9a-f]{40}");
         if (!response.isSuccess() || file.isEmpty() || !isKnownHash) {
-            return Fetched.Failed.later("WeChat Pay returned HTTP " + response.status() + " " + code
-                    + " without a trusted download URL and SHA-1");
+            return Fetched.Failed.later(
+                    Sentence.of("outcome.query.wechat-url", Sentence.status(response.status()), code));
         }
         Optional<Fetched> failed = Downloads.into(into, wechat.get(file.get(), tools), wanted.bytesMax(), tools);
         return failed.isPresent() ? failed.get() : verifyHash(into, sha1, wanted.bytesMax());
@@ -98,7 +99,7 @@ final class WechatStatements implements StatementSource {
         }
         return found.equals(sha1)
                 ? new Fetched.Whole(sha1)
-                : Fetched.Failed.later("the file's SHA-1 is " + found + ", expected " + sha1);
+                : Fetched.Failed.later(Sentence.of("outcome.query.digest", found, sha1));
     }
 
     private static String sha1(InputStream text, long bytesMax) throws IOException {

@@ -103,7 +103,7 @@ class ApiErrorsTest {
         assertThat(ask(provider(name, _ -> Reply.of(404, error)), id))
                 .isInstanceOfSatisfying(Found.Failed.class, failed -> {
                     assertThat(failed.isOurs()).isTrue();
-                    assertThat(failed.why()).contains("other mode");
+                    assertThat(failed.why().english()).contains("other mode");
                 });
     }
 
@@ -186,7 +186,7 @@ class ApiErrorsTest {
         assertThat(fetch(provider("paypal", _ -> Reply.of(403, "{}")), "", folder.resolve("day")))
                 .isInstanceOfSatisfying(Fetched.Failed.class, failed -> {
                     assertThat(failed.isOurs()).isTrue();
-                    assertThat(failed.why()).contains("Transaction Search");
+                    assertThat(failed.why().english()).contains("Transaction Search");
                 });
     }
 

@@ -445,7 +445,7 @@ class SignedQueriesTest {
     @Test
     void showsTheCodeOfAnUnsignedWechatError() throws InterruptedException {
         api.answering(_ -> Reply.of(400, "{\"code\":\"PARAM_ERROR\"}"));
-        assertThat(((Found.Failed) askWechatAboutAPayment()).why())
+        assertThat(((Found.Failed) askWechatAboutAPayment()).why().english())
                 .contains("PARAM_ERROR")
                 .doesNotContain("key");
     }
@@ -457,7 +457,7 @@ class SignedQueriesTest {
                         .getBytes(Charset.forName("GBK"))));
         var failed =
                 (Found.Failed) alipay().stateQuery().orElseThrow().ask(Subject.of("", "o-1"), ApiSimulator.tools());
-        assertThat(failed.why()).contains("isv.invalid-app-id");
+        assertThat(failed.why().english()).contains("isv.invalid-app-id");
         assertThat(failed.isOurs()).isTrue();
     }
 }

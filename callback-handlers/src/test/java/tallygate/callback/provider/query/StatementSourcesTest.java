@@ -116,7 +116,8 @@ class StatementSourcesTest {
         wechatHas(sha1(BILL), gzip(BILL + "`"));
         assertThat(fetch(SignedQueriesTest.wechat(api), "trade", "", ""))
                 .isInstanceOfSatisfying(
-                        Fetched.Failed.class, failed -> assertThat(failed.why()).contains("SHA-1"));
+                        Fetched.Failed.class,
+                        failed -> assertThat(failed.why().english()).contains("SHA-1"));
     }
 
     @Test
@@ -124,7 +125,8 @@ class StatementSourcesTest {
         wechatHas(sha1(BILL), gzip(BILL));
         assertThat(fetch(SignedQueriesTest.wechat(api), "trade", "", "", 20))
                 .isInstanceOfSatisfying(
-                        Fetched.Failed.class, failed -> assertThat(failed.why()).contains("more than 20 bytes"));
+                        Fetched.Failed.class,
+                        failed -> assertThat(failed.why().english()).contains("more than 20 bytes"));
     }
 
     @Test
@@ -159,7 +161,8 @@ class StatementSourcesTest {
         alipaySays("{\"code\":\"10000\",\"bill_download_url\":\"" + api.aliasUrl() + "/bill\"}");
         assertThat(fetch(alipay, "trade", "", ""))
                 .isInstanceOfSatisfying(
-                        Fetched.Failed.class, failed -> assertThat(failed.why()).contains("not on an Alipay host"));
+                        Fetched.Failed.class,
+                        failed -> assertThat(failed.why().english()).contains("not on an Alipay host"));
         alipaySays("{\"code\":\"40004\",\"sub_code\":\"isp.bill_not_exist\"}");
         assertThat(fetch(alipay, "trade", "", "")).isInstanceOf(Fetched.NotYet.class);
     }

@@ -139,7 +139,7 @@ class UnsignedQueriesTest {
         assertThat(found.getClass().getSimpleName()).isEqualTo(kind);
         if (found instanceof Found.Failed failed) {
             assertThat(failed.isOurs()).isEqualTo(status >= 302 && status <= 410);
-            assertThat(failed.why()).doesNotContain("live_key");
+            assertThat(failed.why().english()).doesNotContain("live_key");
         }
     }
 

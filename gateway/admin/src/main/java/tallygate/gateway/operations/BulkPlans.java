@@ -54,8 +54,8 @@ public final class BulkPlans {
     public OptionalLong ofCause(String key, TaskSearch.Filter filter, TaskSearch.Span span, Actor actor) {
         return FailureGroups.of(operations.failures(filter, span, TASKS_MAX).tasks()).stream()
                 .filter(cause -> cause.key().equals(key))
-                .mapToLong(cause ->
-                        bulk.plan(Sentence.verbatim(cause.route() + ": " + cause.message()), cause.tasks(), actor))
+                .mapToLong(cause -> bulk.plan(
+                        Sentence.verbatim(cause.route() + ": " + cause.message().english()), cause.tasks(), actor))
                 .findFirst();
     }
 

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
+import tallygate.callback.Sentence;
 import tallygate.gateway.identity.Secrets;
 import tallygate.gateway.task.TaskId;
 
@@ -31,7 +32,7 @@ public final class FailureGroups {
     public record Cause(
             String key,
             String route,
-            String message,
+            Sentence message,
             List<TaskId> tasks,
             Map<String, Long> money,
             Map<String, Long> testMoney,
@@ -55,7 +56,7 @@ public final class FailureGroups {
     public static List<Cause> of(List<OperationsStore.Failure> failed) {
         Map<Kind, List<OperationsStore.Failure>> groups = new LinkedHashMap<>();
         failed.forEach(task -> groups.computeIfAbsent(
-                        new Kind(task.route(), normalize(task.error())), _ -> new ArrayList<>())
+                        new Kind(task.route(), normalize(task.error().english())), _ -> new ArrayList<>())
                 .add(task));
         List<Cause> causes = new ArrayList<>();
         groups.forEach((kind, tasks) -> causes.add(cause(kind, tasks)));
@@ -84,6 +85,14 @@ public final class FailureGroups {
             last = task.changedAt().isAfter(last) ? task.changedAt() : last;
         }
         ids.sort(Comparator.comparingLong(TaskId::value));
-        return new Cause(kind.key(), kind.route(), kind.message(), ids, money, testMoney, first, last);
+        return new Cause(
+                kind.key(),
+                kind.route(),
+                tasks.getFirst().error().mapTexts(FailureGroups::normalize),
+                ids,
+                money,
+                testMoney,
+                first,
+                last);
     }
 }

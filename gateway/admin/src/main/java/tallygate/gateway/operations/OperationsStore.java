@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import tallygate.callback.FailedCall;
+import tallygate.callback.Sentence;
 import tallygate.gateway.audit.Actor;
 import tallygate.gateway.audit.AuditRow;
 import tallygate.gateway.task.Lease;
@@ -34,7 +35,7 @@ public interface OperationsStore {
             TaskId task,
             String route,
             String order,
-            String error,
+            Sentence error,
             long deltaMinor,
             String currency,
             boolean isTest,

@@ -1,6 +1,7 @@
 package tallygate.gateway.operations;
 
 import java.time.Instant;
+import tallygate.callback.Sentence;
 
 /**
  * One entry of an order's timeline.
@@ -10,9 +11,17 @@ import java.time.Instant;
  *     conflict, probe-open, probe-applied, probe-not-applied, question-open, question-answered, order-query,
  *     statement-row, saga-sent, saga-done, saga-refused, saga-undone, dead, unknown, or an audit action
  * @param subject of which task, saga or row, for its link
- * @param text the stored detail; never translated
+ * @param head what the entry is about, such as an attempt's number
+ * @param detail what was stored about it; empty for nothing
  */
-public record TimelineEntry(Instant at, Actor actor, String kind, String subject, String text) {
+public record TimelineEntry(Instant at, Actor actor, String kind, String subject, String head, Sentence detail) {
+    public TimelineEntry(Instant at, Actor actor, String kind, String subject, String head) {
+        this(at, actor, kind, subject, head, Sentence.EMPTY);
+    }
+
+    public Sentence text() {
+        return detail.isEmpty() ? Sentence.verbatim(head) : Sentence.of("outcome.of-host", head, detail);
+    }
 
     public enum Actor {
         PROVIDER,

@@ -14,6 +14,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import tallygate.callback.Sentence;
 import tallygate.callback.saga.Reply;
 import tallygate.gateway.audit.Actor;
 import tallygate.gateway.mysql.TestDatabases.TestDatabase;
@@ -72,7 +73,7 @@ class SameMillisecondTest {
         fetches.enqueue(new FetchStore.Item("shop", LocalDate.of(2026, 3, 1), ""));
         FetchStore.Leased leased = fetches.leaseDue(List.of("shop"), LEASE).orElseThrow();
         for (int i = 0; i < 3; i++) {
-            assertThat(fetches.reschedule(leased, LEASE, "", "")).isTrue();
+            assertThat(fetches.reschedule(leased, LEASE, "", Sentence.EMPTY)).isTrue();
         }
     }
 
@@ -101,7 +102,7 @@ class SameMillisecondTest {
                 SagaStatus.COMPENSATING,
                 1,
                 List.of(new Transition.Write(Optional.of(entry), entry, "stock")),
-                new Transition.Details(List.of(), List.of(), "", false),
+                new Transition.Details(List.of(), List.of(), Sentence.EMPTY, false),
                 new Transition.LeaseAction.Keep(LEASE));
         for (int i = 0; i < 3; i++) {
             assertThat(stores.sagas().apply(transition)).isEqualTo(TransitionResult.APPLIED);
@@ -112,7 +113,7 @@ class SameMillisecondTest {
     void aRefusedCompensationIsNotTakenForSettled() {
         compensatingSaga();
         for (int i = 0; i < 3; i++) {
-            assertThat(stores.sagas().deliver(UNDO, 0, new Reply.Failed("locked", "")))
+            assertThat(stores.sagas().deliver(UNDO, 0, new Reply.Failed(Sentence.verbatim("locked"), "")))
                     .isInstanceOf(SagaStore.DeliveryResult.Stored.class);
         }
     }

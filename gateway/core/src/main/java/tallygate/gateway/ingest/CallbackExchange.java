@@ -4,6 +4,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.function.LongSupplier;
 import tallygate.callback.PaymentEvent;
+import tallygate.callback.Sentence;
 import tallygate.callback.provider.Judgement;
 import tallygate.gateway.http.RequestHandler.Reply;
 import tallygate.gateway.http.codec.HttpReply;
@@ -25,9 +26,9 @@ final class CallbackExchange {
      *
      * @param hold why the tasks are held for an operator; empty for provider callbacks
      */
-    record Arrival(Instant at, long nanos, String hold) {
+    record Arrival(Instant at, long nanos, Sentence hold) {
         Arrival(Instant at, long nanos) {
-            this(at, nanos, "");
+            this(at, nanos, Sentence.EMPTY);
         }
     }
 

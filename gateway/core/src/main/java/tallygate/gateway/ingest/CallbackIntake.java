@@ -9,6 +9,7 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import tallygate.callback.Sentence;
 import tallygate.gateway.http.LogThrottle;
 import tallygate.gateway.http.RequestHandler;
 import tallygate.gateway.http.codec.HttpReply;
@@ -167,11 +168,11 @@ public final class CallbackIntake implements RequestHandler {
 
     @Override
     public void handle(RawRequest request, Reply reply) {
-        handle(request, reply, "");
+        handle(request, reply, Sentence.EMPTY);
     }
 
     /** @param hold why the tasks are held for an operator; empty for provider callbacks */
-    void handle(RawRequest request, Reply reply, String hold) {
+    void handle(RawRequest request, Reply reply, Sentence hold) {
         if (table.isOwnDelivery(request)) {
             reply.send(CallbackResponses.LOOP);
             return;
@@ -244,7 +245,7 @@ public final class CallbackIntake implements RequestHandler {
     }
 
     /** Why the latest insert failed; empty if it succeeded. */
-    public Optional<String> storeError() {
+    public Optional<Sentence> storeError() {
         return breaker.lastError();
     }
 

@@ -11,6 +11,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import tallygate.callback.PaymentEvent;
+import tallygate.callback.Sentence;
 import tallygate.callback.provider.BoundProvider;
 import tallygate.callback.provider.CallbackMaker;
 import tallygate.callback.provider.Judgement;
@@ -174,7 +175,10 @@ public final class EndpointService {
             throws InterruptedException {
         CompletableFuture<HttpReply> answer = new CompletableFuture<>();
         long from = runtime.nanos().getAsLong();
-        intake.handle(testRequest, answer::complete, trial.isDelivered() ? "" : "a test by " + actor.name());
+        intake.handle(
+                testRequest,
+                answer::complete,
+                trial.isDelivered() ? Sentence.EMPTY : Sentence.of("outcome.test.quote", actor.name()));
         try {
             HttpReply reply = answer.get(STORE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
             Duration took = Duration.ofNanos(runtime.nanos().getAsLong() - from);

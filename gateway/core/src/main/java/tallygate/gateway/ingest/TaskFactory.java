@@ -7,6 +7,7 @@ import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
 import tallygate.callback.PaymentEvent;
+import tallygate.callback.Sentence;
 import tallygate.callback.provider.read.BusinessDigest;
 import tallygate.callback.provider.read.EventDraft;
 import tallygate.gateway.ingest.commit.PendingEvent;
@@ -24,7 +25,7 @@ import tallygate.signature.RawRequest;
  * @param memory how long event ids are remembered
  * @param hold why all events are held for an operator; empty if they are not
  */
-record TaskFactory(Endpoint endpoint, Instant at, Duration memory, String hold) {
+record TaskFactory(Endpoint endpoint, Instant at, Duration memory, Sentence hold) {
 
     /** Up to this size in total, each task of a batch keeps its own copy of the request. */
     private static final int COPIED_BYTES_MAX = 32 << 10;
@@ -81,7 +82,7 @@ record TaskFactory(Endpoint endpoint, Instant at, Duration memory, String hold) 
         return HexFormat.of().formatHex(digest.bytes());
     }
 
-    private String hold(EventRouting.Routed task) {
+    private Sentence hold(EventRouting.Routed task) {
         return hold.isEmpty() ? HoldRules.reason(task, at, memory) : hold;
     }
 }

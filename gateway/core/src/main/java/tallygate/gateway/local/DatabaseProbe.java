@@ -17,8 +17,8 @@ public final class DatabaseProbe implements OrderQuery {
     /** @throws IllegalArgumentException if no driver takes the URL */
     public DatabaseProbe(String route, DatabaseProbeConfig config, LongSupplier nanos) {
         this.config = config;
-        this.query =
-                new ShopQuery<>(route, config, nanos, ProbeResult::read, error -> new Reply(Answer.UNKNOWN, error));
+        this.query = new ShopQuery<>(
+                route, config, nanos, ProbeResult::read, error -> new Reply(Answer.UNKNOWN, error, false));
     }
 
     @Override

@@ -1,5 +1,8 @@
 package tallygate.gateway.local;
 
+import java.sql.SQLException;
+import java.sql.SQLTimeoutException;
+import java.sql.SQLTransientConnectionException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -14,6 +17,7 @@ import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import tallygate.callback.Cause;
 import tallygate.callback.FailedCall;
 import tallygate.config.LocalHandlerConfig;
 import tallygate.config.value.Secret;
@@ -40,6 +44,24 @@ record FailureText(LocalHandlerConfig config) {
     /** The innermost cause's class, the user's line, and the class of what was thrown. */
     String summary(Throwable failure) {
         return headline(failure, _ -> "");
+    }
+
+    /** A lost connection or a timeout is an outage. Any other failure is known by its SQLState, or by its innermost class. */
+    static Cause cause(Throwable failure) {
+        List<Throwable> causes = innermostFirst(failure);
+        if (causes.stream().anyMatch(FailureText::isOutage)) {
+            return Cause.UNREACHABLE;
+        }
+        Throwable innermost = causes.getFirst();
+        return Cause.other(
+                innermost.getClass().getName() + (innermost instanceof SQLException sql ? sql.getSQLState() : ""));
+    }
+
+    private static boolean isOutage(Throwable failure) {
+        return failure instanceof SQLTimeoutException
+                || failure instanceof SQLTransientConnectionException
+                || (failure instanceof SQLException sql
+                        && String.valueOf(sql.getSQLState()).startsWith("08"));
     }
 
     /** The summary with its masked messages, on one line. Only for code that has seen no payload, such as open. */

@@ -10,6 +10,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import tallygate.callback.Outcome;
+import tallygate.callback.Sentence;
 
 /**
  * One attempt on a thread of its own. Whichever comes first gives its outcome: the thread's end, or the timeout. Java
@@ -121,18 +122,18 @@ final class HandlerCall {
         }
     }
 
-    synchronized Outcome failed(String error) {
+    synchronized Outcome failed(Sentence error) {
         return mayHaveEffect.getAsBoolean() ? new Outcome.Unknown(error) : new Outcome.Retry(error, Optional.empty());
     }
 
     /** Ends the attempt without waiting for its thread. */
-    void abandon(String why) {
+    void abandon(Sentence why) {
         Outcome result;
         synchronized (this) {
             if (isAbandoned || outcome.isDone()) {
                 return;
             }
-            var where = new TimeoutException(why);
+            var where = new TimeoutException(why.english());
             where.setStackTrace(stack());
             record(where);
             isAbandoned = true;

@@ -14,8 +14,10 @@ import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import tallygate.callback.Cause;
 import tallygate.callback.Delivery;
 import tallygate.callback.Outcome;
+import tallygate.callback.Sentence;
 import tallygate.callback.handler.DeliveryPreview;
 import tallygate.callback.receiver.CallbackHandler;
 import tallygate.callback.receiver.DeliveryRefusedException;
@@ -28,7 +30,7 @@ import tallygate.config.LocalHandlerConfig;
 /** The user's object with its database: opens and closes it, and turns each call into an outcome. */
 final class HandlerInstance {
     private static final Logger log = LoggerFactory.getLogger(HandlerInstance.class);
-    private static final Outcome TOO_EARLY = Outcome.Park.early("the order does not exist yet", Duration.ZERO);
+    private static final Outcome TOO_EARLY = Outcome.Park.early(Sentence.of("outcome.order-missing"), Duration.ZERO);
     private static final Outcome DONE = new Outcome.Done("handled");
     private static final Outcome ALREADY_APPLIED = new Outcome.Done("already applied");
 
@@ -91,15 +93,18 @@ final class HandlerInstance {
             return attempt.run(opened == null ? openOnce(call) : opened);
         } catch (HandlerSetupException e) {
             call.record(Objects.requireNonNullElse(e.getCause(), e));
-            return new Outcome.Misconfigured(String.valueOf(e.getMessage()));
+            return new Outcome.Misconfigured(e.sentence());
         } catch (SQLTransientConnectionException e) {
             call.record(e);
-            return call.failed("no connection to the handler's database: "
-                    + text.reason(Objects.requireNonNullElse(e.getCause(), e)));
+            return call.failed(Sentence.of(
+                            "outcome.handler-database.quote", text.reason(Objects.requireNonNullElse(e.getCause(), e)))
+                    .causedBy(Cause.UNREACHABLE));
         } catch (Throwable e) {
             call.record(e);
-            return call.failed((e instanceof SQLException ? "the handler's transaction failed: " : "the call failed: ")
-                    + text.summary(e));
+            return failed(
+                    call,
+                    e instanceof SQLException ? "outcome.handler-transaction.quote" : "outcome.call-failed.quote",
+                    e);
         }
     }
 
@@ -135,9 +140,7 @@ final class HandlerInstance {
         }
         connection.rollback();
         if (guard.mayHaveCommitted() && isBooked(connection, key)) {
-            return new Outcome.Permanent(
-                    "the handler failed after it had committed, as a stored procedure can. Part of its"
-                            + " writes may be missing, and a retry would skip them: complete the order by hand");
+            return new Outcome.Permanent(Sentence.of("outcome.failed-after-commit"));
         }
         // The handler may have refused just because a receiver of 0.4.0 had booked the event.
         return sharesLast && isBooked(connection, key) ? ALREADY_APPLIED : outcome;
@@ -183,7 +186,7 @@ final class HandlerInstance {
             return DONE;
         } catch (SQLException e) {
             call.record(e);
-            return call.failed("the handler returned true after its transaction had ended: " + text.summary(e));
+            return failed(call, "outcome.transaction-ended.quote", e);
         }
     }
 
@@ -192,14 +195,18 @@ final class HandlerInstance {
             return opened.handle(event, context) ? DONE : TOO_EARLY;
         } catch (DeliveryRefusedException e) {
             call.record(e);
-            return new Outcome.Permanent("the handler refused: " + text.reason(e));
+            return new Outcome.Permanent(Sentence.of("outcome.handler-refused.quote", text.reason(e)));
         } catch (Throwable e) {
             call.record(e);
-            return call.failed("the handler threw " + text.summary(e));
+            return failed(call, "outcome.handler-threw.quote", e);
         } finally {
             // An interrupt that the user's code leaves behind must not disturb the commit.
             Thread.interrupted();
         }
+    }
+
+    private Outcome failed(HandlerCall call, String key, Throwable failure) {
+        return call.failed(Sentence.of(key, text.summary(failure)).causedBy(FailureText.cause(failure)));
     }
 
     private CallbackHandler openOnce(HandlerCall call) throws Exception {
@@ -243,7 +250,7 @@ final class HandlerInstance {
             closeQuietly(created);
             Throwable cause = e instanceof InvocationTargetException ? Objects.requireNonNullElse(e.getCause(), e) : e;
             throw new HandlerSetupException(
-                    "the handler could not be opened: " + text.summaryWithMessages(cause), cause);
+                    Sentence.of("outcome.handler-not-opened.quote", text.summaryWithMessages(cause)), cause);
         } finally {
             opening.unlock();
         }

@@ -22,9 +22,9 @@ import org.slf4j.LoggerFactory;
 import tallygate.callback.Delivery;
 import tallygate.callback.FailedCall;
 import tallygate.callback.Outcome;
+import tallygate.callback.Sentence;
 import tallygate.callback.handler.NonBlockingHandler;
 import tallygate.config.LocalHandlerConfig;
-import tallygate.config.value.DurationText;
 
 /**
  * Runs a route's calls on platform threads. The operating system preempts those, whereas user code that spins on
@@ -74,9 +74,9 @@ final class LocalHandler implements NonBlockingHandler {
         start("", _ -> {}, instance::open).outcome().thenAccept(outcome -> {
             opened.complete(outcome);
             switch (outcome) {
-                case Outcome.Misconfigured(String error) ->
+                case Outcome.Misconfigured(Sentence error) ->
                     log.error("route={} {}; each delivery tries again", route, error);
-                case Outcome.Retry(String error, var _) ->
+                case Outcome.Retry(Sentence error, var _) ->
                     log.warn("route={} {}; each delivery tries again", route, error);
                 default -> log.info("route={} class={} the handler is open", route, config.className());
             }
@@ -87,8 +87,8 @@ final class LocalHandler implements NonBlockingHandler {
      * Why the user's object cannot be opened; empty if it is open, takes longer than this, or waits for its database.
      */
     Optional<String> awaitOpenFailure(Duration wait) {
-        return opened.thenApply(outcome -> outcome instanceof Outcome.Misconfigured(String error)
-                        ? Optional.of(error)
+        return opened.thenApply(outcome -> outcome instanceof Outcome.Misconfigured(Sentence error)
+                        ? Optional.of(error.english())
                         : Optional.<String>empty())
                 .completeOnTimeout(Optional.empty(), wait.toMillis(), TimeUnit.MILLISECONDS)
                 .join();
@@ -120,11 +120,11 @@ final class LocalHandler implements NonBlockingHandler {
         List<HandlerCall> stuck =
                 calls.stream().filter(HandlerCall::isAbandoned).toList();
         if (stuck.stream().filter(call -> call.key().equals(key)).count() >= STUCK_PER_DELIVERY_MAX) {
-            return new Outcome.Retry("earlier attempts of this delivery are still running", Optional.empty());
+            return new Outcome.Retry(Sentence.of("outcome.still-running"), Optional.empty());
         }
         if (!slots.tryAcquire(
                 stuck.size() >= concurrency ? 1_000 : config.timeout().toMillis(), TimeUnit.MILLISECONDS)) {
-            return new Outcome.Retry("the handler has no free slot: earlier calls have not returned", Optional.empty());
+            return new Outcome.Retry(Sentence.of("outcome.no-slot"), Optional.empty());
         }
         HandlerCall call = start(key, FailedCall.LISTENER.orElse(_ -> {}), one -> instance.deliver(delivery, one));
         try {
@@ -137,7 +137,7 @@ final class LocalHandler implements NonBlockingHandler {
     }
 
     private static void cancel(HandlerCall call) {
-        call.abandon("interrupted by shutdown, a lost lease or the run limit");
+        call.abandon(Sentence.of("outcome.interrupted"));
     }
 
     /** The caller has taken a slot. */
@@ -151,7 +151,7 @@ final class LocalHandler implements NonBlockingHandler {
         calls.add(call);
         try {
             threads.execute(() -> {
-                Outcome outcome = new Outcome.Unknown("the handler threw an exception that cannot be described");
+                Outcome outcome = new Outcome.Unknown(Sentence.of("outcome.indescribable"));
                 try {
                     outcome = work.apply(call);
                 } finally {
@@ -162,7 +162,7 @@ final class LocalHandler implements NonBlockingHandler {
             end(
                     call,
                     new Outcome.Retry(
-                            "no thread could be started: " + e.getClass().getName(), Optional.empty()));
+                            Sentence.of("outcome.no-thread", e.getClass().getName()), Optional.empty()));
         }
         return call;
     }
@@ -187,8 +187,7 @@ final class LocalHandler implements NonBlockingHandler {
         for (HandlerCall call : calls) {
             Duration overdue = call.age(now).minus(config.timeout());
             if (overdue.isPositive() && !call.isAbandoned()) {
-                call.abandon("the handler did not return within " + DurationText.format(config.timeout()) + ": "
-                        + place(call));
+                call.abandon(Sentence.of("outcome.handler-timeout.quote", config.timeout(), place(call)));
             } else if (overdue.compareTo(STUCK_AFTER) > 0) {
                 stuck.add(place(call));
             }

@@ -8,6 +8,7 @@ import java.sql.SQLException;
 import java.sql.SQLWarning;
 import java.util.ArrayList;
 import java.util.List;
+import tallygate.callback.Sentence;
 import tallygate.callback.handler.OutcomeProbe.Answer;
 import tallygate.callback.handler.ShopBalance;
 import tallygate.gateway.task.work.OrderQuery.Reply;
@@ -56,7 +57,7 @@ final class ProbeResult {
             case TRUE, OTHER_NUMBER -> {
                 requireWholeParameter(query, parameter);
                 boolean isClear = cells.size() < ROWS_MAX && cells.stream().allMatch(Cell.TRUE::equals);
-                yield new Reply(Answer.APPLIED, "true", !isClear);
+                yield new Reply(Answer.APPLIED, Sentence.verbatim("true"), !isClear);
             }
         };
     }
@@ -70,7 +71,7 @@ final class ProbeResult {
             }
             value = rows.getString(1);
             if (rows.next()) {
-                return new ShopBalance.Failed("the query returns several rows for an order; add them up with SUM");
+                return new ShopBalance.Failed(Sentence.of("outcome.probe.several-rows"));
             }
         }
         requireWholeParameter(query, order);

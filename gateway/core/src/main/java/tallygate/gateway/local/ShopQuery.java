@@ -19,6 +19,8 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
+import tallygate.callback.Cause;
+import tallygate.callback.Sentence;
 import tallygate.config.DatabaseProbeConfig;
 import tallygate.config.HandlerDatabaseConfig;
 import tallygate.config.value.Secret;
@@ -51,7 +53,7 @@ public final class ShopQuery<T> implements AutoCloseable {
     private final HandlerDatabaseConfig settings;
     private final LongSupplier nanos;
     private final Reader<T> reader;
-    private final Function<String, T> failed;
+    private final Function<Sentence, T> failed;
     private @Nullable HandlerDatabase database;
     private boolean isClosed;
 
@@ -64,7 +66,7 @@ public final class ShopQuery<T> implements AutoCloseable {
             DatabaseProbeConfig config,
             LongSupplier nanos,
             Reader<T> reader,
-            Function<String, T> failed) {
+            Function<Sentence, T> failed) {
         this.reader = reader;
         this.failed = failed;
         this.route = route;
@@ -136,10 +138,13 @@ public final class ShopQuery<T> implements AutoCloseable {
         try {
             return query.get(limit.toMillis(), TimeUnit.MILLISECONDS);
         } catch (TimeoutException _) {
-            return new Checked<>(failed.apply("no response within " + limit.toSeconds() + " s"), true);
+            return new Checked<>(
+                    failed.apply(Sentence.of("outcome.probe.silent", limit.toSeconds())
+                            .causedBy(Cause.UNREACHABLE)),
+                    true);
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
-            return new Checked<>(failed.apply("interrupted"), true);
+            return new Checked<>(failed.apply(Sentence.of("outcome.cancelled")), true);
         } catch (ExecutionException e) {
             return new Checked<>(failure(new SQLException(e.getCause())), false);
         } finally {
@@ -180,7 +185,7 @@ public final class ShopQuery<T> implements AutoCloseable {
     }
 
     private T failure(SQLException error) {
-        return failed.apply(reason(error));
+        return failed.apply(Sentence.verbatim(reason(error)).causedBy(FailureText.cause(error)));
     }
 
     /** The first line of the driver's message, without secrets. */

@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
+import tallygate.callback.Sentence;
 import tallygate.gateway.alert.Alert;
 import tallygate.gateway.alert.AlertKind;
 import tallygate.gateway.alert.Alerts;
@@ -25,7 +26,7 @@ public final class DatabaseHealth {
     private final InstantSource clock;
     private long lastSuccessNanos;
     private boolean hasConnected;
-    private @Nullable String error;
+    private @Nullable Sentence error;
 
     public DatabaseHealth(Alerts alerts, LongSupplier nanos, InstantSource clock) {
         this.clock = clock;
@@ -41,7 +42,7 @@ public final class DatabaseHealth {
     }
 
     public synchronized void recordFailure(StoreException failure) {
-        error = failure.getMessage();
+        error = failure.sentence();
     }
 
     /** Whether the last heartbeat has failed. */
@@ -70,11 +71,8 @@ public final class DatabaseHealth {
                             "database",
                             Alert.Severity.CRITICAL,
                             "The database is unreachable or accepts no writes. Callbacks get 503 and no tasks run.",
-                            Map.of(
-                                    "error",
-                                    error == null ? OutageRules.NO_RESPONSE : error,
-                                    "node",
-                                    ProcessInfo.nodeName()))
+                            Map.of("node", ProcessInfo.nodeName()))
+                    .withError(error == null ? OutageRules.NO_RESPONSE : error)
                     .began(Optional.of(clock.instant().minus(sinceSuccess()))));
         }
     }

@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.random.RandomGenerator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import tallygate.callback.Sentence;
 import tallygate.callback.outbound.Destination;
 import tallygate.callback.outbound.OutboundAnswer;
 import tallygate.callback.outbound.OutboundLimits;
@@ -81,31 +82,33 @@ public final class CheckProtocol {
     }
 
     /** Why the check failed; empty if it passed. */
-    Optional<String> failure(String token, PublicUrl url, OutboundAnswer answer) {
+    Optional<Sentence> failure(String token, PublicUrl url, OutboundAnswer answer) {
         return switch (answer) {
-            case OutboundAnswer.NotSent(String why, boolean _) -> Optional.of(why);
-            case OutboundAnswer.Unknown(String why) -> Optional.of(why);
+            case OutboundAnswer.NotSent(Sentence why, boolean _) -> Optional.of(why);
+            case OutboundAnswer.Unknown(Sentence why, boolean _) -> Optional.of(why);
             case OutboundAnswer.Answered response when response.isSuccess() -> verify(token, url, response);
-            case OutboundAnswer.Answered response ->
-                Optional.of("the URL responded with HTTP " + response.status() + redirect(response));
+            case OutboundAnswer.Answered response -> Optional.of(refusal(response));
         };
     }
 
-    private static String redirect(OutboundAnswer.Answered response) {
-        return response.status() / 100 == 3 ? ", and providers follow no redirect" + response.redirectNote() : "";
+    private static Sentence refusal(OutboundAnswer.Answered response) {
+        Sentence status = Sentence.of("outcome.url.status", Sentence.status(response.status()));
+        return response.status() / 100 == 3
+                ? Sentence.of("outcome.url.redirect", status).append(response.redirectNote())
+                : status;
     }
 
-    private Optional<String> verify(String token, PublicUrl url, OutboundAnswer.Answered response) {
+    private Optional<Sentence> verify(String token, PublicUrl url, OutboundAnswer.Answered response) {
         String text = response.text();
         boolean isEndpoint = text.contains(endpointMac(token, url.endpoint()));
         boolean isBody = text.contains(mac("body", token, BODY.formatted(token).getBytes(UTF_8)));
         if (isEndpoint) {
-            return isBody ? Optional.empty() : Optional.of("the request arrived with a changed body");
+            return isBody ? Optional.empty() : Optional.of(Sentence.of("outcome.url.changed-body"));
         }
         return Optional.of(
                 isBody
-                        ? "the request arrived at another endpoint"
-                        : "another site responded with HTTP " + response.status() + ", and the request did not arrive");
+                        ? Sentence.of("outcome.url.other-endpoint")
+                        : Sentence.of("outcome.url.other-site", Sentence.status(response.status())));
     }
 
     private String endpointMac(String token, String endpoint) {

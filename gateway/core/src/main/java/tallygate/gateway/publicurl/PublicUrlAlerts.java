@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import tallygate.callback.Sentence;
 import tallygate.gateway.alert.Alert;
 import tallygate.gateway.alert.AlertKind;
 import tallygate.gateway.alert.AlertWording;
@@ -30,13 +31,16 @@ public final class PublicUrlAlerts {
                 Incidents.ENDPOINTS,
                 join(failing, status -> status.url().endpoint(), Incidents.SEPARATOR),
                 "urls",
-                join(failing, status -> status.url().shown(), Incidents.SEPARATOR),
-                "error",
-                join(failing, UrlStatus::error, "; ")));
+                join(failing, status -> status.url().shown(), Incidents.SEPARATOR)));
         if (failing.stream().allMatch(status -> status.recent().isMixed())) {
             facts.put(AlertWording.REASON, AlertWording.SOME_FAIL);
         }
         Alert alert = AlertWording.alert(AlertKind.ENDPOINT_UNREACHABLE, SUBJECT, Alert.Severity.CRITICAL, facts)
+                .withError(failing.stream()
+                        .map(UrlStatus::error)
+                        .distinct()
+                        .reduce((first, second) -> Sentence.of("outcome.both", first, second))
+                        .orElseThrow())
                 .began(failing.stream()
                         .flatMap(status -> status.failingSince().stream())
                         .min(Instant::compareTo));

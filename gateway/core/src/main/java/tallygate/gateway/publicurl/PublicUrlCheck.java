@@ -18,6 +18,7 @@ import java.util.function.ToLongFunction;
 import java.util.random.RandomGenerator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import tallygate.callback.Sentence;
 import tallygate.callback.outbound.GuardedOutbound;
 import tallygate.callback.outbound.OutboundAnswer;
 
@@ -39,7 +40,7 @@ public final class PublicUrlCheck {
     private final Set<PublicUrl> failedHere = new HashSet<>();
     private final AtomicBoolean isRequested = new AtomicBoolean(true);
 
-    private record Result(UrlStatus claimed, Optional<String> failure, Optional<CertificateLife> certificate) {}
+    private record Result(UrlStatus claimed, Optional<Sentence> failure, Optional<CertificateLife> certificate) {}
 
     /** @param acknowledged by endpoint, the webhooks that this node has acknowledged since it started */
     public PublicUrlCheck(
@@ -128,7 +129,7 @@ public final class PublicUrlCheck {
             }
             return;
         }
-        String error = result.failure().get();
+        Sentence error = result.failure().get();
         failedHere.add(claimed.url());
         store.recordFailure(claimed, error, claimed.nextFailure());
         if (!error.equals(claimed.error())) {

@@ -2,6 +2,7 @@ package tallygate.gateway.publicurl;
 
 import java.util.List;
 import java.util.Optional;
+import tallygate.callback.Sentence;
 
 /** The status of each public URL, shared by all nodes. */
 public interface PublicUrlStore {
@@ -17,5 +18,5 @@ public interface PublicUrlStore {
     void recordPass(UrlStatus claimed, RecentChecks recent, Optional<CertificateLife> certificate);
 
     /** Ignored if a later check has begun. */
-    void recordFailure(UrlStatus claimed, String error, UrlStatus.Failure failure);
+    void recordFailure(UrlStatus claimed, Sentence error, UrlStatus.Failure failure);
 }

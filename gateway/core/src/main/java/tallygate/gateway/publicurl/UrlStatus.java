@@ -3,6 +3,7 @@ package tallygate.gateway.publicurl;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
+import tallygate.callback.Sentence;
 
 /**
  * What the checks of a public URL have found. All times are the database's.
@@ -25,7 +26,7 @@ public record UrlStatus(
         Optional<Instant> webhookAt,
         Optional<Instant> passedAt,
         int failures,
-        String error,
+        Sentence error,
         Optional<CertificateLife> certificate,
         Contradictions contradictions,
         RecentChecks recent,
@@ -62,7 +63,7 @@ public record UrlStatus(
                 Optional.empty(),
                 Optional.empty(),
                 0,
-                "",
+                Sentence.EMPTY,
                 Optional.empty(),
                 Contradictions.NONE,
                 RecentChecks.NONE,

@@ -1,6 +1,8 @@
 package tallygate.gateway.task;
 
 import java.util.Locale;
+import tallygate.callback.Cause;
+import tallygate.callback.Sentence;
 
 /** Why a task is {@link TaskState#HELD}. It is derived from the row, whichever version held the task. */
 public enum HoldReason {
@@ -17,20 +19,23 @@ public enum HoldReason {
     /** The last error says why, if anything does. */
     OTHER;
 
+    /** The error of a task that is held as {@link #REVOKED_KEY}. */
+    public static final Sentence REVOKED = Sentence.of("outcome.revoked-key").causedBy(Cause.REVOKED_KEY);
+
     /** A suspect that was held already keeps that first reason. */
-    static HoldReason of(PaymentInfo payment, Suspicion suspicion, String lastError) {
+    static HoldReason of(PaymentInfo payment, Suspicion suspicion, Sentence lastError) {
         if (payment.ledger().byHand().isAsked()
-                || ErrorCause.MAY_BE_BOOKED.explains(lastError)
-                || ErrorCause.MAY_BE_DELIVERED.explains(lastError)) {
+                || lastError.is(Cause.MAY_BE_BOOKED)
+                || lastError.is(Cause.MAY_BE_DELIVERED)) {
             return MAY_BE_BOOKED;
         }
-        if (ErrorCause.REVOKED_KEY.explains(lastError)) {
+        if (lastError.is(Cause.REVOKED_KEY)) {
             return REVOKED_KEY;
         }
-        if (ErrorCause.COPY_LACKS_WEBHOOK.explains(lastError) || ErrorCause.COPY_LACKS_TYPE.explains(lastError)) {
+        if (lastError.is(Cause.COPY_LACKS_WEBHOOK) || lastError.is(Cause.COPY_LACKS_TYPE)) {
             return INCOMPLETE_COPY;
         }
-        if (ErrorCause.TOO_OLD.explains(lastError)) {
+        if (lastError.is(Cause.TOO_OLD)) {
             return TOO_OLD;
         }
         return payment.event().isTest() ? TEST_EVENT : suspicion == Suspicion.SUSPECT ? REVOKED_KEY : OTHER;

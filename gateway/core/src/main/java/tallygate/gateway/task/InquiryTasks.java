@@ -1,6 +1,8 @@
 package tallygate.gateway.task;
 
 import java.time.Duration;
+import tallygate.callback.Cause;
+import tallygate.callback.Sentence;
 
 /**
  * How the tasks that query a provider about a notification are stored. One that is refused waits until an operator
@@ -30,15 +32,17 @@ public final class InquiryTasks {
         return ROUTE + ":" + provider;
     }
 
-    public static String refusal(String why, boolean mayMoveMoney) {
-        return (mayMoveMoney ? ErrorCause.QUERY_REFUSED : ErrorCause.QUERY_REFUSED_WITHOUT_MONEY).text() + ": " + why;
+    public static Sentence refusal(Sentence why, boolean mayMoveMoney) {
+        return mayMoveMoney
+                ? Sentence.of("outcome.not-queried", why).causedBy(Cause.QUERY_REFUSED)
+                : Sentence.of("outcome.not-queried-no-money", why).causedBy(Cause.QUERY_REFUSED_WITHOUT_MONEY);
     }
 
     public static boolean isRefused(TaskRow task) {
-        return task.has(ErrorCause.QUERY_REFUSED);
+        return task.has(Cause.QUERY_REFUSED) || task.has(Cause.QUERY_REFUSED_WITHOUT_MONEY);
     }
 
     public static boolean mayMoveMoney(TaskRow refused) {
-        return !refused.has(ErrorCause.QUERY_REFUSED_WITHOUT_MONEY);
+        return !refused.has(Cause.QUERY_REFUSED_WITHOUT_MONEY);
     }
 }

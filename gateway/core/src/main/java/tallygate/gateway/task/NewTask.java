@@ -5,6 +5,7 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Optional;
 import tallygate.callback.PaymentEvent;
+import tallygate.callback.Sentence;
 import tallygate.signature.RawRequest;
 
 /**
@@ -50,7 +51,7 @@ public record NewTask(
         }
 
         /** Held until an operator or a confirmation releases it. */
-        record Held(String why) implements Start {
+        record Held(Sentence why) implements Start {
             /** A delay long enough to mean never. */
             public static final Duration WAIT = Duration.ofDays(200 * 365);
         }
@@ -122,7 +123,7 @@ public record NewTask(
         return new NewTask(id, source, endpoint, provider, route, event, effectKey, request, start, settled);
     }
 
-    public NewTask held(String why) {
+    public NewTask held(Sentence why) {
         return new NewTask(
                 id, source, endpoint, provider, route, event, effectKey, request, new Start.Held(why), payment);
     }

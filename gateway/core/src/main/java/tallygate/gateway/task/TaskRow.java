@@ -3,7 +3,9 @@ package tallygate.gateway.task;
 import java.time.Instant;
 import java.util.Locale;
 import java.util.Optional;
+import tallygate.callback.Cause;
 import tallygate.callback.EffectKind;
+import tallygate.callback.Sentence;
 
 /**
  * A task as shown to operators, without its payload.
@@ -28,7 +30,7 @@ public record TaskRow(
         int leaseEpoch,
         WaitReason waitReason,
         Suspicion suspicion,
-        String lastError,
+        Sentence lastError,
 
         Instant createdAt,
         Instant updatedAt,
@@ -102,11 +104,11 @@ public record TaskRow(
 
     /** Whether its last error says that it was recovered without something that its route needs. */
     public boolean isIncompleteCopy() {
-        return has(ErrorCause.COPY_LACKS_WEBHOOK) || has(ErrorCause.COPY_LACKS_TYPE);
+        return has(Cause.COPY_LACKS_WEBHOOK) || has(Cause.COPY_LACKS_TYPE);
     }
 
     /** Whether its last error has this cause. */
-    public boolean has(ErrorCause cause) {
-        return cause.explains(lastError);
+    public boolean has(Cause cause) {
+        return lastError.is(cause);
     }
 }

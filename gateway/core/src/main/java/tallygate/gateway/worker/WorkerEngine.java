@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import tallygate.callback.Sentence;
 import tallygate.gateway.runtime.NextRun;
 import tallygate.gateway.runtime.RuntimeContext;
 import tallygate.gateway.task.admin.AdminStore;
@@ -145,6 +146,6 @@ record WorkerEngine(
 
     /** Interrupts running calls and records their outcome as unknown. */
     void abandonRunning() {
-        dispatcher.completeAbandoned(inFlightTasks.abandonRunning(), "the node stopped during the call");
+        dispatcher.completeAbandoned(inFlightTasks.abandonRunning(), Sentence.of("outcome.node-stopped"));
     }
 }

@@ -183,7 +183,7 @@ class DedupTest {
         assertThat(old.isAcknowledged()).isTrue();
         assertThat(recent.isAcknowledged()).isTrue();
         assertThat(rig.rows().getFirst().status()).isEqualTo(TaskStatus.PENDING);
-        assertThat(rig.rows().getFirst().lastError()).contains("older than the dedup memory");
+        assertThat(rig.rows().getFirst().lastError().english()).contains("older than the dedup memory");
         assertThat(rig.workers.given).extracting(t -> t.eventId()).containsExactly("evt_2");
         assertThat(rig.count("tallygate.held", "endpoint", "shop")).isEqualTo(1);
     }

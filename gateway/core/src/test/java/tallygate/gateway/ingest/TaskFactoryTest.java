@@ -8,8 +8,8 @@ import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import tallygate.callback.PaymentEvent;
+import tallygate.callback.Sentence;
 import tallygate.gateway.ingest.commit.IntakeRig;
-import tallygate.gateway.ingest.commit.PendingEvent;
 import tallygate.gateway.payment.EventBuilder;
 
 class TaskFactoryTest {
@@ -23,12 +23,12 @@ class TaskFactoryTest {
         ''           | 31 | older than the dedup memory: ask the provider
         """)
     void holdsTestWebhooksAndEventsOlderThanTheDedupMemory(String hold, int days, String expected) {
-        var factory = new TaskFactory(IntakeRig.endpoint("shop"), NOW, Duration.ofDays(30), hold);
+        var factory = new TaskFactory(IntakeRig.endpoint("shop"), NOW, Duration.ofDays(30), Sentence.verbatim(hold));
         PaymentEvent event = EventBuilder.event("a", "paid:p", 100)
                 .at(NOW.minus(Duration.ofDays(days)))
                 .build();
         assertThat(factory.rows(List.of(event), IntakeRig.request("POST", "/callbacks/shop", "a 100")))
-                .extracting(PendingEvent.Row::hold)
+                .extracting(one -> one.hold().english())
                 .containsExactly(expected);
     }
 }

@@ -17,6 +17,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import tallygate.callback.Sentence;
 import tallygate.gateway.alert.Alert;
 import tallygate.gateway.alert.AlertChannel;
 import tallygate.gateway.alert.AlertIntervals;
@@ -90,7 +91,7 @@ class AlertLedgerTest {
         @Override
         public SendResult send(AlertMessage message) {
             if (isDown) {
-                return new SendResult.Failed("down");
+                return new SendResult.Failed(Sentence.verbatim("down"));
             }
             sent.add(message);
             return new SendResult.Delivered();

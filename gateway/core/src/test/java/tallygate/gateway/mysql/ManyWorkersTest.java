@@ -13,6 +13,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import tallygate.callback.Sentence;
 import tallygate.gateway.runtime.StoreException;
 import tallygate.gateway.task.LastOutcome;
 import tallygate.gateway.task.LeasedTask;
@@ -88,7 +89,9 @@ class ManyWorkersTest {
     private static TaskTransition move(LeasedTask task, SplittableRandom random) {
         return switch (random.nextInt(6)) {
             case 0 -> new TaskTransition.Release(task.lease());
-            case 1 -> new TaskTransition.Retry(task.lease(), Duration.ofMillis(1), LastOutcome.REFUSED, "again");
+            case 1 ->
+                new TaskTransition.Retry(
+                        task.lease(), Duration.ofMillis(1), LastOutcome.REFUSED, Sentence.verbatim("again"));
             default -> new TaskTransition.Done(task.lease());
         };
     }

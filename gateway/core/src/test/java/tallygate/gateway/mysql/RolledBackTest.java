@@ -20,6 +20,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import tallygate.callback.Sentence;
 import tallygate.gateway.runtime.StoreException;
 import tallygate.gateway.runtime.StoreException.Kind;
 import tallygate.gateway.task.LastOutcome;
@@ -107,8 +108,8 @@ class RolledBackTest {
     void retryWritesRolledBackOutcome(FaultProxy.Cut why) {
         NewTask task = Samples.leased(rig.ids().next(), "evt_a").task();
         rig.insert(task);
-        TaskTransition retry =
-                new TaskTransition.Retry(new Lease(task.id(), 1), Duration.ofSeconds(9), LastOutcome.REFUSED, "no");
+        TaskTransition retry = new TaskTransition.Retry(
+                new Lease(task.id(), 1), Duration.ofSeconds(9), LastOutcome.REFUSED, Sentence.verbatim("no"));
         proxy.breakAt(why, "COMMIT");
         assertThat(kindOf(() -> rig.work().apply(List.of(retry)))).isEqualTo(Kind.TRANSIENT);
         assertThat(direct.row(task.id()).retryCount()).isZero();

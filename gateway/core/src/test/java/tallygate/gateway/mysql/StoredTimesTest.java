@@ -11,6 +11,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import tallygate.callback.Sentence;
 import tallygate.gateway.mysql.TestDatabases.TestDatabase;
 import tallygate.gateway.task.LastOutcome;
 import tallygate.gateway.task.Lease;
@@ -65,7 +66,8 @@ class StoredTimesTest {
     }
 
     private static void retryIn(RealRig rig, TaskId id, Duration delay) {
-        TaskTransition retry = new TaskTransition.Retry(new Lease(id, 1), delay, LastOutcome.REFUSED, "no");
+        TaskTransition retry =
+                new TaskTransition.Retry(new Lease(id, 1), delay, LastOutcome.REFUSED, Sentence.verbatim("no"));
         assertThat(rig.work().apply(List.of(retry))).isEmpty();
     }
 

@@ -11,6 +11,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import tallygate.callback.Sentence;
 import tallygate.gateway.runtime.StoreException;
 import tallygate.gateway.runtime.StoreException.Kind;
 import tallygate.gateway.task.Lease;
@@ -140,7 +141,10 @@ class UnknownCommitTest {
         NewTask task = batch(1).getFirst();
         rig.insert(task);
         TaskTransition retry = new TaskTransition.Retry(
-                new Lease(task.id(), 1), Duration.ofSeconds(9), tallygate.gateway.task.LastOutcome.REFUSED, "no");
+                new Lease(task.id(), 1),
+                Duration.ofSeconds(9),
+                tallygate.gateway.task.LastOutcome.REFUSED,
+                Sentence.verbatim("no"));
         proxy.breakAt(FaultProxy.Cut.AFTER, "COMMIT");
         assertThat(kindOf(() -> rig.work().apply(List.of(retry)))).isEqualTo(Kind.UNKNOWN);
         assertThat(rig.work().apply(List.of(retry))).isEmpty();

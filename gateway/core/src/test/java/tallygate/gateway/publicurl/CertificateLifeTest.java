@@ -10,6 +10,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import tallygate.callback.Sentence;
 import tallygate.gateway.alert.Alert;
 
 class CertificateLifeTest {
@@ -29,7 +30,7 @@ class CertificateLifeTest {
                 Optional.empty(),
                 passedAt,
                 0,
-                "",
+                Sentence.EMPTY,
                 Optional.of(life),
                 UrlStatus.Contradictions.NONE,
                 RecentChecks.NONE,

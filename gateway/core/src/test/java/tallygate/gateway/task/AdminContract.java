@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
+import tallygate.callback.Sentence;
 import tallygate.gateway.audit.Actor;
 import tallygate.gateway.audit.AuditRow;
 import tallygate.gateway.task.admin.ChangeResult;
@@ -25,7 +26,9 @@ interface AdminContract extends StoreContract {
     private TaskId failed(String eventId) {
         TaskId id = rig().ids().next();
         rig().insert(Samples.leased(id, eventId).task());
-        rig().work().apply(List.of(new TaskTransition.Fail(new Lease(id, 1), LastOutcome.REFUSED, "422")));
+        rig().work()
+                .apply(List.of(
+                        new TaskTransition.Fail(new Lease(id, 1), LastOutcome.REFUSED, Sentence.verbatim("422"))));
         return id;
     }
 
@@ -34,9 +37,11 @@ interface AdminContract extends StoreContract {
         TaskId id = rig().ids().next();
         rig().insert(Samples.leased(id, "evt_1").task());
         rig().work()
-                .apply(List.of(new TaskTransition.Retry(new Lease(id, 1), Duration.ZERO, LastOutcome.REFUSED, "no")));
+                .apply(List.of(new TaskTransition.Retry(
+                        new Lease(id, 1), Duration.ZERO, LastOutcome.REFUSED, Sentence.verbatim("no"))));
         Lease second = rig().claim(WorkStore.Scan.DUE, "orders").getFirst().lease();
-        rig().work().apply(List.of(new TaskTransition.Fail(second, LastOutcome.UNKNOWN, "no again")));
+        rig().work()
+                .apply(List.of(new TaskTransition.Fail(second, LastOutcome.UNKNOWN, Sentence.verbatim("no again"))));
 
         ChangeResult changed = rig().admin()
                 .change(new StateChange(id, TaskStatus.FAILED, TaskStatus.PENDING, ADA, "receiver was repaired"));
@@ -113,7 +118,7 @@ interface AdminContract extends StoreContract {
     default void operatorReleasesHeldTask() {
         TaskId id = rig().ids().next();
         rig().insert(Samples.due(id, "evt_1")
-                .withStart(new NewTask.Start.Held("old"))
+                .withStart(new NewTask.Start.Held(Sentence.verbatim("old")))
                 .task());
         assertThat(rig().admin().release(id, ADA, "provider confirmed")).isInstanceOf(ChangeResult.Made.class);
         assertThat(rig().claim(WorkStore.Scan.DUE, "orders")).hasSize(1);

@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
+import tallygate.callback.Sentence;
 import tallygate.gateway.task.work.TaskTransition;
 import tallygate.gateway.task.work.WorkStore;
 
@@ -102,8 +103,8 @@ interface ClaimContract extends StoreContract {
         TaskId id = rig().ids().next();
         rig().insert(Samples.leased(id, "evt_1").task());
         rig().work()
-                .apply(List.of(
-                        new TaskTransition.Retry(new Lease(id, 1), Duration.ofSeconds(64), LastOutcome.REFUSED, "no")));
+                .apply(List.of(new TaskTransition.Retry(
+                        new Lease(id, 1), Duration.ofSeconds(64), LastOutcome.REFUSED, Sentence.verbatim("no"))));
         rig().advance(Duration.ofSeconds(60));
         assertThat(rig().claim(WorkStore.Scan.DUE, "orders")).isEmpty();
         rig().advance(Duration.ofSeconds(4));

@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import tallygate.callback.Sentence;
 import tallygate.callback.handler.LateResults;
 import tallygate.gateway.audit.Actor;
 import tallygate.gateway.audit.AuditRow;
@@ -217,7 +218,7 @@ public final class InMemoryStore
     }
 
     @Override
-    public synchronized boolean pauseVersion(String route, String version, Actor actor, String why) {
+    public synchronized boolean pauseVersion(String route, String version, Actor actor, Sentence why) {
         return lanes.pauseVersion(route, version, actor, why);
     }
 

@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import tallygate.callback.Sentence;
 import tallygate.gateway.runtime.StoreException;
 import tallygate.gateway.task.intake.Insertion;
 import tallygate.gateway.task.work.TaskTransition;
@@ -49,13 +50,13 @@ interface IntakeContract extends StoreContract {
     default void aHeldTaskIsStoredAndNobodyCanClaimIt() {
         TaskId id = rig().ids().next();
         rig().insert(Samples.due(id, "evt_1")
-                .withStart(new NewTask.Start.Held("older than the dedup memory"))
+                .withStart(new NewTask.Start.Held(Sentence.verbatim("older than the dedup memory")))
                 .task());
 
         rig().advance(Duration.ofDays(1000));
         assertThat(rig().claim(WorkStore.Scan.DUE, "orders")).isEmpty();
         assertThat(rig().row(id).waitReason()).isEqualTo(WaitReason.HELD);
-        assertThat(rig().row(id).lastError()).isEqualTo("older than the dedup memory");
+        assertThat(rig().row(id).lastError().english()).isEqualTo("older than the dedup memory");
     }
 
     @Test
@@ -157,7 +158,7 @@ interface IntakeContract extends StoreContract {
                 .isEqualTo(new Insertion.Quarantined(bad.id(), "currency"));
         TaskRow row = rig().row(bad.id());
         assertThat(row.status()).isEqualTo(TaskStatus.FAILED);
-        assertThat(row.lastError()).isEqualTo("quarantined: currency");
+        assertThat(row.lastError().english()).isEqualTo("quarantined: currency");
         assertThat(row.eventId()).isEqualTo("evt_2");
         assertThat(rig().admin().content(bad.id()).orElseThrow().request().body())
                 .isEqualTo(bad.request().body());

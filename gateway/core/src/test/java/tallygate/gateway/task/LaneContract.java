@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import tallygate.callback.Sentence;
 import tallygate.gateway.audit.Actor;
 import tallygate.gateway.audit.AuditRow;
 import tallygate.gateway.task.work.LaneStore;
@@ -41,9 +42,9 @@ interface LaneContract extends StoreContract {
 
     @Test
     default void resumingLaneClearsVersionPauses() {
-        assertThat(rig().lanes().pauseVersion("orders", "2026-12-01", ANNA, "refuses everything"))
+        assertThat(rig().lanes().pauseVersion("orders", "2026-12-01", ANNA, Sentence.verbatim("refuses everything")))
                 .isTrue();
-        assertThat(rig().lanes().pauseVersion("orders", "2026-12-01", ANNA, "again"))
+        assertThat(rig().lanes().pauseVersion("orders", "2026-12-01", ANNA, Sentence.verbatim("again")))
                 .isFalse();
         assertThat(lane("orders").pause()).isEmpty();
         assertThat(lane("orders").versions()).containsOnlyKeys("2026-12-01");
@@ -55,7 +56,7 @@ interface LaneContract extends StoreContract {
         assertThat(lane("orders").pauseOf("2026-11-30")).isPresent();
         assertThat(rig().lanes().resume("orders", ANNA, "rolled back")).isTrue();
         assertThat(lane("orders").pauseOf("2026-12-01")).isEmpty();
-        assertThat(rig().lanes().pauseVersion("orders", "", ANNA, "has no name"))
+        assertThat(rig().lanes().pauseVersion("orders", "", ANNA, Sentence.verbatim("has no name")))
                 .isTrue();
         assertThat(rig().lanes().resume("orders", ANNA, "rolled back")).isTrue();
         assertThat(rig().lanes().resume("orders", ANNA, "rolled back")).isFalse();
@@ -79,7 +80,12 @@ interface LaneContract extends StoreContract {
         String url = "http://orders.internal/jobs/7";
         rig().work()
                 .apply(List.of(new TaskTransition.Park(
-                        new Lease(id, 1), Duration.ZERO, WaitReason.EARLY, "accepted", url, Optional.empty())));
+                        new Lease(id, 1),
+                        Duration.ZERO,
+                        WaitReason.EARLY,
+                        Sentence.verbatim("accepted"),
+                        url,
+                        Optional.empty())));
         LeasedTask asked = rig().claim(WorkStore.Scan.DUE, "orders").getFirst();
         assertThat(asked.statusUrl()).isEqualTo(url);
         rig().work().apply(List.of(new TaskTransition.Release(asked.lease())));
@@ -88,7 +94,8 @@ interface LaneContract extends StoreContract {
                 .as("a start that was none changes nothing")
                 .isEqualTo(url);
         rig().work()
-                .apply(List.of(new TaskTransition.Retry(asked.lease(), Duration.ZERO, LastOutcome.UNKNOWN, "gone")));
+                .apply(List.of(new TaskTransition.Retry(
+                        asked.lease(), Duration.ZERO, LastOutcome.UNKNOWN, Sentence.verbatim("gone"))));
         assertThat(rig().claim(WorkStore.Scan.DUE, "orders").getFirst().statusUrl())
                 .isEmpty();
     }

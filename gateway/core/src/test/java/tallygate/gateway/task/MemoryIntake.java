@@ -88,7 +88,7 @@ final class MemoryIntake {
             case NewTask.Start.Held held -> {
                 row.wait = WaitReason.HELD;
                 row.next = now.plus(NewTask.Start.Held.WAIT);
-                row.lastError = MemoryRow.cut(held.why());
+                row.lastError = MemoryRow.cut(held.why().english());
             }
         }
     }

@@ -6,6 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import tallygate.callback.Sentence;
 import tallygate.gateway.audit.Actor;
 import tallygate.gateway.task.work.LaneStore;
 
@@ -33,7 +34,7 @@ final class MemoryLanes {
         if (lane.pause().isPresent()) {
             return false;
         }
-        var pause = new LaneStore.Pause(clock.instant(), actor.name(), why);
+        var pause = new LaneStore.Pause(clock.instant(), actor.name(), Sentence.verbatim(why));
         put(
                 new LaneStore.LaneRow(lane.lane(), route, Optional.of(pause), lane.isOrdered(), lane.versions(), 0),
                 actor,
@@ -42,7 +43,7 @@ final class MemoryLanes {
         return true;
     }
 
-    boolean pauseVersion(String route, String version, Actor actor, String why) {
+    boolean pauseVersion(String route, String version, Actor actor, Sentence why) {
         LaneStore.LaneRow lane = of(route);
         if (lane.versions().containsKey(version)) {
             return false;

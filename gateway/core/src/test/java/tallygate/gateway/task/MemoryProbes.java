@@ -7,6 +7,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import tallygate.callback.Cause;
+import tallygate.callback.Sentence;
 import tallygate.gateway.task.work.ProbeStore;
 
 final class MemoryProbes implements ProbeStore {
@@ -63,7 +65,7 @@ final class MemoryProbes implements ProbeStore {
     }
 
     @Override
-    public synchronized void settle(TaskId task, Answer answer, String detail, boolean isReopened) {
+    public synchronized void settle(TaskId task, Answer answer, Sentence detail, boolean isReopened) {
         Entry entry = entries.get(task);
         if (entry != null && isReopened) {
             entry.reopened++;
@@ -76,7 +78,7 @@ final class MemoryProbes implements ProbeStore {
             return;
         }
         entry.answer = answer;
-        entry.detail = detail;
+        entry.detail = detail.english();
     }
 
     @Override

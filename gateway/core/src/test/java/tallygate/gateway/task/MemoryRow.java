@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 import tallygate.callback.PaymentEvent;
+import tallygate.callback.Sentence;
 
 /** One row of {@code async_task} in memory. Mutable: the store changes it under its lock. */
 final class MemoryRow {
@@ -62,7 +63,7 @@ final class MemoryRow {
                 epoch,
                 wait,
                 Suspicion.NONE,
-                lastError,
+                Sentence.verbatim(lastError),
                 createdAt,
                 updatedAt,
                 Optional.empty());

@@ -78,14 +78,22 @@ final class MemoryWork {
                 }
             }
             case TaskTransition.Fail fail -> {
-                end(row, TaskStatus.FAILED, fail.outcome(), MemoryRow.cut(fail.error()));
+                end(
+                        row,
+                        TaskStatus.FAILED,
+                        fail.outcome(),
+                        MemoryRow.cut(fail.error().english()));
                 if (fail.isProbed()) {
                     probes.note(row.id, ProbeStore.Cause.FAILED, Duration.ZERO);
                 }
             }
             case TaskTransition.Lost lost -> {
                 int crashes = row.crashes;
-                end(row, TaskStatus.FAILED, LastOutcome.UNKNOWN, MemoryRow.cut(lost.error()));
+                end(
+                        row,
+                        TaskStatus.FAILED,
+                        LastOutcome.UNKNOWN,
+                        MemoryRow.cut(lost.error().english()));
                 row.attempts--;
                 row.crashes = crashes;
             }
@@ -95,7 +103,7 @@ final class MemoryWork {
                 row.statusUrl = "";
                 row.crashes = 0;
                 row.lastOutcome = retry.outcome();
-                row.lastError = MemoryRow.cut(retry.error());
+                row.lastError = MemoryRow.cut(retry.error().english());
             }
             case TaskTransition.Park park -> {
                 boolean takesBack = !removed.contains(InMemoryStore.Guard.WAIT_TAKES_START_BACK);
@@ -107,7 +115,7 @@ final class MemoryWork {
                 row.statusUrl = park.reason().isBeforeStart() ? row.statusUrl : park.statusUrl();
                 row.crashes = park.reason().isBeforeStart() ? row.crashes : 0;
                 if (reason != WaitReason.BREAKER || row.lastOutcome == LastOutcome.NONE) {
-                    row.lastError = MemoryRow.cut(park.error());
+                    row.lastError = MemoryRow.cut(park.error().english());
                 }
             }
             case TaskTransition.Release _ -> toPending(tasks, row, now, WaitReason.NONE, 1);

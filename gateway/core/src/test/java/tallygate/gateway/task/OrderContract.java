@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import tallygate.callback.Sentence;
 import tallygate.gateway.audit.Actor;
 import tallygate.gateway.task.admin.StateChange;
 import tallygate.gateway.task.work.Ordering;
@@ -42,7 +43,8 @@ interface OrderContract extends StoreContract {
 
         Lease held = new Lease(payment, 1);
         rig().work()
-                .apply(List.of(new TaskTransition.Retry(held, Duration.ofHours(1), LastOutcome.UNKNOWN, "timeout")));
+                .apply(List.of(new TaskTransition.Retry(
+                        held, Duration.ofHours(1), LastOutcome.UNKNOWN, Sentence.verbatim("timeout"))));
         rig().work().wakeNext("orders", "order-1");
         rig().advance(Duration.ofSeconds(31));
         assertThat(claimInOrder(STRICT)).as("the payment is to be tried again").isEmpty();
@@ -61,7 +63,7 @@ interface OrderContract extends StoreContract {
         TaskId refund = store("refund", "order-1");
         rig().advance(STRICT.settle());
         Lease held = claimInOrder(STRICT).getFirst().lease();
-        rig().work().apply(List.of(new TaskTransition.Fail(held, LastOutcome.REFUSED, "422")));
+        rig().work().apply(List.of(new TaskTransition.Fail(held, LastOutcome.REFUSED, Sentence.verbatim("422"))));
         rig().advance(Duration.ofMinutes(11));
         assertThat(claimInOrder(STRICT)).isEmpty();
         rig().advance(Duration.ofMinutes(11));
@@ -104,7 +106,7 @@ interface OrderContract extends StoreContract {
         TaskId payment = rig().ids().next();
         rig().insert(Samples.due(payment, "payment")
                 .withOrder("order-1")
-                .withStart(new NewTask.Start.Held("test"))
+                .withStart(new NewTask.Start.Held(Sentence.verbatim("test")))
                 .task());
         rig().advance(Duration.ofMillis(20));
         store("refund", "order-1");

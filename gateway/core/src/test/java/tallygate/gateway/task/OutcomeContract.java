@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import tallygate.callback.Sentence;
 import tallygate.gateway.task.work.TaskTransition;
 import tallygate.gateway.task.work.WorkStore;
 
@@ -34,14 +35,14 @@ interface OutcomeContract extends StoreContract {
     default void aRetryCountsAndIsDueAfterItsDelay() {
         Lease lease = leased("evt_1");
         rig().work()
-                .apply(List.of(
-                        new TaskTransition.Retry(lease, Duration.ofMillis(1234), LastOutcome.UNKNOWN, "timeout")));
+                .apply(List.of(new TaskTransition.Retry(
+                        lease, Duration.ofMillis(1234), LastOutcome.UNKNOWN, Sentence.verbatim("timeout"))));
         TaskRow row = rig().row(lease.id());
         assertThat(row.status()).isEqualTo(TaskStatus.PENDING);
         assertThat(row.retryCount()).isEqualTo(1);
         assertThat(row.attempts()).isEqualTo(1);
         assertThat(row.lastOutcome()).isEqualTo(LastOutcome.UNKNOWN);
-        assertThat(row.lastError()).isEqualTo("timeout");
+        assertThat(row.lastError().english()).isEqualTo("timeout");
         assertThat(Duration.between(row.updatedAt(), row.nextRetryTime())).isEqualTo(Duration.ofMillis(1234));
     }
 
@@ -49,21 +50,21 @@ interface OutcomeContract extends StoreContract {
     default void aParkDoesNotCountAsAFailure() {
         Lease lease = leased("evt_1");
         rig().work()
-                .apply(List.of(
-                        new TaskTransition.Park(lease, Duration.ofSeconds(9), WaitReason.EARLY, "no order yet")));
+                .apply(List.of(new TaskTransition.Park(
+                        lease, Duration.ofSeconds(9), WaitReason.EARLY, Sentence.verbatim("no order yet"))));
         TaskRow row = rig().row(lease.id());
         assertThat(row.status()).isEqualTo(TaskStatus.PENDING);
         assertThat(row.retryCount()).isZero();
         assertThat(row.attempts()).isEqualTo(1);
         assertThat(row.waitReason()).isEqualTo(WaitReason.EARLY);
-        assertThat(row.lastError()).isEqualTo("no order yet");
+        assertThat(row.lastError().english()).isEqualTo("no order yet");
     }
 
     @Test
     default void parkingBeforeCallUndoesAttempt() {
         for (WaitReason reason : List.of(WaitReason.ORDER, WaitReason.LANE, WaitReason.BREAKER)) {
             Lease lease = leased("evt_" + reason);
-            rig().work().apply(List.of(new TaskTransition.Park(lease, Duration.ofSeconds(9), reason, "")));
+            rig().work().apply(List.of(new TaskTransition.Park(lease, Duration.ofSeconds(9), reason, Sentence.EMPTY)));
             assertThat(rig().row(lease.id()).attempts()).as(reason.toString()).isZero();
             assertThat(rig().row(lease.id()).waitReason()).isEqualTo(reason);
         }
@@ -72,7 +73,9 @@ interface OutcomeContract extends StoreContract {
     @Test
     default void theWaitReasonIsGoneWhenTheTaskIsClaimedAgain() {
         Lease lease = leased("evt_1");
-        rig().work().apply(List.of(new TaskTransition.Park(lease, Duration.ofSeconds(9), WaitReason.EARLY, "")));
+        rig().work()
+                .apply(List.of(
+                        new TaskTransition.Park(lease, Duration.ofSeconds(9), WaitReason.EARLY, Sentence.EMPTY)));
         rig().advance(Duration.ofSeconds(9));
         rig().claim(WorkStore.Scan.DUE, "orders");
         assertThat(rig().row(lease.id()).waitReason()).isEqualTo(WaitReason.NONE);
@@ -81,11 +84,13 @@ interface OutcomeContract extends StoreContract {
     @Test
     default void failedTaskIsNotClaimedAgain() {
         Lease lease = leased("evt_1");
-        rig().work().apply(List.of(new TaskTransition.Fail(lease, LastOutcome.REFUSED, "422 no such account")));
+        rig().work()
+                .apply(List.of(
+                        new TaskTransition.Fail(lease, LastOutcome.REFUSED, Sentence.verbatim("422 no such account"))));
         TaskRow row = rig().row(lease.id());
         assertThat(row.status()).isEqualTo(TaskStatus.FAILED);
         assertThat(row.lastOutcome()).isEqualTo(LastOutcome.REFUSED);
-        assertThat(row.lastError()).isEqualTo("422 no such account");
+        assertThat(row.lastError().english()).isEqualTo("422 no such account");
         rig().advance(Duration.ofDays(30));
         assertThat(rig().claim(WorkStore.Scan.DUE, "orders")).isEmpty();
         assertThat(rig().claim(WorkStore.Scan.EXPIRED, "orders")).isEmpty();
@@ -110,11 +115,13 @@ interface OutcomeContract extends StoreContract {
         assertThat(rig().row(lease.id()).crashes()).isEqualTo(1);
 
         Lease third = rig().claim(WorkStore.Scan.DUE, "orders").getFirst().lease();
-        rig().work().apply(List.of(new TaskTransition.Park(third, Duration.ZERO, WaitReason.BREAKER, "")));
+        rig().work().apply(List.of(new TaskTransition.Park(third, Duration.ZERO, WaitReason.BREAKER, Sentence.EMPTY)));
         assertThat(rig().row(lease.id()).crashes()).isEqualTo(1);
 
         Lease fourth = rig().claim(WorkStore.Scan.DUE, "orders").getFirst().lease();
-        rig().work().apply(List.of(new TaskTransition.Retry(fourth, Duration.ZERO, LastOutcome.REFUSED, "no")));
+        rig().work()
+                .apply(List.of(
+                        new TaskTransition.Retry(fourth, Duration.ZERO, LastOutcome.REFUSED, Sentence.verbatim("no"))));
         assertThat(rig().row(lease.id()).crashes()).isZero();
     }
 
@@ -124,7 +131,7 @@ interface OutcomeContract extends StoreContract {
         Lease lease = leased("evt_1");
         rig().advance(StoreRig.LEASE);
         Lease second = rig().claim(WorkStore.Scan.EXPIRED, "orders").getFirst().lease();
-        rig().work().apply(List.of(new TaskTransition.Lost(second, "worker-lost")));
+        rig().work().apply(List.of(new TaskTransition.Lost(second, Sentence.verbatim("worker-lost"))));
         TaskRow row = rig().row(lease.id());
         assertThat(row.status()).isEqualTo(TaskStatus.FAILED);
         assertThat(row.attempts()).isEqualTo(1);
@@ -140,10 +147,10 @@ interface OutcomeContract extends StoreContract {
         TaskRow before = rig().row(old.id());
         for (TaskTransition late : List.of(
                 new TaskTransition.Done(old),
-                new TaskTransition.Retry(old, Duration.ZERO, LastOutcome.UNKNOWN, "late"),
-                new TaskTransition.Park(old, Duration.ZERO, WaitReason.EARLY, "late"),
-                new TaskTransition.Fail(old, LastOutcome.REFUSED, "late"),
-                new TaskTransition.Lost(old, "late"),
+                new TaskTransition.Retry(old, Duration.ZERO, LastOutcome.UNKNOWN, Sentence.verbatim("late")),
+                new TaskTransition.Park(old, Duration.ZERO, WaitReason.EARLY, Sentence.verbatim("late")),
+                new TaskTransition.Fail(old, LastOutcome.REFUSED, Sentence.verbatim("late")),
+                new TaskTransition.Lost(old, Sentence.verbatim("late")),
                 new TaskTransition.Release(old))) {
             assertThat(rig().work().apply(List.of(late))).as(late.toString()).containsExactly(old);
             assertThat(rig().row(old.id())).isEqualTo(before);
@@ -153,7 +160,8 @@ interface OutcomeContract extends StoreContract {
     @Test
     default void repeatedTransitionIsIdempotent() {
         Lease lease = leased("evt_1");
-        TaskTransition retry = new TaskTransition.Retry(lease, Duration.ofSeconds(4), LastOutcome.REFUSED, "no");
+        TaskTransition retry =
+                new TaskTransition.Retry(lease, Duration.ofSeconds(4), LastOutcome.REFUSED, Sentence.verbatim("no"));
         for (int i = 0; i < 3; i++) {
             assertThat(rig().work().apply(List.of(retry))).isEmpty();
         }
@@ -170,7 +178,8 @@ interface OutcomeContract extends StoreContract {
     default void anotherOutcomeOfAnEndedLeaseIsLost() {
         Lease lease = leased("evt_1");
         rig().work().apply(List.of(new TaskTransition.Done(lease)));
-        assertThat(rig().work().apply(List.of(new TaskTransition.Fail(lease, LastOutcome.REFUSED, "late"))))
+        assertThat(rig().work()
+                        .apply(List.of(new TaskTransition.Fail(lease, LastOutcome.REFUSED, Sentence.verbatim("late")))))
                 .containsExactly(lease);
         assertThat(rig().row(lease.id()).status()).isEqualTo(TaskStatus.SUCCESS);
     }
@@ -190,7 +199,10 @@ interface OutcomeContract extends StoreContract {
                     i % 2 == 0
                             ? new TaskTransition.Done(leases.get(i))
                             : new TaskTransition.Retry(
-                                    leases.get(i), Duration.ofSeconds(i), LastOutcome.REFUSED, "e" + i));
+                                    leases.get(i),
+                                    Duration.ofSeconds(i),
+                                    LastOutcome.REFUSED,
+                                    Sentence.verbatim("e" + i)));
         }
         moves.add(new TaskTransition.Done(new Lease(rig().ids().next(), 1)));
         assertThat(rig().work().apply(moves))
@@ -199,7 +211,7 @@ interface OutcomeContract extends StoreContract {
         for (int i = 1; i < 100; i += 2) {
             if (i != 13 && i != 57) {
                 TaskRow row = rig().row(leases.get(i).id());
-                assertThat(row.lastError()).isEqualTo("e" + i);
+                assertThat(row.lastError().english()).isEqualTo("e" + i);
                 assertThat(Duration.between(row.updatedAt(), row.nextRetryTime()))
                         .isEqualTo(Duration.ofSeconds(i));
             }
@@ -209,8 +221,10 @@ interface OutcomeContract extends StoreContract {
     @Test
     default void aLongErrorIsCutAtWholeCharacters() {
         Lease lease = leased("evt_1");
-        rig().work().apply(List.of(new TaskTransition.Fail(lease, LastOutcome.REFUSED, "🔥".repeat(600))));
-        assertThat(rig().row(lease.id()).lastError()).isEqualTo("🔥".repeat(512));
+        rig().work()
+                .apply(List.of(
+                        new TaskTransition.Fail(lease, LastOutcome.REFUSED, Sentence.verbatim("🔥".repeat(600)))));
+        assertThat(rig().row(lease.id()).lastError().english()).isEqualTo("🔥".repeat(512));
     }
 
     @Test

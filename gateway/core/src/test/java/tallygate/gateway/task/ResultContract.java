@@ -8,6 +8,7 @@ import java.util.OptionalInt;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import tallygate.callback.Outcome;
+import tallygate.callback.Sentence;
 import tallygate.callback.handler.LateResults;
 import tallygate.gateway.audit.Actor;
 import tallygate.gateway.task.admin.ChangeResult;
@@ -27,8 +28,8 @@ interface ResultContract extends StoreContract {
     default void takesOverPendingTaskWithoutCountingAttempt() {
         Lease lease = leased("evt_1");
         rig().work()
-                .apply(List.of(
-                        new TaskTransition.Retry(lease, Duration.ofHours(1), LastOutcome.UNKNOWN, "no result yet")));
+                .apply(List.of(new TaskTransition.Retry(
+                        lease, Duration.ofHours(1), LastOutcome.UNKNOWN, Sentence.verbatim("no result yet"))));
         LeasedTask taken = takenOver(lease);
         assertThat(taken.lease()).isEqualTo(new Lease(lease.id(), 2));
         assertThat(taken.retryCount()).isEqualTo(1);
@@ -44,7 +45,8 @@ interface ResultContract extends StoreContract {
     default void takeoverFencesRunningAttempt() {
         Lease lease = leased("evt_1");
         LeasedTask taken = takenOver(lease);
-        assertThat(rig().work().apply(List.of(new TaskTransition.Fail(lease, LastOutcome.REFUSED, "late"))))
+        assertThat(rig().work()
+                        .apply(List.of(new TaskTransition.Fail(lease, LastOutcome.REFUSED, Sentence.verbatim("late")))))
                 .containsExactly(lease);
         assertThat(rig().work().apply(List.of(new TaskTransition.Done(taken.lease()))))
                 .isEmpty();
@@ -116,7 +118,8 @@ interface ResultContract extends StoreContract {
     @Test
     default void onlySuccessAppliesToFailedTask() {
         Lease lease = leased("evt_1");
-        rig().work().apply(List.of(new TaskTransition.Fail(lease, LastOutcome.UNKNOWN, "no result")));
+        rig().work()
+                .apply(List.of(new TaskTransition.Fail(lease, LastOutcome.UNKNOWN, Sentence.verbatim("no result"))));
 
         assertThat(answered(lease, 1, false)).isInstanceOf(WorkStore.TakeOverResult.Ended.class);
         assertThat(answered(lease, 1, true)).isInstanceOf(WorkStore.TakeOverResult.Leased.class);
@@ -125,7 +128,8 @@ interface ResultContract extends StoreContract {
     @Test
     default void firstSuccessAppliesAfterOperatorsRetry() {
         Lease lease = leased("evt_1");
-        rig().work().apply(List.of(new TaskTransition.Fail(lease, LastOutcome.UNKNOWN, "no result")));
+        rig().work()
+                .apply(List.of(new TaskTransition.Fail(lease, LastOutcome.UNKNOWN, Sentence.verbatim("no result"))));
         rig().admin()
                 .change(new StateChange(
                         lease.id(), TaskStatus.FAILED, TaskStatus.PENDING, new Actor("ops", "cli"), "again"));
@@ -136,7 +140,7 @@ interface ResultContract extends StoreContract {
     }
 
     private WorkStore.TakeOverResult answered(Lease lease, int epoch, boolean isDone) {
-        Outcome outcome = isDone ? new Outcome.Done("") : new Outcome.Unknown("not ready");
+        Outcome outcome = isDone ? new Outcome.Done("") : new Outcome.Unknown(Sentence.verbatim("not ready"));
         return takeOver(new LateResults.Result(lease.id().value(), OptionalInt.of(epoch), outcome), Set.of("orders"));
     }
 

@@ -47,7 +47,8 @@ public final class RowInvariants implements AfterEachCallback {
         assertThat(row.waitReason() == WaitReason.NONE || row.status() == TaskStatus.PENDING)
                 .as("%s: only what is pending waits", row)
                 .isTrue();
-        assertThat(row.status() != TaskStatus.FAILED || !row.lastError().isEmpty())
+        assertThat(row.status() != TaskStatus.FAILED
+                        || !row.lastError().english().isEmpty())
                 .as("%s: what failed says why", row)
                 .isTrue();
         assertThat(row.updatedAt()).as("%s", row).isAfterOrEqualTo(row.createdAt());
@@ -71,7 +72,7 @@ public final class RowInvariants implements AfterEachCallback {
                 assertThat(first.effectOf())
                         .as("%s carries the effect out itself", first)
                         .isEmpty();
-            } else if (!row.effectKey().isEmpty() && !row.lastError().startsWith("quarantined")) {
+            } else if (!row.effectKey().isEmpty() && !row.lastError().english().startsWith("quarantined")) {
                 assertThat(effects.add(row.effectKey()))
                         .as("%s: one row an effect", row)
                         .isTrue();

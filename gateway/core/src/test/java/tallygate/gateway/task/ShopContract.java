@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
+import tallygate.callback.Sentence;
 import tallygate.gateway.audit.Actor;
 import tallygate.gateway.task.admin.StateChange;
 import tallygate.gateway.task.intake.SubmittedTask;
@@ -73,8 +74,10 @@ interface ShopContract extends StoreContract {
         Duration hour = Duration.ofHours(1);
         rig().work()
                 .apply(List.of(
-                        new TaskTransition.Park(new Lease(waiting, 1), hour, WaitReason.EARLY, "no such order"),
-                        new TaskTransition.Park(new Lease(other, 1), hour, WaitReason.EARLY, "no such order")));
+                        new TaskTransition.Park(
+                                new Lease(waiting, 1), hour, WaitReason.EARLY, Sentence.verbatim("no such order")),
+                        new TaskTransition.Park(
+                                new Lease(other, 1), hour, WaitReason.EARLY, Sentence.verbatim("no such order"))));
 
         assertThat(rig().arrivals().arrived("order-1", Optional.of("elsewhere")))
                 .isZero();
@@ -82,14 +85,15 @@ interface ShopContract extends StoreContract {
         assertThat(rig().arrivals().arrived("order-1", Optional.of("orders"))).isEqualTo(2);
 
         rig().work()
-                .apply(List.of(
-                        new TaskTransition.Park(new Lease(running, 1), hour, WaitReason.EARLY, "no such order")));
+                .apply(List.of(new TaskTransition.Park(
+                        new Lease(running, 1), hour, WaitReason.EARLY, Sentence.verbatim("no such order"))));
         assertThat(rig().claim(WorkStore.Scan.DUE, "orders"))
                 .extracting(LeasedTask::lease)
                 .containsExactlyInAnyOrder(new Lease(waiting, 2), new Lease(running, 2));
         assertThat(rig().row(waiting).retryCount()).isZero();
         rig().work()
-                .apply(List.of(new TaskTransition.Park(new Lease(running, 2), hour, WaitReason.EARLY, "still not")));
+                .apply(List.of(new TaskTransition.Park(
+                        new Lease(running, 2), hour, WaitReason.EARLY, Sentence.verbatim("still not"))));
         assertThat(rig().row(running).waitReason())
                 .as("the word was used up by the try it led to")
                 .isEqualTo(WaitReason.EARLY);
@@ -107,7 +111,7 @@ interface ShopContract extends StoreContract {
                 .isEmpty();
         assertThat(rig().probes().find(id))
                 .contains(new ProbeStore.Known(ProbeStore.Cause.DONE, ProbeStore.Answer.OPEN, 1, ""));
-        rig().probes().settle(id, ProbeStore.Answer.APPLIED, "", false);
+        rig().probes().settle(id, ProbeStore.Answer.APPLIED, Sentence.EMPTY, false);
         assertThat(rig().probes().find(id)).isEmpty();
     }
 
@@ -117,17 +121,17 @@ interface ShopContract extends StoreContract {
         rig().insert(Samples.leased(id, "evt_1").task());
         rig().work()
                 .apply(List.of(new TaskTransition.Fail(
-                        new Lease(id, 1), LastOutcome.UNKNOWN, "timeout", true, Optional.empty())));
+                        new Lease(id, 1), LastOutcome.UNKNOWN, Sentence.verbatim("timeout"), true, Optional.empty())));
         assertThat(rig().probes().claim("orders", 10, Duration.ofHours(1))).hasSize(1);
         rig().admin()
                 .change(new StateChange(
                         id, TaskStatus.FAILED, TaskStatus.PENDING, new Actor("probe", "gateway"), "again"));
         Lease second = rig().claim(WorkStore.Scan.DUE, "orders").getFirst().lease();
         rig().work()
-                .apply(List.of(
-                        new TaskTransition.Fail(second, LastOutcome.UNKNOWN, "timeout", true, Optional.empty())));
+                .apply(List.of(new TaskTransition.Fail(
+                        second, LastOutcome.UNKNOWN, Sentence.verbatim("timeout"), true, Optional.empty())));
 
-        rig().probes().settle(id, ProbeStore.Answer.NOT_APPLIED, "reopened", true);
+        rig().probes().settle(id, ProbeStore.Answer.NOT_APPLIED, Sentence.verbatim("reopened"), true);
 
         assertThat(rig().probes().claim("orders", 10, Duration.ofHours(1)))
                 .extracting(ProbeStore.Probe::reopened)
@@ -140,14 +144,14 @@ interface ShopContract extends StoreContract {
         rig().insert(Samples.leased(id, "evt_1").task());
         rig().work()
                 .apply(List.of(new TaskTransition.Fail(
-                        new Lease(id, 1), LastOutcome.UNKNOWN, "timeout", true, Optional.empty())));
+                        new Lease(id, 1), LastOutcome.UNKNOWN, Sentence.verbatim("timeout"), true, Optional.empty())));
         ProbeStore.Probe probe =
                 rig().probes().claim("orders", 10, Duration.ofHours(1)).getFirst();
         assertThat(probe.task().id()).isEqualTo(id);
         assertThat(probe.cause()).isEqualTo(ProbeStore.Cause.FAILED);
         assertThat(probe.asked()).isZero();
-        rig().probes().settle(id, ProbeStore.Answer.APPLIED, "", false);
-        rig().probes().settle(id, ProbeStore.Answer.NOT_APPLIED, "too late", false);
+        rig().probes().settle(id, ProbeStore.Answer.APPLIED, Sentence.EMPTY, false);
+        rig().probes().settle(id, ProbeStore.Answer.NOT_APPLIED, Sentence.verbatim("too late"), false);
         assertThat(rig().probes().find(id))
                 .contains(new ProbeStore.Known(ProbeStore.Cause.FAILED, ProbeStore.Answer.APPLIED, 1, ""));
     }

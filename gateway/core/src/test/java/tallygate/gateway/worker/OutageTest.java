@@ -12,7 +12,9 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import tallygate.callback.Cause;
 import tallygate.callback.Outcome;
+import tallygate.callback.Sentence;
 import tallygate.config.Backoff;
 import tallygate.config.BreakerConfig;
 import tallygate.config.value.Jitter;
@@ -42,7 +44,7 @@ class OutageTest {
     private StubHandler receiver(AtomicInteger calls) {
         return new StubHandler(_ -> {
             calls.incrementAndGet();
-            return isDown.get() ? new Outcome.Unknown("connection reset") : new Outcome.Done("ok");
+            return isDown.get() ? new Outcome.Unknown(Sentence.verbatim("connection reset")) : new Outcome.Done("ok");
         });
     }
 
@@ -85,7 +87,7 @@ class OutageTest {
         var handler = new StubHandler(_ -> {
             calls.incrementAndGet();
             if (isDown.get()) {
-                return new Outcome.Unknown("connection reset");
+                return new Outcome.Unknown(Sentence.verbatim("connection reset"));
             }
             back.compareAndSet(0, rig.clock.getAsLong());
             bySlot.merge((rig.clock.getAsLong() - back.get()) / 1_000_000_000L, 1, Integer::sum);
@@ -108,7 +110,8 @@ class OutageTest {
 
     @Test
     void pausesOnlyThePermanentlyFailingHandler() {
-        var bad = new StubHandler(_ -> new Outcome.Permanent("HTTP 422 (empty)"));
+        var bad = new StubHandler(_ -> new Outcome.Permanent(
+                Sentence.of("outcome.empty-response", 422, "").causedBy(Cause.http(422))));
         var good = StubHandler.done();
         RouteRules rules =
                 new RouteRules(5, 2, Duration.ofMillis(200), 20, Optional.empty(), Optional.empty(), Optional.empty());

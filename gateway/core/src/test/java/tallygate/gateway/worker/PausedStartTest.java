@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
+import tallygate.callback.Sentence;
 import tallygate.gateway.audit.Actor;
 import tallygate.gateway.runtime.StoreException;
 import tallygate.gateway.task.TaskStatus;
@@ -44,7 +45,7 @@ class PausedStartTest {
         }
 
         @Override
-        public boolean pauseVersion(String route, String version, Actor actor, String why) {
+        public boolean pauseVersion(String route, String version, Actor actor, Sentence why) {
             return store.pauseVersion(route, version, actor, why);
         }
 

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import tallygate.callback.Outcome;
+import tallygate.callback.Sentence;
 import tallygate.gateway.runtime.StoreException;
 import tallygate.gateway.task.InMemoryStore;
 import tallygate.gateway.task.LeasedTask;
@@ -64,7 +65,7 @@ class WorkerFailureTest {
         assertThat(rig.store.rows())
                 .filteredOn(row -> row.retryCount() == 1)
                 .hasSize(2)
-                .allSatisfy(row -> assertThat(row.lastError()).isEqualTo("the node stopped during the call"));
+                .allSatisfy(row -> assertThat(row.lastError().english()).isEqualTo("the node stopped during the call"));
         rig.runUntil(() -> handler.runningNow() == 0);
         var other = StubHandler.done();
         startWith(other, WorkConfig.LEASE_DEFAULT);
@@ -124,8 +125,9 @@ class WorkerFailureTest {
 
     @Test
     void writesAllOutcomesDespiteStoreFailures() {
-        var handler = new StubHandler(
-                call -> call.attempt() == 1 ? new Outcome.Retry("HTTP 503", Optional.empty()) : new Outcome.Done("ok"));
+        var handler = new StubHandler(call -> call.attempt() == 1
+                ? new Outcome.Retry(Sentence.verbatim("HTTP 503"), Optional.empty())
+                : new Outcome.Done("ok"));
         for (StoreException.Kind kind :
                 List.of(StoreException.Kind.TRANSIENT, StoreException.Kind.UNAVAILABLE, StoreException.Kind.UNKNOWN)) {
             for (InMemoryStore.Call call : List.of(InMemoryStore.Call.APPLY, InMemoryStore.Call.CLAIM)) {
@@ -158,9 +160,12 @@ class WorkerFailureTest {
     void countersAgreeWithTheTable() {
         var handler = new StubHandler(call -> switch (Math.toIntExact(call.taskId() % 4)) {
             case 0 -> new Outcome.Done("ok");
-            case 1 -> call.attempt() < 3 ? new Outcome.Unknown("timeout") : new Outcome.Done("ok");
-            case 2 -> call.attempt() < 2 ? new Outcome.Park("early", Duration.ofMillis(5)) : new Outcome.Done("ok");
-            default -> new Outcome.Permanent("HTTP 422");
+            case 1 -> call.attempt() < 3 ? new Outcome.Unknown(Sentence.verbatim("timeout")) : new Outcome.Done("ok");
+            case 2 ->
+                call.attempt() < 2
+                        ? new Outcome.Park(Sentence.verbatim("early"), Duration.ofMillis(5))
+                        : new Outcome.Done("ok");
+            default -> new Outcome.Permanent(Sentence.verbatim("HTTP 422"));
         });
         rig.insertDue("orders", 1, 200);
         startWith(handler, WorkConfig.LEASE_DEFAULT);

@@ -9,6 +9,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import tallygate.callback.Outcome;
+import tallygate.callback.Sentence;
 import tallygate.gateway.task.LastOutcome;
 import tallygate.gateway.task.LeasedTask;
 import tallygate.gateway.task.NewTask;
@@ -65,8 +66,9 @@ class WorkerTest {
 
     @Test
     void retriesWithSameIdempotencyKey() {
-        var handler = new StubHandler(
-                call -> call.attempt() < 3 ? new Outcome.Retry("HTTP 503", Optional.empty()) : new Outcome.Done("ok"));
+        var handler = new StubHandler(call -> call.attempt() < 3
+                ? new Outcome.Retry(Sentence.verbatim("HTTP 503"), Optional.empty())
+                : new Outcome.Done("ok"));
         rig.insertDue("orders", 1, 1);
         rig.start(WorkerRig.route("orders", handler));
         rig.runUntil(TaskStatus.SUCCESS, 1);
@@ -79,14 +81,14 @@ class WorkerTest {
 
     @Test
     void theEighthFailureIsTheLast() {
-        var handler = new StubHandler(_ -> new Outcome.Unknown("no answer"));
+        var handler = new StubHandler(_ -> new Outcome.Unknown(Sentence.verbatim("no answer")));
         rig.insertDue("orders", 1, 1);
         rig.start(WorkerRig.route("orders", handler));
         rig.runUntil(TaskStatus.FAILED, 1);
         assertThat(handler.calls()).hasSize(8);
         assertThat(rig.row(1).retryCount()).isEqualTo(7);
         assertThat(rig.row(1).lastOutcome()).isEqualTo(LastOutcome.UNKNOWN);
-        assertThat(rig.row(1).lastError()).isEqualTo("retries exhausted (8): no answer");
+        assertThat(rig.row(1).lastError().english()).isEqualTo("retries exhausted (8): no answer");
         assertThat(rig.counted("orders", "failed")).isEqualTo(1);
     }
 
@@ -104,7 +106,7 @@ class WorkerTest {
         rig.start(WorkerRig.route("orders", handler));
         rig.runUntil(TaskStatus.SUCCESS, 37);
         rig.runUntil(TaskStatus.FAILED, 3);
-        assertThat(rig.row(2).lastError())
+        assertThat(rig.row(2).lastError().english())
                 .contains("java.lang.OutOfMemoryError")
                 .doesNotContain("pretended");
     }

@@ -163,7 +163,11 @@ public final class AdminRig implements StoredRows, AutoCloseable {
 
     public TaskId failed(String eventId, String error) {
         TaskId id = task(eventId);
-        change("UPDATE async_task SET status = 3, retry_count = 7, last_error = ? WHERE id = ?", error, id.value());
+        change(
+                "UPDATE async_task SET status = 3, retry_count = 7, last_error_sentence = NULL, last_error = ? WHERE"
+                        + " id = ?",
+                error,
+                id.value());
         return id;
     }
 

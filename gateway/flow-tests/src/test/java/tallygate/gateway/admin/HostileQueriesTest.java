@@ -112,7 +112,8 @@ class HostileQueriesTest {
     void hostileTextOfAQueryOrARowIsShownAsText() {
         for (String text : XSS) {
             rig.change(
-                    "UPDATE async_task SET last_error = ?, event_type = ?, biz_id = ? WHERE status = 3",
+                    "UPDATE async_task SET last_error_sentence = NULL, last_error = ?, event_type = ?, biz_id = ?"
+                            + " WHERE status = 3",
                     text,
                     text,
                     text);

@@ -16,6 +16,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import tallygate.callback.FailedCall;
+import tallygate.callback.Sentence;
 import tallygate.gateway.admin.api.TaskView;
 import tallygate.gateway.audit.Actor;
 import tallygate.gateway.http.codec.HttpReply;
@@ -247,7 +248,8 @@ class OperationsTest {
         TaskId id = task(event, "status = 1, lease_epoch = 1");
         var call = new FailedCall("http://shop.example/pay", 400, 12, "canary&cvv=987&card=41111111111111", true);
         assertThat(stores.work()
-                        .apply(List.of(new TaskTransition.Fail(new Lease(id, 1), LastOutcome.REFUSED, "HTTP 400")
+                        .apply(List.of(new TaskTransition.Fail(
+                                        new Lease(id, 1), LastOutcome.REFUSED, Sentence.verbatim("HTTP 400"))
                                 .withCall(call))))
                 .isEmpty();
         return id;

@@ -12,6 +12,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
+import tallygate.callback.Sentence;
 import tallygate.gateway.admin.web.AdminRoute;
 import tallygate.gateway.http.codec.HttpReply;
 import tallygate.gateway.identity.Role;
@@ -62,8 +63,8 @@ class PrivacyCanaryTest {
         WorkStore work = rig.stores().work();
         LeasedTask leased = work.claim(WorkStore.Scan.DUE, Set.of("orders"), 1, 7, Duration.ofSeconds(30), true)
                 .getFirst();
-        work.apply(List.of(
-                new TaskTransition.Fail(leased.lease(), LastOutcome.REFUSED, "422: card " + SPACED + " is refused")));
+        work.apply(List.of(new TaskTransition.Fail(
+                leased.lease(), LastOutcome.REFUSED, Sentence.verbatim("422: card " + SPACED + " is refused"))));
         assertThat(rig.column("SELECT last_error FROM async_task WHERE id = ?", task.value()))
                 .containsExactly("422: card 411111••••••1111 is refused");
         assertThat(rig.column("SELECT error FROM task_attempt WHERE task_id = ?", task.value()))

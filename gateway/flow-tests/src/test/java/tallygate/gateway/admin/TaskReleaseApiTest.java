@@ -54,7 +54,9 @@ class TaskReleaseApiTest {
     void oneApprovalReleasesTasksOfARevokedKey() {
         List<String> tasks = List.of(held("evt-1"), held("evt-2"), held("evt-3"));
         TaskId byOne = rig.task("evt-4");
-        rig.change("UPDATE async_task SET wait_reason = 5, last_error = 'held' WHERE id = ?", byOne.value());
+        rig.change(
+                "UPDATE async_task SET wait_reason = 5, last_error_sentence = NULL, last_error = 'held' WHERE id = ?",
+                byOne.value());
         String ended = rig.task("evt-5").toString();
         rig.change("UPDATE async_task SET status = 2 WHERE id = ?", Long.parseLong(ended));
         HttpReply asked = release(
@@ -118,8 +120,8 @@ class TaskReleaseApiTest {
     private String held(String event) {
         TaskId task = rig.task(event);
         rig.change(
-                "UPDATE async_task SET wait_reason = 5, last_error = 'on hold: key secret-1 is revoked; confirm at the"
-                        + " provider, then release' WHERE id = ?",
+                "UPDATE async_task SET wait_reason = 5, last_error_sentence = NULL, last_error = 'on hold: key"
+                        + " secret-1 is revoked; confirm at the provider, then release' WHERE id = ?",
                 task.value());
         rig.change(
                 "INSERT INTO key_revocation (endpoint, key_id, from_at, last_id, asked_by) SELECT endpoint, 'secret-1',"

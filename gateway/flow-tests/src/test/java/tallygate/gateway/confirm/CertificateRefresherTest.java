@@ -26,6 +26,7 @@ import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tallygate.callback.Sentence;
 import tallygate.callback.outbound.OutboundAnswer;
 import tallygate.callback.provider.CertificateSource;
 import tallygate.callback.provider.QueryTools;
@@ -71,7 +72,7 @@ class CertificateRefresherTest {
         @Override
         public Fetched fetch(String name, QueryTools tools) {
             asked.add(name);
-            return answers.isEmpty() ? new Fetched.Failed("away", true) : answers.remove();
+            return answers.isEmpty() ? new Fetched.Failed(Sentence.verbatim("away"), true) : answers.remove();
         }
     }
 
@@ -90,7 +91,8 @@ class CertificateRefresherTest {
         };
         CertificateRefresher refresher = new CertificateRefresher(
                 folder,
-                new QueryTools(_ -> new OutboundAnswer.Unknown("none"), () -> now, new SplittableRandom(1)),
+                new QueryTools(
+                        _ -> new OutboundAnswer.Unknown(Sentence.verbatim("none")), () -> now, new SplittableRandom(1)),
                 told,
                 new SimpleMeterRegistry(),
                 rebinds::incrementAndGet);
@@ -186,7 +188,7 @@ class CertificateRefresherTest {
     }
 
     private static final CertificateSource.Fetched UNAVAILABLE =
-            new CertificateSource.Fetched.Failed("HTTP 503", false);
+            new CertificateSource.Fetched.Failed(Sentence.verbatim("HTTP 503"), false);
 
     private void poll(CertificateRefresher refresher, int times) throws InterruptedException {
         for (int i = 0; i < times; i++) {

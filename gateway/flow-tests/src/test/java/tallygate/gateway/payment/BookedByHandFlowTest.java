@@ -263,7 +263,7 @@ class BookedByHandFlowTest {
     void anAnswerNeedsNeitherTheErrorTextNorItsTrigger() throws Exception {
         adjust("paid --amount 10");
         shop.checkout("A", 10_000);
-        gateway.execute("UPDATE async_task SET last_error = 'reworded'");
+        gateway.execute("UPDATE async_task SET last_error_sentence = NULL, last_error = 'reworded'");
         gateway.stores()
                 .discrepancies()
                 .move(

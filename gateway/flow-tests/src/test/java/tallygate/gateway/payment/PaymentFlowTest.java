@@ -558,7 +558,7 @@ class PaymentFlowTest {
     @Test
     void anUnknownOutcomeSurvivesLaterRefusals() {
         TaskRow failed = task(deliver("failing", "doubt", SESSION));
-        assertThat(failed.lastError()).contains("429");
+        assertThat(failed.lastError().english()).contains("429");
         assertThat(failed.lastOutcome()).isEqualTo(LastOutcome.UNKNOWN);
     }
 

@@ -205,7 +205,7 @@ class SelectionFlowTest {
         TaskRow task = row(send("broken", "failing", session("a")));
 
         assertThat(task.displayStatus()).isEqualTo("failed");
-        assertThat(task.lastError()).contains("the select expression failed", "event session");
+        assertThat(task.lastError().english()).contains("the select expression failed", "event session");
         assertThat(cluster.received("a", "failing")).isEmpty();
     }
 

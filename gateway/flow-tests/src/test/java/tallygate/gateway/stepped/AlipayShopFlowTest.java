@@ -20,7 +20,6 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import tallygate.gateway.stepped.StubReceiver.Reply;
-import tallygate.gateway.task.ErrorCause;
 import tallygate.gateway.task.PaymentFlag;
 import tallygate.imitation.AlipayMessages;
 
@@ -28,6 +27,8 @@ import tallygate.imitation.AlipayMessages;
 @Tag("slow")
 @Tag("mysql")
 class AlipayShopFlowTest {
+    private static final String LACKS_TYPE =
+            "recovered without its webhook's event type: release it if the route should get it";
     private static final AlipayMessages ALIPAY = AlipayMessages.withNewKey();
 
     private final StringBuilder rows = new StringBuilder();
@@ -180,8 +181,8 @@ class AlipayShopFlowTest {
         if (history.equals("accepted")) {
             accept();
         } else if (history.equals("held for its type")) {
-            gateway.execute("UPDATE async_task SET last_error = \"%s\" WHERE id = %s"
-                    .formatted(ErrorCause.COPY_LACKS_TYPE.text(), copy));
+            gateway.execute("UPDATE async_task SET last_error_sentence = NULL, last_error = \"%s\" WHERE id = %s"
+                    .formatted(LACKS_TYPE, copy));
         }
 
         upgrade();
@@ -233,11 +234,14 @@ class AlipayShopFlowTest {
             statements: { shop: { format: alipay, recover: statement } }
             """);
         reconcile();
-        String copy = gateway.column(
-                        "SELECT id FROM async_task WHERE last_error = \"" + ErrorCause.COPY_LACKS_TYPE.text() + "\"")
+        String copy = gateway.column("SELECT id FROM async_task WHERE last_error = \"" + LACKS_TYPE + "\"")
                 .getFirst();
-        gateway.execute("UPDATE async_task SET payment_flags = payment_flags | %d, last_error = '%s' WHERE id = %s"
-                .formatted(PaymentFlag.ORIGINAL_FORMAT.bit(), ErrorCause.COPY_LACKS_WEBHOOK.text(), copy));
+        gateway.execute(
+                "UPDATE async_task SET payment_flags = payment_flags | %d, last_error_sentence = NULL, last_error = '%s' WHERE id = %s"
+                        .formatted(
+                                PaymentFlag.ORIGINAL_FORMAT.bit(),
+                                "recovered by reconciliation, but this route needs the original callback",
+                                copy));
         return copy;
     }
 

@@ -170,7 +170,7 @@ class EarlyOrderFlowTest {
     void theWordingsOfEarlierVersionsAreUnderstood(String stored) throws Exception {
         send(gateway.payment("A", 500), Way.STATUS);
         gateway.execute("UPDATE task_attempt SET error = '" + stored + "'");
-        gateway.execute("UPDATE async_task SET last_error = '" + stored + "'");
+        gateway.execute("UPDATE async_task SET last_error_sentence = NULL, last_error = '" + stored + "'");
 
         assertOnlyTheNewOrderGetsAnAssignedPayment();
     }

@@ -32,6 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import tallygate.callback.Sentence;
 import tallygate.callback.handler.BalanceProbe;
 import tallygate.callback.handler.OutcomeProbe.Answer;
 import tallygate.callback.handler.ShopBalance;
@@ -688,12 +689,12 @@ abstract class HandlerDatabaseContract {
         for (String clear : List.of("TRUE", "1", "1.00", "'1'", "1767225600", "'1767225600'", "1767225600123")) {
             assertThat(probe(query.formatted(clear), "A"))
                     .as(clear)
-                    .isEqualTo(new Reply(Answer.APPLIED, "true", false));
+                    .isEqualTo(new Reply(Answer.APPLIED, Sentence.verbatim("true"), false));
         }
         for (String unclear : List.of("2", "-1", "0.5", "'6'", "20260101", "amount > 0", "NULLIF(amount, 0) > 0")) {
             assertThat(probe(query.formatted(unclear), "A"))
                     .as(unclear)
-                    .isEqualTo(new Reply(Answer.APPLIED, "true", true));
+                    .isEqualTo(new Reply(Answer.APPLIED, Sentence.verbatim("true"), true));
         }
         assertThat(probe(query.formatted("amount = 0"), "A").answer()).isEqualTo(Answer.NOT_APPLIED);
     }

@@ -206,12 +206,13 @@ public final class CertificateRefresher implements CertificateRequests {
                 || !hasValidCertificate(endpoint, now)
                 || (persists && !request.name().isEmpty())) {
             alerts.raise(new Alert(
-                    AlertKind.CERTIFICATES_NOT_FETCHED,
-                    endpoint,
-                    Alert.Severity.WARNING,
-                    "The provider's certificates cannot be downloaded. Webhooks that need a new one are rejected until"
-                            + " a retry succeeds.",
-                    Map.of("error", failed.why())));
+                            AlertKind.CERTIFICATES_NOT_FETCHED,
+                            endpoint,
+                            Alert.Severity.WARNING,
+                            "The provider's certificates cannot be downloaded. Webhooks that need a new one are"
+                                    + " rejected until a retry succeeds.",
+                            Map.of())
+                    .withError(failed.why()));
         }
     }
 

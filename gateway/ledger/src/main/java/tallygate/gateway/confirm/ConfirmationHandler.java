@@ -14,6 +14,7 @@ import tallygate.callback.Delivery;
 import tallygate.callback.Outcome;
 import tallygate.callback.PaymentEvent;
 import tallygate.callback.PaymentFacts;
+import tallygate.callback.Sentence;
 import tallygate.callback.handler.Handler;
 import tallygate.callback.provider.Judgement;
 import tallygate.callback.provider.StateQuery;
@@ -93,7 +94,7 @@ public final class ConfirmationHandler implements Handler {
     private Outcome attempt(Delivery delivery) throws InterruptedException {
         Optional<Endpoint> endpoint = endpoints.apply(delivery.endpoint());
         if (endpoint.isEmpty()) {
-            return new Outcome.Misconfigured("endpoint " + delivery.endpoint() + " is not configured any more");
+            return new Outcome.Misconfigured(Sentence.of("outcome.no-endpoint", delivery.endpoint()));
         }
         if (isOfThinEvent(delivery)) {
             // It was verified on arrival, perhaps with a secret that has been replaced since.
@@ -111,9 +112,8 @@ public final class ConfirmationHandler implements Handler {
                 fail(
                         endpoint.get(),
                         Result.NOT_ASKABLE,
-                        "the endpoint's provider no longer accepts this notification: "
-                                + refused.reason().code());
-            case Judgement.Handshake _ -> fail(endpoint.get(), Result.NOT_ASKABLE, "a handshake needs no confirmation");
+                        Sentence.of("outcome.not-accepted", refused.reason().code()));
+            case Judgement.Handshake _ -> fail(endpoint.get(), Result.NOT_ASKABLE, Sentence.of("outcome.handshake"));
         };
     }
 
@@ -133,7 +133,7 @@ public final class ConfirmationHandler implements Handler {
             throws InterruptedException {
         Optional<StateQuery> query = endpoint.bound().stateQuery();
         if (query.isEmpty()) {
-            String why = "no credentials for the API of " + endpoint.provider() + " are configured";
+            Sentence why = Sentence.of("outcome.no-credentials", endpoint.provider());
             return misconfigured(delivery, endpoint, hint, why);
         }
         InquiryKey key = new InquiryKey(endpoint.account(), hint.hintId());
@@ -153,7 +153,7 @@ public final class ConfirmationHandler implements Handler {
                 ? client.askIfSpare(endpoint.name(), mayLag, call)
                 : client.ask(endpoint.name(), mayLag, call);
         return switch (reply) {
-            case Reply.Wait(String why, Duration pause) -> new Outcome.Park(why, pause);
+            case Reply.Wait(Sentence why, Duration pause) -> new Outcome.Park(why, pause);
             case Reply.Answered(Found found) -> {
                 Outcome outcome = toOutcome(found, delivery, endpoint, hint);
                 if (found instanceof Found.Known && outcome instanceof Outcome.Done) {
@@ -177,10 +177,10 @@ public final class ConfirmationHandler implements Handler {
      * account's, which is reported and retried. Otherwise anybody may have sent the id, or the API lags: a follow-up
      * asks again for about an hour.
      */
-    private Outcome unknownId(Delivery delivery, Endpoint endpoint, Judgement.NeedsConfirmation hint, String detail)
+    private Outcome unknownId(Delivery delivery, Endpoint endpoint, Judgement.NeedsConfirmation hint, Sentence detail)
             throws InterruptedException {
         if (mustExist(delivery, endpoint, hint)) {
-            String why = "the webhook is signed, so check the account and mode of the API key: " + detail;
+            Sentence why = Sentence.of("outcome.unknown-but-signed", detail);
             return misconfigured(delivery, endpoint, hint, why);
         }
         if (isFollowUp(delivery)) {
@@ -190,7 +190,7 @@ public final class ConfirmationHandler implements Handler {
             return notStored(why);
         }
         metrics.count(endpoint.name(), Result.UNKNOWN_ID);
-        return new Outcome.Done(detail);
+        return new Outcome.Done(detail.english());
     }
 
     private static StateQuery.Subject subject(RawRequest request, Judgement.NeedsConfirmation hint) {
@@ -219,11 +219,11 @@ public final class ConfirmationHandler implements Handler {
                 olderRefunds.report(endpoint, hint.claimed(), marked);
                 yield storeEvents(delivery, endpoint, marked);
             }
-            case Found.NoSuch(String detail) -> unknownId(delivery, endpoint, hint, detail);
-            case Found.NotAskable(String detail) -> fail(endpoint, Result.NOT_ASKABLE, detail);
-            case Found.Failed(String why, boolean isOurs, var _)
+            case Found.NoSuch(Sentence detail) -> unknownId(delivery, endpoint, hint, detail);
+            case Found.NotAskable(Sentence detail) -> fail(endpoint, Result.NOT_ASKABLE, detail);
+            case Found.Failed(Sentence why, boolean isOurs, var _)
             when isOurs -> misconfigured(delivery, endpoint, hint, why);
-            case Found.Failed(String why, boolean _, Optional<Duration> notBefore) -> {
+            case Found.Failed(Sentence why, boolean _, Optional<Duration> notBefore) -> {
                 metrics.count(endpoint.name(), Result.NO_ANSWER);
                 yield retry(delivery, why, notBefore);
             }
@@ -233,7 +233,7 @@ public final class ConfirmationHandler implements Handler {
     /**
      * A burst of thin events meets the provider's rate limit. Waiting is no failed attempt, which would be reported.
      */
-    private Outcome retry(Delivery delivery, String why, Optional<Duration> notBefore) {
+    private Outcome retry(Delivery delivery, Sentence why, Optional<Duration> notBefore) {
         return notBefore.isPresent() && isOfThinEvent(delivery) && age(delivery).compareTo(ThinEvents.PATIENCE) < 0
                 ? new Outcome.Park(why, notBefore.get())
                 : new Outcome.Retry(why, notBefore);
@@ -248,7 +248,7 @@ public final class ConfirmationHandler implements Handler {
                 .map(ThinEvents::asFetched)
                 .toList();
         return events.isEmpty()
-                ? fail(endpoint, Result.NOT_ASKABLE, "the fetched event cannot be read")
+                ? fail(endpoint, Result.NOT_ASKABLE, Sentence.of("outcome.fetched-unreadable"))
                 : storeEvents(
                         delivery.withRequest(request),
                         endpoint.withRouting(endpoint.routing().withoutOriginals()),
@@ -268,15 +268,16 @@ public final class ConfirmationHandler implements Handler {
     }
 
     private static Outcome notStored(String why) {
-        return new Outcome.Retry("the provider's response could not be stored: " + why, Optional.empty());
+        return new Outcome.Retry(Sentence.of("outcome.response-not-stored", why), Optional.empty());
     }
 
-    private Outcome fail(Endpoint endpoint, Result as, String detail) {
+    private Outcome fail(Endpoint endpoint, Result as, Sentence detail) {
         metrics.count(endpoint.name(), as);
         return new Outcome.Permanent(detail);
     }
 
-    private Outcome misconfigured(Delivery delivery, Endpoint endpoint, Judgement.NeedsConfirmation hint, String why) {
+    private Outcome misconfigured(
+            Delivery delivery, Endpoint endpoint, Judgement.NeedsConfirmation hint, Sentence why) {
         metrics.count(endpoint.name(), Result.NO_ANSWER);
         // What an unsigned notification claims proves nothing.
         boolean mayMoveMoney = !isOfThinEvent(delivery)

@@ -2,6 +2,7 @@ package tallygate.gateway.confirm;
 
 import java.time.Duration;
 import tallygate.callback.Outcome;
+import tallygate.callback.Sentence;
 import tallygate.gateway.provider.ProviderClient;
 
 /**
@@ -40,6 +41,7 @@ final class FollowUps {
             return new Outcome.Done(REASON);
         }
         long seconds = Math.clamp(3 * age.toSeconds(), PAUSE_MIN.toSeconds(), PAUSE_MAX.toSeconds());
-        return new Outcome.Park(REASON + "; will query once more", Duration.ofSeconds(seconds));
+        return new Outcome.Park(
+                Sentence.of("outcome.query-again", Sentence.of("outcome.unknown-id")), Duration.ofSeconds(seconds));
     }
 }

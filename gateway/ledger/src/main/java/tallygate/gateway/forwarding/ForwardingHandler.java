@@ -16,6 +16,7 @@ import org.slf4j.LoggerFactory;
 import tallygate.callback.Delivery;
 import tallygate.callback.FailedCall;
 import tallygate.callback.Outcome;
+import tallygate.callback.Sentence;
 import tallygate.callback.handler.Handler;
 import tallygate.callback.handler.NonBlockingHandler;
 import tallygate.callback.provider.BoundProvider;
@@ -141,7 +142,7 @@ public final class ForwardingHandler extends HandlerDecorator implements LeasedH
         try {
             request = signed(delivery, source.get().provider(), hasRevokedSignature);
         } catch (UnusableKeyException e) {
-            return new Outcome.Misconfigured("signing-key does not fit " + delivery.provider() + ": " + e.getMessage());
+            return new Outcome.Misconfigured(Sentence.of("outcome.signing-key", delivery.provider(), e));
         }
         Outcome outcome = delegate.forward(
                 withCanonicalTarget(delivery, request, source.get()),
@@ -188,7 +189,7 @@ public final class ForwardingHandler extends HandlerDecorator implements LeasedH
     }
 
     private static Outcome notRecorded(StoreException e) {
-        return new Outcome.Unknown("the state of the signature could not be recorded: " + e.getMessage());
+        return new Outcome.Unknown(Sentence.of("outcome.signature-not-recorded", e));
     }
 
     /** Also true if the key has left the configuration. No key has signed a recovered event. */

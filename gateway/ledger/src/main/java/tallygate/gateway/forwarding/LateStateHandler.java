@@ -56,7 +56,7 @@ public final class LateStateHandler extends HandlerDecorator implements LeasedHa
             // Read first, so that a database failure does not repeat an ordinary delivery.
             late = task.isInOrder() ? Optional.empty() : lateStates.apply(task);
         } catch (StoreException e) {
-            return new Outcome.Retry("the related events could not be read: " + e.getMessage(), Optional.empty());
+            return new Outcome.Retry(Sentence.of("outcome.related-unread", e), Optional.empty());
         }
         Delivery delivery = DeliveryFactory.of(task);
         Outcome outcome = delegate instanceof LeasedHandler leased ? leased.handle(task) : delegate.handle(delivery);
@@ -64,7 +64,7 @@ public final class LateStateHandler extends HandlerDecorator implements LeasedHa
             try {
                 repair(delivery, late.get(), subject(task, late.get()));
             } catch (StoreException e) {
-                return new Outcome.Unknown("the order of events could not be recorded: " + e.getMessage());
+                return new Outcome.Unknown(Sentence.of("outcome.order-not-recorded", e));
             }
         }
         return outcome;

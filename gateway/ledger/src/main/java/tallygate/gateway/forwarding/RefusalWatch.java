@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
 import tallygate.callback.Delivery;
 import tallygate.callback.FailedCall;
 import tallygate.callback.Outcome;
+import tallygate.callback.Sentence;
 import tallygate.callback.handler.Handler;
 import tallygate.callback.handler.NonBlockingHandler;
 import tallygate.callback.provider.BoundProvider;
@@ -96,9 +97,7 @@ public final class RefusalWatch extends HandlerDecorator implements NonBlockingH
                         && !usual.containsValue(outcome));
         if (refusals.contains(outcome) || (isDoubtful && isResponseToForgery(outcome, delivery))) {
             refusals.add(outcome);
-            return Optional.of(new Outcome.Misconfigured("the shop has begun to respond " + outcome.detail()
-                    + ", as it does to a wrong signature; check its webhook secret with check-receiver, or list the"
-                    + " status under success-when"));
+            return Optional.of(new Outcome.Misconfigured(Sentence.of("outcome.begun-to-refuse", outcome.detail())));
         }
         if (before != null || usual.size() < TYPES_MAX) {
             usual.put(type, outcome);

@@ -1,7 +1,6 @@
 package tallygate.gateway.ledger;
 
 import java.time.Instant;
-import tallygate.gateway.task.ErrorCause;
 
 /**
  * A movement that a person has booked: an adjustment, or a missing webhook that was accepted. The provider may still
@@ -22,9 +21,6 @@ public record HandBooking(
         boolean isInShop,
         State state,
         Instant bookedAt) {
-
-    /** Version 0.5.0 marks a task that waits for an answer by this last error alone. */
-    public static final String HOLD = ErrorCause.MAY_BE_BOOKED.text();
 
     /** The names are stored. */
     public enum State {

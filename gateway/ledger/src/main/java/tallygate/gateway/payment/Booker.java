@@ -13,6 +13,7 @@ import java.util.OptionalInt;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import tallygate.callback.Sentence;
 import tallygate.gateway.payment.BookingStore.Booked;
 import tallygate.gateway.payment.TaskChange.Action;
 import tallygate.gateway.runtime.NextRun;
@@ -44,7 +45,7 @@ public final class Booker {
     private final BookingQueue queue;
     private final BookingPace pace = new BookingPace();
     private long fullScanDueNanos;
-    private volatile @Nullable String lastError;
+    private volatile @Nullable Sentence lastError;
 
     /** @param dedicated has a connection of its own, for {@link #bookNew} */
     public Booker(BookingStore dedicated, BookingStore shared, Delivery delivery, RuntimeContext runtime) {
@@ -115,7 +116,7 @@ public final class Booker {
             leased.forEach(task -> delivery.worker().release(task.route()));
             leased.clear();
             if (e instanceof StoreException) {
-                lastError = e.getMessage();
+                lastError = Sentence.messageOf(e);
             }
             if (!(e instanceof StoreException failure) || !isAboutTheBatch(failure)) {
                 throw e;
@@ -162,13 +163,13 @@ public final class Booker {
         try {
             return bookDueBatch();
         } catch (StoreException e) {
-            lastError = e.getMessage();
+            lastError = Sentence.messageOf(e);
             throw e;
         }
     }
 
     /** Why booking last failed; empty once {@link #bookDue} has caught up. */
-    public Optional<String> lastError() {
+    public Optional<Sentence> lastError() {
         return Optional.ofNullable(lastError);
     }
 

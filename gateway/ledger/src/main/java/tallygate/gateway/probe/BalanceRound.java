@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
+import tallygate.callback.Sentence;
 import tallygate.callback.handler.ShopBalance;
 import tallygate.gateway.discrepancy.DiscrepancyFinding;
 import tallygate.gateway.discrepancy.DiscrepancyKind;
@@ -109,12 +110,12 @@ final class BalanceRound {
     private void skip(Order order, LedgerSum.Unknown why) {
         Progress last = last(order);
         if (why == LedgerSum.Unknown.UNSETTLED || openReport(order).isPresent()) {
-            retry(order, State.WAITING, "");
+            retry(order, State.WAITING, Sentence.EMPTY);
         } else if (why == LedgerSum.Unknown.NO_MONEY
                 || (last.state() == State.INCOMPARABLE && hasLasted(order, MEMORY))) {
             finished.add(order);
         } else {
-            keep(order, next(order, State.INCOMPARABLE, 0, 0, ""), MEMORY);
+            keep(order, next(order, State.INCOMPARABLE, 0, 0, Sentence.EMPTY), MEMORY);
         }
     }
 
@@ -122,7 +123,7 @@ final class BalanceRound {
     private void take(Order order, LedgerSum.Known sum, @Nullable ShopBalance balance) {
         switch (balance) {
             case null -> isAnswered = false;
-            case ShopBalance.Failed(String error) -> {
+            case ShopBalance.Failed(Sentence error) -> {
                 isAnswered = false;
                 counter.accept("unknown");
                 retry(order, State.FAILING, error);
@@ -154,26 +155,29 @@ final class BalanceRound {
                         "another discrepancy says what the shop lacks; the balance is compared again after it",
                         false);
             }
-            retry(order, State.WAITING, "");
+            retry(order, State.WAITING, Sentence.EMPTY);
         } else if (untilAtRest(order, sum).isPositive()) {
             waitForRest(order, sum);
         } else if (isAccepted(order, shopMinor - ledgerMinor)) {
-            Progress accepted = next(order, State.ACCEPTED, ledgerMinor, shopMinor, "");
+            Progress accepted = next(order, State.ACCEPTED, ledgerMinor, shopMinor, Sentence.EMPTY);
             // If the order is repaired after all, the same difference is news when it comes again.
             Optional<Duration> delay = Optional.of(backoff(order))
                     .filter(_ -> order.now().isBefore(accepted.since().plus(MEMORY)));
             store.keep(books.route(), order, accepted, delay, Optional.empty());
         } else if (store.hasPendingRefund(order)) {
-            retry(order, State.WAITING, "");
+            retry(order, State.WAITING, Sentence.EMPTY);
         } else if (last(order).state() != State.DIFFERS || last(order).ledgerMinor() != ledgerMinor) {
-            keep(order, new Progress(State.DIFFERS, order.now(), 0, ledgerMinor, shopMinor, ""), CONFIRMATION);
+            keep(
+                    order,
+                    new Progress(State.DIFFERS, order.now(), 0, ledgerMinor, shopMinor, Sentence.EMPTY),
+                    CONFIRMATION);
         } else if (!hasLasted(order, CONFIRMATION)) {
             keep(
                     order,
                     last(order),
                     Duration.between(order.now(), last(order).since().plus(CONFIRMATION)));
         } else {
-            Progress confirmed = next(order, State.DIFFERS, ledgerMinor, shopMinor, "");
+            Progress confirmed = next(order, State.DIFFERS, ledgerMinor, shopMinor, Sentence.EMPTY);
             Optional<DiscrepancyFinding> finding = Optional.of(BalanceFindings.of(
                             books.route(),
                             order.records().order(),
@@ -200,10 +204,10 @@ final class BalanceRound {
     }
 
     private void waitForRest(Order order, LedgerSum.Known sum) {
-        keep(order, next(order, State.WAITING, 0, 0, ""), untilAtRest(order, sum));
+        keep(order, next(order, State.WAITING, 0, 0, Sentence.EMPTY), untilAtRest(order, sum));
     }
 
-    private void retry(Order order, State state, String error) {
+    private void retry(Order order, State state, Sentence error) {
         keep(
                 order,
                 next(order, state, 0, 0, error),
@@ -225,7 +229,7 @@ final class BalanceRound {
                 .orElse(delay);
     }
 
-    private static Progress next(Order order, State state, long ledgerMinor, long shopMinor, String error) {
+    private static Progress next(Order order, State state, long ledgerMinor, long shopMinor, Sentence error) {
         Progress last = last(order);
         return new Progress(
                 state,
@@ -238,7 +242,7 @@ final class BalanceRound {
 
     private static Progress last(Order order) {
         return order.questions().isEmpty()
-                ? new Progress(State.WAITING, order.now(), 0, 0, 0, "")
+                ? new Progress(State.WAITING, order.now(), 0, 0, 0, Sentence.EMPTY)
                 : order.questions().getFirst().progress();
     }
 

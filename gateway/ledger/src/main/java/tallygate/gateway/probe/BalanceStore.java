@@ -6,6 +6,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import tallygate.callback.Sentence;
 import tallygate.callback.handler.BalanceProbe;
 import tallygate.gateway.discrepancy.DiscrepancyFinding;
 import tallygate.gateway.discrepancy.DiscrepancyRow;
@@ -30,7 +31,7 @@ public interface BalanceStore {
      * @param since when it got this state
      * @param asked the rounds since the order's last movement
      */
-    record Progress(State state, Instant since, int asked, long ledgerMinor, long shopMinor, String error) {}
+    record Progress(State state, Instant since, int asked, long ledgerMinor, long shopMinor, Sentence error) {}
 
     /** One stored question. */
     record Question(String route, int version, Progress progress, long discrepancy) {}
@@ -99,7 +100,7 @@ public interface BalanceStore {
     List<Progress> someDifferences(String route);
 
     /** The error of an order that has failed twice. */
-    Optional<String> lastingError(String route);
+    Optional<Sentence> lastingError(String route);
 
     /** Stops counting at 10,000. */
     long countIncomparable(String route);

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import tallygate.callback.Sentence;
 import tallygate.gateway.runtime.StoreException;
 import tallygate.gateway.task.TaskId;
 import tallygate.gateway.task.TaskRow;
@@ -44,7 +45,7 @@ public interface OrderProbeStore {
      * @param unjudged while it has never said yes, how many orders it has said no to, counted up to a few
      * @param lastingError present if it has been failing for a minute
      */
-    record Standing(boolean hasSaidYes, boolean isUnclear, int unjudged, Optional<String> lastingError) {}
+    record Standing(boolean hasSaidYes, boolean isUnclear, int unjudged, Optional<Sentence> lastingError) {}
 
     /** @param again when they become due again unless this node records an answer */
     List<Probe> claim(String route, int limit, Duration again);
@@ -55,7 +56,7 @@ public interface OrderProbeStore {
     /** Ends a probe that {@link #askAboutReported} would otherwise schedule again. */
     void end(TaskId task, ProbeStore.Answer answer);
 
-    void recordNo(TaskId task, Duration nextQuestion);
+    void recordNo(TaskId task, String response, Duration nextQuestion);
 
     /** Keeps a probe whose yes was unclear, to be asked again later or after an edit of the query. */
     void keep(TaskId task, Duration nextQuestion);
@@ -65,7 +66,7 @@ public interface OrderProbeStore {
     /** What the ledger has of the task's payment; empty if the payment's own entry is not found. */
     OptionalLong paymentNetMinor(TaskRow task);
 
-    void recordError(Query query, TaskId task, String error, Duration nextQuestion);
+    void recordError(Query query, TaskId task, Sentence error, Duration nextQuestion);
 
     /** Makes the probes due that had a no before. */
     void recordFirstYes(Query query);

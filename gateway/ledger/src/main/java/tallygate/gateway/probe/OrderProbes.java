@@ -186,7 +186,7 @@ public final class OrderProbes {
                 return;
             }
         }
-        store.recordNo(task.id(), OutcomeProbeJob.retryDelay(probe.noes()));
+        store.recordNo(task.id(), probe.response(), OutcomeProbeJob.retryDelay(probe.noes()));
     }
 
     private static String account(TaskRow task) {

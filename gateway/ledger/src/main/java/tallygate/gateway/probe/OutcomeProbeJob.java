@@ -14,6 +14,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import tallygate.callback.Sentence;
 import tallygate.callback.handler.BalanceProbe;
 import tallygate.callback.handler.OutcomeProbe;
 import tallygate.callback.handler.ShopBalance;
@@ -161,7 +162,7 @@ public final class OutcomeProbeJob implements ProbeJob {
                     answerOf(probe, replies.get(probe.task().id().value()));
             counter(route, answer).increment();
             switch (answer) {
-                case APPLIED -> probes.settle(probe.task().id(), ProbeStore.Answer.APPLIED, "", false);
+                case APPLIED -> probes.settle(probe.task().id(), ProbeStore.Answer.APPLIED, Sentence.EMPTY, false);
                 case NOT_APPLIED -> handleMissingEffect(probe, rule);
                 case UNKNOWN -> handleNoReply(probe, rule);
                 case OTHER_NAME -> handleOtherName(probe.task());
@@ -219,14 +220,14 @@ public final class OutcomeProbeJob implements ProbeJob {
     private void handleMissingEffect(ProbeStore.Probe probe, ProbeRule rule) {
         TaskId id = probe.task().id();
         if (probe.cause() != ProbeStore.Cause.DONE) {
-            probes.settle(id, ProbeStore.Answer.NOT_APPLIED, "the receiver reports: not applied", false);
+            probes.settle(id, ProbeStore.Answer.NOT_APPLIED, Sentence.of("outcome.not-applied"), false);
             return;
         }
         boolean isPayloadRemoved = false;
         if (rule.isReopening() && probe.reopened() == 0) {
             isPayloadRemoved = reopen(id) instanceof ChangeResult.Emptied;
             if (!isPayloadRemoved) {
-                probes.settle(id, ProbeStore.Answer.NOT_APPLIED, "reopened", true);
+                probes.settle(id, ProbeStore.Answer.NOT_APPLIED, Sentence.of("outcome.probe.reopened"), true);
                 return;
             }
         }
@@ -234,14 +235,15 @@ public final class OutcomeProbeJob implements ProbeJob {
                 + (probe.reopened() > 0 ? ", even after a retry." : ".")
                 + (isPayloadRemoved ? " It cannot be retried because retention has removed its payload." : "");
         discrepancies.open(DiscrepancyFinding.ofTask(KIND, probe.task(), "probe", detail));
-        probes.settle(id, ProbeStore.Answer.NOT_APPLIED, "discrepancy opened", false);
+        probes.settle(id, ProbeStore.Answer.NOT_APPLIED, Sentence.of("outcome.discrepancy-opened"), false);
         alert(probe, detail);
     }
 
     /** A guarded update: a task whose status has changed meanwhile is left alone. */
     private ChangeResult reopen(TaskId id) {
-        String reason = "the receiver reports that the task was not applied";
-        ChangeResult changed = tasks.change(new StateChange(id, TaskStatus.SUCCESS, TaskStatus.PENDING, PROBE, reason));
+        Sentence reason = Sentence.of("outcome.task-not-applied");
+        ChangeResult changed =
+                tasks.change(new StateChange(id, TaskStatus.SUCCESS, TaskStatus.PENDING, PROBE, reason.english()));
         if (changed instanceof ChangeResult.Made) {
             log.warn(
                     "event=TASK_REOPENED task={} the receiver reports no effect; retrying with the same idempotency"
@@ -254,8 +256,7 @@ public final class OutcomeProbeJob implements ProbeJob {
     /** Sending it again would book it twice if the receiver has only been renamed. */
     private void handleOtherName(TaskRow task) {
         log.warn("event=KEY_UNDER_OTHER_NAME route={} task={} it is not sent again", task.route(), task.id());
-        probes.settle(
-                task.id(), ProbeStore.Answer.CANNOT_TELL, "its key is stored under another receiver's name", false);
+        probes.settle(task.id(), ProbeStore.Answer.CANNOT_TELL, Sentence.of("outcome.other-name"), false);
     }
 
     private void handleNoReply(ProbeStore.Probe probe, ProbeRule rule) {
@@ -264,7 +265,7 @@ public final class OutcomeProbeJob implements ProbeJob {
             // Resolving the discrepancy is how an operator ends the alert.
             String detail = "The receiver could not confirm whether the task was applied.";
             discrepancies.open(DiscrepancyFinding.ofTask(KIND, probe.task(), "probe", detail));
-            probes.settle(id, ProbeStore.Answer.CANNOT_TELL, "asked " + (probe.asked() + 1) + " times", false);
+            probes.settle(id, ProbeStore.Answer.CANNOT_TELL, Sentence.of("outcome.asked", probe.asked() + 1), false);
             alert(probe, detail);
             return;
         }

@@ -1,11 +1,11 @@
 package tallygate.gateway.probe;
 
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import tallygate.callback.Sentence;
 import tallygate.config.text.Language;
 import tallygate.config.text.Messages;
 import tallygate.gateway.alert.Alert;
@@ -44,31 +44,33 @@ final class ProbeAlerts {
                     route,
                     query.sql(),
                     "The query on the shop's database keeps failing, so no order is checked.",
-                    Map.of("error", ErrorText.of(standing.lastingError().get())));
+                    Map.of(),
+                    standing.lastingError());
         } else if (standing.unjudged() >= UNJUDGED_MIN) {
             raise(
                     route,
                     query.sql(),
                     "The query on the shop's database has never said yes. Either it is wrong, or the shop books"
                             + " nothing.",
-                    Map.of("error", "it shows none of the delivered orders as paid"));
+                    Map.of(),
+                    Optional.of(Sentence.of("outcome.probe.never-paid")));
         } else if (standing.isUnclear()) {
-            raiseFor("unclear", route, query.sql(), Map.of());
+            raiseFor("unclear", route, query.sql(), Optional.empty());
         } else {
             countUnchecked(route, query.parameter(), query.sql());
         }
     }
 
     /** @param unjudged the differences that were not reported, because the probe has never agreed */
-    void update(ShopBooks books, Optional<String> lastingError, List<BalanceStore.Progress> unjudged) {
+    void update(ShopBooks books, Optional<Sentence> lastingError, List<BalanceStore.Progress> unjudged) {
         String route = books.route();
         String query = books.probe().description();
         if (lastingError.isPresent()) {
-            raiseFor("balance-error", route, query, Map.of("error", ErrorText.of(lastingError.get())));
+            raiseFor("balance-error", route, query, lastingError);
         } else if (unjudged.size() >= UNJUDGED_MIN) {
             BalanceStore.Progress example = unjudged.getFirst();
-            String error = "it gives " + example.shopMinor() + " where the ledger has " + example.ledgerMinor();
-            raiseFor(BalanceFindings.likelyCause(unjudged), route, query, Map.of("error", error));
+            Sentence error = Sentence.of("outcome.probe.differs", example.shopMinor(), example.ledgerMinor());
+            raiseFor(BalanceFindings.likelyCause(unjudged), route, query, Optional.of(error));
         } else {
             resolve(route);
         }
@@ -88,7 +90,8 @@ final class ProbeAlerts {
                             AlertWording.REASON,
                             "no-" + parameter.code(),
                             "unchecked",
-                            unchecked.count() + " / " + unchecked.total()));
+                            unchecked.count() + " / " + unchecked.total()),
+                    Optional.empty());
         } else {
             resolve(route);
         }
@@ -100,20 +103,21 @@ final class ProbeAlerts {
         }
     }
 
-    private void raiseFor(String reason, String route, String query, Map<String, String> facts) {
-        Map<String, String> all = new HashMap<>(facts);
-        all.put(AlertWording.REASON, reason);
+    private void raiseFor(String reason, String route, String query, Optional<Sentence> error) {
         raise(
                 route,
                 query,
                 Messages.of("alerts", Language.ENGLISH).get("incident.probe-failing." + reason, route),
-                all);
+                Map.of(AlertWording.REASON, reason),
+                error);
     }
 
-    private void raise(String route, String query, String summary, Map<String, String> facts) {
+    private void raise(
+            String route, String query, String summary, Map<String, String> facts, Optional<Sentence> error) {
         quiet.remove(route);
-        alerts.raise(new Alert(AlertKind.PROBE_FAILING, route, Alert.Severity.WARNING, summary, facts)
+        Alert alert = new Alert(AlertKind.PROBE_FAILING, route, Alert.Severity.WARNING, summary, facts)
                 .withFact("route", route)
-                .withFact("query", ErrorText.of(query)));
+                .withFact("query", ErrorText.of(query));
+        alerts.raise(error.map(alert::withError).orElse(alert));
     }
 }

@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import tallygate.callback.Sentence;
 import tallygate.callback.provider.ForwardingStateQuery;
 import tallygate.callback.provider.QueryTools;
 import tallygate.callback.provider.StateQuery;
@@ -37,7 +38,7 @@ public final class ProviderClient {
         record Answered(Found found) implements Reply {}
 
         /** Nothing has failed, but the query must be repeated after a pause. */
-        record Wait(String why, Duration pause) implements Reply {}
+        record Wait(Sentence why, Duration pause) implements Reply {}
     }
 
     private final QueryTools tools;
@@ -70,12 +71,11 @@ public final class ProviderClient {
     private Reply ask(Duration delay, boolean isFirstTry, Call call) throws InterruptedException {
         if (delay.isPositive()) {
             return new Reply.Wait(
-                    "this node's rate limit for provider queries is reached",
-                    delay.compareTo(PAUSE_MIN) < 0 ? PAUSE_MIN : delay);
+                    Sentence.of("outcome.inquiry-limit"), delay.compareTo(PAUSE_MIN) < 0 ? PAUSE_MIN : delay);
         }
         Found found = call.run(tools);
-        return isFirstTry && found instanceof Found.NoSuch(String detail)
-                ? new Reply.Wait(detail + "; will query once more", UNKNOWN_PAUSE)
+        return isFirstTry && found instanceof Found.NoSuch(Sentence detail)
+                ? new Reply.Wait(Sentence.of("outcome.query-again", detail), UNKNOWN_PAUSE)
                 : new Reply.Answered(found);
     }
 
@@ -119,12 +119,13 @@ public final class ProviderClient {
                 case Found.Failed failed
                 when failed.isOurs() ->
                     ofKind.raise(new Alert(
-                            AlertKind.PROVIDER_NOT_ASKED,
-                            endpoint,
-                            Alert.Severity.CRITICAL,
-                            "The provider cannot be queried, so some events are not confirmed or booked. The queries"
-                                    + " will be retried.",
-                            Map.of("error", failed.why())));
+                                    AlertKind.PROVIDER_NOT_ASKED,
+                                    endpoint,
+                                    Alert.Severity.CRITICAL,
+                                    "The provider cannot be queried, so some events are not confirmed or booked. The"
+                                            + " queries will be retried.",
+                                    Map.of())
+                            .withError(failed.why()));
                 case Found.Failed _, Found.NotAskable _ -> {}
             }
             return found;

@@ -1,6 +1,7 @@
 package tallygate.gateway.response;
 
 import java.util.List;
+import tallygate.callback.Sentence;
 import tallygate.callback.handler.ErrorBody;
 import tallygate.callback.handler.ResponseForm;
 import tallygate.callback.saga.Participant;
@@ -48,10 +49,10 @@ public final class DoubtedSteps implements Participant {
                 () -> new FormStore.Doubt(0, 0, request.sagaId(), ResponseForms.sample(result)));
         try {
             return forms.judge(response) == Verdict.FAILURE
-                    ? new Reply.Unknown("HTTP 2xx" + DoubtedSuccesses.CALLED_A_FAILURE)
+                    ? new Reply.Unknown(Sentence.of("outcome.called-failure", "HTTP 2xx"))
                     : reply;
         } catch (StoreException e) {
-            return Reply.Unknown.unavailable("the response could not be recorded: " + e.getMessage());
+            return Reply.Unknown.unavailable(Sentence.of("outcome.response-not-recorded", e));
         }
     }
 

@@ -10,6 +10,7 @@ import org.jspecify.annotations.Nullable;
 import tallygate.callback.Delivery;
 import tallygate.callback.FailedCall;
 import tallygate.callback.Outcome;
+import tallygate.callback.Sentence;
 import tallygate.callback.handler.Handler;
 import tallygate.callback.handler.NonBlockingHandler;
 import tallygate.callback.handler.ResponseForm;
@@ -24,7 +25,7 @@ import tallygate.gateway.worker.dispatch.HandlerDecorator;
  * could book twice at a receiver for which that body means success.
  */
 public final class DoubtedSuccesses extends HandlerDecorator implements NonBlockingHandler {
-    static final String CALLED_A_FAILURE = ", whose body an operator has called a failure";
+    static final Sentence CALLED_A_FAILURE = Sentence.of("outcome.called-failure", "");
 
     private final ResponseForms forms;
     private final boolean sendsOriginal;
@@ -142,11 +143,11 @@ public final class DoubtedSuccesses extends HandlerDecorator implements NonBlock
                     return done;
                 }
             } catch (StoreException e) {
-                return new Outcome.Unknown("the response could not be recorded: " + e.getMessage());
+                return new Outcome.Unknown(Sentence.of("outcome.response-not-recorded", e));
             }
             FailedCall call = exchange.get();
             onFailedCall.accept(call);
-            return new Outcome.Unknown("HTTP " + call.status() + CALLED_A_FAILURE);
+            return new Outcome.Unknown(Sentence.of("outcome.called-failure", "HTTP " + call.status()));
         }
     }
 }

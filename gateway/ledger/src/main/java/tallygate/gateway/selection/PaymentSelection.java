@@ -59,7 +59,7 @@ public final class PaymentSelection {
                     ? Optional.empty()
                     : screen(task, payment, stored);
         } catch (StoreException | IllegalArgumentException e) {
-            return Optional.of(new Outcome.Park("select could not read its payment: " + e.getMessage(), Duration.ZERO));
+            return Optional.of(new Outcome.Park(Sentence.of("outcome.select-unread", e), Duration.ZERO));
         }
     }
 
@@ -83,7 +83,7 @@ public final class PaymentSelection {
             return Optional.empty();
         }
         if (verdict instanceof Verdict.Failed(String error)) {
-            return Optional.of(new Outcome.Permanent(error));
+            return Optional.of(new Outcome.Permanent(Sentence.verbatim(error)));
         }
         boolean isUnselected = hasEffect && verdicts.values().stream().noneMatch(PaymentSelection::isSelected);
         boolean isLeftOver = isUnselected && !selecting.mainTakesAll();
@@ -114,7 +114,7 @@ public final class PaymentSelection {
         return Optional.of(
                 store.ignore(task.lease(), task.route(), payment.taskIds())
                         ? LeasedHandler.ENDED_WITHOUT_CALL
-                        : new Outcome.Park("its payment has just been selected", PAUSE_MIN));
+                        : new Outcome.Park(Sentence.of("outcome.just-selected"), PAUSE_MIN));
     }
 
     /** Decides again about the payment of a task that no route has selected, and returns whether one has it now. */
@@ -179,8 +179,7 @@ public final class PaymentSelection {
         long millis = Math.min(
                 task.age().toMillis() / 4, waitMax.minus(task.age()).abs().toMillis());
         return new Outcome.Park(
-                "waiting for an event of its payment with the fields that select reads",
-                Duration.ofMillis(Math.max(PAUSE_MIN.toMillis(), millis)));
+                Sentence.of("outcome.select-waits"), Duration.ofMillis(Math.max(PAUSE_MIN.toMillis(), millis)));
     }
 
     private void report(DiscrepancyKind kind, LeasedTask task, Payment payment, Sentence detail) {

@@ -8,6 +8,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import tallygate.callback.Announcement;
+import tallygate.callback.Cause;
 import tallygate.callback.Customer;
 import tallygate.callback.EffectKind;
 import tallygate.callback.PaymentEvent;
@@ -25,7 +26,6 @@ import tallygate.gateway.ledger.FullRefunds;
 import tallygate.gateway.ledger.Money;
 import tallygate.gateway.payment.Payment;
 import tallygate.gateway.task.DedupKey;
-import tallygate.gateway.task.ErrorCause;
 import tallygate.gateway.task.NewTask;
 import tallygate.gateway.task.PaymentInfo;
 import tallygate.gateway.task.RecoveredRequests;
@@ -183,7 +183,7 @@ public final class StuckEntries {
         if (!task.isHeld()
                 || (task.awaitsVerdict() && !task.payment().booking().awaitsBooking())
                 || task.payment().ledger().byHand().isAsked()
-                || task.has(ErrorCause.MAY_BE_BOOKED)
+                || task.has(Cause.MAY_BE_BOOKED)
                 || effect.sign() == 0
                 || payments.content(task.id()).filter(StuckEntries::isCopy).isEmpty()) {
             return Optional.empty();
@@ -191,7 +191,12 @@ public final class StuckEntries {
         var amount = new Money(effect.sign() * task.amountMinor().orElse(0), task.currency());
         Sentence cause = Sentence.of("stuck.copy-held", task.endpoint(), task.lastError());
         return Optional.of(new Stuck(
-                task, Payment.EMPTY, effect, amount, endpoint, finding(COPY_HELD, task, task.lastError(), cause)));
+                task,
+                Payment.EMPTY,
+                effect,
+                amount,
+                endpoint,
+                finding(COPY_HELD, task, task.lastError().english(), cause)));
     }
 
     /**

@@ -23,8 +23,10 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import tallygate.callback.Cause;
 import tallygate.callback.Delivery;
 import tallygate.callback.Outcome;
+import tallygate.callback.Sentence;
 import tallygate.callback.outbound.OutboundAnswer;
 import tallygate.callback.outbound.OutboundAnswer.Answered;
 import tallygate.callback.provider.Binding;
@@ -45,7 +47,6 @@ import tallygate.gateway.ingest.rejection.CertificateRequests;
 import tallygate.gateway.provider.ProviderClient;
 import tallygate.gateway.runtime.RuntimeContext;
 import tallygate.gateway.task.EffectKeys;
-import tallygate.gateway.task.ErrorCause;
 import tallygate.gateway.task.InMemoryStore;
 import tallygate.gateway.task.LeasedTask;
 import tallygate.gateway.task.TaskIds;
@@ -292,8 +293,7 @@ class ConfirmationHandlerTest {
 
     /** The alert follows from the task's stored error. */
     private static boolean raisesCriticalAlert(Outcome outcome) {
-        return outcome instanceof Outcome.Misconfigured(String error)
-                && error.startsWith(ErrorCause.QUERY_REFUSED.text() + ":");
+        return outcome instanceof Outcome.Misconfigured(Sentence error) && error.is(Cause.QUERY_REFUSED);
     }
 
     @Test

@@ -24,6 +24,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import tallygate.callback.Delivery;
 import tallygate.callback.Outcome;
+import tallygate.callback.Sentence;
 import tallygate.callback.provider.Binding;
 import tallygate.callback.provider.BoundProvider;
 import tallygate.callback.provider.Credentials;
@@ -310,7 +311,7 @@ class ForwardingHandlerTest {
         assertThat(deliver(stripe(OLD), webhook(stripe(OLD)), Duration.ofMinutes(6)))
                 .isInstanceOf(Outcome.Unknown.class);
 
-        response = new Outcome.Retry("HTTP 503", Optional.empty());
+        response = new Outcome.Retry(Sentence.verbatim("HTTP 503"), Optional.empty());
         assertThat(deliver(stripe(OLD), webhook(stripe(OLD)), Duration.ofMinutes(6)))
                 .isEqualTo(response);
     }

@@ -11,6 +11,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import tallygate.callback.Delivery;
 import tallygate.callback.Outcome;
+import tallygate.callback.Sentence;
 import tallygate.callback.provider.Binding;
 import tallygate.callback.provider.BoundProvider;
 import tallygate.callback.provider.Credentials;
@@ -60,7 +61,7 @@ class RefusalWatchTest {
 
     @Test
     void aNewStatusOfAcceptanceIsLearnt() throws InterruptedException {
-        refusal = new Outcome.Unknown("HTTP 400");
+        refusal = new Outcome.Unknown(Sentence.verbatim("HTTP 400"));
         deliver();
         acceptance = new Outcome.Done("HTTP 204");
         assertThat(deliver()).isEqualTo(acceptance);
@@ -71,7 +72,7 @@ class RefusalWatchTest {
     @Test
     void aShopThatAcceptsWith204IsTestedOnce() throws InterruptedException {
         acceptance = refusal;
-        refusal = new Outcome.Unknown("HTTP 400");
+        refusal = new Outcome.Unknown(Sentence.verbatim("HTTP 400"));
         assertThat(List.of(deliver(), deliver())).containsOnly(acceptance);
         assertThat(sent).as("one forgery").hasSize(3);
     }

@@ -148,7 +148,7 @@ class BackoffStoreTest {
         succeeded(300);
         for (int i = 0; i < 3; i++) {
             failed(500, 400, 299);
-            set(failed(200), "last_error = 'HTTP 429 (empty)'");
+            set(failed(200), "last_error_sentence = NULL, last_error = 'HTTP 429 (empty)'");
         }
         succeeded(10);
         followUp().run();

@@ -18,6 +18,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import tallygate.callback.Sentence;
 import tallygate.gateway.mysql.ledger.LedgerStores;
 import tallygate.gateway.runtime.StoreException;
 import tallygate.gateway.task.LastOutcome;
@@ -123,7 +124,8 @@ class OrderRaceTest {
         }
         running.decrementAndGet();
         TaskTransition transition = fails
-                ? new TaskTransition.Retry(task.lease(), Duration.ofMillis(20), LastOutcome.UNKNOWN, "timeout")
+                ? new TaskTransition.Retry(
+                        task.lease(), Duration.ofMillis(20), LastOutcome.UNKNOWN, Sentence.verbatim("timeout"))
                 : new TaskTransition.Done(task.lease());
         boolean isWritten = false;
         while (!isWritten) {

@@ -13,6 +13,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
+import tallygate.callback.Sentence;
 import tallygate.gateway.task.LastOutcome;
 import tallygate.gateway.task.Lease;
 import tallygate.gateway.task.LeasedTask;
@@ -64,7 +65,7 @@ class PaymentOrderTest {
     }
 
     private static TaskTransition retry(Lease lease) {
-        return new TaskTransition.Retry(lease, Duration.ofHours(1), LastOutcome.UNKNOWN, "502");
+        return new TaskTransition.Retry(lease, Duration.ofHours(1), LastOutcome.UNKNOWN, Sentence.verbatim("502"));
     }
 
     @Test
@@ -84,7 +85,7 @@ class PaymentOrderTest {
 
         rig.execute("UPDATE async_task SET next_retry_time = UTC_TIMESTAMP(3) WHERE status = 0");
         assertThat(claim()).containsExactly("opened");
-        end("opened", lease -> new TaskTransition.Fail(lease, LastOutcome.REFUSED, "500"));
+        end("opened", lease -> new TaskTransition.Fail(lease, LastOutcome.REFUSED, Sentence.verbatim("500")));
         assertThat(claim()).as("a failed event blocks nothing").containsExactly("refund");
     }
 

@@ -17,6 +17,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import tallygate.callback.Outcome;
+import tallygate.callback.Sentence;
 import tallygate.gateway.mysql.TestDatabases.TestDatabase;
 import tallygate.gateway.task.LastOutcome;
 import tallygate.gateway.task.Lease;
@@ -88,8 +89,8 @@ public abstract class RealStore implements TaskStoreContract {
                 .toList();
         Lease running = leases.getFirst();
         WorkStore work = rig().work();
-        work.apply(List.of(
-                new TaskTransition.Retry(leases.get(1), Duration.ofHours(1), LastOutcome.UNKNOWN, "no result")));
+        work.apply(List.of(new TaskTransition.Retry(
+                leases.get(1), Duration.ofHours(1), LastOutcome.UNKNOWN, Sentence.verbatim("no result"))));
         List<Lease> answered =
                 List.of(running, leases.get(1), new Lease(leases.get(2).id(), 2));
 

@@ -12,6 +12,7 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import tallygate.callback.Sentence;
 import tallygate.gateway.audit.Actor;
 import tallygate.gateway.task.DedupKey;
 import tallygate.gateway.task.LastOutcome;
@@ -76,7 +77,7 @@ class StoreEquivalenceTest {
                 "owner=" + row.leaseOwner(),
                 row.waitReason().toString(),
                 row.lastOutcome().toString(),
-                row.lastError(),
+                row.lastError().english(),
                 row.effectKey(),
                 row.effectOf().toString());
     }
@@ -134,7 +135,7 @@ class StoreEquivalenceTest {
 
             return switch (random.nextInt(4)) {
                 case 0 -> sample;
-                case 1 -> sample.withStart(new NewTask.Start.Held("held"));
+                case 1 -> sample.withStart(new NewTask.Start.Held(Sentence.verbatim("held")));
                 default -> sample.withStart(new NewTask.Start.Leased());
             };
         }
@@ -176,12 +177,12 @@ class StoreEquivalenceTest {
         private TaskTransition transition(Lease lease) {
             Duration delay = STEP.multipliedBy(1 + random.nextInt(3));
             return switch (random.nextInt(8)) {
-                case 0 -> new TaskTransition.Fail(lease, LastOutcome.REFUSED, "no");
-                case 1 -> new TaskTransition.Park(lease, delay, WaitReason.EARLY, "early");
-                case 2 -> new TaskTransition.Park(lease, delay, WaitReason.BREAKER, "open");
+                case 0 -> new TaskTransition.Fail(lease, LastOutcome.REFUSED, Sentence.verbatim("no"));
+                case 1 -> new TaskTransition.Park(lease, delay, WaitReason.EARLY, Sentence.verbatim("early"));
+                case 2 -> new TaskTransition.Park(lease, delay, WaitReason.BREAKER, Sentence.verbatim("open"));
                 case 3 -> new TaskTransition.Release(lease);
-                case 4 -> new TaskTransition.Lost(lease, "lost");
-                case 5 -> new TaskTransition.Retry(lease, delay, LastOutcome.UNKNOWN, "timeout");
+                case 4 -> new TaskTransition.Lost(lease, Sentence.verbatim("lost"));
+                case 5 -> new TaskTransition.Retry(lease, delay, LastOutcome.UNKNOWN, Sentence.verbatim("timeout"));
                 default -> new TaskTransition.Done(lease);
             };
         }

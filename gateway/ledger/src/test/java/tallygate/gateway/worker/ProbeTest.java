@@ -13,6 +13,7 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import tallygate.callback.Outcome;
+import tallygate.callback.Sentence;
 import tallygate.callback.handler.OutcomeProbe;
 import tallygate.config.Backoff;
 import tallygate.config.value.Jitter;
@@ -139,7 +140,7 @@ class ProbeTest {
     void probesFailureWithUnknownOutcome() {
         var drops = new StubHandler(delivery -> {
             applied.add(delivery.idempotencyKey());
-            return new Outcome.Unknown("connection reset");
+            return new Outcome.Unknown(Sentence.verbatim("connection reset"));
         });
         rig.startWithLanes(route(drops, rule(asking(), true)));
         rig.insertDue("orders", 1, 1);

@@ -7,6 +7,7 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import tallygate.callback.Sentence;
 import tallygate.callback.handler.LateResults;
 import tallygate.gateway.audit.Actor;
 import tallygate.gateway.runtime.StoreException;
@@ -91,7 +92,7 @@ final class SimStore implements WorkStore, IntakeStore, LaneStore {
     }
 
     @Override
-    public boolean pauseVersion(String route, String version, Actor actor, String why) {
+    public boolean pauseVersion(String route, String version, Actor actor, Sentence why) {
         return store.pauseVersion(route, version, actor, why);
     }
 

@@ -11,7 +11,9 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import tallygate.callback.Sentence;
 import tallygate.config.text.Language;
+import tallygate.gateway.text.ErrorText;
 
 /**
  * A condition that needs an operator's attention, identified by its kind and subject.
@@ -65,6 +67,21 @@ public record Alert(String kind, String subject, Severity severity, String summa
         Map<String, String> more = new HashMap<>(facts);
         more.put(name, value);
         return withFacts(more);
+    }
+
+    /** Adds the fact {@code error} in English, and its causes and message in a fact that programs do not get. */
+    public Alert withError(Sentence error) {
+        return withError(AlertWording.ERROR, error);
+    }
+
+    /** The same under another name. */
+    public Alert withError(String name, Sentence error) {
+        return withFact(name, error.english()).withFact(AlertWording.sentenceFact(name), ErrorText.json(error));
+    }
+
+    /** Empty if it has no such fact. */
+    Sentence error(String name) {
+        return AlertWording.error(facts, name);
     }
 
     /** Notes when the fault began, if that is known. An alert opens only once its fault has lasted. */

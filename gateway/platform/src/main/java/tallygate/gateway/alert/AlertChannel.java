@@ -1,5 +1,7 @@
 package tallygate.gateway.alert;
 
+import tallygate.callback.Sentence;
+
 /** A destination for alert notifications. May block, within its own timeouts. */
 public interface AlertChannel {
     /** The result of sending a notification. */
@@ -7,7 +9,7 @@ public interface AlertChannel {
         record Delivered() implements SendResult {}
 
         /** @param why without the channel's address or secret */
-        record Failed(String why) implements SendResult {}
+        record Failed(Sentence why) implements SendResult {}
     }
 
     String name();
@@ -22,7 +24,8 @@ public interface AlertChannel {
         try {
             return send(message);
         } catch (RuntimeException e) {
-            return new SendResult.Failed(e.getClass().getSimpleName() + "; check the channel's url and secret");
+            return new SendResult.Failed(
+                    Sentence.verbatim(e.getClass().getSimpleName() + "; check the channel's url and secret"));
         }
     }
 }

@@ -11,11 +11,12 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import tallygate.callback.Sentence;
 import tallygate.config.text.Language;
 import tallygate.config.text.Messages;
 import tallygate.config.value.DurationText;
 import tallygate.gateway.text.AmountText;
-import tallygate.gateway.text.OutcomeWordings;
+import tallygate.gateway.text.ErrorText;
 
 /**
  * Words an alert for people, the same way for channels and the console. The log and the API keep its English summary.
@@ -155,6 +156,16 @@ public record AlertWording(Language language) {
         return "text." + name + "." + language.locale().getLanguage();
     }
 
+    /** The name of the fact that {@link Alert#withError} sets beside the English one. */
+    public static String sentenceFact(String name) {
+        return "text." + name + ".sentence";
+    }
+
+    static Sentence error(Map<String, String> facts, String name) {
+        String english = facts.getOrDefault(name, "");
+        return english.isEmpty() ? Sentence.EMPTY : ErrorText.read(english, facts.getOrDefault(sentenceFact(name), ""));
+    }
+
     public static boolean isText(String fact) {
         return fact.startsWith("text.");
     }
@@ -185,22 +196,22 @@ public record AlertWording(Language language) {
                                                 Incidents.POSSIBLE_CAUSE,
                                                 ORDERS)
                                         .contains(fact.getKey()))
-                        .map(fact ->
-                                orPlain(fact.getKey(), () -> fact(fact.getKey(), fact.getValue()), fact.toString()))
+                        .map(fact -> orPlain(fact.getKey(), () -> fact(fact.getKey(), facts), fact.toString()))
                         .toList();
     }
 
-    private String fact(String name, String value) {
+    private String fact(String name, Map<String, String> facts) {
         String key = "fact." + name.replace(' ', '_');
-        return messages().get("fact", messages().has(key) ? messages().get(key) : name, readable(name, value));
+        return messages().get("fact", messages().has(key) ? messages().get(key) : name, readable(name, facts));
     }
 
-    private String readable(String name, String value) {
+    private String readable(String name, Map<String, String> facts) {
+        String value = facts.getOrDefault(name, "");
         if (name.equals(AMOUNT)) {
             return AmountText.ofPlain(value);
         }
         if (OUTCOMES.contains(name)) {
-            return OutcomeWordings.translate(value, language);
+            return error(facts, name).in(language);
         }
         try {
             return DURATIONS.contains(name) ? DurationText.format(Duration.parse(value)) : value;

@@ -17,6 +17,7 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import tallygate.callback.Sentence;
 
 /** Decides which incidents are news to one channel, and sends them. */
 final class ChannelNotifier {
@@ -38,7 +39,7 @@ final class ChannelNotifier {
     private final Counter failed;
     private final Deque<Long> sentNanos = new ArrayDeque<>();
     private int failures;
-    private String lastError = "";
+    private Sentence lastError = Sentence.EMPTY;
     private boolean hasDelivered;
     private long retryNanos;
 
@@ -89,7 +90,7 @@ final class ChannelNotifier {
                 raised.stream().limit(max).toList(),
                 endings.stream().limit(max).toList(),
                 Math.max(0, raised.size() - max) + Math.max(0, endings.size() - max));
-        if (channel.trySend(message) instanceof AlertChannel.SendResult.Failed(String why)) {
+        if (channel.trySend(message) instanceof AlertChannel.SendResult.Failed(Sentence why)) {
             failed(why, nowNanos);
             return false;
         }
@@ -160,7 +161,7 @@ final class ChannelNotifier {
         return endings;
     }
 
-    private void failed(String why, long nowNanos) {
+    private void failed(Sentence why, long nowNanos) {
         failed.increment();
         lastError = why;
         Duration pause = RETRY_FIRST.multipliedBy(1L << Math.min(failures, 10));
@@ -242,12 +243,13 @@ final class ChannelNotifier {
     void reportTo(Alerts alerts, List<TrackedIncident> all) {
         if (failures >= FAILURES_TO_ALERT) {
             alerts.raise(new Alert(
-                    AlertKind.ALERTS_NOT_DELIVERED,
-                    channel.name(),
-                    Alert.Severity.WARNING,
-                    "An alert channel takes no messages. Check its URL, its secret and the bot's security settings."
-                            + " The messages are retried.",
-                    Map.of("error", lastError)));
+                            AlertKind.ALERTS_NOT_DELIVERED,
+                            channel.name(),
+                            Alert.Severity.WARNING,
+                            "An alert channel takes no messages. Check its URL, its secret and the bot's security"
+                                    + " settings. The messages are retried.",
+                            Map.of())
+                    .withError(lastError));
         } else if (failures == 0 && (hasDelivered || hasGotOwnFailure(all))) {
             hasDelivered = false;
             alerts.resolve(AlertKind.ALERTS_NOT_DELIVERED, channel.name());

@@ -18,6 +18,7 @@ import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import tallygate.callback.Sentence;
 import tallygate.config.Mention;
 import tallygate.gateway.json.PlainJson;
 import tallygate.signature.Hmac;
@@ -155,9 +156,8 @@ public enum ChatKind {
     };
 
     private static final Pattern MARKUP = Pattern.compile("[<>\\[\\]*`~@]|^#|(?<!\\p{Alnum})_|_(?!\\p{Alnum})");
-    /** DingTalk has one code for all of a bot's security settings. The outcomes bundles translate these words. */
-    private static final String DINGTALK_SECURITY =
-            "errcode 310000; check the keyword, the signature's secret, the clock and the allowed IP addresses";
+    /** DingTalk has one code for all of a bot's security settings. */
+    private static final String DINGTALK_SECURITY = "errcode 310000";
 
     private static final int FULL_WIDTH_OFFSET = '＜' - '<';
 
@@ -211,19 +211,21 @@ public enum ChatKind {
      * The robot's error code, which tells a wrong token from a rate limit. Its message may echo
      * the token.
      */
-    static String errorCode(byte[] response) {
+    static Sentence errorCode(byte[] response) {
         try {
             JsonNode body = PlainJson.MAPPER.readTree(response);
             return Stream.of("errcode", "code", "StatusCode")
                     .filter(field -> body.path(field).isIntegralNumber())
                     .map(field -> field + " " + body.path(field))
                     .findFirst()
-                    .map(code -> code.equals("errcode 310000") ? DINGTALK_SECURITY : code)
-                    .orElse("no error code");
+                    .map(code -> code.equals(DINGTALK_SECURITY)
+                            ? Sentence.of("outcome.channel.dingtalk-security", code)
+                            : Sentence.verbatim(code))
+                    .orElse(Sentence.of("outcome.channel.no-code"));
         } catch (IOException _) {
             // Slack responds with a bare word, such as invalid_token.
             String word = new String(response, StandardCharsets.UTF_8).strip();
-            return word.matches("[a-z_]{1,40}") ? word : "no error code";
+            return word.matches("[a-z_]{1,40}") ? Sentence.verbatim(word) : Sentence.of("outcome.channel.no-code");
         }
     }
 

@@ -8,6 +8,7 @@ import java.util.function.BooleanSupplier;
 import java.util.regex.Pattern;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import tallygate.callback.Sentence;
 import tallygate.callback.outbound.Destination;
 import tallygate.callback.outbound.Outbound;
 import tallygate.callback.outbound.OutboundAnswer;
@@ -64,18 +65,18 @@ public final class Heartbeat {
     }
 
     /** Returns why it failed, without the URL's path, which is a secret. */
-    public static Optional<String> call(Outbound outbound, URI url) throws InterruptedException {
+    public static Optional<Sentence> call(Outbound outbound, URI url) throws InterruptedException {
         return switch (outbound.send(OutboundRequest.get(new Destination.Configured(url)))) {
             case OutboundAnswer.Answered response
-            when !response.isSuccess() -> Optional.of("HTTP " + response.status());
+            when !response.isSuccess() -> Optional.of(Sentence.http(response.status()));
             case OutboundAnswer.Answered response ->
                 UNKNOWN_CHECK
                                 .matcher(new String(response.body(), StandardCharsets.UTF_8).strip())
                                 .lookingAt()
-                        ? Optional.of("the service does not know this check")
+                        ? Optional.of(Sentence.of("outcome.heartbeat.unknown"))
                         : Optional.empty();
-            case OutboundAnswer.NotSent(String why, boolean _) -> Optional.of(why);
-            case OutboundAnswer.Unknown(String why) -> Optional.of(why);
+            case OutboundAnswer.NotSent(Sentence why, boolean _) -> Optional.of(why);
+            case OutboundAnswer.Unknown(Sentence why, boolean _) -> Optional.of(why);
         };
     }
 }

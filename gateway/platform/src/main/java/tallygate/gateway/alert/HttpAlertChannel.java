@@ -8,6 +8,7 @@ import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
+import tallygate.callback.Sentence;
 import tallygate.callback.handler.WebhookSigner;
 import tallygate.callback.outbound.Destination;
 import tallygate.callback.outbound.Outbound;
@@ -85,10 +86,11 @@ public final class HttpAlertChannel implements AlertChannel {
             case OutboundAnswer.Answered response ->
                 isAccepted(response)
                         ? new SendResult.Delivered()
-                        : new SendResult.Failed(
-                                "HTTP " + response.status() + ", " + ChatKind.errorCode(response.body()));
-            case OutboundAnswer.NotSent(String why, boolean _) -> new SendResult.Failed(why);
-            case OutboundAnswer.Unknown(String why) -> new SendResult.Failed(why);
+                        : new SendResult.Failed(Sentence.http(response.status())
+                                .append(Sentence.verbatim(", "))
+                                .append(ChatKind.errorCode(response.body())));
+            case OutboundAnswer.NotSent(Sentence why, boolean _) -> new SendResult.Failed(why);
+            case OutboundAnswer.Unknown(Sentence why, boolean _) -> new SendResult.Failed(why);
         };
     }
 

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import tallygate.callback.Sentence;
 
 /**
  * An outcome that people are told about, at one moment.
@@ -104,9 +105,9 @@ public record Incident(Key key, Alert.Severity severity, Instant since, List<Ale
     }
 
     /** The likeliest cause, in the words of whoever reported it. */
-    public Optional<String> error() {
+    public Optional<Sentence> error() {
         return evidence.stream()
-                .flatMap(alert -> Stream.of(alert.fact(AlertWording.ERROR), alert.fact("why")))
+                .flatMap(alert -> Stream.of(alert.error(AlertWording.ERROR), alert.error("why")))
                 .filter(error -> !error.isEmpty())
                 .findFirst();
     }

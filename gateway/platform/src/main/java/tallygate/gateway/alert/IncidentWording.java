@@ -6,7 +6,6 @@ import java.util.stream.Stream;
 import tallygate.config.text.Language;
 import tallygate.config.text.Messages;
 import tallygate.gateway.text.AmountText;
-import tallygate.gateway.text.OutcomeWordings;
 
 /** Words an incident for people, the same way for channels and the console. */
 public record IncidentWording(Language language) {
@@ -69,8 +68,7 @@ public record IncidentWording(Language language) {
     /** The likeliest cause and the newest order, as far as they are known. */
     public List<String> firstLines(Incident incident) {
         return Stream.concat(
-                        incident.error().stream()
-                                .map(error -> text("cause", OutcomeWordings.translate(error, language))),
+                        incident.error().stream().map(error -> text("cause", error.in(language))),
                         Stream.of(incident.count().newestOrder())
                                 .filter(order -> !order.isEmpty())
                                 .map(order -> text("newest", order)))

@@ -19,6 +19,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import tallygate.callback.Sentence;
 
 /** Alerts by e-mail. */
 public final class MailAlertChannel implements AlertChannel {
@@ -96,10 +97,11 @@ public final class MailAlertChannel implements AlertChannel {
                 return new SendResult.Delivered();
             }
             // The exception's message may contain addresses and the server's reply, which must not be logged.
-            return new SendResult.Failed("mail delivery failed: " + e.getClass().getSimpleName()
-                    + (e.getCause() == null
-                            ? ""
-                            : ", " + e.getCause().getClass().getSimpleName()));
+            return new SendResult.Failed(
+                    Sentence.verbatim("mail delivery failed: " + e.getClass().getSimpleName()
+                            + (e.getCause() == null
+                                    ? ""
+                                    : ", " + e.getCause().getClass().getSimpleName())));
         }
     }
 

@@ -13,6 +13,8 @@ import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import tallygate.callback.Cause;
+import tallygate.callback.Sentence;
 
 /**
  * Raises alerts for outages that show only in this node's metrics: stale jobs, unread queues and callbacks that are not
@@ -20,8 +22,8 @@ import java.util.stream.Collectors;
  */
 public final class OutageRules {
     /** What an alert says if database calls hang instead of failing, as they may on a full disk. */
-    public static final String NO_RESPONSE =
-            "no response in time; check that the database runs and that its disk is not full";
+    public static final Sentence NO_RESPONSE =
+            Sentence.of("outcome.database.silent").causedBy(Cause.UNREACHABLE);
 
     public static final Duration INTERVAL = Duration.ofSeconds(5);
 
@@ -43,12 +45,12 @@ public final class OutageRules {
     private final MeterRegistry meters;
     private final LongSupplier nanos;
     private final String node;
-    private final Supplier<Optional<String>> storeError;
-    private final Function<String, Optional<String>> jobError;
+    private final Supplier<Optional<Sentence>> storeError;
+    private final Function<String, Optional<Sentence>> jobError;
     private final IntakeFault intake = new IntakeFault();
     private final Map<String, UnreadQueue> unreadQueues = new HashMap<>();
     private long databaseDownNanos;
-    private String intakeError = NO_RESPONSE;
+    private Sentence intakeError = NO_RESPONSE;
 
     /**
      * @param storeError why the latest insert of a callback failed
@@ -59,8 +61,8 @@ public final class OutageRules {
             MeterRegistry meters,
             LongSupplier nanos,
             String node,
-            Supplier<Optional<String>> storeError,
-            Function<String, Optional<String>> jobError) {
+            Supplier<Optional<Sentence>> storeError,
+            Function<String, Optional<Sentence>> jobError) {
         this.jobError = jobError;
         this.storeError = storeError;
         this.alerts = alerts;
@@ -96,7 +98,7 @@ public final class OutageRules {
                                 "A background job keeps failing or hangs. The node's log has the error.",
                                 Map.of("node", node)))
                         .map(alert -> jobError.apply(alert.subject())
-                                .map(error -> alert.withFact("error", error))
+                                .map(alert::withError)
                                 .orElse(alert))
                         .map(alert -> alert.subject().equals(GAP_CHECK)
                                 ? Incidents.explainedBy(AlertKind.PROVIDER_NOT_ASKED, alert)
@@ -122,11 +124,12 @@ public final class OutageRules {
         alerts.addFacts(AlertKind.DATABASE_DOWN, _ -> Map.of("refused", Long.toString(intake.refused())));
         if (isFailing) {
             alerts.raise(new Alert(
-                    AlertKind.CALLBACKS_NOT_STORED,
-                    node,
-                    Alert.Severity.CRITICAL,
-                    "Callbacks keep getting 503 because they cannot be stored, although the database responds.",
-                    Map.of("error", intakeError, "refused", Long.toString(intake.refused()))));
+                            AlertKind.CALLBACKS_NOT_STORED,
+                            node,
+                            Alert.Severity.CRITICAL,
+                            "Callbacks keep getting 503 because they cannot be stored, although the database responds.",
+                            Map.of("refused", Long.toString(intake.refused())))
+                    .withError(intakeError));
         } else if (acknowledged > 0) {
             alerts.resolve(AlertKind.CALLBACKS_NOT_STORED, node);
         }

@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import tallygate.callback.Sentence;
 import tallygate.gateway.alert.Alert;
 import tallygate.gateway.alert.AlertKind;
 import tallygate.gateway.alert.Alerts;
@@ -53,11 +54,12 @@ public final class AuditAnchorWriter {
         } catch (IOException e) {
             log.error("file={} could not write the audit anchor; will retry: {}", file, e.toString());
             alerts.raise(new Alert(
-                    AlertKind.AUDIT_HEADS,
-                    "audit",
-                    Alert.Severity.WARNING,
-                    "The audit log's digest cannot be appended to " + file + ": make the folder writable",
-                    Map.of("file", file.toString(), "error", e.getClass().getSimpleName())));
+                            AlertKind.AUDIT_HEADS,
+                            "audit",
+                            Alert.Severity.WARNING,
+                            "The audit log's digest cannot be appended to " + file + ": make the folder writable",
+                            Map.of("file", file.toString()))
+                    .withError(Sentence.verbatim(e.getClass().getSimpleName())));
         }
     }
 

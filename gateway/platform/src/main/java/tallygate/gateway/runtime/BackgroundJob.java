@@ -12,6 +12,7 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import tallygate.callback.Sentence;
 
 /**
  * One job of a {@link JobScheduler}. Only stopping it ends its thread: exceptions, errors and stray interrupts do not.
@@ -39,7 +40,7 @@ public final class BackgroundJob {
     private final AtomicLong failures = new AtomicLong();
     private final AtomicInteger consecutiveFailures = new AtomicInteger();
     private volatile @Nullable IdleBackoff idleBackoff;
-    private volatile String storeError = "";
+    private volatile Sentence storeError = Sentence.EMPTY;
     private volatile boolean isResting;
     private volatile boolean isRunning;
     private volatile long runStartNanos;
@@ -130,7 +131,7 @@ public final class BackgroundJob {
     }
 
     /** Why the database failed the last run; empty if it did not. */
-    String storeError() {
+    Sentence storeError() {
         return storeError;
     }
 

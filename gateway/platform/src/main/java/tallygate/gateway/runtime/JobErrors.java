@@ -3,6 +3,7 @@ package tallygate.gateway.runtime;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import tallygate.callback.Sentence;
 
 /** Knows every job that is started through it, to tell why one fails. */
 public final class JobErrors implements JobRunner {
@@ -20,7 +21,7 @@ public final class JobErrors implements JobRunner {
     }
 
     /** Why the database failed the job's last run. The message of any other exception may quote a payload. */
-    public Optional<String> storeError(String job) {
+    public Optional<Sentence> storeError(String job) {
         return Optional.ofNullable(jobs.get(job)).map(BackgroundJob::storeError).filter(error -> !error.isEmpty());
     }
 }

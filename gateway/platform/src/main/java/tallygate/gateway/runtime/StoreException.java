@@ -1,7 +1,11 @@
 package tallygate.gateway.runtime;
 
+import org.jspecify.annotations.Nullable;
+import tallygate.callback.Explained;
+import tallygate.callback.Sentence;
+
 /** A failed store call. Callers decide by its kind, never by its message. */
-public final class StoreException extends RuntimeException {
+public final class StoreException extends RuntimeException implements Explained {
     private static final long serialVersionUID = 1L;
 
     /** What is known about the transaction. */
@@ -17,15 +21,29 @@ public final class StoreException extends RuntimeException {
     }
 
     private final Kind kind;
+    private final transient Sentence sentence;
+
+    public StoreException(Kind kind, Sentence sentence, @Nullable Throwable cause) {
+        super(sentence.english(), cause);
+        this.kind = kind;
+        this.sentence = sentence;
+    }
+
+    public StoreException(Kind kind, Sentence sentence) {
+        this(kind, sentence, null);
+    }
 
     public StoreException(Kind kind, String message, Throwable cause) {
-        super(message, cause);
-        this.kind = kind;
+        this(kind, Sentence.verbatim(message), cause);
     }
 
     public StoreException(Kind kind, String message) {
-        super(message);
-        this.kind = kind;
+        this(kind, Sentence.verbatim(message));
+    }
+
+    @Override
+    public Sentence sentence() {
+        return sentence;
     }
 
     public Kind kind() {

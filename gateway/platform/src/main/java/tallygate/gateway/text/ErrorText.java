@@ -1,13 +1,48 @@
 package tallygate.gateway.text;
 
-/** Text for {@code last_error} and log lines: one line, printable, at most 512 characters. */
+import java.util.List;
+import tallygate.callback.Cause;
+import tallygate.callback.Sentence;
+
+/** Errors for the database and log lines: one line, printable, at most 512 characters. */
 public final class ErrorText {
+    /** Of {@link #json}. Only a sentence with hundreds of parts is longer. */
+    public static final int JSON_CHARS_MAX = 4_000;
+
     static final int CHARS_MAX = 512;
+
+    private static final int QUOTED_CAUSES_MAX = 20;
 
     private ErrorText() {}
 
     public static String of(String text) {
         return of(text, CHARS_MAX);
+    }
+
+    /** The same for a sentence. Its own words stay, and its arguments share the rest of the length. */
+    public static Sentence of(Sentence error) {
+        int[] left = {CHARS_MAX - error.mapTexts(_ -> "").english().length()};
+        return error.mapTexts(text -> {
+            String kept = left[0] < 2 ? "" : of(text, left[0]);
+            left[0] -= kept.length();
+            return kept;
+        });
+    }
+
+    /** What is stored beside an error's English text. */
+    public static String json(Sentence error) {
+        String json = SentenceJson.write(of(error)).toString();
+        if (json.length() <= JSON_CHARS_MAX) {
+            return json;
+        }
+        List<Cause> quoted = error.causes().distinct().limit(QUOTED_CAUSES_MAX).toList();
+        return SentenceJson.write(SentenceJson.plain(of(error.english()), error.cause(), quoted))
+                .toString();
+    }
+
+    /** @param json empty if only the text was stored */
+    public static Sentence read(String english, String json) {
+        return json.isEmpty() ? FormerErrors.read(english) : SentenceJson.read(json, english);
     }
 
     /** Sanitises untrusted text: no line breaks, control characters or lone surrogates. */

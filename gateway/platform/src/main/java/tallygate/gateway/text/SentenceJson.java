@@ -33,7 +33,7 @@ public final class SentenceJson {
     public static Sentence read(JsonNode json, String english) {
         Sentence sentence = parse(json);
         try {
-            return sentence.english().isEmpty() ? Sentence.verbatim(english) : sentence;
+            return sentence.english().isEmpty() ? Sentence.verbatim(english).causedBy(sentence.cause()) : sentence;
         } catch (MissingResourceException | IndexOutOfBoundsException _) {
             return plain(english, sentence.cause(), sentence.causes().toList());
         }

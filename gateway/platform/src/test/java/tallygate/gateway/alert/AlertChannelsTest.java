@@ -231,7 +231,9 @@ class AlertChannelsTest {
     void a200WithAnErrorCodeIsNoSuccess(ChatKind kind, String field) throws Exception {
         response = "{\"" + field + "\":300001}";
         assertThat(channel(Optional.of(kind), "").send(MESSAGE))
-                .isEqualTo(new AlertChannel.SendResult.Failed("HTTP 200, " + field + " 300001"));
+                .isInstanceOfSatisfying(
+                        AlertChannel.SendResult.Failed.class,
+                        failed -> assertThat(failed.why()).hasToString("HTTP 200, " + field + " 300001"));
     }
 
     /** Following redirects would allow SSRF. */

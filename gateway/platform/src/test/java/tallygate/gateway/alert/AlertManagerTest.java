@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import tallygate.callback.Sentence;
 
 /** Notification timing, with a fake clock. */
 class AlertManagerTest {
@@ -43,7 +44,7 @@ class AlertManagerTest {
         @Override
         public AlertChannel.SendResult send(AlertMessage message) {
             if (isDown) {
-                return new AlertChannel.SendResult.Failed("down");
+                return new AlertChannel.SendResult.Failed(Sentence.verbatim("down"));
             }
             messages.add(message);
             return new AlertChannel.SendResult.Delivered();

@@ -9,16 +9,16 @@ import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import tallygate.callback.Sentence;
 import tallygate.config.text.Language;
 
 class AlertWordingTest {
     @ParameterizedTest
     @ValueSource(strings = {"error", "why"})
     void aChineseMessageTranslatesTheStoredError(String fact) {
-        String stored = "the provider cannot be queried: the provider returned HTTP 403: it rejects these credentials,"
-                + " their permissions or this IP address";
-        var alert = new Alert(
-                AlertKind.PROVIDER_NOT_ASKED, "shop", Alert.Severity.CRITICAL, "failed", Map.of(fact, stored));
+        var stored = Sentence.of("outcome.not-queried", Sentence.of("outcome.query.refused", 403));
+        var alert = new Alert(AlertKind.PROVIDER_NOT_ASKED, "shop", Alert.Severity.CRITICAL, "failed", Map.of())
+                .withError(fact, stored);
 
         assertThat(new AlertText("node", Optional.empty(), Language.CHINESE, ZoneOffset.UTC)
                         .body(AlertMessage.of(List.of(alert), List.of(), 0, Instant.EPOCH)))

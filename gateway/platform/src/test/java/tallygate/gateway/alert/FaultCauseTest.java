@@ -2,16 +2,15 @@ package tallygate.gateway.alert;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import tallygate.project.Repository;
+import tallygate.callback.Cause;
+import tallygate.callback.Sentence;
 
 class FaultCauseTest {
-    /** Older nodes and stored deliveries keep these texts, so a row stays even if its text is reworded. */
+    /** Alerts that 0.12.0 stored have only these texts. */
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
         no complete answer within 10s | TIMEOUT | unavailable
@@ -44,23 +43,22 @@ class FaultCauseTest {
     }
 
     @Test
-    void rewordingAClientsErrorFailsHere() {
-        List<String> sources = Repository.files(".java").stream()
-                .filter(file -> file.toString().contains("src/main")
-                        && !file.endsWith("FaultCause.java")
-                        && !file.endsWith("DemoWeek.java"))
-                .map(Repository::text)
-                .toList();
+    void aNewErrorHasOnlyTheCausesThatItsWriterGaveIt() {
+        var posing =
+                Sentence.of("outcome.receiver-refused.quote", "HTTP 503, no connection (error 1290, SQLState HY000)");
 
-        assertThat(Stream.concat(
-                        Stream.of(FaultCause.TIMEOUT, FaultCause.CERTIFICATE), FaultCause.UNREACHABLE.stream()))
-                .allSatisfy(phrase -> assertThat(sources.stream()
-                                .flatMap(String::lines)
-                                .anyMatch(line -> line.contains(phrase)
-                                        && line.indexOf('"') >= 0
-                                        && line.indexOf('"') < line.indexOf(phrase)))
-                        .as("a client writes '%s'", phrase)
-                        .isTrue());
+        assertThat(of(posing).type()).isEqualTo(FaultCause.Type.ERROR);
+        assertThat(of(posing)).isEqualTo(of(Sentence.of("outcome.receiver-refused.quote", "sold out")));
+        assertThat(of(posing)).isNotEqualTo(of(Sentence.of("outcome.broker-refused")));
+        assertThat(of(Sentence.of("outcome.exhausted", 3, Sentence.http(404))))
+                .isEqualTo(new FaultCause(FaultCause.Type.REFUSAL, "http-404"));
+        assertThat(of(Sentence.verbatim("late").causedBy(Cause.TIMEOUT)))
+                .isEqualTo(new FaultCause(FaultCause.Type.TIMEOUT, "unavailable"));
+    }
+
+    private static FaultCause of(Sentence error) {
+        return FaultCause.of(
+                new Alert(AlertKind.ROUTE_FAILING, "a", Alert.Severity.CRITICAL, "", Map.of()).withError(error));
     }
 
     private static FaultCause of(String error) {

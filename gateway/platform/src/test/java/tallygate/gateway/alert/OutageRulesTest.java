@@ -11,15 +11,16 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
+import tallygate.callback.Sentence;
 
 class OutageRulesTest {
     private final SimpleMeterRegistry meters = new SimpleMeterRegistry();
     private final AtomicLong nanos = new AtomicLong();
     private final AlertManager alertManager =
             new AlertManager(new LoggedAlerts(), InstantSource.system(), nanos::get, meters);
-    private Optional<String> storeError = Optional.empty();
-    private final OutageRules rules =
-            new OutageRules(alertManager, meters, nanos::get, "node", () -> storeError, Optional::of);
+    private Optional<Sentence> storeError = Optional.empty();
+    private final OutageRules rules = new OutageRules(
+            alertManager, meters, nanos::get, "node", () -> storeError, job -> Optional.of(Sentence.verbatim(job)));
 
     private AtomicLong gauge(String name, long initial, String... tags) {
         var value = new AtomicLong(initial);
@@ -97,7 +98,7 @@ class OutageRulesTest {
                     for (int i = 0; letter != 'R' && i < successes; i++) {
                         meters.timer("tallygate.ack.time").record(Duration.ofMillis(1));
                     }
-                    storeError = Optional.of("lock wait").filter(_ -> letter == 'R');
+                    storeError = Optional.of(Sentence.verbatim("lock wait")).filter(_ -> letter == 'R');
                     return !alertsAfter(5).isEmpty();
                 })
                 .toList();

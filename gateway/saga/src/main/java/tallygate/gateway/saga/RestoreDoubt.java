@@ -1,24 +1,25 @@
 package tallygate.gateway.saga;
 
 import java.util.stream.Stream;
+import tallygate.callback.Cause;
+import tallygate.callback.Sentence;
 import tallygate.callback.saga.Reply;
 
 /**
  * Why a restored saga is held. The database lacks the last minutes before the restore, so only the shop knows how the
  * saga ended in them.
  *
- * <p>The stored error is all that forbids a rollback, so these texts never change. A new doubt stores a code, such as
- * {@code paid-twice}.
+ * <p>The stored cause is all that forbids a rollback.
  */
 public enum RestoreDoubt {
     /** Rolling back could cancel an order that has left. */
-    MONEY_WENT_BACK("the money has gone back, but the goods may have left before the restore"),
+    MONEY_WENT_BACK(Sentence.of("saga-error.restored-money-back").causedBy(Cause.RESTORED_MONEY_BACK)),
     /** Going on could ship an order that was cancelled, or that an operator has run again. */
-    PAID_LATE("it was paid after its deadline, and may have been rolled back before the restore");
+    PAID_LATE(Sentence.of("saga-error.restored-paid-late").causedBy(Cause.RESTORED_PAID_LATE));
 
-    private final String error;
+    private final Sentence error;
 
-    RestoreDoubt(String error) {
+    RestoreDoubt(Sentence error) {
         this.error = error;
     }
 
@@ -28,6 +29,6 @@ public enum RestoreDoubt {
 
     static boolean hasFailed(SagaLogEntry entry) {
         return entry.status() == StepStatus.FAILED
-                && Stream.of(values()).anyMatch(doubt -> doubt.error.equals(entry.error()));
+                && Stream.of(values()).anyMatch(doubt -> entry.error().is(doubt.error.cause()));
     }
 }

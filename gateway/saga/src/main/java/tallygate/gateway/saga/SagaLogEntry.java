@@ -2,7 +2,8 @@ package tallygate.gateway.saga;
 
 import java.time.Duration;
 import java.util.Optional;
-import tallygate.callback.saga.Reply;
+import tallygate.callback.Cause;
+import tallygate.callback.Sentence;
 
 /**
  * The state of one request ({@code saga_log}).
@@ -28,7 +29,7 @@ public record SagaLogEntry(
         Duration due,
         String statusUrl,
         String response,
-        String error) {
+        Sentence error) {
     /**
      * How many sends to an unavailable participant do not count as attempts, for a compensation or for a step that has
      * used an attempt: about five minutes on the default schedule. Money may be in limbo, so these do not wait for the
@@ -38,7 +39,18 @@ public record SagaLogEntry(
 
     public static SagaLogEntry sent(SagaId saga, Direction direction, int seq, int sequence, Duration due) {
         return new SagaLogEntry(
-                saga.request(direction, seq), seq, direction, StepStatus.SENT, 1, 0, 0, sequence, due, "", "", "");
+                saga.request(direction, seq),
+                seq,
+                direction,
+                StepStatus.SENT,
+                1,
+                0,
+                0,
+                sequence,
+                due,
+                "",
+                "",
+                Sentence.EMPTY);
     }
 
     /** The sends that count against the retry schedule. */
@@ -52,7 +64,7 @@ public record SagaLogEntry(
     }
 
     /** Takes back the last send, which had no effect. It counts as queried, since there is no outcome to ask for. */
-    public SagaLogEntry parked(Duration nextDue, String why) {
+    public SagaLogEntry parked(Duration nextDue, Sentence why) {
         return withCounts(attempts - 1, misses, 1, sequence).unknown(nextDue, why);
     }
 
@@ -80,7 +92,7 @@ public record SagaLogEntry(
 
     /** True if the participant has asked for an operator, who has not retried or skipped the request since. */
     public boolean awaitsOperator() {
-        return status == StepStatus.UNKNOWN && attempts > 0 && new Reply.Unknown(error).isBookedApart();
+        return status == StepStatus.UNKNOWN && attempts > 0 && error.is(Cause.BOOKED_APART);
     }
 
     public SagaLogEntry sentAgain(int nextSequence, Duration nextDue) {
@@ -93,19 +105,19 @@ public record SagaLogEntry(
                 .withState(status, nextDue, statusUrl, response, error);
     }
 
-    public SagaLogEntry settled(StepStatus to, String answer, String why) {
+    public SagaLogEntry settled(StepStatus to, String answer, Sentence why) {
         return withState(to, Duration.ZERO, statusUrl, answer, why);
     }
 
-    public SagaLogEntry unknown(Duration nextDue, String why) {
+    public SagaLogEntry unknown(Duration nextDue, Sentence why) {
         return withState(StepStatus.UNKNOWN, nextDue, statusUrl, response, why);
     }
 
-    public SagaLogEntry missed(Duration nextDue, String why) {
+    public SagaLogEntry missed(Duration nextDue, Sentence why) {
         return withCounts(attempts, misses + 1, queries, sequence).unknown(nextDue, why);
     }
 
-    public SagaLogEntry queryAgain(Duration nextDue, String why) {
+    public SagaLogEntry queryAgain(Duration nextDue, Sentence why) {
         return withState(StepStatus.SENT, nextDue, statusUrl, response, why);
     }
 
@@ -122,7 +134,7 @@ public record SagaLogEntry(
                 requestId, seq, direction, status, sent, missed, queried, position, due, statusUrl, response, error);
     }
 
-    private SagaLogEntry withState(StepStatus to, Duration nextDue, String url, String answer, String why) {
+    private SagaLogEntry withState(StepStatus to, Duration nextDue, String url, String answer, Sentence why) {
         return new SagaLogEntry(
                 requestId, seq, direction, to, attempts, misses, queries, sequence, nextDue, url, answer, why);
     }

@@ -3,6 +3,7 @@ package tallygate.gateway.saga;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import tallygate.callback.Sentence;
 import tallygate.callback.saga.Reply;
 import tallygate.gateway.saga.store.NewSaga;
 import tallygate.gateway.saga.store.SagaStore;
@@ -70,11 +71,12 @@ final class MemorySaga {
         boolean isCompensation = entry.direction() == Direction.COMPENSATION;
         return switch (result) {
             case Reply.Done(String response) ->
-                entry.settled(isCompensation ? StepStatus.COMPENSATED : StepStatus.DONE, response, "");
-            case Reply.Failed(String reason, String response) ->
+                entry.settled(isCompensation ? StepStatus.COMPENSATED : StepStatus.DONE, response, Sentence.EMPTY);
+            case Reply.Failed(Sentence reason, String response) ->
                 isCompensation
                         ? entry.unknown(
-                                RetryDelays.STANDARD.beforeRetry(entry.attempts(), Duration.ZERO), "refused: " + reason)
+                                RetryDelays.STANDARD.beforeRetry(entry.attempts(), Duration.ZERO),
+                                Sentence.verbatim("refused: ").append(reason))
                         : entry.settled(StepStatus.FAILED, response, reason);
             case Reply.Later _, Reply.Unknown _, Reply.Accepted _, Reply.NotSeen _ ->
                 throw new IllegalArgumentException("not a result: " + result);

@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.function.Consumer;
+import tallygate.callback.Sentence;
 import tallygate.callback.saga.Reply;
 import tallygate.gateway.saga.plan.PlannedCall;
 
@@ -103,17 +104,17 @@ public final class SimParticipants {
         }
         if (ledger.mark == Mark.COMPENSATED && has(Guard.HANGING)) {
             world.sometimes("hanging-refused");
-            return new Reply.Failed("undone before", "");
+            return new Reply.Failed(Sentence.verbatim("undone before"), "");
         }
         if (ledger.mark == Mark.REFUSED && has(Guard.REFUSAL_KEPT)) {
-            return new Reply.Failed("refused before", "");
+            return new Reply.Failed(Sentence.verbatim("refused before"), "");
         }
         if (random.nextDouble() < world.plan().refuses()) {
             ledger.mark = Mark.REFUSED;
-            return new Reply.Failed("sold out", "");
+            return new Reply.Failed(Sentence.verbatim("sold out"), "");
         }
         if (random.nextDouble() < world.plan().refuses() / 2 && world.isChaos()) {
-            return new Reply.Unknown("HTTP 500");
+            return new Reply.Unknown(Sentence.verbatim("HTTP 500"));
         }
         ledger.applied++;
         ledger.mark = Mark.DONE;
@@ -124,7 +125,7 @@ public final class SimParticipants {
         boolean neverWorks =
                 world.plan().canUndoFail() && (saga.hashCode() + call.entry().seq()) % 5 == 0;
         if (neverWorks) {
-            return new Reply.Unknown("HTTP 500");
+            return new Reply.Unknown(Sentence.verbatim("HTTP 500"));
         }
         if (ledger.mark == Mark.COMPENSATED && has(Guard.UNDO_ONCE)) {
             return new Reply.Done("{}");
@@ -143,8 +144,14 @@ public final class SimParticipants {
         return switch (ledger.mark) {
             case NONE -> new Reply.NotSeen();
             case DONE -> direction == Direction.FORWARD ? new Reply.Done("{}") : new Reply.NotSeen();
-            case REFUSED -> direction == Direction.FORWARD ? new Reply.Failed("refused", "") : new Reply.NotSeen();
-            case COMPENSATED -> direction == Direction.FORWARD ? new Reply.Failed("undone", "") : new Reply.Done("{}");
+            case REFUSED ->
+                direction == Direction.FORWARD
+                        ? new Reply.Failed(Sentence.verbatim("refused"), "")
+                        : new Reply.NotSeen();
+            case COMPENSATED ->
+                direction == Direction.FORWARD
+                        ? new Reply.Failed(Sentence.verbatim("undone"), "")
+                        : new Reply.Done("{}");
         };
     }
 

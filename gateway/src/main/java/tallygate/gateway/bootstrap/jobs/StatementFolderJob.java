@@ -33,7 +33,6 @@ import tallygate.gateway.mysql.MySqlStores;
 import tallygate.gateway.reconcile.Account;
 import tallygate.gateway.reconcile.Progress;
 import tallygate.gateway.reconcile.StatementStore.StoredFile;
-import tallygate.gateway.reconcile.imports.FetchStore;
 import tallygate.gateway.reconcile.imports.StatementImport;
 import tallygate.gateway.reconcile.run.Reconciliation;
 import tallygate.gateway.reconcile.run.RunReport;
@@ -102,11 +101,12 @@ public final class StatementFolderJob {
                             file.getFileName(),
                             e.toString());
                     stuck = Optional.of(new Alert(
-                            AlertKind.STATEMENT_REFUSED,
-                            account.source(),
-                            Alert.Severity.WARNING,
-                            "A statement file could not be processed and will be retried.",
-                            Map.of("file", String.valueOf(file.getFileName()), "error", e.toString())));
+                                    AlertKind.STATEMENT_REFUSED,
+                                    account.source(),
+                                    Alert.Severity.WARNING,
+                                    "A statement file could not be processed and will be retried.",
+                                    Map.of("file", String.valueOf(file.getFileName())))
+                            .withError(Sentence.verbatim(e.toString())));
                 }
             }
             report(account, stuck.isPresent() ? stuck : refusedFile(folder, account));
@@ -188,14 +188,12 @@ public final class StatementFolderJob {
                     .toList()) {
                 if (!isReplaced(folder, file, account)) {
                     return Optional.of(new Alert(
-                            AlertKind.STATEMENT_REFUSED,
-                            account.source(),
-                            Alert.Severity.WARNING,
-                            "A statement file was refused; nothing was imported.",
-                            Map.of(
-                                    "file",
-                                    String.valueOf(file.getFileName()),
-                                    "error",
+                                    AlertKind.STATEMENT_REFUSED,
+                                    account.source(),
+                                    Alert.Severity.WARNING,
+                                    "A statement file was refused; nothing was imported.",
+                                    Map.of("file", String.valueOf(file.getFileName())))
+                            .withError(Sentence.verbatim(
                                     Files.readString(reasonOf(file)).strip())));
                 }
             }
@@ -267,7 +265,7 @@ public final class StatementFolderJob {
             String last = stores.reconcile().fetches().ofDay(due).stream()
                     .filter(view -> view.item().source().equals(account.source()))
                     .findFirst()
-                    .map(FetchStore.View::detail)
+                    .map(view -> view.detail().english())
                     .orElse("");
             runtime.alerts()
                     .raise(new Alert(

@@ -43,9 +43,7 @@ public final class DeliveriesCommand {
         copy.put("status", statusWord(task.path("endReason").asText(task.hasNonNull("holdReason") ? "held" : status)));
         copy.put(
                 "lastError",
-                status.equals("delivered")
-                        ? ""
-                        : Terminal.stored(task.path("lastError").asText("")));
+                status.equals("delivered") ? "" : task.path("lastError").asText(""));
 
         long delta = task.path("deltaMinor").asLong();
         return delta == 0 ? copy.putNull("amountMinor") : copy.put("amountMinor", delta);

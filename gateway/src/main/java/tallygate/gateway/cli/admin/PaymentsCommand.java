@@ -17,7 +17,6 @@ import picocli.CommandLine.Parameters;
 import tallygate.gateway.cli.support.AdminApiMixin;
 import tallygate.gateway.cli.support.Table;
 import tallygate.gateway.cli.support.Terminal;
-import tallygate.gateway.discrepancy.OutcomeText;
 import tallygate.gateway.ledger.Money;
 import tallygate.gateway.privacy.DisplayText;
 import tallygate.gateway.reconcile.recovery.OrderAnswer;
@@ -143,7 +142,7 @@ public final class PaymentsCommand {
     private static String saga(JsonNode saga) {
         String detail = saga.hasNonNull("waitsUntil")
                 ? message("ledger.saga-waits", saga.path("waitsUntil").asText())
-                : OutcomeText.read(saga.path("error").asText()).in(Terminal.language());
+                : saga.path("error").asText();
         return message(
                 "ledger.saga",
                 saga.path("sagaId").asText(),

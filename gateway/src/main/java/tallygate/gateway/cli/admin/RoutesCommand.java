@@ -13,7 +13,6 @@ import picocli.CommandLine.Parameters;
 import tallygate.gateway.admin.web.LocalUrls;
 import tallygate.gateway.cli.support.AdminApiMixin;
 import tallygate.gateway.cli.support.Table;
-import tallygate.gateway.cli.support.Terminal;
 import tallygate.gateway.task.InquiryTasks;
 import tallygate.gateway.task.admin.TaskCounts;
 
@@ -82,7 +81,7 @@ public final class RoutesCommand {
                     version.path("since").asText(),
                     version.path("why").asText()));
         }
-        return pauses.isEmpty() ? Terminal.stored(lane.path("lastError").asText("")) : String.join("; ", pauses);
+        return pauses.isEmpty() ? lane.path("lastError").asText("") : String.join("; ", pauses);
     }
 
     private static String pending(JsonNode lane) {

@@ -8,6 +8,7 @@ import java.util.SequencedMap;
 import java.util.Set;
 import java.util.function.LongFunction;
 import java.util.function.Supplier;
+import tallygate.callback.Sentence;
 import tallygate.callback.handler.BalanceProbe;
 import tallygate.callback.handler.ShopBalance;
 import tallygate.config.DatabaseProbeConfig;
@@ -55,7 +56,7 @@ final class BalanceChecks {
                     : probe.balances(List.of(order)).getOrDefault(order, new ShopBalance.Unchecked());
             return probe.resolveNulls(Map.of(order, balance)).getOrDefault(order, balance);
         } catch (IllegalArgumentException e) {
-            return new ShopBalance.Failed(String.valueOf(e.getMessage()));
+            return new ShopBalance.Failed(Sentence.verbatim(String.valueOf(e.getMessage())));
         }
     }
 
@@ -64,10 +65,10 @@ final class BalanceChecks {
         try (var probe = new DatabaseBalanceProbe(route, query, System::nanoTime)) {
             ShopQuery.Checked<ShopBalance> checked = probe.check(BalanceProbe.NO_SUCH_ORDER);
             return switch (checked.reply()) {
-                case ShopBalance.Failed(String error) ->
+                case ShopBalance.Failed(Sentence error) ->
                     checked.isUnreachable()
-                            ? ReceiverFinding.unproven("probe.unreachable", error)
-                            : ReceiverFinding.failed("probe.error", error);
+                            ? ReceiverFinding.unproven("probe.unreachable", error.english())
+                            : ReceiverFinding.failed("probe.error", error.english());
                 case ShopBalance.Amount(long minor)
                 when minor != 0 -> ReceiverFinding.failed("balance.invented", BalanceProbe.NO_SUCH_ORDER, minor);
                 case ShopBalance.Amount _, ShopBalance.Null _, ShopBalance.Unchecked _ ->
@@ -136,7 +137,7 @@ final class BalanceChecks {
     private static ReceiverFinding judge(String order, ShopBalance balance, LongFunction<ReceiverFinding> ofAmount) {
         return switch (balance) {
             case ShopBalance.Amount(long minor) -> ofAmount.apply(minor);
-            case ShopBalance.Failed(String error) -> ReceiverFinding.failed("balance.error", order, error);
+            case ShopBalance.Failed(Sentence error) -> ReceiverFinding.failed("balance.error", order, error.english());
             case ShopBalance.Null _, ShopBalance.Unchecked _ -> ReceiverFinding.unproven("balance.unchecked", order);
         };
     }

@@ -11,7 +11,6 @@ import tallygate.config.KafkaHandlerConfig;
 import tallygate.config.text.Language;
 import tallygate.gateway.bootstrap.factory.HandlerFactory;
 import tallygate.gateway.cli.check.Checkpoint.BilingualText;
-import tallygate.gateway.text.OutcomeWordings;
 
 /** Asks the brokers about the topics and rights of every Kafka route and participant. */
 final class KafkaChecks {
@@ -47,7 +46,7 @@ final class KafkaChecks {
             access.missing()
                     .forEach(cause -> findings.add(new ReceiverFinding(
                             ReceiverFinding.Kind.FAILED,
-                            new BilingualText(cause, OutcomeWordings.translate(cause, Language.CHINESE)))));
+                            new BilingualText(cause.english(), cause.in(Language.CHINESE)))));
             access.unchecked()
                     .ifPresent(why -> findings.add(ReceiverFinding.unproven("kafka.unchecked", kafka.servers(), why)));
         } catch (InterruptedException e) {

@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import tallygate.callback.Sentence;
 import tallygate.callback.outbound.Outbound;
 import tallygate.config.GatewayConfig;
 import tallygate.config.text.Language;
@@ -18,7 +19,6 @@ import tallygate.gateway.alert.AlertMessage;
 import tallygate.gateway.alert.Heartbeat;
 import tallygate.gateway.cli.check.Checkpoint.BilingualText;
 import tallygate.gateway.publicurl.UrlStatus;
-import tallygate.gateway.text.OutcomeWordings;
 
 /** The go-live checks of whether a person would hear of a broken proxy, a stopped gateway or a dead alert channel. */
 final class MonitoringChecks {
@@ -86,7 +86,8 @@ final class MonitoringChecks {
                     BilingualText.of("checklist.heartbeat.no-secret"),
                     BilingualText.of("checklist.test-alerts.no-secret-remedy"));
         }
-        Optional<String> failure = Heartbeat.call(outbound, URI.create(url.get().reveal()));
+        Optional<Sentence> failure =
+                Heartbeat.call(outbound, URI.create(url.get().reveal()));
         return Checkpoint.evaluated(
                 "heartbeat",
                 point,
@@ -120,7 +121,7 @@ final class MonitoringChecks {
                     "This is a test. The channel works, and no action is needed.",
                     Map.of());
             if (channel.trySend(AlertMessage.of(List.of(test), List.of(), 0, now))
-                    instanceof AlertChannel.SendResult.Failed(String why)) {
+                    instanceof AlertChannel.SendResult.Failed(Sentence why)) {
                 isEachDelivered = false;
                 results.add(BilingualText.of("checklist.test-alerts.failed", channel.name(), translated(why)));
             } else {
@@ -135,7 +136,7 @@ final class MonitoringChecks {
                 BilingualText.of("checklist.test-alerts.remedy"));
     }
 
-    private static BilingualText translated(String error) {
-        return new BilingualText(error, OutcomeWordings.translate(error, Language.CHINESE));
+    private static BilingualText translated(Sentence error) {
+        return new BilingualText(error.english(), error.in(Language.CHINESE));
     }
 }

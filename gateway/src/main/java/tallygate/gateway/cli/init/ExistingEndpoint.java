@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import tallygate.callback.Sentence;
 import tallygate.callback.outbound.ClientOptions;
 import tallygate.callback.outbound.GuardedOutbound;
 import tallygate.callback.outbound.InsideHosts;
@@ -37,8 +38,8 @@ record ExistingEndpoint(List<String> report, List<String> addedTypes) {
                 Clock.systemUTC(),
                 new SecureRandom());
         return switch (api.get().webhooks(tools)) {
-            case Webhooks.Unknown(String why, boolean _) ->
-                unknown(needed, List.of(text("init.adopt.unreadable", why)));
+            case Webhooks.Unknown(Sentence why, boolean _) ->
+                unknown(needed, List.of(text("init.adopt.unreadable", why.english())));
             case Webhooks.Listed(List<Webhooks.Webhook> all) ->
                 find(all, shop, gatewayUrl)
                         .map(found -> of(found, needed))

@@ -10,6 +10,7 @@ import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
+import tallygate.callback.Sentence;
 import tallygate.callback.provider.StatementSource.Fetched;
 import tallygate.gateway.admin.web.LocalUrls;
 import tallygate.gateway.cli.support.ApiAccess;
@@ -58,7 +59,7 @@ final class ReconcileFetchCommand implements Callable<Integer> {
                 .orElseThrow();
         String state = result.path("state").asText();
         String text = account + " " + day + ": " + state + ", "
-                + Terminal.stored(result.path("detail").asText());
+                + result.path("detail").asText();
         common.out().println(common.asJson() ? result : text);
         // Released exit codes: with a gateway, a download that is still queued is no failure.
         return state.equals("taken") || state.equals("none") || api instanceof ReconcileApi.Remote
@@ -84,11 +85,11 @@ final class ReconcileFetchCommand implements Callable<Integer> {
     private static String describe(Fetched fetched) {
         return switch (fetched) {
             case Fetched.Whole(String sha1) -> "written" + (sha1.isEmpty() ? "" : ", SHA-1 of its text " + sha1);
-            case Fetched.NothingThatDay(String detail) -> detail;
-            case Fetched.NotYet(String why, var _, var _) ->
-                ReconcileMixin.messages().get("cli.not-yet", Terminal.stored(why));
-            case Fetched.Failed(String why, var _, var _) ->
-                ReconcileMixin.messages().get("cli.not-fetched", Terminal.stored(why));
+            case Fetched.NothingThatDay(Sentence detail) -> detail.in(Terminal.language());
+            case Fetched.NotYet(Sentence why, var _, var _) ->
+                ReconcileMixin.messages().get("cli.not-yet", why.in(Terminal.language()));
+            case Fetched.Failed(Sentence why, var _, var _) ->
+                ReconcileMixin.messages().get("cli.not-fetched", why.in(Terminal.language()));
         };
     }
 }

@@ -15,6 +15,8 @@ import java.util.SplittableRandom;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import tallygate.callback.Cause;
+import tallygate.callback.Sentence;
 import tallygate.gateway.alert.Alert;
 import tallygate.gateway.alert.AlertKind;
 import tallygate.gateway.alert.AlertLedger;
@@ -92,20 +94,19 @@ record DemoWeek(Instant badNight, ZoneId zone) {
                 .max()
                 .orElseThrow();
         Alert alert = AlertWording.alert(
-                AlertKind.DELIVERY_FAILING,
-                ROUTE,
-                Alert.Severity.WARNING,
-                Map.of(
-                        "route",
+                        AlertKind.DELIVERY_FAILING,
                         ROUTE,
-                        "endpoint",
-                        Demo.ACCOUNT,
-                        "error",
-                        "no complete answer within " + TIMEOUT.toSeconds() + "s",
-                        AlertWording.ORDER,
-                        order(all.getLast().receivedAt()),
-                        AlertWording.ORDERS,
-                        Long.toString(waiting)));
+                        Alert.Severity.WARNING,
+                        Map.of(
+                                "route",
+                                ROUTE,
+                                "endpoint",
+                                Demo.ACCOUNT,
+                                AlertWording.ORDER,
+                                order(all.getLast().receivedAt()),
+                                AlertWording.ORDERS,
+                                Long.toString(waiting)))
+                .withError(Sentence.of("saga-error.no-answer", TIMEOUT).causedBy(Cause.TIMEOUT));
         ledger.save(
                 List.of(TrackedIncident.ended(Incident.of(alert, badNight), badNight.plus(BAD_NIGHT_LENGTH))),
                 List.of());

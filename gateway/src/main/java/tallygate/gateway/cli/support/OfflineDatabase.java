@@ -131,7 +131,10 @@ public final class OfflineDatabase implements AutoCloseable {
                                     .toList());
                 }
                 case CertificateSource.Fetched.Failed failed ->
-                    progress.println(Terminal.message("config.no-certificates", endpoint.name(), failed.why()));
+                    progress.println(Terminal.message(
+                            "config.no-certificates",
+                            endpoint.name(),
+                            failed.why().english()));
             }
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();

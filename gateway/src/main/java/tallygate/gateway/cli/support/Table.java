@@ -30,7 +30,7 @@ public final class Table {
         return switch (field) {
             case "kind" -> Terminal.label("ledger-kind", value);
             case "role" -> Terminal.label("role", value);
-            case "detail", "message", "text", "cause" -> Terminal.stored(value);
+
             default -> value;
         };
     }

@@ -8,7 +8,6 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tallygate.config.text.Language;
 import tallygate.config.text.Messages;
-import tallygate.gateway.text.OutcomeWordings;
 
 /** Text for the person at the terminal: messages in their language, and commands they can paste. */
 public final class Terminal {
@@ -28,11 +27,6 @@ public final class Terminal {
     public static String label(String group, String code) {
         Messages words = Messages.of("console", language());
         return language() == Language.CHINESE && words.has(group + "." + code) ? words.get(group + "." + code) : code;
-    }
-
-    /** A stored error or note. English keeps it as it is. */
-    public static String stored(String text) {
-        return language() == Language.CHINESE ? OutcomeWordings.translate(text, Language.CHINESE) : text;
     }
 
     /** A shell command that calls the launcher the way this process was called, so it works from the current folder. */

@@ -106,15 +106,6 @@ class ReleasedSurfaceTest {
         }
     }
 
-    @Test
-    void aNewCauseIsStoredAsACode() throws Exception {
-        List<String> withSentences = Files.readAllLines(snapshot());
-
-        assertThat(StoredSurface.causes())
-                .filteredOn(line -> !withSentences.contains(line))
-                .allMatch(line -> line.matches("text \\S+ '[a-z0-9-]+(: )?%?'"), "a code such as 'paid-twice'");
-    }
-
     @ParameterizedTest
     @CsvSource(textBlock = """
         a,               a;b,

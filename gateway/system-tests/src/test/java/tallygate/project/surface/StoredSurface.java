@@ -7,7 +7,6 @@ import java.lang.reflect.AccessFlag;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 import java.sql.SQLException;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -15,12 +14,12 @@ import java.util.Objects;
 import java.util.ResourceBundle;
 import java.util.Set;
 import java.util.regex.Pattern;
+import tallygate.callback.Cause;
 import tallygate.gateway.discrepancy.DiscrepancyFinding;
 import tallygate.gateway.discrepancy.DiscrepancyStore;
 import tallygate.gateway.mysql.schema.ReleasedSchema;
 import tallygate.gateway.saga.payment.UndoneSaga;
 import tallygate.gateway.stepped.SteppedGateway;
-import tallygate.gateway.task.ErrorCause;
 
 /**
  * What a version leaves in the database: the schema, and the numbers, names and texts that later versions read back.
@@ -63,23 +62,15 @@ final class StoredSurface {
 
     /** Constants that are stored, that are compared with stored text, or that split it. */
     private static final List<String> TEXTS = List.of(
-            "callback.Outcome$Park.EARLY",
-            "callback.Outcome$Park.FORMER_EARLY",
             "callback.PaymentFacts.SUBSCRIPTION",
-            "callback.handler.ClockNote.TEXT",
             "callback.provider.recipe.KeyVerifier.DERIVED_ID_PREFIX",
-            "callback.saga.Reply$Unknown.UNAVAILABLE",
             "gateway.ingest.Reverification.TAKEN",
             "gateway.ingest.UnsignedNotifications.PREFIX",
             "gateway.ledger.Fact.ADJUSTMENT_PREFIX",
             "gateway.ledger.Fact.BY_HAND_PREFIX",
-            "gateway.ledger.HandBooking.HOLD",
             "gateway.mysql.approval.EditPayloadHandler.SEPARATOR",
             "gateway.mysql.approval.RevokeKeyHandler.SEPARATOR",
             "gateway.mysql.jdbc.IdColumns.PREFIX",
-            "gateway.mysql.payment.BookingTransaction.DEFERRED",
-            "gateway.mysql.probe.MySqlOrderProbeStore.UNPAID",
-            "gateway.mysql.probe.MySqlOrderProbeStore.UNPAID_AFTER",
             "gateway.mysql.task.TaskStates.BOOKED_BY_HAND",
             "gateway.mysql.task.TaskStates.WITHDRAWN",
             "gateway.operations.AdjustmentTasks.EVENT_TYPE",
@@ -100,8 +91,6 @@ final class StoredSurface {
     private record Literal(String type, String text) {}
 
     private static final List<Literal> LITERALS = List.of(
-            new Literal("mysql.ingest.MySqlIntakeStore", "quarantined: "),
-            new Literal("mysql.audit.MySqlAuditChainStore", "'quarantined: %'"),
             new Literal("reconcile.recovery.SkippedMoney", " in the event list and statements"),
             new Literal("saga.payment.PaymentStep", "waitedMillis"),
             new Literal("saga.SagaLogEntry", "/waitedMillis"),
@@ -193,7 +182,11 @@ final class StoredSurface {
                 surface.add("text", shortName(literal.type()), "has \"" + literal.text() + "\"");
             }
         }
-        causes().forEach(surface::add);
+        for (Field field : Cause.class.getFields()) {
+            if (field.get(null) instanceof Cause(String code) && !code.isEmpty()) {
+                surface.add("code Cause", code);
+            }
+        }
         var undone = DiscrepancyFinding.of("paid-but-undone", "shop", "SAGA #2", "saga", "");
         surface.add(
                 "text paid-but-undone",
@@ -208,12 +201,7 @@ final class StoredSurface {
         // A stored sentence names its message. The console has a label for each approved action and each audit or
         // timeline event.
         messageKeys("findings").forEach(key -> surface.add("message", key));
-        for (String key : messageKeys("outcomes")) {
-            if (key.startsWith("saga-error.")) {
-                surface.add("message", key);
-                surface.add("text", key, "'" + english("outcomes").getString(key) + "'");
-            }
-        }
+        messageKeys("outcomes").forEach(key -> surface.add("message", key));
         Set<String> ofApprovals = classes.literals(GATEWAY + "mysql.approval.");
         Set<String> ofGateway = classes.literals(GATEWAY);
         for (String key : messageKeys("console")) {
@@ -224,26 +212,6 @@ final class StoredSurface {
                     || (key.startsWith("event.") && ofGateway.contains(code))) {
                 surface.add("code", key);
             }
-        }
-    }
-
-    /** The lines for the stored errors on which a decision depends. Each ends with its text in quotes. */
-    static List<String> causes() throws ReflectiveOperationException {
-        List<String> lines = new ArrayList<>();
-        for (ErrorCause cause : ErrorCause.values()) {
-            cause.prefixes().forEach(prefix -> lines.add("text last_error '" + prefix + "%'"));
-        }
-        addCauses(lines, "saga.RestoreDoubt", "error");
-        addCauses(lines, "saga.plan.SendDelay", "error");
-        addCauses(lines, "reconcile.imports.DownloadAlerts$Failure", "prefix");
-        return lines;
-    }
-
-    private static void addCauses(List<String> lines, String type, String field) throws ReflectiveOperationException {
-        Field text = Class.forName(GATEWAY + type).getDeclaredField(field);
-        text.setAccessible(true);
-        for (Enum<?> cause : constants(GATEWAY + type)) {
-            lines.add("text " + shortName(type) + "." + cause.name() + " '" + text.get(cause) + "'");
         }
     }
 

@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Supplier;
+import tallygate.callback.Sentence;
 import tallygate.config.text.Language;
 import tallygate.gateway.admin.web.AdminResponse;
 import tallygate.gateway.admin.web.AdminRoute;
@@ -110,7 +111,7 @@ public final class IncidentsApi {
                 worst.severity().name().toLowerCase(Locale.ROOT),
                 new IncidentWording(Language.ENGLISH).title(worst),
                 worst.cause(),
-                worst.error().orElse(""),
+                worst.error().map(Sentence::english).orElse(""),
                 worst.since(),
                 recorded.until(),
                 recorded.incident().endedAt().map(IncidentsApi::seconds),

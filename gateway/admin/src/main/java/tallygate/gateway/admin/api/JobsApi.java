@@ -41,7 +41,7 @@ public final class JobsApi {
     public record CauseView(
             String key,
             String route,
-            String message,
+            Sentence message,
             int tasks,
             Map<String, Long> money,
             Map<String, Long> testMoney,

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.function.ToIntFunction;
+import tallygate.callback.Sentence;
 import tallygate.gateway.admin.RouteStatus;
 import tallygate.gateway.admin.web.AdminRequest;
 import tallygate.gateway.admin.web.AdminResponse;
@@ -46,7 +47,7 @@ public final class LanesApi {
             Optional<String> why,
             List<PausedVersion> pausedVersions,
             List<OnNode> nodes,
-            Optional<String> lastError,
+            Optional<Sentence> lastError,
             int pending) {
         static LaneView of(
                 LaneStore.LaneRow lane,
@@ -64,7 +65,7 @@ public final class LanesApi {
                     }
                 }
             }
-            Optional<String> lastError = failing.stream()
+            Optional<Sentence> lastError = failing.stream()
                     .filter(task -> task.route().equals(lane.route()))
                     .map(TaskRow::lastError)
                     .findFirst();
@@ -76,13 +77,13 @@ public final class LanesApi {
                     lane.isOrdered(),
                     lane.pause().map(LaneStore.Pause::since),
                     lane.pause().map(LaneStore.Pause::by),
-                    lane.pause().map(LaneStore.Pause::why),
+                    lane.pause().map(pause -> pause.why().english()),
                     lane.versions().entrySet().stream()
                             .map(version -> new PausedVersion(
                                     version.getKey(),
                                     version.getValue().since(),
                                     version.getValue().by(),
-                                    version.getValue().why()))
+                                    version.getValue().why().english()))
                             .sorted(Comparator.comparing(PausedVersion::version))
                             .toList(),
                     onNodes,

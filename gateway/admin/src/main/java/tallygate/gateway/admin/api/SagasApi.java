@@ -95,7 +95,7 @@ public final class SagasApi {
             int step,
             boolean isHeld,
             boolean isFinal,
-            String error,
+            Sentence error,
             Instant createdAt,
             Instant updatedAt,
             Optional<Instant> waitsUntil) {

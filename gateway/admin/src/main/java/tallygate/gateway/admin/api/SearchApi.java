@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import tallygate.callback.Sentence;
 import tallygate.config.text.Language;
 import tallygate.gateway.admin.web.AdminRequest;
 import tallygate.gateway.admin.web.AdminResponse;
@@ -61,7 +62,7 @@ public final class SearchApi {
      * @param actor provider, gate, worker, saga or person
      * @param subject the task, saga or row it is about
      */
-    public record HappeningView(Instant at, String actor, String kind, String subject, String text) {
+    public record HappeningView(Instant at, String actor, String kind, String subject, Sentence text) {
         static HappeningView of(TimelineEntry entry) {
             return new HappeningView(
                     entry.at(),

@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.stream.Collectors;
 import tallygate.callback.Outcome;
+import tallygate.callback.Sentence;
 import tallygate.callback.handler.LateResults.Taken;
 import tallygate.callback.handler.ToldResults;
 import tallygate.gateway.admin.web.AdminRequest;
@@ -215,7 +216,9 @@ public final class ShopApi {
     }
 
     private static Outcome outcome(Result reported) {
-        String error = truncate(reported.error().orElse("no reason given"));
+        Sentence error = reported.error()
+                .map(text -> Sentence.verbatim(truncate(text)))
+                .orElse(Sentence.of("outcome.no-reason"));
         Optional<Duration> after = reported.retryAfterSeconds().isPresent()
                 ? Optional.of(delay(reported.retryAfterSeconds())).filter(Duration::isPositive)
                 : Optional.empty();

@@ -186,7 +186,7 @@ public final class StatementsApi {
             String name,
             String state,
             long rows,
-            String detail,
+            Sentence detail,
             Optional<RowAccounting> accounting,
             Optional<String> sha256) {}
 
@@ -506,7 +506,7 @@ public final class StatementsApi {
                             file.name(),
                             file.isImported() ? "taken" : "reading",
                             file.rowsNew() + file.rowsKnown(),
-                            "",
+                            Sentence.EMPTY,
                             file.isFund()
                                     ? Optional.empty()
                                     : Optional.of(RowAccounting.of(file, statements.rowTotals(file.id()))),

@@ -5,6 +5,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import tallygate.callback.Sentence;
 import tallygate.gateway.task.HoldReason;
 import tallygate.gateway.task.LastOutcome;
 import tallygate.gateway.task.TaskId;
@@ -56,7 +57,7 @@ public record TaskView(
         int attempts,
         Instant nextAt,
         Optional<String> waits,
-        Optional<String> lastError,
+        Optional<Sentence> lastError,
         Optional<String> lastOutcome,
         Instant createdAt,
         Instant updatedAt,
@@ -111,7 +112,7 @@ public record TaskView(
                 task.attempts(),
                 task.nextRetryTime(),
                 task.waitReason() == WaitReason.NONE ? Optional.empty() : Optional.of(word(task.waitReason())),
-                nonEmpty(task.lastError()),
+                Optional.of(task.lastError()).filter(error -> !error.isEmpty()),
                 task.lastOutcome() == LastOutcome.NONE ? Optional.empty() : Optional.of(word(task.lastOutcome())),
                 task.createdAt(),
                 task.updatedAt(),

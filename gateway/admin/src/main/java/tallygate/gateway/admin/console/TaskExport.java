@@ -44,7 +44,7 @@ final class TaskExport {
                 task.attempts(),
                 task.createdAt(),
                 task.nextRetryTime(),
-                Masking.text(task.lastError()),
+                Masking.text(task.lastError().english()),
                 task.deltaMinor());
     }
 }

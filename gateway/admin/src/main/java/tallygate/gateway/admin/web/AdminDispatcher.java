@@ -13,7 +13,7 @@ import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import tallygate.callback.Sentence;
-import tallygate.gateway.discrepancy.OutcomeText;
+import tallygate.config.text.Language;
 import tallygate.gateway.http.codec.HttpReply;
 import tallygate.gateway.identity.Caller;
 import tallygate.gateway.identity.IdempotencyStore;
@@ -88,6 +88,17 @@ public final class AdminDispatcher implements WebServer.Handler {
     /** Never throws. May block. */
     @Override
     public AdminResponse handle(RawRequest request, InputStream body) {
+        return asksForChinese(request)
+                ? ScopedValue.where(Json.LANGUAGE, Language.CHINESE).call(() -> admit(request, body))
+                : admit(request, body);
+    }
+
+    /** Only the command line does, for output that people read. */
+    private static boolean asksForChinese(RawRequest request) {
+        return request.headerValues("Tallygate-Language").contains("zh");
+    }
+
+    private AdminResponse admit(RawRequest request, InputStream body) {
         // Before authentication, which needs a database connection too.
         if (!isShopCall(request)) {
             return dispatch(request, body);
@@ -207,8 +218,7 @@ public final class AdminDispatcher implements WebServer.Handler {
             throw ProblemException.badRequest(e.field(), e.why());
         } catch (StoreException e) {
             if (e.kind() == StoreException.Kind.REFUSED) {
-                throw new ProblemException(
-                        409, "refused", Sentence.of("error.refused", OutcomeText.read(String.valueOf(e.getMessage()))));
+                throw new ProblemException(409, "refused", Sentence.of("error.refused", e.sentence()));
             }
             throw e;
         }
@@ -356,9 +366,6 @@ public final class AdminDispatcher implements WebServer.Handler {
         return isPage
                 ? errorPages.page(failure.problem(), failure.detailOnPage(request.path()), request, caller)
                 : new AdminResponse.Whole(
-                        (request.headerValues("Tallygate-Language").contains("zh")
-                                        ? failure.inChinese()
-                                        : failure.problem())
-                                .reply(headers));
+                        (asksForChinese(request) ? failure.inChinese() : failure.problem()).reply(headers));
     }
 }

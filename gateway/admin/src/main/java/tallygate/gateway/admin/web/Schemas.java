@@ -20,6 +20,7 @@ import java.util.OptionalLong;
 import java.util.ResourceBundle;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import tallygate.callback.Sentence;
 
 /** JSON Schema of records, as {@link Json} writes them. */
 final class Schemas {
@@ -46,7 +47,7 @@ final class Schemas {
         if (!(type instanceof Class<?> c)) {
             return Map.of();
         }
-        if (c.isRecord()) {
+        if (c.isRecord() && c != Sentence.class) {
             return record(c);
         }
         if (c.isEnum()) {
@@ -82,7 +83,7 @@ final class Schemas {
             // Any JSON value. Strings are named so that generated clients can keep sending them.
             return Map.of("anyOf", List.of(Map.of("type", "string"), Map.of()));
         }
-        return c == String.class || c == GivenTime.class ? Map.of("type", "string") : Map.of();
+        return c == String.class || c == GivenTime.class || c == Sentence.class ? Map.of("type", "string") : Map.of();
     }
 
     private Map<String, Object> generic(ParameterizedType type) {

@@ -175,8 +175,10 @@ final class OidcServer {
             case OutboundAnswer.Answered answered ->
                 throw new OidcRejection(
                         "provider", "the provider responded " + answered.status() + error(answered.text()));
-            case OutboundAnswer.NotSent notSent -> throw new OidcRejection("provider-away", notSent.why());
-            case OutboundAnswer.Unknown unknown -> throw new OidcRejection("provider-away", unknown.why());
+            case OutboundAnswer.NotSent notSent ->
+                throw new OidcRejection("provider-away", notSent.why().english());
+            case OutboundAnswer.Unknown unknown ->
+                throw new OidcRejection("provider-away", unknown.why().english());
         };
     }
 

@@ -123,11 +123,7 @@ final class ErasePayloadHandler extends ActionHandler<ErasePayload> {
             throw ActionHandler.refused(task, "cannot be erased yet: " + unfinished.get() + " still needs its payload");
         }
         if (isPaidButUndone(session, scope)) {
-            throw new StoreException(
-                    StoreException.Kind.REFUSED,
-                    "task " + task + " cannot be erased yet: its saga has rolled back, and paid-but-undone is open or"
-                            + " about to open. Run the saga again, refund the customer or resolve that discrepancy"
-                            + " first; nothing was done");
+            throw new StoreException(StoreException.Kind.REFUSED, Sentence.of("outcome.erase-undone", task));
         }
         Sentence summary = scope.neighbours().isEmpty()
                 ? Sentence.of("effect.erase", task)

@@ -6,6 +6,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiConsumer;
+import tallygate.gateway.mysql.jdbc.ErrorColumns;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
 import tallygate.gateway.mysql.task.LaneIds;
 import tallygate.gateway.mysql.task.TaskEffects;
@@ -22,7 +23,7 @@ import tallygate.gateway.task.TaskStatus;
  */
 final class FailedRows {
     private static final String OF_LANE = """
-        SELECT t.id, t.route, COALESCE(t.last_error, '') AS last_error, t.updated_at, t.biz_id, %s
+        SELECT t.id, t.route, t.last_error, t.last_error_sentence, t.updated_at, t.biz_id, %s
           FROM (SELECT id FROM async_task WHERE status = {task.failed} AND lane = ? ORDER BY next_retry_time DESC, id DESC LIMIT ?) f
           JOIN async_task t ON t.id = f.id
          WHERE t.id >= ? AND t.id < ?
@@ -59,7 +60,7 @@ final class FailedRows {
                             new TaskId(row.getLong("id")),
                             row.getString("route"),
                             row.text("biz_id"),
-                            row.getString("last_error"),
+                            ErrorColumns.read(row, "last_error"),
                             TaskEffects.deltaMinor(row),
                             row.getString("currency"),
                             TaskEffects.isTest(row),

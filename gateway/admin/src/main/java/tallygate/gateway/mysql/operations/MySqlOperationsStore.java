@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import tallygate.callback.FailedCall;
+import tallygate.callback.Sentence;
 import tallygate.gateway.audit.Actor;
 import tallygate.gateway.audit.AuditRow;
 import tallygate.gateway.mysql.audit.AuditSql;
@@ -221,8 +222,7 @@ public final class MySqlOperationsStore implements OperationsStore {
             byte[] content = row.getBytes("content");
             return new TaskContent(request, content == null ? request.body() : content);
         } catch (IllegalArgumentException e) {
-            throw new StoreException(
-                    StoreException.Kind.REFUSED, "its stored request cannot be read: " + e.getMessage());
+            throw new StoreException(StoreException.Kind.REFUSED, Sentence.of("outcome.request-unreadable", e));
         }
     }
 

@@ -2,15 +2,15 @@ package tallygate.gateway.mysql.operations;
 
 import java.sql.SQLException;
 import java.util.Optional;
+import tallygate.callback.Cause;
 import tallygate.gateway.audit.Actor;
 import tallygate.gateway.mysql.audit.AuditSql;
 import tallygate.gateway.mysql.encryption.AttemptResponses;
+import tallygate.gateway.mysql.jdbc.ErrorColumns;
 import tallygate.gateway.mysql.jdbc.IdColumns;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
 import tallygate.gateway.mysql.jdbc.Transactor;
-import tallygate.gateway.mysql.task.ErrorSql;
 import tallygate.gateway.task.DedupKey;
-import tallygate.gateway.task.ErrorCause;
 import tallygate.gateway.task.TaskId;
 import tallygate.gateway.task.admin.ShopStore;
 
@@ -43,7 +43,7 @@ public final class MySqlShopStore implements ShopStore {
                    OR EXISTS (%s AND before_state = 'sent') AS was_sent
               FROM async_task t
              WHERE t.id = ? AND t.status <> {task.success} AND (t.status <> {task.compensated} OR t.payment_flags & {flag.ignored} = 0)
-            """.formatted(IS_SUBMITTED, ErrorSql.has("a.error", ErrorCause.TOO_EARLY), RESULTS);
+            """.formatted(IS_SUBMITTED, ErrorColumns.is("a.error", Cause.TOO_EARLY), RESULTS);
 
     private static final String REPORTED = RESULTS + " AND actor = ? AND reason = ?";
     private static final String SUBMITTED =

@@ -77,7 +77,7 @@ public final class OperationsSql {
     static final String BY_EVENT = " WHERE t.source = ? AND t.event_id = ?";
 
     static final String ATTEMPTS = """
-        SELECT ended_at, outcome, lease_epoch, error
+        SELECT ended_at, outcome, lease_epoch, error, error_sentence
           FROM task_attempt
          WHERE task_id = ?
          ORDER BY lease_epoch DESC
@@ -97,7 +97,7 @@ public final class OperationsSql {
         """;
 
     static final String SAGA_STEPS = """
-        SELECT l.updated_at, l.saga_id, l.request_id, l.step_name, l.action_status, l.tries, COALESCE(l.last_error, '') AS last_error
+        SELECT l.updated_at, l.saga_id, l.request_id, l.step_name, l.action_status, l.tries, l.last_error, l.last_error_sentence
           FROM saga_instance s
           JOIN saga_log l ON l.saga_id = s.saga_id
          WHERE s.biz_id = ?
@@ -109,8 +109,8 @@ public final class OperationsSql {
             "SELECT 1 FROM async_task WHERE id = ? AND remote_address LIKE '" + RecoveredRequests.MARK + "%'";
 
     static final String PROBE_OF = """
-        SELECT COALESCE(answered_at, due_at) AS at, asked, answer, detail
-          FROM task_probe
+        SELECT COALESCE(answered_at, due_at) AS at, asked, answer, detail, detail_sentence
+              FROM task_probe
          WHERE task_id = ? AND asked > 0
         """;
 

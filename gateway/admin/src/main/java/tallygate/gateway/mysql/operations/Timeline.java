@@ -8,7 +8,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import tallygate.callback.Sentence;
+import tallygate.gateway.discrepancy.OutcomeText;
 import tallygate.gateway.ledger.Money;
+import tallygate.gateway.mysql.jdbc.ErrorColumns;
 import tallygate.gateway.mysql.jdbc.IdColumns;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
 import tallygate.gateway.mysql.reconcile.ReconcileCodes;
@@ -100,8 +103,13 @@ final class Timeline {
         session.prepare(OperationsSql.ATTEMPTS, task.id()).forEach(row -> {
             String outcome = row.getString("outcome");
             if (!outcome.equals("done")) {
-                String text = detailed(row.getInt("lease_epoch"), row.getString("error"));
-                add(row.instant("ended_at"), Actor.WORKER, outcome, task, text);
+                add(
+                        row.instant("ended_at"),
+                        Actor.WORKER,
+                        outcome,
+                        task,
+                        row.getString("lease_epoch"),
+                        ErrorColumns.read(row, "error"));
             }
         });
     }
@@ -117,7 +125,13 @@ final class Timeline {
             add(count.firstSeen(), Actor.PROVIDER, "copy", task, "1");
         }
 
-        add(count.lastSeen(), Actor.PROVIDER, "copy", task, detailed(count.copies(), count.lastAddress()));
+        add(
+                count.lastSeen(),
+                Actor.PROVIDER,
+                "copy",
+                task,
+                String.valueOf(count.copies()),
+                Sentence.verbatim(count.lastAddress()));
     }
 
     private void conflicts(TaskRow task) throws SQLException {
@@ -130,7 +144,15 @@ final class Timeline {
         session.prepare(OperationsSql.AUDIT_OF, task.id().toString()).forEach(row -> {
             String name = row.getString("actor");
             Actor actor = AUTOMATIC_ACTORS.contains(name) ? Actor.GATE : Actor.PERSON;
-            add(row.instant("at"), actor, row.getString("action"), task, detailed(name, row.getString("reason")));
+            String reason = row.getString("reason");
+            boolean isPersonal = actor == Actor.PERSON && !reason.equals("no reason given");
+            add(
+                    row.instant("at"),
+                    actor,
+                    row.getString("action"),
+                    task,
+                    name,
+                    isPersonal ? Sentence.verbatim(reason) : OutcomeText.read(reason));
         });
     }
 
@@ -138,7 +160,7 @@ final class Timeline {
     private void probe(TaskRow task) throws SQLException {
         session.prepare(OperationsSql.PROBE_OF, task.id()).forEach(row -> {
             String kind = PROBE_KINDS.getOrDefault(row.getInt("answer"), "unknown");
-            add(row.instant("at"), Actor.WORKER, kind, task, detailed(row.getInt("asked"), row.getString("detail")));
+            add(row.instant("at"), Actor.WORKER, kind, task, row.getString("asked"), ErrorColumns.read(row, "detail"));
         });
     }
 
@@ -154,13 +176,9 @@ final class Timeline {
                 .forEach(row -> {
                     String kind = INQUIRY_KINDS.getOrDefault(row.getInt("status"), "unknown");
                     String answer = row.getString("answer");
-                    String text = detailed(row.getInt("asked"), answer.isEmpty() ? row.getString("detail") : answer);
-                    add(row.instant("updated_at"), Actor.GATE, kind, task, text);
+                    Sentence detail = Sentence.verbatim(answer.isEmpty() ? row.getString("detail") : answer);
+                    add(row.instant("updated_at"), Actor.GATE, kind, task, row.getString("asked"), detail);
                 });
-    }
-
-    private static String detailed(Object head, String detail) {
-        return head + (detail.isEmpty() ? "" : ": " + detail);
     }
 
     private void statementRows(TaskRow task) throws SQLException {
@@ -173,20 +191,31 @@ final class Timeline {
                     Actor.PROVIDER,
                     "statement-row",
                     task,
-                    detailed(line, row.getString("verdict")));
+                    line,
+                    Sentence.verbatim(row.getString("verdict")));
         });
     }
 
-    private void add(Instant at, Actor actor, String kind, TaskRow task, String text) {
-        all.add(new TimelineEntry(at, actor, kind, task.id().toString(), text));
+    private void add(Instant at, Actor actor, String kind, TaskRow task, String head) {
+        add(at, actor, kind, task, head, Sentence.EMPTY);
+    }
+
+    private void add(Instant at, Actor actor, String kind, TaskRow task, String head, Sentence detail) {
+        all.add(new TimelineEntry(at, actor, kind, task.id().toString(), head, detail));
     }
 
     private void sagas(String bizId) throws SQLException {
         session.prepare(OperationsSql.SAGA_STEPS, IdColumns.column(bizId)).forEach(row -> {
             String kind = STEP_KINDS.getOrDefault(row.getInt("action_status"), "unknown");
             String step = row.getString("request_id") + " " + row.getString("step_name");
-            String text = detailed(step, row.getString("last_error"));
-            all.add(new TimelineEntry(row.instant("updated_at"), Actor.SAGA, kind, row.getString("saga_id"), text));
+
+            all.add(new TimelineEntry(
+                    row.instant("updated_at"),
+                    Actor.SAGA,
+                    kind,
+                    row.getString("saga_id"),
+                    step,
+                    ErrorColumns.read(row, "last_error")));
         });
     }
 }

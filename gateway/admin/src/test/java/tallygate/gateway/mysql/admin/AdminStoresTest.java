@@ -8,6 +8,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import tallygate.callback.Sentence;
 import tallygate.gateway.audit.Actor;
 import tallygate.gateway.mysql.AdminStoreRig;
 import tallygate.gateway.mysql.TestDatabases;
@@ -99,7 +100,7 @@ class AdminStoresTest {
 
     private TaskId held(String event) {
         return rig.insert(Samples.due(rig.ids().next(), event)
-                        .withStart(new NewTask.Start.Held("unconfirmed"))
+                        .withStart(new NewTask.Start.Held(Sentence.verbatim("unconfirmed")))
                         .task())
                 .task();
     }

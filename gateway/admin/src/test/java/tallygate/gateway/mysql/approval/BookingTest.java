@@ -16,6 +16,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import tallygate.callback.EffectKind;
 import tallygate.callback.PaymentFacts;
+import tallygate.callback.Sentence;
 import tallygate.gateway.audit.Actor;
 import tallygate.gateway.mysql.AdminStoreRig;
 import tallygate.gateway.mysql.TestDatabases;
@@ -180,7 +181,7 @@ class BookingTest extends BookingRig<AdminStoreRig> {
                         event("1", "paid:pay_1", 100).order("A"),
                         event("2", "authorised:q", 5).ids("q"),
                         event("3", "paid:t", 7).ids("t").mode(PaymentFacts.Mode.TEST))
-                .map(event -> task(event, routing).held("too old"))
+                .map(event -> task(event, routing).held(Sentence.verbatim("too old")))
                 .toList();
         intake.insert(held, 0, LEASE);
         bookDue();

@@ -11,6 +11,7 @@ import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import tallygate.callback.Sentence;
 import tallygate.gateway.runtime.StoreException;
 import tallygate.gateway.task.intake.HandOver;
 import tallygate.gateway.task.intake.Insertion;
@@ -243,7 +244,7 @@ public final class GroupCommitter {
 
     private void handleStoreFailure(Batch batch, StoreException e) {
         long now = nanos.getAsLong();
-        breaker.recordError(why(e));
+        breaker.recordError(e.sentence());
         switch (e.kind()) {
             case TRANSIENT -> {
                 metrics.insertRetries().increment();
@@ -272,7 +273,7 @@ public final class GroupCommitter {
      * batch, and sheds a failing single row at once so that it does not block the queue.
      */
     private void handleUnexpectedError(Batch batch, RuntimeException e) {
-        breaker.recordError("an unexpected error; see the log");
+        breaker.recordError(Sentence.of("outcome.database.bug"));
         if (!batch.isInDoubt()) {
             log.error(
                     "rows={} unexpected store error; splitting the batch. Please report this bug",

@@ -3,6 +3,7 @@ package tallygate.gateway.ingest.commit;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 import tallygate.callback.PaymentEvent;
+import tallygate.callback.Sentence;
 import tallygate.gateway.ingest.endpoint.Endpoint;
 import tallygate.gateway.task.DedupKey;
 import tallygate.gateway.task.InquiryTasks;
@@ -26,13 +27,14 @@ public final class PendingEvent {
      *     InquiryTasks#WINDOW}
      * @param bytes this row's share of the memory that the request takes
      */
-    public record Row(EventRouting.Routed routed, RawRequest request, String hold, boolean isInquiry, int bytes) {
+    public record Row(EventRouting.Routed routed, RawRequest request, Sentence hold, boolean isInquiry, int bytes) {
         public static Row inquiry(Endpoint endpoint, PaymentEvent event, RawRequest request) {
             String route = event.eventType().equals(InquiryTasks.FOLLOW_UP_TYPE)
                     ? InquiryTasks.ROUTE
                     : InquiryTasks.route(endpoint.provider());
-            var routed = new EventRouting.Routed(endpoint.account(), route, event, "", PaymentInfo.NONE, "");
-            return new Row(routed, request, "", true, request.body().length + event.content().length);
+            var routed =
+                    new EventRouting.Routed(endpoint.account(), route, event, "", PaymentInfo.NONE, Sentence.EMPTY);
+            return new Row(routed, request, Sentence.EMPTY, true, request.body().length + event.content().length);
         }
 
         public PaymentEvent event() {

@@ -6,6 +6,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import tallygate.callback.Sentence;
 
 /**
  * Circuit breaker for inserts. While it is open, requests get an immediate retry response, except for an occasional one
@@ -26,7 +27,7 @@ public final class StoreBreaker {
     /** Written by commit threads only. */
     private volatile int failures;
 
-    private volatile @Nullable String lastError;
+    private volatile @Nullable Sentence lastError;
 
     /** @param probeTime how long to wait for a probe's result before allowing another */
     public StoreBreaker(Duration probeTime) {
@@ -66,12 +67,12 @@ public final class StoreBreaker {
     }
 
     /** Remembers why an insert failed, whether or not that opens the breaker. */
-    void recordError(String error) {
+    void recordError(Sentence error) {
         lastError = error;
     }
 
     /** Empty if no insert has failed since the last success. */
-    public Optional<String> lastError() {
+    public Optional<Sentence> lastError() {
         return Optional.ofNullable(lastError);
     }
 

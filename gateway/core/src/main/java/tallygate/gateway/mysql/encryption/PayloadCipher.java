@@ -6,6 +6,7 @@ import java.util.Arrays;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.atomic.AtomicLong;
+import tallygate.callback.Sentence;
 import tallygate.gateway.runtime.StoreException;
 import tallygate.gateway.task.TaskContent;
 import tallygate.signature.RawRequest;
@@ -47,7 +48,7 @@ public final class PayloadCipher {
             return Gcm.decrypt(keys.find(ciphertext.key()), ciphertext.bytes(), aad);
         } catch (UnreadableException e) {
             unreadable.incrementAndGet();
-            throw new UnreadableException("payload encrypted with key " + ciphertext.key() + " " + e.getMessage());
+            throw new UnreadableException(Sentence.of("outcome.encrypted", ciphertext.key(), e));
         }
     }
 
@@ -56,8 +57,7 @@ public final class PayloadCipher {
         try {
             return decrypt(ciphertext, aad);
         } catch (UnreadableException e) {
-            throw new StoreException(
-                    StoreException.Kind.REFUSED, e.getMessage() + "; put the key back under privacy.keys");
+            throw new StoreException(StoreException.Kind.REFUSED, Sentence.of("outcome.put-key-back", e));
         }
     }
 

@@ -5,6 +5,7 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import tallygate.callback.Sentence;
 import tallygate.gateway.mysql.jdbc.Row;
 import tallygate.gateway.mysql.jdbc.RowValues;
 import tallygate.gateway.task.TaskContent;
@@ -56,7 +57,7 @@ public final class PayloadRows {
         try {
             return new TaskContent(request(row, first, payload), content == null ? payload : content);
         } catch (IllegalArgumentException e) {
-            throw new UnreadableException("its stored request cannot be read: " + e.getMessage());
+            throw new UnreadableException(Sentence.of("outcome.request-unreadable", e));
         }
     }
 

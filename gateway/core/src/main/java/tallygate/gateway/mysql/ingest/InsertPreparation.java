@@ -4,8 +4,10 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import tallygate.callback.Cause;
 import tallygate.callback.PaymentEvent;
 import tallygate.callback.PaymentFacts;
+import tallygate.callback.Sentence;
 import tallygate.gateway.mysql.encryption.BatchRequests;
 import tallygate.gateway.mysql.encryption.PayloadCipher;
 import tallygate.gateway.mysql.jdbc.IdColumns;
@@ -67,9 +69,7 @@ final class InsertPreparation {
             liveAccounts.mark(database, account);
         }
         return task.payment().event().isHeldIfAccountIsLive() && liveAccounts.isLive(database, account)
-                ? task.held(
-                        "test event on an account that receives live events; set the endpoint's environment to allow"
-                                + " it")
+                ? task.held(Sentence.of("outcome.test-event"))
                 : task;
     }
 
@@ -110,9 +110,7 @@ final class InsertPreparation {
                 && task.payment().route().deliversEveryEvent()
                 && !event.providerTxnId().isEmpty()
                 && exists(WITHOUT_EFFECT, IdColumns.column(task.source()), IdColumns.column(event.providerTxnId()))) {
-            return task.held(
-                    "an earlier version delivered this transaction without an effect key: release it only if it is not"
-                            + " booked");
+            return task.held(Sentence.of("outcome.maybe-delivered").causedBy(Cause.MAY_BE_DELIVERED));
         }
         return task;
     }

@@ -7,13 +7,14 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import tallygate.callback.PaymentEvent;
+import tallygate.callback.Sentence;
 import tallygate.gateway.mysql.encryption.PayloadCipher;
 import tallygate.gateway.mysql.encryption.PaymentColumns;
 import tallygate.gateway.mysql.encryption.RequestBytes;
+import tallygate.gateway.mysql.jdbc.ErrorColumns;
 import tallygate.gateway.mysql.jdbc.IdColumns;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
 import tallygate.gateway.mysql.jdbc.Params;
-import tallygate.gateway.mysql.jdbc.TextColumns;
 import tallygate.gateway.mysql.task.LaneIds;
 import tallygate.gateway.mysql.task.LongIds;
 import tallygate.gateway.runtime.StoreException;
@@ -41,7 +42,7 @@ public record InsertRow(
         long owner,
         Duration dueIn,
         WaitReason waitReason,
-        String error) {
+        Sentence error) {
     private static final int NAME_MAX = 64;
 
     /** The node that stores an event books it at once. Any node does after this time. */
@@ -58,7 +59,7 @@ public record InsertRow(
             NewTask task = given.needsBooking() ? given.awaitingBooking() : given;
             // The ledger counts ignored events too, so an operator must decide about their money.
             return isIgnored && !given.mayMoveMoney()
-                    ? ended(task, lane, TaskStatus.COMPENSATED, "")
+                    ? ended(task, lane, TaskStatus.COMPENSATED, Sentence.EMPTY)
                     : new InsertRow(
                             task,
                             task.id(),
@@ -74,19 +75,20 @@ public record InsertRow(
             return pending(given.awaitingBooking(), LaneIds.BOOKING, BOOKING_GRACE);
         }
         if (isIgnored) {
-            return ended(given, lane, TaskStatus.COMPENSATED, "");
+            return ended(given, lane, TaskStatus.COMPENSATED, Sentence.EMPTY);
         }
         if (given.start() instanceof NewTask.Start.Leased) {
-            return new InsertRow(given, given.id(), lane, TaskStatus.PROCESSING, 1, owner, lease, WaitReason.NONE, "");
+            return new InsertRow(
+                    given, given.id(), lane, TaskStatus.PROCESSING, 1, owner, lease, WaitReason.NONE, Sentence.EMPTY);
         }
         return pending(given, lane, given.start() instanceof NewTask.Start.Later(Duration in) ? in : Duration.ZERO);
     }
 
     private static InsertRow pending(NewTask task, int lane, Duration dueIn) {
-        return new InsertRow(task, task.id(), lane, TaskStatus.PENDING, 0, 0, dueIn, WaitReason.NONE, "");
+        return new InsertRow(task, task.id(), lane, TaskStatus.PENDING, 0, 0, dueIn, WaitReason.NONE, Sentence.EMPTY);
     }
 
-    public static InsertRow ended(NewTask task, int lane, TaskStatus status, String error) {
+    public static InsertRow ended(NewTask task, int lane, TaskStatus status, Sentence error) {
         return new InsertRow(task, task.id(), lane, status, 0, 0, Duration.ZERO, WaitReason.NONE, error);
     }
 
@@ -163,7 +165,8 @@ public record InsertRow(
                 .add(owner)
                 .add(epoch)
                 .add(waitReason.code());
-        to.addOrNull(error.isEmpty() ? null : TextColumns.truncate(error, TextColumns.ERROR_MAX));
+        var stored = ErrorColumns.of(error);
+        to.addOrNull(stored.textOrNull()).addOrNull(stored.sentence());
         bindArrival(to);
         if (cipher.isEnabled()) {
             bindEncrypted(to, cipher, overlong);

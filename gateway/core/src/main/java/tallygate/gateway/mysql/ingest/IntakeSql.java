@@ -9,7 +9,7 @@ public final class IntakeSql {
         INSERT INTO async_task (
                id, source, endpoint, provider, route, lane, biz_type, biz_id, event_id, event_type, provider_txn_id,
                amount_minor, currency, occurred_at, content_digest, effect_key, status, attempts,
-               next_retry_time, lease_owner, lease_epoch, wait_reason, last_error, created_at, updated_at,
+               next_retry_time, lease_owner, lease_epoch, wait_reason, last_error, last_error_sentence, created_at, updated_at,
                request_method, request_scheme, request_authority, request_target, request_headers, remote_address,
                payload, content, overlong, payload_key, payment_flags, payment_facts, payment_ref, link_due,
                padding, customer)
@@ -17,7 +17,7 @@ public final class IntakeSql {
             ON DUPLICATE KEY UPDATE id = id
         """, """
         (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, UTC_TIMESTAMP(3) + INTERVAL ? MICROSECOND, \
-        ?, ?, ?, ?, UTC_TIMESTAMP(3), UTC_TIMESTAMP(3), ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, \
+        ?, ?, ?, ?, ?, UTC_TIMESTAMP(3), UTC_TIMESTAMP(3), ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, \
         UTC_TIMESTAMP(3) + INTERVAL ? SECOND, SPACE(?), ?)\
         """);
 

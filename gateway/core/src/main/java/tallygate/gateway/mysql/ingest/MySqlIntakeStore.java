@@ -8,7 +8,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Supplier;
+import tallygate.callback.Cause;
 import tallygate.callback.PaymentEvent;
+import tallygate.callback.Sentence;
 import tallygate.gateway.mysql.encryption.PayloadCipher;
 import tallygate.gateway.mysql.jdbc.Batches;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
@@ -123,7 +125,11 @@ public final class MySqlIntakeStore implements IntakeStore {
     public Insertion quarantine(NewTask task, String why) {
         int lane = lanes.of(TextColumns.truncate(task.route(), 64));
         return connection.autocommit("quarantine", session -> {
-            InsertRow row = InsertRow.ended(reduced(task), lane, TaskStatus.FAILED, "quarantined: " + why);
+            InsertRow row = InsertRow.ended(
+                    reduced(task),
+                    lane,
+                    TaskStatus.FAILED,
+                    Sentence.of("outcome.quarantined", why).causedBy(Cause.QUARANTINED));
             return quarantine(session, row, task, why);
         });
     }

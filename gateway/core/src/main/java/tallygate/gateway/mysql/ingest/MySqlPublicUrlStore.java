@@ -5,6 +5,8 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import tallygate.callback.Sentence;
+import tallygate.gateway.mysql.jdbc.ErrorColumns;
 import tallygate.gateway.mysql.jdbc.Params;
 import tallygate.gateway.mysql.jdbc.Row;
 import tallygate.gateway.mysql.jdbc.TextColumns;
@@ -22,7 +24,7 @@ public final class MySqlPublicUrlStore implements PublicUrlStore {
     /** Gives one row even if the table is empty, for the time. */
     private static final String READ = """
         SELECT UTC_TIMESTAMP(3) AS read_at, endpoint, url_digest, checks, started_at, webhook_at, passed_at, failures,
-               error, certificate_from, certificate_until, contradicted_since, recent_failures, in_alert, failing_since,
+               error, error_sentence, certificate_from, certificate_until, contradicted_since, recent_failures, in_alert, failing_since,
                IF(passed_at >= contradicted_since, 0, contradictions) AS contradictions
           FROM (SELECT 1) one LEFT JOIN public_url ON TRUE
         """;
@@ -41,14 +43,16 @@ public final class MySqlPublicUrlStore implements PublicUrlStore {
     private static final String PASS = """
         UPDATE public_url
            SET passed_at = UTC_TIMESTAMP(3), failures = 0, recent_failures = ?, in_alert = ?,
-               error = IF(in_alert, error, ''), certificate_from = ?, certificate_until = ?
+               error = IF(in_alert, error, ''), error_sentence = IF(in_alert, error_sentence, NULL),
+                   certificate_from = ?, certificate_until = ?
          WHERE endpoint = ? AND url_digest = ? AND checks = ?
         """;
 
     private static final String FAIL = """
         UPDATE public_url
            SET failing_since = IF(recent_failures = 0, started_at, failing_since), recent_failures = ?, in_alert = ?,
-               failures = ?, contradictions = ?, contradicted_since = ?, error = ?, passed_at = IF(? = 1, NULL, passed_at)
+               failures = ?, contradictions = ?, contradicted_since = ?, error = ?, error_sentence = ?,
+                   passed_at = IF(? = 1, NULL, passed_at)
          WHERE endpoint = ? AND url_digest = ? AND checks = ?
         """;
 
@@ -92,7 +96,7 @@ public final class MySqlPublicUrlStore implements PublicUrlStore {
                 row.optionalInstant("webhook_at"),
                 row.optionalInstant("passed_at"),
                 row.getInt("failures"),
-                row.getString("error"),
+                ErrorColumns.read(row, "error"),
                 row.optionalInstant("certificate_from")
                         .flatMap(from -> until.map(end -> new CertificateLife(from, end))),
                 new UrlStatus.Contradictions(
@@ -134,7 +138,8 @@ public final class MySqlPublicUrlStore implements PublicUrlStore {
     }
 
     @Override
-    public void recordFailure(UrlStatus claimed, String error, UrlStatus.Failure failure) {
+    public void recordFailure(UrlStatus claimed, Sentence error, UrlStatus.Failure failure) {
+        var stored = ErrorColumns.of(error);
         transactor.transaction(
                 "record URL check",
                 session -> update(
@@ -145,7 +150,8 @@ public final class MySqlPublicUrlStore implements PublicUrlStore {
                                 failure.failures(),
                                 failure.contradictions().count(),
                                 failure.contradictions().since(),
-                                TextColumns.truncate(error, ERROR_MAX),
+                                TextColumns.truncate(stored.text(), ERROR_MAX),
+                                stored.sentence(),
                                 failure.forgetsPasses() ? 1 : 0),
                         claimed));
     }

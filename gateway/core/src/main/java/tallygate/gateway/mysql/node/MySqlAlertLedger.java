@@ -24,6 +24,7 @@ import tallygate.gateway.mysql.jdbc.Row;
 import tallygate.gateway.mysql.jdbc.TextColumns;
 import tallygate.gateway.mysql.jdbc.Transactor;
 import tallygate.gateway.runtime.StoreException;
+import tallygate.gateway.text.ErrorText;
 
 /** Stores cluster-wide alert state. The notifying node holds a 15 s lease on the database's clock. */
 public final class MySqlAlertLedger implements AlertLedger {
@@ -228,7 +229,9 @@ public final class MySqlAlertLedger implements AlertLedger {
     private static String text(Map<String, String> facts) {
         return facts.entrySet().stream()
                 .map(fact -> fact.getKey() + "="
-                        + TextColumns.truncate(fact.getValue(), FACT_MAX)
+                        + TextColumns.truncate(
+                                        fact.getValue(),
+                                        fact.getKey().endsWith(".sentence") ? ErrorText.JSON_CHARS_MAX : FACT_MAX)
                                 .replace("\\", "\\\\")
                                 .replace("\n", "\\n"))
                 .collect(Collectors.joining("\n"));

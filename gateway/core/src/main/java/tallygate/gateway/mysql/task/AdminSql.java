@@ -8,7 +8,7 @@ public final class AdminSql {
     private static final String COLUMNS = """
         SELECT t.id, t.source, t.endpoint, t.provider, t.route, t.biz_type, t.biz_id, t.event_id, t.event_type,
                t.provider_txn_id, t.amount_minor, t.currency, t.effect_key, t.effect_of, t.status, t.retry_count,
-               t.attempts, t.crashes, t.next_retry_time, t.lease_owner, t.lease_epoch, t.wait_reason, t.last_error,
+               t.attempts, t.crashes, t.next_retry_time, t.lease_owner, t.lease_epoch, t.wait_reason, t.last_error, t.last_error_sentence,
                t.last_outcome, t.created_at, t.updated_at, t.overlong, f.effect_key AS carrier_key, f.overlong AS carrier_overlong,
                t.payment_flags, t.payment_facts, t.suspect, f.status AS carrier_status, f.payment_flags AS carrier_flags,
                %s AS end_reason,

@@ -5,9 +5,11 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import tallygate.callback.Sentence;
 import tallygate.gateway.audit.Actor;
 import tallygate.gateway.mysql.audit.AuditSql;
 import tallygate.gateway.mysql.jdbc.Batches;
+import tallygate.gateway.mysql.jdbc.ErrorColumns;
 import tallygate.gateway.mysql.jdbc.IdColumns;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
 import tallygate.gateway.mysql.jdbc.MultiRowSql;
@@ -62,7 +64,7 @@ public final class BookingUpdates {
 
     private static final String HOLD = """
         UPDATE async_task
-           SET status = {task.pending}, wait_reason = {wait.held}, last_error = ?, end_reason = NULL,
+           SET status = {task.pending}, wait_reason = {wait.held}, last_error = ?, last_error_sentence = ?, end_reason = NULL,
                next_retry_time = UTC_TIMESTAMP(3) + INTERVAL ? MICROSECOND, state_version = state_version + 1, %s
          WHERE id = ? AND (status = {task.pending} OR status = {task.compensated} AND payment_flags & {flag.awaits_booking} <> 0)
         """.formatted(JdbcSession.TOUCH);
@@ -70,7 +72,7 @@ public final class BookingUpdates {
     private static final String ANSWER = """
         UPDATE async_task
            SET status = ?, end_reason = ?, end_epoch = lease_epoch, payment_flags = payment_flags & ~?, wait_reason = {wait.none},
-               last_error = NULL, next_retry_time = UTC_TIMESTAMP(3), state_version = state_version + 1, %s
+               last_error = NULL, last_error_sentence = NULL, next_retry_time = UTC_TIMESTAMP(3), state_version = state_version + 1, %s
          WHERE id = ? AND (status = {task.pending} OR status = {task.compensated} AND payment_flags & {flag.awaits_booking} <> 0)
         """.formatted(JdbcSession.TOUCH);
 
@@ -192,8 +194,9 @@ public final class BookingUpdates {
     }
 
     /** {@link TaskEvent#ASK}. This and the three answers return false if they do not apply. */
-    public static boolean hold(JdbcSession session, TaskId task, String why) throws SQLException {
-        return session.update(HOLD, why, NewTask.Start.Held.WAIT, task) == 1;
+    public static boolean hold(JdbcSession session, TaskId task, Sentence why) throws SQLException {
+        var stored = ErrorColumns.of(why);
+        return session.update(HOLD, stored.text(), stored.sentence(), NewTask.Start.Held.WAIT, task) == 1;
     }
 
     /** {@link TaskEvent#ANSWER_DELIVER}. */

@@ -13,18 +13,19 @@ import java.util.Optional;
 import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import tallygate.callback.Sentence;
 import tallygate.gateway.mysql.encryption.PayloadCipher;
 import tallygate.gateway.mysql.encryption.UnreadableException;
 import tallygate.gateway.mysql.jdbc.Batches;
 import tallygate.gateway.mysql.jdbc.DedicatedConnection;
+import tallygate.gateway.mysql.jdbc.ErrorColumns;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
 import tallygate.gateway.mysql.jdbc.MultiRowSql;
 import tallygate.gateway.mysql.jdbc.Params;
 import tallygate.gateway.mysql.jdbc.Row;
 import tallygate.gateway.mysql.jdbc.SqlErrorClassifier;
-import tallygate.gateway.mysql.jdbc.TextColumns;
 import tallygate.gateway.runtime.StoreException;
-import tallygate.gateway.task.ErrorCause;
+import tallygate.gateway.task.HoldReason;
 import tallygate.gateway.task.LeasedTask;
 import tallygate.gateway.task.NewTask;
 import tallygate.gateway.task.PaymentInfo;
@@ -273,7 +274,7 @@ public final class ClaimTransaction {
                 .add(limit);
         int seen = 0;
         List<LeasedRows.Claimed> runnable = new ArrayList<>();
-        Map<Long, String> unreadable = new HashMap<>();
+        Map<Long, Sentence> unreadable = new HashMap<>();
         List<Long> unbooked = new ArrayList<>();
         List<TaskId> suspects = new ArrayList<>();
         try (ResultSet rows = params.query()) {
@@ -290,7 +291,7 @@ public final class ClaimTransaction {
                         runnable.add(row);
                     }
                 } catch (UnreadableException e) {
-                    unreadable.put(rows.getLong("id"), String.valueOf(e.getMessage()));
+                    unreadable.put(rows.getLong("id"), e.sentence());
                 }
             }
         }
@@ -301,12 +302,14 @@ public final class ClaimTransaction {
     }
 
     private static void hold(JdbcSession session, Request request, List<TaskId> suspects) throws SQLException {
+        var why = ErrorColumns.of(HoldReason.REVOKED);
         int held = Batches.updateAll(
                 session,
                 WorkSql.HOLD_SUSPECTS,
                 suspects,
                 NewTask.Start.Held.WAIT,
-                ErrorCause.REVOKED_KEY.text(),
+                why.text(),
+                why.sentence(),
                 request.status());
         if (held != suspects.size()) {
             throw new IllegalStateException("suspects changed under their lock");
@@ -319,10 +322,11 @@ public final class ClaimTransaction {
         }
     }
 
-    private static void park(JdbcSession session, Request request, Map<Long, String> unreadable) throws SQLException {
-        for (Map.Entry<Long, String> row : unreadable.entrySet()) {
-            String why = row.getValue() + "; parked for 60 s";
-            session.update(WorkSql.PARK_UNREADABLE, TextColumns.error(why), row.getKey(), request.status());
+    private static void park(JdbcSession session, Request request, Map<Long, Sentence> unreadable) throws SQLException {
+        for (Map.Entry<Long, Sentence> row : unreadable.entrySet()) {
+            Sentence why = Sentence.of("outcome.parked", row.getValue());
+            var stored = ErrorColumns.of(why);
+            session.update(WorkSql.PARK_UNREADABLE, stored.text(), stored.sentence(), row.getKey(), request.status());
             log.error("task={} {}", row.getKey(), why);
         }
     }

@@ -8,12 +8,15 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import tallygate.callback.FailedCall;
+import tallygate.callback.Sentence;
 import tallygate.gateway.mysql.encryption.AttemptResponses;
 import tallygate.gateway.mysql.jdbc.Batches;
 import tallygate.gateway.mysql.jdbc.DedicatedConnection;
+import tallygate.gateway.mysql.jdbc.ErrorColumns;
 import tallygate.gateway.mysql.jdbc.IdColumns;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
 import tallygate.gateway.mysql.jdbc.MultiRowSql;
@@ -156,13 +159,15 @@ public final class CompletionTransaction {
                 .toList();
         Batches.update(session, WorkSql.ATTEMPT, made, (to, transition) -> {
             TransitionColumns values = TransitionColumns.of(transition);
+            ErrorColumns error = Objects.requireNonNullElse(values.error(), ErrorColumns.of(Sentence.EMPTY));
             to.addAll(
                     transition.lease().id(),
                     transition.lease().epoch(),
                     values.name(),
                     values.waitReason(),
                     Math.max(0, values.outcome()),
-                    values.error() == null ? "" : values.error(),
+                    error.text(),
+                    error.sentence(),
                     transition
                             .call()
                             .filter(FailedCall::isRefusal)

@@ -6,6 +6,7 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
+import tallygate.callback.Sentence;
 import tallygate.gateway.mysql.encryption.PayloadCipher;
 import tallygate.gateway.mysql.encryption.PayloadRows;
 import tallygate.gateway.mysql.encryption.PaymentColumns;
@@ -109,7 +110,7 @@ public final class LeasedRows {
         try {
             return PaymentColumns.read(row, 32);
         } catch (IllegalArgumentException e) {
-            throw new UnreadableException("its payment facts cannot be read: " + e.getMessage());
+            throw new UnreadableException(Sentence.of("outcome.facts-unreadable", e));
         }
     }
 

@@ -10,15 +10,16 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import tallygate.callback.Cause;
 import tallygate.gateway.audit.Actor;
 import tallygate.gateway.mysql.audit.AuditSql;
 import tallygate.gateway.mysql.jdbc.Batches;
+import tallygate.gateway.mysql.jdbc.ErrorColumns;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
 import tallygate.gateway.mysql.jdbc.MultiRowSql;
 import tallygate.gateway.mysql.jdbc.Params;
 import tallygate.gateway.mysql.jdbc.Row;
 import tallygate.gateway.mysql.jdbc.Transactor;
-import tallygate.gateway.task.ErrorCause;
 import tallygate.gateway.task.WaitReason;
 import tallygate.gateway.task.work.BackoffStore;
 
@@ -40,7 +41,7 @@ public final class MySqlBackoffStore implements BackoffStore {
     private static final String AFTER_FAILURE = "wait_reason = {wait.none} AND retry_count > 0";
     private static final String IN_BACKOFF = NOT_DUE + " AND (" + AFTER_FAILURE + " OR wait_reason = {wait.breaker})";
     private static final String MAY_FOLLOW =
-            AFTER_FAILURE + " AND NOT " + ErrorSql.has("last_error", ErrorCause.RATE_LIMITED);
+            AFTER_FAILURE + " AND NOT " + ErrorColumns.is("last_error", Cause.RATE_LIMITED);
 
     /** Tasks that fail again meanwhile are left alone. A time in the future is from before the clock went back. */
     private static final String BACKOFF_IDS = """
@@ -70,7 +71,7 @@ public final class MySqlBackoffStore implements BackoffStore {
 
     private static final String FAILURES = """
         SELECT updated_at, retry_count
-          FROM (SELECT updated_at, retry_count, wait_reason, last_error
+          FROM (SELECT updated_at, retry_count, wait_reason, last_error, last_error_sentence
                   FROM async_task FORCE INDEX (k_due)
                  WHERE %s AND %s
                  ORDER BY next_retry_time

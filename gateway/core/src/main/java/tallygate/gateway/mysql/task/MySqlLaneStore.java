@@ -6,8 +6,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import tallygate.callback.Sentence;
 import tallygate.gateway.audit.Actor;
 import tallygate.gateway.mysql.audit.AuditSql;
+import tallygate.gateway.mysql.jdbc.ErrorColumns;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
 import tallygate.gateway.mysql.jdbc.Row;
 import tallygate.gateway.mysql.jdbc.TextColumns;
@@ -36,13 +38,13 @@ public final class MySqlLaneStore implements LaneStore {
         """;
 
     private static final String VERSIONS = """
-        SELECT lane, version, paused_at, paused_by, paused_why
+        SELECT lane, version, paused_at, paused_by, paused_why, paused_why_sentence
           FROM handler_pause
         """;
 
     private static final String PAUSE_VERSION = """
-        INSERT INTO handler_pause (lane, version, paused_by, paused_why)
-        VALUES (?, ?, ?, ?)
+        INSERT INTO handler_pause (lane, version, paused_by, paused_why, paused_why_sentence)
+            VALUES (?, ?, ?, ?, ?)
             ON DUPLICATE KEY UPDATE lane = lane
         """;
 
@@ -89,7 +91,9 @@ public final class MySqlLaneStore implements LaneStore {
         return transactor.read("lanes", session -> {
             Map<Integer, Map<String, Pause>> versions = versions(session);
             return session.prepare(ALL).list(row -> {
-                Optional<Pause> pause = row.has("paused_at") ? Optional.of(pause(row)) : Optional.empty();
+                Optional<Pause> pause = row.has("paused_at")
+                        ? Optional.of(pause(row, Sentence.verbatim(row.getString("paused_why"))))
+                        : Optional.empty();
 
                 return new LaneRow(
                         row.getInt("lane"),
@@ -106,12 +110,12 @@ public final class MySqlLaneStore implements LaneStore {
         Map<Integer, Map<String, Pause>> all = new HashMap<>();
         session.prepare(VERSIONS)
                 .forEach(row -> all.computeIfAbsent(row.getInt("lane"), _ -> new HashMap<>())
-                        .put(row.getString("version"), pause(row)));
+                        .put(row.getString("version"), pause(row, ErrorColumns.read(row, "paused_why"))));
         return all;
     }
 
-    private static Pause pause(Row row) throws SQLException {
-        return new Pause(row.instant("paused_at"), row.getString("paused_by"), row.getString("paused_why"));
+    private static Pause pause(Row row, Sentence why) throws SQLException {
+        return new Pause(row.instant("paused_at"), row.getString("paused_by"), why);
     }
 
     @Override
@@ -125,14 +129,15 @@ public final class MySqlLaneStore implements LaneStore {
     }
 
     @Override
-    public boolean pauseVersion(String route, String version, Actor actor, String why) {
+    public boolean pauseVersion(String route, String version, Actor actor, Sentence why) {
+        var stored = ErrorColumns.of(why);
         return change(
                 route,
                 actor,
                 "handler-pause",
                 "version " + version + ": " + why,
                 (session, lane) ->
-                        session.update(PAUSE_VERSION, lane, version, actor.name(), TextColumns.truncate(why, 1000)));
+                        session.update(PAUSE_VERSION, lane, version, actor.name(), stored.text(), stored.sentence()));
     }
 
     @Override

@@ -5,9 +5,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import tallygate.callback.Cause;
+import tallygate.callback.Sentence;
 import tallygate.gateway.mysql.jdbc.Batches;
+import tallygate.gateway.mysql.jdbc.ErrorColumns;
 import tallygate.gateway.mysql.jdbc.MultiRowSql;
-import tallygate.gateway.mysql.jdbc.TextColumns;
 import tallygate.gateway.mysql.jdbc.Transactor;
 import tallygate.gateway.task.TaskId;
 import tallygate.gateway.task.TaskRow;
@@ -61,13 +63,16 @@ public final class MySqlProbeStore implements ProbeStore {
     }
 
     @Override
-    public void settle(TaskId task, Answer answer, String detail, boolean isReopened) {
+    public void settle(TaskId task, Answer answer, Sentence detail, boolean isReopened) {
+        var stored = ErrorColumns.of(detail);
         transactor.transaction("settle probe", session -> {
             if (isReopened) {
                 session.update(ProbeSql.COUNT_REOPENING, task);
             }
             boolean isForgotten = answer == Answer.APPLIED && session.update(ProbeSql.DELETE, task) == 1;
-            return isForgotten ? 1 : session.update(ProbeSql.SETTLE, answer.code(), TextColumns.error(detail), task);
+            return isForgotten
+                    ? 1
+                    : session.update(ProbeSql.SETTLE, answer.code(), stored.text(), stored.sentence(), task);
         });
     }
 

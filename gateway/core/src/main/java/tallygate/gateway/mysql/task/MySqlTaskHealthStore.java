@@ -12,9 +12,10 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiPredicate;
 import java.util.function.Function;
+import tallygate.callback.Cause;
+import tallygate.gateway.mysql.jdbc.ErrorColumns;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
 import tallygate.gateway.mysql.jdbc.Transactor;
-import tallygate.gateway.task.ErrorCause;
 import tallygate.gateway.task.InquiryTasks;
 import tallygate.gateway.task.TaskId;
 import tallygate.gateway.task.TaskRow;
@@ -79,16 +80,17 @@ public final class MySqlTaskHealthStore implements TaskHealthStore {
     /** Inquiries that have failed are due last. */
     private static final String REFUSED_INQUIRIES = """
         SELECT id, endpoint
-          FROM ((SELECT id, endpoint, last_error
+          FROM ((SELECT id, endpoint, last_error, last_error_sentence
                    FROM async_task WHERE status = {task.pending} AND lane = ? ORDER BY next_retry_time DESC LIMIT 1000)
                 UNION ALL
-                (SELECT id, endpoint, last_error
+                (SELECT id, endpoint, last_error, last_error_sentence
                    FROM async_task WHERE status = {task.processing} AND lane = ? ORDER BY next_retry_time LIMIT 200)) t
          WHERE %s
          ORDER BY %s, id
         """.formatted(
-                    ErrorSql.has("last_error", ErrorCause.QUERY_REFUSED),
-                    ErrorSql.has("last_error", ErrorCause.QUERY_REFUSED_WITHOUT_MONEY));
+                    ErrorColumns.is("last_error", Cause.QUERY_REFUSED) + " OR "
+                            + ErrorColumns.is("last_error", Cause.QUERY_REFUSED_WITHOUT_MONEY),
+                    ErrorColumns.is("last_error", Cause.QUERY_REFUSED_WITHOUT_MONEY));
 
     private static final String OPEN_CONFLICTS =
             "SELECT endpoint, task_id FROM callback_conflict WHERE resolved_at IS NULL ORDER BY id DESC LIMIT 1000";

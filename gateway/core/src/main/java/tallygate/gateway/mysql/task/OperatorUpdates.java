@@ -1,10 +1,12 @@
 package tallygate.gateway.mysql.task;
 
 import java.sql.SQLException;
+import tallygate.callback.Cause;
+import tallygate.callback.Sentence;
 import tallygate.gateway.audit.Actor;
 import tallygate.gateway.mysql.audit.AuditSql;
+import tallygate.gateway.mysql.jdbc.ErrorColumns;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
-import tallygate.gateway.mysql.jdbc.TextColumns;
 import tallygate.gateway.task.NewTask;
 import tallygate.gateway.task.TaskEvent;
 import tallygate.gateway.task.TaskId;
@@ -63,7 +65,7 @@ public final class OperatorUpdates {
 
     /** The task is a member of its payment already, and so must keep its route's scope, as after {@code select}. */
     private static final String IGNORE_HELD = """
-        UPDATE async_task SET payment_flags = payment_flags | {flag.ignored} | {flag.not_selected}, last_error = NULL
+        UPDATE async_task SET payment_flags = payment_flags | {flag.ignored} | {flag.not_selected}, last_error = NULL, last_error_sentence = NULL
          WHERE id = ? AND status = {task.pending} AND wait_reason = {wait.held}
         """;
 
@@ -140,7 +142,8 @@ public final class OperatorUpdates {
     /** Holds the endpoint's pending suspects with ids above {@code after} and up to {@code last}, and counts them. */
     public static int holdSuspects(JdbcSession session, String endpoint, long after, long last, String key)
             throws SQLException {
-        String why = TextColumns.error("on hold: key " + key + " is revoked; confirm at the provider, then release");
-        return session.update(HOLD_SUSPECTS, NewTask.Start.Held.WAIT, why, after, last, endpoint);
+        var why = ErrorColumns.of(Sentence.of("outcome.key-revoked", key).causedBy(Cause.REVOKED_KEY));
+        return session.update(
+                HOLD_SUSPECTS, NewTask.Start.Held.WAIT, why.text(), why.sentence(), after, last, endpoint);
     }
 }

@@ -32,7 +32,7 @@ public final class ProbeSql {
           FROM async_task FORCE INDEX (PRIMARY)
          WHERE status = ? AND id IN ((…))
             ON DUPLICATE KEY UPDATE cause = VALUES(cause), due_at = VALUES(due_at), asked = 0, answer = {answer.open},
-               detail = VALUES(detail), answered_at = NULL
+               detail = VALUES(detail), detail_sentence = NULL, answered_at = NULL
         """, "?");
 
     public static final String DUE = """
@@ -64,7 +64,7 @@ public final class ProbeSql {
     /** A probe that was not asked yet belongs to a later attempt than the result does. */
     static final String SETTLE = """
         UPDATE task_probe
-           SET answer = ?, detail = ?, answered_at = UTC_TIMESTAMP(3)
+           SET answer = ?, detail = ?, detail_sentence = ?, answered_at = UTC_TIMESTAMP(3)
          WHERE task_id = ? AND answer = {answer.open} AND asked > 0
         """;
 

@@ -8,12 +8,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import tallygate.callback.Cause;
 import tallygate.callback.Outcome;
+import tallygate.callback.Sentence;
 import tallygate.gateway.mysql.jdbc.Batches;
+import tallygate.gateway.mysql.jdbc.ErrorColumns;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
 import tallygate.gateway.mysql.jdbc.MultiRowSql;
 import tallygate.gateway.mysql.jdbc.Row;
-import tallygate.gateway.task.ErrorCause;
 import tallygate.gateway.task.Lease;
 import tallygate.gateway.task.TaskId;
 import tallygate.gateway.task.TaskStatus;
@@ -23,13 +25,12 @@ import tallygate.gateway.text.ErrorText;
 
 /** Reads what the attempts and the audit log say about a task's results. */
 final class ResultHistory {
-    private static final MultiRowSql ATTEMPTS =
-            MultiRowSql.of("""
-                SELECT task_id, lease_epoch, outcome, wait_reason, error, %s AS is_permanent
-                  FROM task_attempt
-                 WHERE task_id IN ((…))
-                 ORDER BY task_id, lease_epoch
-                """.formatted(ErrorSql.has("error", ErrorCause.PERMANENT)), "?");
+    private static final MultiRowSql ATTEMPTS = MultiRowSql.of("""
+        SELECT task_id, lease_epoch, outcome, wait_reason, error, error_sentence
+          FROM task_attempt
+         WHERE task_id IN ((…))
+         ORDER BY task_id, lease_epoch
+        """, "?");
 
     /** For a finished task next_retry_time is when it finished. One without attempts never reached the receiver. */
     private static final String LAST_SUCCESS = """
@@ -83,10 +84,11 @@ final class ResultHistory {
                 recorded.get(epoch) instanceof Outcome.Unknown retried && hasError(result, retried.error()));
     }
 
-    private static boolean hasError(Outcome result, String stored) {
+    private static boolean hasError(Outcome result, Sentence stored) {
         return switch (result) {
-            case Outcome.Retry retry -> ErrorText.of(retry.error()).equals(stored);
-            case Outcome.Unknown unknown -> ErrorText.of(unknown.error()).equals(stored);
+            case Outcome.Retry retry -> ErrorText.of(retry.error().english()).equals(stored.english());
+            case Outcome.Unknown unknown ->
+                ErrorText.of(unknown.error().english()).equals(stored.english());
             case Outcome.Done _, Outcome.Park _, Outcome.Permanent _, Outcome.Misconfigured _ -> false;
         };
     }
@@ -107,14 +109,13 @@ final class ResultHistory {
 
     /** Does not tell {@code retry} from {@code unknown}, which say the same about a receiver's health. */
     private static Outcome outcome(Row attempt) throws SQLException {
-        String error = attempt.getString("error");
+        Sentence error = ErrorColumns.read(attempt, "error");
         return switch (attempt.getString("outcome")) {
             case "done" -> new Outcome.Done("stored already");
             case "park" -> new Outcome.Park(error, Duration.ZERO);
             default ->
-                attempt.getBoolean("is_permanent")
-                        ? new Outcome.Permanent(
-                                error.substring(ErrorCause.PERMANENT.text().length()))
+                error.is(Cause.PERMANENT)
+                        ? new Outcome.Permanent(error.arguments().getFirst())
                         : new Outcome.Unknown(error);
         };
     }

@@ -21,7 +21,7 @@ public final class SelectionUpdates {
     private static final String DECLINE = """
         UPDATE async_task
            SET status = {task.compensated}, payment_flags = payment_flags | {flag.ignored} | {flag.not_selected}, lease_owner = 0,
-               crashes = 0, last_error = NULL, next_retry_time = UTC_TIMESTAMP(3), updated_at = UTC_TIMESTAMP(3)
+               crashes = 0, last_error = NULL, last_error_sentence = NULL, next_retry_time = UTC_TIMESTAMP(3), updated_at = UTC_TIMESTAMP(3)
          WHERE id = ? AND status = {task.processing} AND lease_epoch = ?
         """;
 

@@ -11,6 +11,7 @@ import tallygate.gateway.mysql.encryption.PayloadCipher;
 import tallygate.gateway.mysql.encryption.PayloadRows;
 import tallygate.gateway.mysql.encryption.PaymentColumns;
 import tallygate.gateway.mysql.encryption.UnreadableException;
+import tallygate.gateway.mysql.jdbc.ErrorColumns;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
 import tallygate.gateway.mysql.jdbc.Params;
 import tallygate.gateway.mysql.jdbc.Row;
@@ -103,7 +104,7 @@ public final class TaskRows {
                 row.getInt("lease_epoch"),
                 WaitReason.of(row.getInt("wait_reason")),
                 Suspicion.of(row.getInt("suspect")),
-                row.text("last_error"),
+                ErrorColumns.read(row, "last_error"),
                 row.instant("created_at"),
                 row.instant("updated_at"),
                 suppressed ? Optional.of(TaskStatus.of(row.getInt("carrier_status"))) : Optional.empty());

@@ -4,22 +4,23 @@ import java.sql.SQLException;
 import java.util.Collection;
 import java.util.List;
 import java.util.Set;
-import tallygate.callback.Outcome;
+import tallygate.callback.Cause;
 import tallygate.gateway.audit.Actor;
 import tallygate.gateway.mysql.jdbc.Batches;
+import tallygate.gateway.mysql.jdbc.ErrorColumns;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
 import tallygate.gateway.mysql.jdbc.MultiRowSql;
 import tallygate.gateway.mysql.jdbc.Row;
-import tallygate.gateway.task.ErrorCause;
 import tallygate.gateway.task.PaymentInfo;
 import tallygate.gateway.task.TaskId;
 import tallygate.gateway.task.TaskState;
 import tallygate.gateway.task.TaskStatus;
 import tallygate.gateway.task.WaitReason;
+import tallygate.gateway.text.FormerErrors;
 
 /**
- * Reads what a task's row and history say about its state. It alone draws conclusions from the texts that attempts and
- * the audit log store, which earlier versions wrote instead of a code. All expressions are about a task {@code t}.
+ * Reads what a task's row and history say about its state. It alone draws conclusions from the texts that
+ * the audit log stores, which earlier versions wrote instead of a code. All expressions are about a task {@code t}.
  */
 public final class TaskStates {
     /** Who the audit log names for what booking does. */
@@ -69,18 +70,21 @@ public final class TaskStates {
         (SELECT COUNT(*) FROM task_attempt a
           WHERE a.task_id = t.id
             AND (a.last_outcome = {outcome.refused} OR a.outcome = 'park' AND %s))
-        """.formatted(ErrorSql.has("a.error", ErrorCause.TOO_EARLY));
+        """.formatted(ErrorColumns.is("a.error", Cause.TOO_EARLY));
 
     /**
      * Whether some attempt is not known to be unapplied. The result "early" can also follow an attempt whose outcome
      * was unknown, and settles it; it adds a record, but no attempt.
      */
     public static final String IS_UNCERTAIN = """
-        (t.last_outcome = {outcome.unknown} AND NOT (COALESCE(t.last_error, '') LIKE '%s%%' AND EXISTS (
+        (t.last_outcome = {outcome.unknown} AND NOT ((%s AND NOT %s) IS TRUE AND EXISTS (
               SELECT 1 FROM task_attempt u JOIN task_attempt a ON a.task_id = u.task_id AND a.lease_epoch = u.lease_epoch + 1
                WHERE u.task_id = t.id AND u.outcome = 'retry' AND u.last_outcome = {outcome.unknown} AND a.outcome = 'park'))
          OR t.status_url IS NOT NULL OR t.attempts > %s)\
-        """.formatted(Outcome.Park.EARLY, UNAPPLIED_ATTEMPTS);
+        """.formatted(
+                    ErrorColumns.is("t.last_error", Cause.TOO_EARLY),
+                    FormerErrors.isWaitHeader("t.last_error"),
+                    UNAPPLIED_ATTEMPTS);
 
     /** The same, without reading the attempts of a task whose status tells. */
     static final String MAY_BE_APPLIED = """

@@ -3,8 +3,9 @@ package tallygate.gateway.mysql.task;
 import java.sql.SQLException;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
+import tallygate.callback.Sentence;
+import tallygate.gateway.mysql.jdbc.ErrorColumns;
 import tallygate.gateway.mysql.jdbc.Params;
-import tallygate.gateway.mysql.jdbc.TextColumns;
 import tallygate.gateway.privacy.Masking;
 import tallygate.gateway.task.LastOutcome;
 import tallygate.gateway.task.WaitReason;
@@ -31,7 +32,7 @@ record TransitionColumns(
         long delayMicros,
         int waitReason,
         int outcome,
-        @Nullable String error,
+        @Nullable ErrorColumns error,
         @Nullable String statusUrl) {
 
     private static final int UNCHANGED = -1;
@@ -50,7 +51,7 @@ record TransitionColumns(
                         micros(retry.delay()),
                         0,
                         retry.outcome().code(),
-                        cut(retry.error()),
+                        stored(retry.error()),
                         null);
             case TaskTransition.Park park -> {
                 WaitReason reason = park.reason();
@@ -64,15 +65,15 @@ record TransitionColumns(
                         micros(park.delay()),
                         reason.code(),
                         UNCHANGED,
-                        cut(park.error()),
+                        stored(park.error()),
                         park.statusUrl().isEmpty() ? null : park.statusUrl());
             }
             case TaskTransition.Fail fail ->
                 new TransitionColumns(
-                        transition, "failed", 0, 0, 0, 0, 0, fail.outcome().code(), cut(fail.error()), null);
+                        transition, "failed", 0, 0, 0, 0, 0, fail.outcome().code(), stored(fail.error()), null);
             case TaskTransition.Lost lost ->
                 new TransitionColumns(
-                        transition, "lost", 0, 1, 1, 0, 0, LastOutcome.UNKNOWN.code(), cut(lost.error()), null);
+                        transition, "lost", 0, 1, 1, 0, 0, LastOutcome.UNKNOWN.code(), stored(lost.error()), null);
             case TaskTransition.Release _ ->
                 new TransitionColumns(transition, "given-back", 0, 1, 1, 0, 0, UNCHANGED, null, null);
         };
@@ -82,8 +83,8 @@ record TransitionColumns(
         return Math.max(0, delay.toMillis()) * 1000;
     }
 
-    private static String cut(String error) {
-        return TextColumns.truncate(Masking.cards(error), TextColumns.ERROR_MAX);
+    private static ErrorColumns stored(Sentence error) {
+        return ErrorColumns.of(error.mapTexts(Masking::cards));
     }
 
     void bind(Params to) throws SQLException {
@@ -96,7 +97,8 @@ record TransitionColumns(
                 .add(delayMicros)
                 .add(waitReason)
                 .add(outcome)
-                .addOrNull(error)
+                .addOrNull(error == null ? null : error.text())
+                .addOrNull(error == null ? null : error.sentence())
                 .addOrNull(statusUrl);
     }
 }

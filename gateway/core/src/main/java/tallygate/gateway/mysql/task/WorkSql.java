@@ -90,12 +90,13 @@ public final class WorkSql {
                     .formatted(PaymentFlag.LEDGER.bit());
 
     /**
-     * Assignments that hold a suspect; the parameters are the wait and the error. The hold is no verdict, so it sets no
+     * Assignments that hold a suspect; the parameters are the wait and the error's columns. The hold is no verdict, so it sets no
      * flag, and the ledger looks only at a task that is not booked yet or is voided.
      */
     static final String HOLD_SUSPECT = """
         last_outcome = IF(status = {task.processing}, {outcome.unknown}, last_outcome), status = {task.pending}, lease_owner = 0,
-        wait_reason = {wait.held}, next_retry_time = UTC_TIMESTAMP(3) + INTERVAL ? MICROSECOND, last_error = ?, updated_at = UTC_TIMESTAMP(3),
+        wait_reason = {wait.held}, next_retry_time = UTC_TIMESTAMP(3) + INTERVAL ? MICROSECOND, updated_at = UTC_TIMESTAMP(3),
+            last_error = ?, last_error_sentence = ?,
         state_version = state_version + 1,
         link_due = IF(payment_flags & ({flag.awaits_booking} | {flag.voided}) <> 0, UTC_TIMESTAMP(3), link_due)
         """;
@@ -106,7 +107,7 @@ public final class WorkSql {
     /** Parks a task that cannot be decrypted, without using an attempt. */
     static final String PARK_UNREADABLE = """
         UPDATE async_task
-           SET status = {task.pending}, lease_owner = 0, wait_reason = {wait.none}, last_error = ?,
+           SET status = {task.pending}, lease_owner = 0, wait_reason = {wait.none}, last_error = ?, last_error_sentence = ?,
                next_retry_time = UTC_TIMESTAMP(3) + INTERVAL 60 SECOND, updated_at = UTC_TIMESTAMP(3)
          WHERE id = ? AND status = ?
         """;
@@ -156,7 +157,7 @@ public final class WorkSql {
             UPDATE async_task t
               JOIN (SELECT 0 AS id, 0 AS epoch, 0 AS status, 0 AS failures, 0 AS unstarted, 0 AS keeps_crashes,
                            0 AS delay, 0 AS wait_reason, 0 AS outcome, CAST(NULL AS CHAR(512)) AS error,
-                           CAST(NULL AS CHAR(2048)) AS status_url
+                           CAST(NULL AS CHAR(4000)) AS error_sentence, CAST(NULL AS CHAR(2048)) AS status_url
                      UNION ALL (…)) m ON t.id = m.id
                SET t.status = m.status,
                    t.retry_count = t.retry_count + m.failures,
@@ -167,15 +168,17 @@ public final class WorkSql {
                    t.lease_owner = 0,
                    t.wait_reason = IF(m.wait_reason = {wait.early} AND t.signalled = 1, 0, m.wait_reason),
                    t.last_outcome = IF(m.outcome < 0, t.last_outcome, m.outcome),
-                   t.last_error = IF(m.wait_reason = {wait.breaker} AND t.last_outcome <> {outcome.none},
-                                     t.last_error, COALESCE(m.error, t.last_error)),
+                   t.last_error = IF(m.error IS NULL OR m.wait_reason = {wait.breaker} AND t.last_outcome <> {outcome.none},
+                                      t.last_error, m.error),
+                    t.last_error_sentence = IF(m.error IS NULL OR m.wait_reason = {wait.breaker} AND t.last_outcome <> {outcome.none},
+                                               t.last_error_sentence, m.error_sentence),
                    t.status_url = IF(m.unstarted = 1, t.status_url, m.status_url),
                    t.updated_at = UTC_TIMESTAMP(3)
              WHERE t.status = {task.processing} AND t.lease_epoch = m.epoch
             """,
             "SELECT CAST(? AS SIGNED), CAST(? AS SIGNED), CAST(? AS SIGNED), CAST(? AS SIGNED), CAST(? AS SIGNED),"
                 + " CAST(? AS SIGNED), CAST(? AS SIGNED), CAST(? AS SIGNED), CAST(? AS SIGNED), CAST(? AS CHAR(512)),"
-                + " CAST(? AS CHAR(2048))",
+                + " CAST(? AS CHAR(4000)), CAST(? AS CHAR(2048))",
             " UNION ALL ");
 
     public static final MultiRowSql RENEW = MultiRowSql.of("""
@@ -192,10 +195,10 @@ public final class WorkSql {
 
     /** Records each attempt other than a first-attempt success. Idempotent. */
     static final MultiRowSql ATTEMPT = MultiRowSql.of("""
-        INSERT INTO task_attempt (task_id, lease_epoch, outcome, wait_reason, last_outcome, error, refusal_status, response, payload_key)
+        INSERT INTO task_attempt (task_id, lease_epoch, outcome, wait_reason, last_outcome, error, error_sentence, refusal_status, response, payload_key)
         VALUES (…)
             ON DUPLICATE KEY UPDATE task_id = task_id
-        """, "(?, ?, ?, ?, ?, ?, ?, ?, ?)");
+        """, "(?, ?, ?, ?, ?, ?, ?, ?, ?, ?)");
 
     /** Gives back the tasks that intake has inserted with a lease, and could not hand over. */
     public static final MultiRowSql RELEASE_INSERTED = MultiRowSql.of("""

@@ -8,11 +8,12 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
+import tallygate.callback.Cause;
 import tallygate.callback.PaymentEvent;
 import tallygate.callback.PaymentFacts;
+import tallygate.callback.Sentence;
 import tallygate.gateway.task.DedupKey;
 import tallygate.gateway.task.EffectKeys;
-import tallygate.gateway.task.ErrorCause;
 import tallygate.gateway.task.PaymentFlag;
 import tallygate.gateway.task.PaymentInfo;
 
@@ -46,7 +47,7 @@ public record EventRouting(
      * @param hold why the task must wait for an operator; empty if it may run
      */
     public record Routed(
-            String source, String route, PaymentEvent event, String effectKey, PaymentInfo payment, String hold) {}
+            String source, String route, PaymentEvent event, String effectKey, PaymentInfo payment, Sentence hold) {}
 
     /**
      * How a group of events arrived.
@@ -156,7 +157,7 @@ public record EventRouting(
                 && origin.equals(Origin.RECONSTRUCTED)
                 && event.effect().isPresent()
                 && main.events().hasTypePatterns();
-        String hold = undecided ? ErrorCause.COPY_LACKS_TYPE.text() : "";
+        Sentence hold = undecided ? Sentence.of("outcome.lacks-type").causedBy(Cause.COPY_LACKS_TYPE) : Sentence.EMPTY;
         boolean ignored = !selected && !undecided;
         // A stated opening decides about a restatement here. The stored one does so when the task is inserted.
         PaymentEvent decided =
@@ -180,7 +181,7 @@ public record EventRouting(
                         decided,
                         routeKey,
                         info(route, event, routeKey, origin, PaymentFlag.ADDITIONAL_ROUTE.when(true)),
-                        ""));
+                        Sentence.EMPTY));
             }
         }
         return tasks;

@@ -2,13 +2,17 @@ package tallygate.gateway.task.routing;
 
 import java.time.Duration;
 import java.time.Instant;
+import tallygate.callback.Cause;
 import tallygate.callback.PaymentEvent;
-import tallygate.gateway.task.ErrorCause;
+import tallygate.callback.Sentence;
 
 /** Decides whether a new task waits for an operator, however its event arrived. */
 public final class HoldRules {
     /** Allows for provider clock skew and for dedup keys being deleted daily. */
     private static final Duration MEMORY_MARGIN = Duration.ofDays(1);
+
+    /** The code with which a provider holds an event that it cannot read. */
+    private static final String UNREADABLE = "unreadable";
 
     private HoldRules() {}
 
@@ -16,15 +20,19 @@ public final class HoldRules {
      * @param memory how long event ids are remembered
      * @return why the task is held; empty if it may run
      */
-    public static String reason(EventRouting.Routed task, Instant now, Duration memory) {
+    public static Sentence reason(EventRouting.Routed task, Instant now, Duration memory) {
         PaymentEvent event = task.event();
         if (OpeningFacts.isOpeningFact(event.eventId())) {
-            return "";
+            return Sentence.EMPTY;
         }
         if (!event.hold().isEmpty()) {
-            return event.hold();
+            return event.hold().equals(UNREADABLE)
+                    ? Sentence.of("outcome.unreadable")
+                    : Sentence.verbatim(event.hold());
         }
         Instant oldest = now.minus(memory).plus(MEMORY_MARGIN);
-        return event.occurredAt().filter(oldest::isAfter).isPresent() ? ErrorCause.TOO_OLD.text() : task.hold();
+        return event.occurredAt().filter(oldest::isAfter).isPresent()
+                ? Sentence.of("outcome.too-old").causedBy(Cause.TOO_OLD)
+                : task.hold();
     }
 }

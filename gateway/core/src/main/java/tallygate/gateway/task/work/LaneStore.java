@@ -5,6 +5,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import tallygate.callback.Sentence;
 import tallygate.gateway.audit.Actor;
 
 /** Cluster-wide state of each route's lane: whether it is paused and whether it is ordered. */
@@ -42,7 +43,7 @@ public interface LaneStore {
     }
 
     /** @param by the user, or {@code tallygate} when the gateway did it itself */
-    record Pause(Instant since, String by, String why) {}
+    record Pause(Instant since, String by, Sentence why) {}
 
     /**
      * Gives each route its lane now, so that operators can pause it before its first task. A store may do that lazily
@@ -68,7 +69,7 @@ public interface LaneStore {
      * @param why 1..1000 characters
      * @return false when it was paused before; nothing was written then
      */
-    boolean pauseVersion(String route, String version, Actor actor, String why);
+    boolean pauseVersion(String route, String version, Actor actor, Sentence why);
 
     /**
      * Ends the pause of the lane and those of all versions of its handler.

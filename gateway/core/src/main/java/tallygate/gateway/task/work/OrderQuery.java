@@ -4,6 +4,7 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import tallygate.callback.Sentence;
 import tallygate.callback.handler.OutcomeProbe;
 
 /** An outcome probe that knows orders instead of deliveries: it tells whether an order has ever been paid. */
@@ -12,9 +13,9 @@ public interface OrderQuery extends OutcomeProbe {
      * @param detail what the query returned, or its error
      * @param isUnclear it is a yes, but not every row gave true, 1 or a Unix time
      */
-    record Reply(Answer answer, String detail, boolean isUnclear) {
+    record Reply(Answer answer, Sentence detail, boolean isUnclear) {
         public Reply(Answer answer, String detail) {
-            this(answer, detail, false);
+            this(answer, Sentence.verbatim(detail), false);
         }
     }
 

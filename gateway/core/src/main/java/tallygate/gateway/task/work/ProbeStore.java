@@ -3,6 +3,7 @@ package tallygate.gateway.task.work;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import tallygate.callback.Sentence;
 import tallygate.gateway.task.TaskId;
 import tallygate.gateway.task.TaskRow;
 
@@ -83,7 +84,7 @@ public interface ProbeStore {
      *
      * @param isReopened the task was opened again because of it
      */
-    void settle(TaskId task, Answer answer, String detail, boolean isReopened);
+    void settle(TaskId task, Answer answer, Sentence detail, boolean isReopened);
 
     /** Empty if the task has no probe. */
     Optional<Known> find(TaskId task);

@@ -3,6 +3,7 @@ package tallygate.gateway.task.work;
 import java.time.Duration;
 import java.util.Optional;
 import tallygate.callback.FailedCall;
+import tallygate.callback.Sentence;
 import tallygate.gateway.task.LastOutcome;
 import tallygate.gateway.task.Lease;
 import tallygate.gateway.task.TaskStatus;
@@ -36,9 +37,9 @@ public sealed interface TaskTransition {
     }
 
     /** To PENDING, due after the delay. Increments retry_count. */
-    record Retry(Lease lease, Duration delay, LastOutcome outcome, String error, Optional<FailedCall> call)
+    record Retry(Lease lease, Duration delay, LastOutcome outcome, Sentence error, Optional<FailedCall> call)
             implements TaskTransition {
-        public Retry(Lease lease, Duration delay, LastOutcome outcome, String error) {
+        public Retry(Lease lease, Duration delay, LastOutcome outcome, Sentence error) {
             this(lease, delay, outcome, error, Optional.empty());
         }
     }
@@ -50,10 +51,10 @@ public sealed interface TaskTransition {
      * @param statusUrl where to poll for the result; empty to send the task again
      */
     record Park(
-            Lease lease, Duration delay, WaitReason reason, String error, String statusUrl, Optional<FailedCall> call)
+            Lease lease, Duration delay, WaitReason reason, Sentence error, String statusUrl, Optional<FailedCall> call)
             implements TaskTransition {
 
-        public Park(Lease lease, Duration delay, WaitReason reason, String error) {
+        public Park(Lease lease, Duration delay, WaitReason reason, Sentence error) {
             this(lease, delay, reason, error, "", Optional.empty());
         }
     }
@@ -63,10 +64,10 @@ public sealed interface TaskTransition {
      *
      * @param isProbed whether the outcome probe checks if it took effect anyway
      */
-    record Fail(Lease lease, LastOutcome outcome, String error, boolean isProbed, Optional<FailedCall> call)
+    record Fail(Lease lease, LastOutcome outcome, Sentence error, boolean isProbed, Optional<FailedCall> call)
             implements TaskTransition {
 
-        public Fail(Lease lease, LastOutcome outcome, String error) {
+        public Fail(Lease lease, LastOutcome outcome, Sentence error) {
             this(lease, outcome, error, false, Optional.empty());
         }
     }
@@ -75,7 +76,7 @@ public sealed interface TaskTransition {
     record Release(Lease lease) implements TaskTransition {}
 
     /** To FAILED without a call: too many nodes crashed running it. Decrements attempts. */
-    record Lost(Lease lease, String error) implements TaskTransition {}
+    record Lost(Lease lease, Sentence error) implements TaskTransition {}
 
     default TaskStatus target() {
         return switch (this) {

@@ -21,12 +21,17 @@ final class AttemptLines {
             return;
         }
         switch (outcome) {
-            case Outcome.Done done -> log(runtime, inFlight, DELIVERED, done.detail());
-            case Outcome.Park park -> log(runtime, inFlight, WAITS, park.reason());
-            case Outcome.Retry retry -> log(runtime, inFlight, FAILED, retry.error());
-            case Outcome.Permanent permanent -> log(runtime, inFlight, FAILED, permanent.error());
-            case Outcome.Misconfigured misconfigured -> log(runtime, inFlight, FAILED, misconfigured.error());
-            case Outcome.Unknown unknown -> log(runtime, inFlight, UNKNOWN, unknown.error());
+            case Outcome.Done done -> log(runtime, inFlight, DELIVERED, done.describe());
+            case Outcome.Park park ->
+                log(runtime, inFlight, WAITS, park.reason().english());
+            case Outcome.Retry retry ->
+                log(runtime, inFlight, FAILED, retry.error().english());
+            case Outcome.Permanent permanent ->
+                log(runtime, inFlight, FAILED, permanent.error().english());
+            case Outcome.Misconfigured misconfigured ->
+                log(runtime, inFlight, FAILED, misconfigured.error().english());
+            case Outcome.Unknown unknown ->
+                log(runtime, inFlight, UNKNOWN, unknown.error().english());
         }
     }
 

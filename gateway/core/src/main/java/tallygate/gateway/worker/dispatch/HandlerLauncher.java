@@ -7,6 +7,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import tallygate.callback.FailedCall;
 import tallygate.callback.Outcome;
+import tallygate.callback.Sentence;
 import tallygate.callback.handler.Handler;
 import tallygate.callback.handler.NonBlockingHandler;
 import tallygate.gateway.runtime.RuntimeContext;
@@ -22,7 +23,7 @@ import tallygate.gateway.worker.queue.InFlightTasks;
 public final class HandlerLauncher implements TaskDispatcher.Launcher {
     private static final Logger log = LoggerFactory.getLogger(HandlerLauncher.class);
 
-    static final Outcome INTERRUPTED = new Outcome.Unknown("interrupted by shutdown, a lost lease or the run limit");
+    static final Outcome INTERRUPTED = new Outcome.Unknown(Sentence.of("outcome.interrupted"));
 
     private final RuntimeContext runtime;
 
@@ -101,7 +102,8 @@ public final class HandlerLauncher implements TaskDispatcher.Launcher {
     /** Anything a handler throws gives its task an unknown outcome and affects no other task. */
     private static Outcome unknownAfter(Throwable e, InFlightTask inFlight) {
         Throwable cause = e.getCause();
-        String error = "handler threw " + summary(e instanceof CompletionException && cause != null ? cause : e);
+        Sentence error = Sentence.of(
+                "outcome.threw.quote", summary(e instanceof CompletionException && cause != null ? cause : e));
         log.error("task={} route={} {}", inFlight.lease().id(), inFlight.route().name(), error);
         return new Outcome.Unknown(error);
     }

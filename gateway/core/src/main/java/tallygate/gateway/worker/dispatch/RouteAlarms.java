@@ -8,6 +8,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import tallygate.callback.Sentence;
 import tallygate.gateway.alert.Alert;
 import tallygate.gateway.alert.AlertKind;
 import tallygate.gateway.runtime.RuntimeContext;
@@ -34,7 +35,7 @@ final class RouteAlarms {
         private final AtomicLong loggedNanos = new AtomicLong();
     }
 
-    void misconfigured(String route, String error) {
+    void misconfigured(String route, Sentence error) {
         metrics.of(route).alarms().increment();
         Alarm alarm = alarms.computeIfAbsent(route, this::registerAlarm);
         long now = runtime.nanos().getAsLong();

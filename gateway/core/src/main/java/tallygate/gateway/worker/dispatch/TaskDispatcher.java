@@ -8,6 +8,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import tallygate.callback.FailedCall;
 import tallygate.callback.Outcome;
+import tallygate.callback.Sentence;
 import tallygate.gateway.runtime.RuntimeContext;
 import tallygate.gateway.task.LeasedTask;
 import tallygate.gateway.task.work.LeasedHandler;
@@ -141,7 +142,7 @@ public final class TaskDispatcher {
         AttemptSpan.recordWithExemplar(runtime, inFlight.task(), meters.calls(), took);
         meters.responseTimes().record(took);
         switch (outcome) {
-            case Outcome.Misconfigured(String error) -> alarms.misconfigured(route, ErrorText.of(error));
+            case Outcome.Misconfigured(Sentence error) -> alarms.misconfigured(route, ErrorText.of(error));
             case Outcome.Done _ -> alarms.accepted(route);
             case Outcome.Retry _, Outcome.Unknown _, Outcome.Park _, Outcome.Permanent _ -> {}
         }
@@ -231,7 +232,7 @@ public final class TaskDispatcher {
     }
 
     /** Records abandoned calls as having an unknown outcome. */
-    public void completeAbandoned(List<InFlightTask> abandoned, String why) {
+    public void completeAbandoned(List<InFlightTask> abandoned, Sentence why) {
         for (InFlightTask inFlight : abandoned) {
             metrics.of(inFlight.route().name()).abandoned().increment();
             var outcome = new Outcome.Unknown(why);

@@ -7,6 +7,8 @@ import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
+import tallygate.callback.Cause;
+import tallygate.callback.Sentence;
 import tallygate.gateway.runtime.NextRun;
 import tallygate.gateway.runtime.RuntimeContext;
 import tallygate.gateway.runtime.StoreException;
@@ -48,7 +50,7 @@ public final class LeaseRenewer {
 
     public NextRun runOnce() {
         dispatcher.completeAbandoned(
-                inFlightTasks.abandonOverdue(), "no response within the run limit; call abandoned");
+                inFlightTasks.abandonOverdue(), Sentence.of("outcome.abandoned").causedBy(Cause.UNREACHABLE));
         List<InFlightTask> due = inFlightTasks.dueForRenewal(lease.dividedBy(3)).stream()
                 .sorted(Comparator.comparing(inFlight -> inFlight.lease().id()))
                 .toList();

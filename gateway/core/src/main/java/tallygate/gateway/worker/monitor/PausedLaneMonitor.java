@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import tallygate.callback.Sentence;
 import tallygate.gateway.alert.Alert;
 import tallygate.gateway.alert.AlertKind;
 import tallygate.gateway.audit.Actor;
@@ -136,7 +137,7 @@ public final class PausedLaneMonitor {
     }
 
     private void storeVersionPause(BadHandlerDetector.Detection found) {
-        String why = found.consecutive() + " consecutive tasks were rejected permanently; last error: " + found.error();
+        Sentence why = Sentence.of("outcome.all-rejected", found.consecutive(), found.error());
         store.pauseVersion(found.handler().route(), found.handler().version(), GATEWAY, why);
         badHandlerDetector.markPaused(found.handler());
     }
@@ -150,14 +151,15 @@ public final class PausedLaneMonitor {
             if (pause != null && inFlightTasks.inspect(lane.route(), routeQueue -> !routeQueue.isRemoved(), false)) {
                 runtime.alerts()
                         .raise(new Alert(
-                                AlertKind.LANE_PAUSED,
-                                lane.route(),
-                                Alert.Severity.CRITICAL,
-                                "The handler of route " + lane.route()
-                                        + " rejects every task permanently, so this version is paused; nodes with"
-                                        + " another version continue. Fix or roll back the receiver, resume the lane,"
-                                        + " and retry the failed tasks.",
-                                Map.of("route", lane.route(), "version", version, "error", pause.why())));
+                                        AlertKind.LANE_PAUSED,
+                                        lane.route(),
+                                        Alert.Severity.CRITICAL,
+                                        "The handler of route " + lane.route()
+                                                + " rejects every task permanently, so this version is paused; nodes"
+                                                + " with another version continue. Fix or roll back the receiver,"
+                                                + " resume the lane, and retry the failed tasks.",
+                                        Map.of("route", lane.route(), "version", version))
+                                .withError(pause.why()));
             }
         }
     }

@@ -77,11 +77,13 @@ public final class TaskAlerts {
                 AlertKind.EVENT_CONFLICT,
                 health.latestConflicts().entrySet().stream()
                         .map(conflict -> new Alert(
-                                AlertKind.EVENT_CONFLICT,
-                                conflict.getKey(),
-                                Alert.Severity.WARNING,
-                                "An event id arrived again with different content, and the conflict is unresolved.",
-                                facts(conflict.getValue())))
+                                        AlertKind.EVENT_CONFLICT,
+                                        conflict.getKey(),
+                                        Alert.Severity.WARNING,
+                                        "An event id arrived again with different content, and the conflict is"
+                                                + " unresolved.",
+                                        facts(conflict.getValue()))
+                                .withError(conflict.getValue().lastError()))
                         .toList());
         keepWhile(AlertKind.ORDER_BLOCKED, task -> task.status() == TaskStatus.FAILED);
         keepWhile(AlertKind.EARLY_OVERDUE, TaskAlerts::isUnsettled);
@@ -101,11 +103,12 @@ public final class TaskAlerts {
 
     private static Alert taskFailed(TaskRow task) {
         return new Alert(
-                AlertKind.TASK_FAILED,
-                task.route(),
-                Alert.Severity.WARNING,
-                "Failed tasks are waiting for an operator. The latest is " + task.id() + ".",
-                facts(task));
+                        AlertKind.TASK_FAILED,
+                        task.route(),
+                        Alert.Severity.WARNING,
+                        "Failed tasks are waiting for an operator. The latest is " + task.id() + ".",
+                        facts(task))
+                .withError(task.lastError());
     }
 
     /** A route whose tasks have run out of retries is still failing: only a success or an operator ends the alert. */
@@ -128,6 +131,7 @@ public final class TaskAlerts {
                                         "For over a minute no attempt on this route has succeeded. Check the receiver"
                                                 + " or the queue's consumer.",
                                         facts(task))
+                                .withError(task.lastError())
                                 .began(Optional.ofNullable(began.get(task.route()))))
                         .toList());
     }
@@ -156,6 +160,7 @@ public final class TaskAlerts {
                                         Alert.Severity.WARNING,
                                         "The receiver accepts other deliveries, but keeps failing this one.",
                                         facts(task))
+                                .withError(task.lastError())
                                 .began(Optional.ofNullable(survey.began().get(task.route()))))
                         .toList());
     }
@@ -200,12 +205,13 @@ public final class TaskAlerts {
         for (TaskRow task : failing) {
             endpoints.add(task.endpoint());
             ofInquiries.raise(new Alert(
-                    AlertKind.PROVIDER_NOT_ASKED,
-                    task.endpoint(),
-                    InquiryTasks.mayMoveMoney(task) ? Alert.Severity.CRITICAL : Alert.Severity.WARNING,
-                    "The provider cannot be queried, so some events are not confirmed or booked. The queries will be"
-                            + " retried.",
-                    facts(task)));
+                            AlertKind.PROVIDER_NOT_ASKED,
+                            task.endpoint(),
+                            InquiryTasks.mayMoveMoney(task) ? Alert.Severity.CRITICAL : Alert.Severity.WARNING,
+                            "The provider cannot be queried, so some events are not confirmed or booked. The queries"
+                                    + " will be retried.",
+                            facts(task))
+                    .withError(task.lastError()));
         }
         failingEndpoints.stream()
                 .filter(endpoint -> !endpoints.contains(endpoint))
@@ -220,7 +226,8 @@ public final class TaskAlerts {
                     .filter(causeRemains)
                     .ifPresentOrElse(
                             task -> alerts.raise(
-                                    new Alert(kind, alert.subject(), alert.severity(), alert.summary(), facts(task))),
+                                    new Alert(kind, alert.subject(), alert.severity(), alert.summary(), facts(task))
+                                            .withError(task.lastError())),
                             () -> alerts.resolve(kind, alert.subject()));
         }
     }
@@ -254,8 +261,6 @@ public final class TaskAlerts {
                 "biz_id",
                 ErrorText.of(task.bizId(), MAX_ID_LENGTH),
                 "event_id",
-                ErrorText.of(task.eventId(), MAX_ID_LENGTH),
-                "error",
-                ErrorText.of(task.lastError()));
+                ErrorText.of(task.eventId(), MAX_ID_LENGTH));
     }
 }

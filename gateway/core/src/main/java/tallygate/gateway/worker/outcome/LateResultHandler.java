@@ -15,6 +15,7 @@ import java.util.stream.IntStream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import tallygate.callback.Outcome;
+import tallygate.callback.Sentence;
 import tallygate.callback.handler.LateResults;
 import tallygate.gateway.runtime.RuntimeContext;
 import tallygate.gateway.runtime.StoreException;
@@ -199,7 +200,7 @@ public final class LateResultHandler implements LateResults {
      */
     private static Outcome asRepeat(Outcome outcome) {
         return outcome instanceof Outcome.Park park
-                ? new Outcome.Park("reported again: " + park.reason(), park.delay(), park.statusUrl())
+                ? new Outcome.Park(Sentence.of("outcome.reported-again", park.reason()), park.delay(), park.statusUrl())
                 : outcome;
     }
 

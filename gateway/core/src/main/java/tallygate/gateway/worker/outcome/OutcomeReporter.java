@@ -3,6 +3,7 @@ package tallygate.gateway.worker.outcome;
 import java.time.Duration;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import tallygate.callback.Sentence;
 import tallygate.config.value.DurationText;
 import tallygate.gateway.runtime.RuntimeContext;
 import tallygate.gateway.task.LastOutcome;
@@ -112,7 +113,7 @@ final class OutcomeReporter {
     }
 
     /** Names the order, so that nobody has to look it up. {@link TaskAlerts} raises the alert. */
-    private void logFailure(LeasedTask task, LastOutcome outcome, String error) {
+    private void logFailure(LeasedTask task, LastOutcome outcome, Sentence error) {
         log.error(
                 "event=TASK_FAILED task={} route={} endpoint={} biz_type={} biz_id={} event_id={} attempts={}"
                         + " outcome={} error=\"{}\"; needs an operator: see the failed tasks",

@@ -3,10 +3,10 @@ package tallygate.gateway.worker.outcome;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.random.RandomGenerator;
+import tallygate.callback.Cause;
 import tallygate.callback.Outcome;
-import tallygate.config.value.DurationText;
+import tallygate.callback.Sentence;
 import tallygate.config.value.Jitter;
-import tallygate.gateway.task.ErrorCause;
 import tallygate.gateway.task.LastOutcome;
 import tallygate.gateway.task.LeasedTask;
 import tallygate.gateway.task.WaitReason;
@@ -36,10 +36,7 @@ public final class TransitionPolicy {
                 return new TaskTransition.Done(task.lease(), ofBalances.get().after(), "", true);
             }
             if (ofOrders.isPresent() && task.isLivePayment()) {
-                return new TaskTransition.Done(
-                        task.lease(),
-                        ofOrders.get().after(),
-                        done.withoutConfirmation().detail());
+                return new TaskTransition.Done(task.lease(), ofOrders.get().after(), done.describe());
             }
         }
         return withProbe(transition, route);
@@ -73,11 +70,11 @@ public final class TransitionPolicy {
         RetryPolicy rules = policy.forBizType(task.bizType());
         return switch (outcome) {
             case Outcome.Done _ -> new TaskTransition.Done(task.lease());
-            case Outcome.Retry(String error, Optional<Duration> notBefore) ->
+            case Outcome.Retry(Sentence error, Optional<Duration> notBefore) ->
                 retryOrFail(LastOutcome.REFUSED, error, notBefore, task, rules, random);
-            case Outcome.Misconfigured(String error) ->
+            case Outcome.Misconfigured(Sentence error) ->
                 retryOrFail(LastOutcome.REFUSED, error, Optional.empty(), task, rules, random);
-            case Outcome.Unknown(String error, Duration notBefore) ->
+            case Outcome.Unknown(Sentence error, Duration notBefore) ->
                 retryOrFail(
                         LastOutcome.UNKNOWN,
                         error,
@@ -90,7 +87,8 @@ public final class TransitionPolicy {
                 new TaskTransition.Fail(
                         task.lease(),
                         known(task, failure.mayHaveApplied() ? LastOutcome.UNKNOWN : LastOutcome.REFUSED),
-                        ErrorText.of(ErrorCause.PERMANENT.text() + failure.error()));
+                        ErrorText.of(Sentence.of("outcome.permanent", failure.error())
+                                .causedBy(Cause.PERMANENT)));
         };
     }
 
@@ -115,14 +113,16 @@ public final class TransitionPolicy {
         LeasedTask task = inFlight.task();
         return switch (inFlight.skipReason()) {
             case NOT_ACCEPTING -> new TaskTransition.Release(task.lease());
-            case PAUSED -> new TaskTransition.Park(task.lease(), Duration.ZERO, WaitReason.LANE, "its lane is paused");
+            case PAUSED ->
+                new TaskTransition.Park(task.lease(), Duration.ZERO, WaitReason.LANE, Sentence.of("outcome.paused"));
             case BREAKER -> withProbe(breakerOpen(task, inFlight.route(), open, random), inFlight.route());
             case WORKERS_LOST ->
                 new TaskTransition.Lost(
                         task.lease(),
-                        "worker-lost: " + task.crashes()
-                                + " consecutive nodes crashed or stalled while running it, the last "
-                                + (task.crashes() - CrashSuspectQueue.CRASHES_BEFORE) + " in isolation");
+                        Sentence.of(
+                                "outcome.worker-lost",
+                                task.crashes(),
+                                task.crashes() - CrashSuspectQueue.CRASHES_BEFORE));
         };
     }
 
@@ -131,8 +131,7 @@ public final class TransitionPolicy {
         Duration deadline =
                 route.rules().breaker().orElse(RouteRules.DEFAULT_BREAKER).deadline();
         if (task.age().compareTo(deadline) > 0) {
-            String error = "receiver unavailable and task older than " + DurationText.format(deadline)
-                    + ", so this counts as an attempt";
+            Sentence error = Sentence.of("outcome.unavailable-too-long", deadline);
             return retryOrFail(
                     LastOutcome.REFUSED,
                     error,
@@ -146,7 +145,7 @@ public final class TransitionPolicy {
                 task.lease(),
                 Duration.ofMillis(millis + random.nextLong(millis)),
                 WaitReason.BREAKER,
-                "receiver unavailable: the circuit breaker of route " + route.name() + " is open");
+                Sentence.of("outcome.breaker-open", route.name()));
     }
 
     /** A refusal says nothing about an earlier attempt that may have been applied. */
@@ -156,7 +155,7 @@ public final class TransitionPolicy {
 
     private static TaskTransition retryOrFail(
             LastOutcome latest,
-            String error,
+            Sentence error,
             Optional<Duration> notBefore,
             LeasedTask task,
             RetryPolicy rules,
@@ -170,26 +169,25 @@ public final class TransitionPolicy {
             return new TaskTransition.Fail(
                     task.lease(),
                     known,
-                    ErrorText.of("retry deadline of "
-                            + DurationText.format(rules.deadline().get()) + " exceeded: " + error));
+                    ErrorText.of(
+                            Sentence.of("outcome.deadline", rules.deadline().get(), error)));
         }
         return next.<TaskTransition>map(
                         delay -> new TaskTransition.Retry(task.lease(), delay, known, ErrorText.of(error)))
                 .orElseGet(() -> new TaskTransition.Fail(
                         task.lease(),
                         known,
-                        ErrorText.of("retries exhausted (" + (task.retryCount() + 1) + "): " + error)));
+                        ErrorText.of(Sentence.of("outcome.exhausted", task.retryCount() + 1, error))));
     }
 
     private static TaskTransition park(
             Outcome.Park parked, LeasedTask task, RetryPolicy rules, RandomGenerator random) {
-        String reason = parked.reason();
+        Sentence reason = parked.reason();
         Duration requested = parked.delay();
         WaitPolicy waits = rules.waits();
         Duration left = waits.deadline().minus(task.age());
         if (!left.isPositive()) {
-            String error = "has waited longer than " + DurationText.format(waits.deadline())
-                    + ", so this counts as an attempt: " + reason;
+            Sentence error = Sentence.of("outcome.waited-too-long", waits.deadline(), reason);
             return retryOrFail(LastOutcome.REFUSED, error, Optional.empty(), task, rules, random);
         }
         Duration planned = requested.isPositive() ? requested : waits.delayAt(task.age());

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import tallygate.callback.Outcome;
+import tallygate.callback.Sentence;
 import tallygate.gateway.text.ErrorText;
 import tallygate.gateway.worker.policy.WorkRoute;
 
@@ -26,12 +27,12 @@ public final class BadHandlerDetector {
     }
 
     /** A handler that reached the limit of consecutive permanent failures. */
-    public record Detection(HandlerVersion handler, int consecutive, String error) {}
+    public record Detection(HandlerVersion handler, int consecutive, Sentence error) {}
 
     /** @return true if the handler must be paused; once per series of failures */
     public synchronized boolean recordOutcome(WorkRoute route, Outcome outcome) {
         return switch (outcome) {
-            case Outcome.Permanent(String error) -> recordPermanentFailure(route, error);
+            case Outcome.Permanent(Sentence error) -> recordPermanentFailure(route, error);
             case Outcome.Done _ -> {
                 if (!consecutive.isEmpty()) {
                     reset(route.name());
@@ -42,7 +43,7 @@ public final class BadHandlerDetector {
         };
     }
 
-    private boolean recordPermanentFailure(WorkRoute route, String error) {
+    private boolean recordPermanentFailure(WorkRoute route, Sentence error) {
         int limit = route.rules().poison();
         HandlerVersion handler = HandlerVersion.of(route);
         int count = consecutive.merge(handler, 1, Integer::sum);

@@ -19,6 +19,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import tallygate.callback.Outcome;
+import tallygate.callback.Sentence;
 import tallygate.callback.handler.LateResults;
 import tallygate.gateway.audit.Actor;
 import tallygate.gateway.mysql.RealRig;
@@ -88,7 +89,7 @@ class TaskEventTest {
     void aHoldAndItsReleaseDoNotRestoreTheGuardOfBooking() {
         store(TaskState.PENDING);
         BookingUpdates.Change decided = change(TaskEvent.SCHEDULE);
-        run(session -> BookingUpdates.hold(session, ID, "asked"));
+        run(session -> BookingUpdates.hold(session, ID, Sentence.verbatim("asked")));
         run(session -> OperatorUpdates.release(session, ID));
         assertThat(rig.row(ID).state()).isEqualTo(TaskState.PENDING);
 
@@ -134,7 +135,7 @@ class TaskEventTest {
         """)
     void readsWhyATaskIsHeld(String error, int flags, HoldReason expected) {
         store(TaskState.HELD);
-        set("last_error = '" + error + "', payment_flags = payment_flags | " + flags);
+        set("last_error_sentence = NULL, last_error = '" + error + "', payment_flags = payment_flags | " + flags);
 
         assertThat(rig.row(ID).holdReason()).contains(expected);
     }
@@ -144,10 +145,12 @@ class TaskEventTest {
         store(TaskState.PROCESSING);
         set("last_outcome = 0");
         assertThat(rig.row(ID).mayBeApplied()).as("running").isTrue();
-        rig.work().apply(List.of(new TaskTransition.Retry(LEASE, Duration.ZERO, LastOutcome.REFUSED, "HTTP 503")));
+        rig.work()
+                .apply(List.of(new TaskTransition.Retry(
+                        LEASE, Duration.ZERO, LastOutcome.REFUSED, Sentence.verbatim("HTTP 503"))));
         assertThat(rig.row(ID).mayBeApplied()).as("refused").isFalse();
         Lease second = rig.claim(WorkStore.Scan.DUE, ROUTE).getFirst().lease();
-        rig.work().apply(List.of(new TaskTransition.Fail(second, LastOutcome.UNKNOWN, "timeout")));
+        rig.work().apply(List.of(new TaskTransition.Fail(second, LastOutcome.UNKNOWN, Sentence.verbatim("timeout"))));
         assertThat(rig.row(ID).mayBeApplied()).as("timed out").isTrue();
         store(TaskState.SUPPRESSED);
         assertThat(rig.row(ID).mayBeApplied()).as("never sent").isFalse();
@@ -201,7 +204,9 @@ class TaskEventTest {
             case CLAIM_SUSPECT -> () -> List.of(WorkStore.Scan.values()).forEach(scan -> rig.claim(scan, ROUTE));
             case SUCCEED -> () -> rig.work().apply(List.of(new TaskTransition.Done(LEASE)));
             case TRY_LATER -> () -> rig.work().apply(List.of(retry(LEASE)));
-            case FAIL -> () -> rig.work().apply(List.of(new TaskTransition.Fail(LEASE, LastOutcome.REFUSED, "no")));
+            case FAIL ->
+                () -> rig.work()
+                        .apply(List.of(new TaskTransition.Fail(LEASE, LastOutcome.REFUSED, Sentence.verbatim("no"))));
             case DECLINE -> () -> run(session -> SelectionUpdates.decline(session, LEASE));
             case SELECT ->
                 () -> run(session -> {
@@ -209,9 +214,9 @@ class TaskEventTest {
                     return true;
                 });
             case LATE_SUCCESS -> () -> reportLate(new Outcome.Done("done"), TaskTransition.Done::new);
-            case LATE_FAILURE -> () -> reportLate(new Outcome.Unknown("lost"), TaskEventTest::retry);
+            case LATE_FAILURE -> () -> reportLate(new Outcome.Unknown(Sentence.verbatim("lost")), TaskEventTest::retry);
             case SCHEDULE, HAND_OVER, SUPPRESS, IGNORE, REOPEN, WITHDRAW -> () -> bookUnlessRefused(event);
-            case ASK -> () -> run(session -> BookingUpdates.hold(session, ID, "asked"));
+            case ASK -> () -> run(session -> BookingUpdates.hold(session, ID, Sentence.verbatim("asked")));
             case ANSWER_DELIVER -> () -> run(session -> BookingUpdates.deliver(session, ID));
             case ANSWER_BOOKED -> () -> run(session -> BookingUpdates.endAsBooked(session, ID, ACTOR, "same"));
             case ANSWER_DUPLICATE -> () -> run(session -> BookingUpdates.endAsDuplicate(session, ID, ACTOR));
@@ -229,7 +234,7 @@ class TaskEventTest {
     }
 
     private static TaskTransition retry(Lease lease) {
-        return new TaskTransition.Retry(lease, Duration.ofMinutes(1), LastOutcome.UNKNOWN, "later");
+        return new TaskTransition.Retry(lease, Duration.ofMinutes(1), LastOutcome.UNKNOWN, Sentence.verbatim("later"));
     }
 
     private void reportLate(Outcome outcome, Function<Lease, TaskTransition> transition) {

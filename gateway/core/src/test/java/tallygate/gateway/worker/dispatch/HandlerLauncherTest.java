@@ -87,7 +87,7 @@ class HandlerLauncherTest {
         });
 
         rig.runUntil(TaskStatus.FAILED, 1);
-        assertThat(rig.row(1).lastError())
+        assertThat(rig.row(1).lastError().english())
                 .contains("handler threw java.lang.IllegalStateException")
                 .doesNotContain("a secret");
         assertThat(blockingCalls).hasValue(0);
@@ -107,6 +107,6 @@ class HandlerLauncherTest {
 
         assertThat(wasCancelled).isDone();
         assertThat(rig.row(1).status()).isEqualTo(TaskStatus.PENDING);
-        assertThat(rig.row(1).lastError()).isEqualTo("the node stopped during the call");
+        assertThat(rig.row(1).lastError().english()).isEqualTo("the node stopped during the call");
     }
 }

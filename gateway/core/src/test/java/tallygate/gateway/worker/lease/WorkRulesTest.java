@@ -12,6 +12,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 import tallygate.callback.Outcome;
+import tallygate.callback.Sentence;
 import tallygate.config.Backoff;
 import tallygate.config.value.Jitter;
 import tallygate.gateway.alert.Alert;
@@ -130,7 +131,7 @@ class WorkRulesTest {
                 WaitPolicy.DEFAULT,
                 Optional.of(Duration.ofSeconds(10)),
                 Duration.ZERO);
-        var refused = new Outcome.Retry("HTTP 503", Optional.empty());
+        var refused = new Outcome.Retry(Sentence.verbatim("HTTP 503"), Optional.empty());
         assertThat(TransitionPolicy.after(
                         refused, SampleTasks.task("payment", 0, Duration.ofSeconds(4)), policy, new Random(1)))
                 .isInstanceOf(TaskTransition.Retry.class);
@@ -138,7 +139,7 @@ class WorkRulesTest {
                         refused, SampleTasks.task("payment", 0, Duration.ofSeconds(6)), policy, new Random(1)))
                 .isInstanceOfSatisfying(TaskTransition.Fail.class, fail -> {
                     assertThat(fail.outcome()).isEqualTo(LastOutcome.REFUSED);
-                    assertThat(fail.error()).isEqualTo("retry deadline of 10s exceeded: HTTP 503");
+                    assertThat(fail.error().english()).isEqualTo("retry deadline of 10s exceeded: HTTP 503");
                 });
     }
 
@@ -152,7 +153,7 @@ class WorkRulesTest {
                 new WaitPolicy(Duration.ofMillis(20), Duration.ofMillis(50), Duration.ofMillis(200)),
                 Optional.empty(),
                 Duration.ZERO);
-        var handler = new StubHandler(_ -> new Outcome.Park("no such order", Duration.ZERO));
+        var handler = new StubHandler(_ -> new Outcome.Park(Sentence.verbatim("no such order"), Duration.ZERO));
         rig.insertDue("orders", 1, 1);
         rig.start(route("orders", handler, policy, WorkerRig.WITHOUT_BREAKER));
         runUntilAlert("early-overdue", "1");
@@ -169,7 +170,7 @@ class WorkRulesTest {
 
     @Test
     void alertsWhenFailedTaskBlocksItsKey() {
-        var handler = new StubHandler(_ -> new Outcome.Permanent("HTTP 422"));
+        var handler = new StubHandler(_ -> new Outcome.Permanent(Sentence.verbatim("HTTP 422")));
         rig.insertDue("orders", 1, 1);
         rig.startWithLanes(route(
                 "orders",
@@ -200,7 +201,7 @@ class WorkRulesTest {
         var rules =
                 new RouteRules(5, 2, Duration.ofMillis(200), 5, Optional.empty(), Optional.empty(), Optional.empty());
         var good = StubHandler.done();
-        var bad = new StubHandler(_ -> new Outcome.Permanent("HTTP 400 since the release"));
+        var bad = new StubHandler(_ -> new Outcome.Permanent(Sentence.verbatim("HTTP 400 since the release")));
         WorkRoute mails = WorkerRig.route("mails", StubHandler.done());
         rig.insertDue("orders", 1, 20);
         Worker worker = rig.startWithLanes(route("orders", good, QUICK, rules), mails);
@@ -226,7 +227,7 @@ class WorkRulesTest {
     void otherVersionsTakeOverFromPausedOne() {
         var rules =
                 new RouteRules(5, 2, Duration.ofMillis(200), 5, Optional.empty(), Optional.empty(), Optional.empty());
-        var bad = new StubHandler(_ -> new Outcome.Permanent("HTTP 400 since the release"));
+        var bad = new StubHandler(_ -> new Outcome.Permanent(Sentence.verbatim("HTTP 400 since the release")));
         Worker newer = rig.startWithLanes(new WorkRoute("orders", "new", bad, QUICK, LIMITS, rules));
         rig.insertDue("orders", 1, 300);
         rig.runUntil(() ->

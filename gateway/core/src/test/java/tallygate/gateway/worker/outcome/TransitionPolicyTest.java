@@ -13,7 +13,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import tallygate.callback.Cause;
 import tallygate.callback.Outcome;
+import tallygate.callback.Sentence;
 import tallygate.config.Backoff;
 import tallygate.config.DatabaseProbeConfig;
 import tallygate.config.HandlerDatabaseConfig;
@@ -67,20 +69,28 @@ class TransitionPolicyTest {
 
     @Test
     void retriesRejectionSevenTimesOnSchedule() {
-        assertThat(after(new Outcome.Retry("HTTP 503", Optional.empty()), 6))
+        assertThat(after(new Outcome.Retry(Sentence.verbatim("HTTP 503"), Optional.empty()), 6))
                 .isEqualTo(new TaskTransition.Retry(
-                        task(0, YOUNG).lease(), Duration.ofHours(2), LastOutcome.REFUSED, "HTTP 503"));
-        assertThat(after(new Outcome.Retry("HTTP 503", Optional.empty()), 7))
+                        task(0, YOUNG).lease(),
+                        Duration.ofHours(2),
+                        LastOutcome.REFUSED,
+                        Sentence.verbatim("HTTP 503")));
+        assertThat(after(new Outcome.Retry(Sentence.verbatim("HTTP 503"), Optional.empty()), 7))
                 .isEqualTo(new TaskTransition.Fail(
-                        task(0, YOUNG).lease(), LastOutcome.REFUSED, "retries exhausted (8): HTTP 503"));
+                        task(0, YOUNG).lease(),
+                        LastOutcome.REFUSED,
+                        Sentence.of("outcome.exhausted", "8", "HTTP 503")));
     }
 
     @Test
     void keepsUnknownOutcomeWhenRetriesAreExhausted() {
-        assertThat(after(new Outcome.Unknown("timeout"), 0))
+        assertThat(after(new Outcome.Unknown(Sentence.verbatim("timeout")), 0))
                 .isEqualTo(new TaskTransition.Retry(
-                        task(0, YOUNG).lease(), Duration.ofSeconds(1), LastOutcome.UNKNOWN, "timeout"));
-        assertThat(after(new Outcome.Unknown("timeout"), 7))
+                        task(0, YOUNG).lease(),
+                        Duration.ofSeconds(1),
+                        LastOutcome.UNKNOWN,
+                        Sentence.verbatim("timeout")));
+        assertThat(after(new Outcome.Unknown(Sentence.verbatim("timeout")), 7))
                 .isInstanceOfSatisfying(
                         TaskTransition.Fail.class,
                         fail -> assertThat(fail.outcome()).isEqualTo(LastOutcome.UNKNOWN));
@@ -97,29 +107,40 @@ class TransitionPolicyTest {
     void aRefusalIsCertainOnlyIfNoEarlierAttemptMayHaveBeenApplied(
             int crashes, LastOutcome earlier, LastOutcome expected) {
         LeasedTask task = SampleTasks.after(new AttemptHistory(0, 2, crashes, earlier));
-        assertThat(TransitionPolicy.after(new Outcome.Retry("HTTP 503", Optional.empty()), task, EXACT, random))
-                .isEqualTo(new TaskTransition.Retry(task.lease(), Duration.ofSeconds(1), expected, "HTTP 503"));
-        assertThat(failure(new Outcome.Permanent("HTTP 409"), task).outcome()).isEqualTo(expected);
+        assertThat(TransitionPolicy.after(
+                        new Outcome.Retry(Sentence.verbatim("HTTP 503"), Optional.empty()), task, EXACT, random))
+                .isEqualTo(new TaskTransition.Retry(
+                        task.lease(), Duration.ofSeconds(1), expected, Sentence.verbatim("HTTP 503")));
+        assertThat(failure(new Outcome.Permanent(Sentence.verbatim("HTTP 409")), task)
+                        .outcome())
+                .isEqualTo(expected);
     }
 
     @Test
     @Tag("O-113")
     void retriesMisconfiguredReceiver() {
-        assertThat(after(new Outcome.Misconfigured("HTTP 404"), 2))
+        assertThat(after(new Outcome.Misconfigured(Sentence.verbatim("HTTP 404")), 2))
                 .isEqualTo(new TaskTransition.Retry(
-                        task(0, YOUNG).lease(), Duration.ofSeconds(16), LastOutcome.REFUSED, "HTTP 404"));
+                        task(0, YOUNG).lease(),
+                        Duration.ofSeconds(16),
+                        LastOutcome.REFUSED,
+                        Sentence.verbatim("HTTP 404")));
     }
 
     @Test
     @Tag("F-36")
     void failsPermanentRejectionImmediately() {
-        assertThat(after(new Outcome.Permanent("HTTP 400"), 0))
-                .isEqualTo(new TaskTransition.Fail(task(0, YOUNG).lease(), LastOutcome.REFUSED, "permanent: HTTP 400"));
+        assertThat(after(new Outcome.Permanent(Sentence.verbatim("HTTP 400")), 0))
+                .isEqualTo(new TaskTransition.Fail(
+                        task(0, YOUNG).lease(),
+                        LastOutcome.REFUSED,
+                        Sentence.of("outcome.permanent", "HTTP 400").causedBy(Cause.PERMANENT)));
     }
 
     @Test
     void parksEarlyCallbackWithoutUsingAnAttempt() {
-        TaskTransition transition = after(new Outcome.Park("no such order", Duration.ofSeconds(30)), 7);
+        TaskTransition transition =
+                after(new Outcome.Park(Sentence.verbatim("no such order"), Duration.ofSeconds(30)), 7);
         assertThat(transition).isInstanceOfSatisfying(TaskTransition.Park.class, park -> {
             assertThat(park.reason()).isEqualTo(WaitReason.EARLY);
             assertThat(park.delay()).isBetween(Duration.ofSeconds(27), Duration.ofSeconds(33));
@@ -133,7 +154,7 @@ class TransitionPolicyTest {
                 new WaitPolicy(Duration.ofSeconds(5), Duration.ofMinutes(5), Duration.ofDays(1), Duration.ofMinutes(2));
         var policy = new RetryPolicy(
                 EXACT.backoff(), EXACT.jitter(), Map.of(), Map.of(), waits, Optional.empty(), Duration.ZERO);
-        var outcome = new Outcome.Park("no such order", Duration.ofMinutes(30));
+        var outcome = new Outcome.Park(Sentence.verbatim("no such order"), Duration.ofMinutes(30));
         assertThat(TransitionPolicy.after(outcome, task(0, YOUNG), policy, random))
                 .isInstanceOfSatisfying(
                         TaskTransition.Park.class,
@@ -148,20 +169,20 @@ class TransitionPolicyTest {
     }
 
     private Duration parkedFor(Duration age) {
-        var outcome = new Outcome.Park("no such order", Duration.ZERO);
+        var outcome = new Outcome.Park(Sentence.verbatim("no such order"), Duration.ZERO);
         return ((TaskTransition.Park) TransitionPolicy.after(outcome, task(0, age), EXACT, random)).delay();
     }
 
     @Test
     void parkingCountsAsAttemptAfterADay() {
-        var outcome = new Outcome.Park("no such order", Duration.ZERO);
+        var outcome = new Outcome.Park(Sentence.verbatim("no such order"), Duration.ZERO);
         Duration old = Duration.ofDays(1);
         assertThat(TransitionPolicy.after(outcome, task(6, old), EXACT, random))
                 .isInstanceOf(TaskTransition.Retry.class);
         assertThat(TransitionPolicy.after(outcome, task(7, old), EXACT, random))
                 .isInstanceOfSatisfying(
                         TaskTransition.Fail.class,
-                        fail -> assertThat(fail.error())
+                        fail -> assertThat(fail.error().english())
                                 .isEqualTo("retries exhausted (8): has waited longer than 1d, so this counts as an"
                                         + " attempt: no such order"));
     }
@@ -177,7 +198,7 @@ class TransitionPolicyTest {
                 WaitPolicy.DEFAULT,
                 Optional.empty(),
                 Duration.ZERO);
-        var outcome = new Outcome.Unknown("timeout");
+        var outcome = new Outcome.Unknown(Sentence.verbatim("timeout"));
         assertThat(TransitionPolicy.after(outcome, SampleTasks.task("sms", 1, YOUNG), policy, random))
                 .isInstanceOf(TaskTransition.Fail.class);
         assertThat(TransitionPolicy.after(outcome, SampleTasks.task("payment", 1, YOUNG), policy, random))
@@ -186,11 +207,12 @@ class TransitionPolicyTest {
 
     @Test
     void errorsAreOnePrintableLineThatFitsTheColumn() {
-        TaskTransition transition = after(new Outcome.Unknown("a\nb\u0000c\uD800d" + "x".repeat(600)), 0);
+        TaskTransition transition =
+                after(new Outcome.Unknown(Sentence.verbatim("a\nb\u0000c\uD800d" + "x".repeat(600))), 0);
         assertThat(transition)
                 .isInstanceOfSatisfying(
                         TaskTransition.Retry.class,
-                        retry -> assertThat(retry.error())
+                        retry -> assertThat(retry.error().english())
                                 .startsWith("a b c d")
                                 .hasSize(512)
                                 .endsWith("…"));
@@ -201,8 +223,12 @@ class TransitionPolicyTest {
         LeasedTask last = task(7, YOUNG);
         assertThat(TransitionPolicy.after(new Outcome.Done("ok"), last, PROBED, random))
                 .isEqualTo(new TaskTransition.Done(last.lease(), Duration.ofMinutes(5)));
-        assertThat(failure(new Outcome.Unknown("timeout"), last).isProbed()).isTrue();
-        assertThat(failure(new Outcome.Permanent("HTTP 400"), last).isProbed()).isFalse();
+        assertThat(failure(new Outcome.Unknown(Sentence.verbatim("timeout")), last)
+                        .isProbed())
+                .isTrue();
+        assertThat(failure(new Outcome.Permanent(Sentence.verbatim("HTTP 400")), last)
+                        .isProbed())
+                .isFalse();
     }
 
     @ParameterizedTest
@@ -252,7 +278,7 @@ class TransitionPolicyTest {
                 WaitPolicy.DEFAULT,
                 Optional.of(YOUNG.plusSeconds(1)),
                 Duration.ZERO);
-        var outcome = new Outcome.Unknown("timeout");
+        var outcome = new Outcome.Unknown(Sentence.verbatim("timeout"));
         assertThat(TransitionPolicy.after(outcome, task(0, YOUNG), policy, random))
                 .isInstanceOf(TaskTransition.Retry.class);
         assertThat(TransitionPolicy.after(outcome, task(0, YOUNG.plusMillis(1)), policy, random))
@@ -272,9 +298,10 @@ class TransitionPolicyTest {
                 EXACT.waits(),
                 Optional.ofNullable(deadline),
                 EXACT.step());
-        var retry = new TaskTransition.Retry(task.lease(), planned, LastOutcome.REFUSED, "HTTP 500");
+        var retry = new TaskTransition.Retry(task.lease(), planned, LastOutcome.REFUSED, Sentence.verbatim("HTTP 500"));
 
         assertThat(TransitionPolicy.rarely(retry, task, policy))
-                .isEqualTo(new TaskTransition.Retry(task.lease(), expected, LastOutcome.REFUSED, "HTTP 500"));
+                .isEqualTo(new TaskTransition.Retry(
+                        task.lease(), expected, LastOutcome.REFUSED, Sentence.verbatim("HTTP 500")));
     }
 }

@@ -16,6 +16,7 @@ import org.junit.jupiter.api.RepetitionInfo;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import tallygate.callback.Outcome;
+import tallygate.callback.Sentence;
 import tallygate.config.Backoff;
 import tallygate.config.value.Jitter;
 import tallygate.gateway.task.LastOutcome;
@@ -159,8 +160,8 @@ class RetryPolicyTest {
                 .as("what the receiver asked for, and a little after it")
                 .isBetween(Duration.ofMinutes(10), Duration.ofMinutes(10).plusSeconds(10));
         var task = SampleTasks.task("refund", 0, Duration.ofSeconds(1));
-        var early = (TaskTransition.Park)
-                TransitionPolicy.after(new Outcome.Park("no such order", Duration.ZERO), task, policy, random);
+        var early = (TaskTransition.Park) TransitionPolicy.after(
+                new Outcome.Park(Sentence.verbatim("no such order"), Duration.ZERO), task, policy, random);
         assertThat(early.delay()).isBetween(Duration.ofSeconds(270), Duration.ofSeconds(330));
         assertThatThrownBy(() -> new RetryPolicy(
                         schedule,

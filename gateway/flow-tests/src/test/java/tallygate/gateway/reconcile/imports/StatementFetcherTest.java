@@ -25,6 +25,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tallygate.callback.Sentence;
 import tallygate.callback.provider.QueryTools;
 import tallygate.callback.provider.StatementSource;
 import tallygate.callback.provider.StatementSource.Fetched;
@@ -192,7 +193,7 @@ class StatementFetcherTest {
         now = Instant.parse("2026-05-03T12:01:00Z");
         change("DELETE FROM statement_fetch");
         round();
-        assertThat(seen().detail()).isEqualTo("Stripe is generating the report");
+        assertThat(seen().detail().english()).isEqualTo("Stripe is generating the report");
         assertThat(round()).as("not due").isFalse();
         due();
         made("succeeded");
@@ -274,7 +275,7 @@ class StatementFetcherTest {
             @Override
             public Fetched fetch(Wanted wanted, Path into, QueryTools tools) throws IOException {
                 if (wanted.kind().equals(TRADE) || !wanted.day().equals(DAY)) {
-                    return new Fetched.NothingThatDay("no bill");
+                    return new Fetched.NothingThatDay(Sentence.verbatim("no bill"));
                 }
                 Files.writeString(into, withdrawal);
                 return new Fetched.Whole("");
@@ -322,7 +323,7 @@ class StatementFetcherTest {
         StatementFetcher node = factory().fetcher();
         node.round(accounts().feeds());
         assertThat(seen().state()).isEqualTo("wanted");
-        assertThat(seen().detail()).contains("is not net 19.16");
+        assertThat(seen().detail().english()).contains("is not net 19.16");
         assertThat(alerts).anyMatch(alert -> alert.startsWith("statement-refused"));
         assertThat(stores.reconcile().statements().files("shop", DAY)).isEmpty();
         due();
@@ -435,7 +436,7 @@ class StatementFetcherTest {
         due();
         round();
         assertThat(seen().state()).isEqualTo("taken");
-        assertThat(stores.reconcile().fetches().end(slow, FetchStore.Outcome.GIVEN_UP, "late"))
+        assertThat(stores.reconcile().fetches().end(slow, FetchStore.Outcome.GIVEN_UP, Sentence.verbatim("late")))
                 .isFalse();
         change("DELETE FROM statement_fetch");
         assertThat(round()).isFalse();

@@ -18,7 +18,6 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import tallygate.gateway.stepped.movein.Provider.Order;
 import tallygate.gateway.stepped.movein.Provider.Webhook;
-import tallygate.gateway.task.ErrorCause;
 
 /** The webhook of a payment is lost, so the shop never delivers, and the customer gets the money back. */
 @Tag("slow")
@@ -162,12 +161,12 @@ class RefundedLostPaymentTest extends MovedInShop {
     @Test
     void aCopyThatIsHeldForAnotherReasonStaysAndOneThatAnEarlierVersionLeftIsBooked() throws Exception {
         Order order = loseAPayment();
-        String hold = "UPDATE async_task SET last_error = '%s' WHERE id = " + taskOf("A-1");
+        String hold = "UPDATE async_task SET last_error_sentence = NULL, last_error = '%s' WHERE id = " + taskOf("A-1");
         gateway.execute(hold.formatted("an imported task may have booked it already"));
         refund(order, PRICE);
         assertThat(liveNet()).isEqualTo(-PRICE);
 
-        gateway.execute(hold.formatted(ErrorCause.COPY_LACKS_WEBHOOK.text()));
+        gateway.execute(hold.formatted("recovered by reconciliation, but this route needs the original callback"));
         gateway.restart();
         settle();
 

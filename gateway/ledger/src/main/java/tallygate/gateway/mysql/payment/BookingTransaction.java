@@ -18,15 +18,17 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import tallygate.callback.Cause;
 import tallygate.callback.PaymentEvent;
+import tallygate.callback.Sentence;
 import tallygate.gateway.discrepancy.DiscrepancyFinding;
 import tallygate.gateway.discrepancy.DiscrepancyStore;
 import tallygate.gateway.ledger.Fact;
 import tallygate.gateway.ledger.HandBooking;
 import tallygate.gateway.mysql.encryption.CustomerDigests;
 import tallygate.gateway.mysql.encryption.PayloadCipher;
+import tallygate.gateway.mysql.jdbc.ErrorColumns;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
-import tallygate.gateway.mysql.jdbc.TextColumns;
 import tallygate.gateway.mysql.payment.PaymentTaskRows.Damage;
 import tallygate.gateway.mysql.payment.PaymentTaskRows.PayloadReader;
 import tallygate.gateway.mysql.task.BookingUpdates;
@@ -43,7 +45,6 @@ import tallygate.gateway.payment.plan.BookingPlanner;
 import tallygate.gateway.payment.plan.BookingResult;
 import tallygate.gateway.payment.plan.LedgerFindings;
 import tallygate.gateway.runtime.StoreException;
-import tallygate.gateway.task.ErrorCause;
 import tallygate.gateway.task.TaskId;
 import tallygate.gateway.task.TaskIds;
 
@@ -57,16 +58,18 @@ final class BookingTransaction {
     /** From a refund to its payment, and from there to the payment's other refunds. History brings anything further. */
     private static final int RELATED_ROUNDS = 2;
 
-    /** Starts the last error of a task whose booking has failed. */
-    static final String DEFERRED = ErrorCause.BOOKING_FAILED.text();
-
     private static final String CLEAR_ERROR =
-            "UPDATE async_task SET last_error = NULL WHERE id = ? AND last_error LIKE ?";
+            "UPDATE async_task SET last_error = NULL, last_error_sentence = NULL WHERE id = ? AND "
+                    + ErrorColumns.is("last_error", Cause.BOOKING_FAILED);
+
+    /** The error of a hold for a hand booking is that hold's only mark, so it stays. */
+    private static final String DEFER_ERROR =
+            "UPDATE async_task SET last_error = ?, last_error_sentence = ? WHERE id = ? AND "
+                    + ErrorColumns.is("last_error", Cause.MAY_BE_BOOKED) + " IS NOT TRUE";
 
     private static final String DEFER = """
         UPDATE async_task
-           SET last_error = IF(last_error <=> ?, last_error, ?),
-               link_due = IF(lane = %1$d AND status = {task.pending}, NULL, UTC_TIMESTAMP(3) + INTERVAL 60 SECOND),
+           SET link_due = IF(lane = %1$d AND status = {task.pending}, NULL, UTC_TIMESTAMP(3) + INTERVAL 60 SECOND),
                next_retry_time = IF(lane = %1$d AND status = {task.pending} AND wait_reason = {wait.none},
                                     UTC_TIMESTAMP(3) + INTERVAL 60 SECOND, next_retry_time)
          WHERE id = ?
@@ -451,7 +454,7 @@ final class BookingTransaction {
             boolean mayHaveFailed =
                     taskRows.wasDeferred(task.id()) || task.progress().trigger() == PaymentTask.Trigger.RECHECK;
             if (mayHaveFailed && !damaged.containsKey(task.id())) {
-                session.update(CLEAR_ERROR, task.id(), DEFERRED + "%");
+                session.update(CLEAR_ERROR, task.id());
                 tools.discrepancies()
                         .resolver()
                         .resolve(
@@ -477,7 +480,10 @@ final class BookingTransaction {
 
     static void defer(JdbcSession session, Tools tools, TaskId task, Damage damage) throws SQLException {
         log.error("task={} could not be booked; trying again in 60 s: {}", task, damage.cause());
-        session.update(DEFER, HandBooking.HOLD, TextColumns.error(DEFERRED + damage.cause()), task);
+        var error = ErrorColumns.of(
+                Sentence.of("outcome.not-booked", damage.cause()).causedBy(Cause.BOOKING_FAILED));
+        session.update(DEFER_ERROR, error.text(), error.sentence(), task);
+        session.update(DEFER, task);
         tools.discrepancies()
                 .opener()
                 .open(session, LedgerFindings.bookingFailed(damage.account(), task.value(), damage.cause()));

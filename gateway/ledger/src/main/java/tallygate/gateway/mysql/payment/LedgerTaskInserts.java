@@ -3,6 +3,7 @@ package tallygate.gateway.mysql.payment;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
+import tallygate.callback.Sentence;
 import tallygate.gateway.mysql.encryption.PayloadCipher;
 import tallygate.gateway.mysql.ingest.InsertRow;
 import tallygate.gateway.mysql.ingest.IntakeSql;
@@ -48,7 +49,7 @@ public final class LedgerTaskInserts {
         NewTask task = followUp.task();
         int lane = lanes.of(task.route());
         return followUp.purpose() == FollowUp.Purpose.UNDELIVERED
-                ? InsertRow.ended(task, lane, TaskStatus.COMPENSATED, "")
+                ? InsertRow.ended(task, lane, TaskStatus.COMPENSATED, Sentence.EMPTY)
                 : InsertRow.of(task, lane, 0, Duration.ZERO);
     }
 }

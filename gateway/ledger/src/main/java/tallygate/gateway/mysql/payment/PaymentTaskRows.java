@@ -11,16 +11,17 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import tallygate.callback.Cause;
 import tallygate.callback.Customer;
 import tallygate.callback.PaymentEvent;
 import tallygate.gateway.mysql.encryption.CustomerDigests.Digests;
 import tallygate.gateway.mysql.encryption.PaymentColumns;
 import tallygate.gateway.mysql.jdbc.Batches;
+import tallygate.gateway.mysql.jdbc.ErrorColumns;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
 import tallygate.gateway.mysql.jdbc.MultiRowSql;
 import tallygate.gateway.mysql.jdbc.Row;
 import tallygate.gateway.mysql.task.AdminSql;
-import tallygate.gateway.mysql.task.ErrorSql;
 import tallygate.gateway.mysql.task.LaneIds;
 import tallygate.gateway.mysql.task.LongIds;
 import tallygate.gateway.mysql.task.TaskStates;
@@ -29,7 +30,6 @@ import tallygate.gateway.payment.PaymentTask.Trigger;
 import tallygate.gateway.payment.check.PaymentCheck;
 import tallygate.gateway.runtime.StoreException;
 import tallygate.gateway.task.EffectKeys;
-import tallygate.gateway.task.ErrorCause;
 import tallygate.gateway.task.PaymentInfo;
 import tallygate.gateway.task.Suspicion;
 import tallygate.gateway.task.TaskId;
@@ -57,8 +57,8 @@ final class PaymentTaskRows {
          WHERE t.id IN ((…))
          ORDER BY t.id
         """.formatted(
-                    ErrorSql.has("t.last_error", ErrorCause.BOOKING_FAILED),
-                    ErrorSql.has("t.last_error", ErrorCause.MAY_BE_BOOKED),
+                    ErrorColumns.is("t.last_error", Cause.BOOKING_FAILED),
+                    ErrorColumns.is("t.last_error", Cause.MAY_BE_BOOKED),
                     TaskStates.IS_UNCERTAIN);
 
     private static final MultiRowSql READ = MultiRowSql.of(SELECT, "?");

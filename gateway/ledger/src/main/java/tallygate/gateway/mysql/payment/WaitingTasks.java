@@ -1,13 +1,14 @@
 package tallygate.gateway.mysql.payment;
 
 import java.sql.SQLException;
+import tallygate.callback.Sentence;
 import tallygate.gateway.audit.Actor;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
 import tallygate.gateway.mysql.task.BookingUpdates;
 import tallygate.gateway.payment.PaymentTask;
 import tallygate.gateway.payment.hand.HandActions;
 import tallygate.gateway.runtime.StoreException;
-import tallygate.gateway.task.ErrorCause;
+import tallygate.gateway.task.HoldReason;
 import tallygate.gateway.task.TaskId;
 
 /**
@@ -18,7 +19,7 @@ final class WaitingTasks {
     /**
      * For readers only. It differs from that of version 0.5.0, whose nodes would apply their own rules to the answer.
      */
-    private static final String ASKED = "held because it may have been booked by hand";
+    private static final Sentence ASKED = Sentence.of("outcome.maybe-by-hand");
 
     private static final String FLAGS =
             "UPDATE async_task SET payment_flags = ?, link_due = UTC_TIMESTAMP(3), %s WHERE id = ? AND payment_flags = ?"
@@ -56,7 +57,7 @@ final class WaitingTasks {
     /** A task that a key revocation passed over, because it was held already, still needs its own approval. */
     private boolean release(PaymentTask task) throws SQLException {
         return task.isHeld() && RevokedKeys.isSuspect(session, task.id())
-                ? BookingUpdates.hold(session, task.id(), ErrorCause.REVOKED_KEY.text())
+                ? BookingUpdates.hold(session, task.id(), HoldReason.REVOKED)
                 : BookingUpdates.deliver(session, task.id());
     }
 

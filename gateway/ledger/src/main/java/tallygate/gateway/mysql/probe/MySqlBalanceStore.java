@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import tallygate.callback.Sentence;
 import tallygate.gateway.discrepancy.DiscrepancyFinding;
 import tallygate.gateway.discrepancy.DiscrepancyKind;
 import tallygate.gateway.discrepancy.DiscrepancyRow;
@@ -20,11 +21,11 @@ import tallygate.gateway.mysql.discrepancy.DiscrepancyRows;
 import tallygate.gateway.mysql.discrepancy.DiscrepancySql;
 import tallygate.gateway.mysql.discrepancy.MySqlDiscrepancyStore;
 import tallygate.gateway.mysql.jdbc.Batches;
+import tallygate.gateway.mysql.jdbc.ErrorColumns;
 import tallygate.gateway.mysql.jdbc.IdColumns;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
 import tallygate.gateway.mysql.jdbc.MultiRowSql;
 import tallygate.gateway.mysql.jdbc.Row;
-import tallygate.gateway.mysql.jdbc.TextColumns;
 import tallygate.gateway.mysql.jdbc.Transactor;
 import tallygate.gateway.mysql.payment.BegunRefunds;
 import tallygate.gateway.mysql.payment.OrderRecordReader;
@@ -51,13 +52,13 @@ public final class MySqlBalanceStore implements BalanceStore {
          WHERE route = ? AND order_id IN ((…))
         """, "?");
     private static final String COLUMNS =
-            "SELECT order_id, route, version, state, since, asked, ledger_minor, shop_minor, error, discrepancy_id"
-                    + " FROM balance_probe ";
+            "SELECT order_id, route, version, state, since, asked, ledger_minor, shop_minor, error, error_sentence,"
+                    + " discrepancy_id FROM balance_probe ";
     private static final MultiRowSql QUESTIONS = MultiRowSql.of(COLUMNS + "WHERE order_id IN ((…))", "?");
     private static final String SAMPLE =
             COLUMNS + "FORCE INDEX (k_due) WHERE route = ? AND state = {balance.differs} LIMIT " + SAMPLE_MAX;
     private static final String LASTING_ERROR = """
-        SELECT error FROM balance_probe FORCE INDEX (k_due)
+        SELECT error, error_sentence FROM balance_probe FORCE INDEX (k_due)
          WHERE route = ? AND state = {balance.failing} AND since <= UTC_TIMESTAMP(3) - INTERVAL 90 SECOND LIMIT 1
         """;
     private static final String INCOMPARABLE = """
@@ -72,12 +73,13 @@ public final class MySqlBalanceStore implements BalanceStore {
 
     /** If the version has changed, a movement has made the order due meanwhile. */
     private static final String KEEP = """
-        INSERT INTO balance_probe (order_id, route, state, since, asked, ledger_minor, shop_minor, error, discrepancy_id, version, due_at)
-        VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, IF(?, UTC_TIMESTAMP(3) + INTERVAL ? MICROSECOND, NULL))
+        INSERT INTO balance_probe (order_id, route, state, since, asked, ledger_minor, shop_minor, error, error_sentence, discrepancy_id, version, due_at)
+        VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, IF(?, UTC_TIMESTAMP(3) + INTERVAL ? MICROSECOND, NULL))
             ON DUPLICATE KEY UPDATE
                due_at = IF(version = VALUES(version), VALUES(due_at), due_at), asked = IF(version = VALUES(version), VALUES(asked), asked),
                state = VALUES(state), since = VALUES(since), ledger_minor = VALUES(ledger_minor), shop_minor = VALUES(shop_minor),
-               error = VALUES(error), discrepancy_id = GREATEST(discrepancy_id, VALUES(discrepancy_id))
+               error = VALUES(error), error_sentence = VALUES(error_sentence),
+                    discrepancy_id = GREATEST(discrepancy_id, VALUES(discrepancy_id))
         """;
 
     private static final String ASK_AGAIN = """
@@ -177,7 +179,7 @@ public final class MySqlBalanceStore implements BalanceStore {
                 row.getInt("asked"),
                 row.getLong("ledger_minor"),
                 row.getLong("shop_minor"),
-                row.getString("error"));
+                ErrorColumns.read(row, "error"));
     }
 
     @Override
@@ -242,7 +244,8 @@ public final class MySqlBalanceStore implements BalanceStore {
                     progress.asked(),
                     progress.ledgerMinor(),
                     progress.shopMinor(),
-                    TextColumns.error(progress.error()),
+                    ErrorColumns.of(progress.error()).text(),
+                    ErrorColumns.of(progress.error()).sentence(),
                     discrepancy,
                     first.version(),
                     delay.isPresent(),
@@ -312,8 +315,9 @@ public final class MySqlBalanceStore implements BalanceStore {
     }
 
     @Override
-    public Optional<String> lastingError(String route) {
-        return database.first("find a failing balance probe", row -> row.getString("error"), LASTING_ERROR, route);
+    public Optional<Sentence> lastingError(String route) {
+        return database.first(
+                "find a failing balance probe", row -> ErrorColumns.read(row, "error"), LASTING_ERROR, route);
     }
 
     @Override

@@ -12,12 +12,13 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.stream.Stream;
+import tallygate.callback.Sentence;
 import tallygate.gateway.ledger.Subscriptions;
 import tallygate.gateway.mysql.jdbc.Batches;
+import tallygate.gateway.mysql.jdbc.ErrorColumns;
 import tallygate.gateway.mysql.jdbc.IdColumns;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
 import tallygate.gateway.mysql.jdbc.MultiRowSql;
-import tallygate.gateway.mysql.jdbc.TextColumns;
 import tallygate.gateway.mysql.jdbc.Transactor;
 import tallygate.gateway.mysql.task.AdminSql;
 import tallygate.gateway.mysql.task.ProbeSql;
@@ -35,7 +36,7 @@ import tallygate.gateway.task.work.ProbeStore;
  */
 public final class MySqlOrderProbeStore implements OrderProbeStore {
     private static final String DUE = """
-        SELECT task_id, cause, asked, detail FROM task_probe
+        SELECT task_id, cause, asked, detail, detail_sentence FROM task_probe
          WHERE route = ? AND answer = {answer.open} AND due_at <= UTC_TIMESTAMP(3)
          ORDER BY due_at LIMIT ? FOR UPDATE SKIP LOCKED
         """;
@@ -48,14 +49,14 @@ public final class MySqlOrderProbeStore implements OrderProbeStore {
         """;
 
     /** What {@code detail} says after a no, for an order's timeline. */
-    private static final String UNPAID = "unpaid in the shop's database";
+    private static final String UNPAID = "outcome.unpaid";
 
     /** The same, followed by the shop's response if the payment was delivered. */
-    private static final String UNPAID_AFTER = "unpaid in the shop's database, although the delivery got ";
+    private static final String UNPAID_AFTER = "outcome.unpaid-after";
 
     private static final String NO = """
         UPDATE task_probe
-           SET detail = IF(asked = 0, IF(detail = '', ?, LEFT(CONCAT(?, detail), 512)), detail), asked = asked + 1,
+           SET detail = ?, detail_sentence = ?, asked = asked + 1,
                answered_at = UTC_TIMESTAMP(3), due_at = UTC_TIMESTAMP(3) + INTERVAL ? MICROSECOND
          WHERE task_id = ? AND answer = {answer.open}
         """;
@@ -96,13 +97,14 @@ public final class MySqlOrderProbeStore implements OrderProbeStore {
             "UPDATE probe_query SET has_said_yes = TRUE WHERE route = ? AND digest = ? AND NOT has_said_yes";
     private static final String ERROR = """
         UPDATE probe_query
-           SET failing_since = COALESCE(failing_since, UTC_TIMESTAMP(3)), failed_at = UTC_TIMESTAMP(3), failed_task = ?, error = ?
+           SET failing_since = COALESCE(failing_since, UTC_TIMESTAMP(3)), failed_at = UTC_TIMESTAMP(3), failed_task = ?, error = ?,
+                   error_sentence = ?
          WHERE route = ? AND digest = ?
         """;
     private static final String RECOVERED =
             "UPDATE probe_query SET failing_since = NULL WHERE route = ? AND digest = ? AND failed_task = ?";
     private static final String STANDING = """
-        SELECT q.has_said_yes, q.is_unclear, q.failed_task, q.error, q.failing_since IS NOT NULL AS has_failed,
+        SELECT q.has_said_yes, q.is_unclear, q.failed_task, q.error, q.error_sentence, q.failing_since IS NOT NULL AS has_failed,
                q.failed_at >= q.failing_since + INTERVAL 1 MINUTE AS lasts,
                p.task_id IS NOT NULL AND NOT COALESCE(p.answered_at >= q.failed_at, FALSE) AS is_failing,
                EXISTS (SELECT 1 FROM probe_query o WHERE o.digest = q.digest AND o.has_said_yes) AS is_proven
@@ -153,7 +155,7 @@ public final class MySqlOrderProbeStore implements OrderProbeStore {
             boolean isFailing,
             boolean lasts,
             long failedTask,
-            String error) {}
+            Sentence error) {}
 
     private final Transactor database;
 
@@ -169,7 +171,7 @@ public final class MySqlOrderProbeStore implements OrderProbeStore {
                             new TaskId(row.getLong("task_id")),
                             row.getInt("cause") == ProbeStore.Cause.DONE.code(),
                             row.getInt("asked"),
-                            row.getString("detail").replace(UNPAID_AFTER, "").replace(UNPAID, "")));
+                            response(ErrorColumns.read(row, "detail"))));
             Batches.updateAll(session, CLAIM, taken.stream().map(Due::task).toList(), again);
             return taken;
         });
@@ -266,15 +268,26 @@ public final class MySqlOrderProbeStore implements OrderProbeStore {
     }
 
     @Override
-    public void recordNo(TaskId task, Duration nextQuestion) {
-        database.update("record a no", NO, UNPAID, UNPAID_AFTER, nextQuestion, task);
+    public void recordNo(TaskId task, String response, Duration nextQuestion) {
+        var detail = ErrorColumns.of(response.isEmpty() ? Sentence.of(UNPAID) : Sentence.of(UNPAID_AFTER, response));
+        database.update("record a no", NO, detail.text(), detail.sentence(), nextQuestion, task);
+    }
+
+    /** Until the first no, the detail is the response itself. */
+    private static String response(Sentence detail) {
+        return switch (detail.key()) {
+            case UNPAID -> "";
+            case UNPAID_AFTER -> detail.arguments().getFirst().english();
+            default -> detail.english();
+        };
     }
 
     @Override
-    public void recordError(Query query, TaskId task, String error, Duration nextQuestion) {
+    public void recordError(Query query, TaskId task, Sentence error, Duration nextQuestion) {
+        var stored = ErrorColumns.of(error);
         database.transaction("record a failed query", session -> {
             session.update(ProbeSql.POSTPONE, nextQuestion, task);
-            return session.update(ERROR, task, TextColumns.error(error), query.route(), query.digest());
+            return session.update(ERROR, task, stored.text(), stored.sentence(), query.route(), query.digest());
         });
     }
 
@@ -330,7 +343,7 @@ public final class MySqlOrderProbeStore implements OrderProbeStore {
                         row.getBoolean("is_failing"),
                         row.getBoolean("lasts"),
                         row.getLong("failed_task"),
-                        row.getString("error")),
+                        ErrorColumns.read(row, "error")),
                 STANDING,
                 query.route(),
                 query.digest());

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import tallygate.callback.Sentence;
 import tallygate.gateway.alert.Alert;
 import tallygate.gateway.alert.AlertKind;
 import tallygate.gateway.discrepancy.DiscrepancyFinding;
@@ -90,7 +91,7 @@ public final class LedgerMonitor {
     }
 
     /** @param error why booking last failed on this node */
-    public void watchBooking(Optional<String> error) {
+    public void watchBooking(Optional<Sentence> error) {
         Duration delay = store.bookingDelay();
         if (delay.compareTo(DELAY_MAX) < 0) {
             runtime.alerts().resolve(AlertKind.BOOKING_STALLED, SUBJECT);
@@ -101,15 +102,14 @@ public final class LedgerMonitor {
         if (events > 0) {
             facts.put("events", Long.toString(events));
         }
-        error.ifPresent(text -> facts.put("error", text));
-        runtime.alerts()
-                .raise(new Alert(
-                                AlertKind.BOOKING_STALLED,
-                                SUBJECT,
-                                Alert.Severity.CRITICAL,
-                                "Payments are acknowledged and stored, but not booked or delivered. The log of the jobs"
-                                        + " ledger-booking and payment-linking names the cause.",
-                                facts)
-                        .began(Optional.of(runtime.clock().instant().minus(delay))));
+        Alert alert = new Alert(
+                        AlertKind.BOOKING_STALLED,
+                        SUBJECT,
+                        Alert.Severity.CRITICAL,
+                        "Payments are acknowledged and stored, but not booked or delivered. The log of the jobs"
+                                + " ledger-booking and payment-linking names the cause.",
+                        facts)
+                .began(Optional.of(runtime.clock().instant().minus(delay)));
+        runtime.alerts().raise(error.map(alert::withError).orElse(alert));
     }
 }

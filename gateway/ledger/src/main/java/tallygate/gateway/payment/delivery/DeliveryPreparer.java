@@ -6,7 +6,9 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import tallygate.callback.Cause;
 import tallygate.callback.Outcome;
+import tallygate.callback.Sentence;
 import tallygate.gateway.alert.Alert;
 import tallygate.gateway.alert.AlertKind;
 import tallygate.gateway.alert.Alerts;
@@ -102,7 +104,7 @@ public final class DeliveryPreparer {
     private boolean isOrderRequested(LeasedTask task) {
         return isRepeatedWithoutOrder(task)
                 && tasks.find(task.lease().id())
-                        .filter(row -> Outcome.Park.isEarly(row.lastError()))
+                        .filter(row -> row.lastError().has(Cause.TOO_EARLY))
                         .isPresent();
     }
 
@@ -121,7 +123,7 @@ public final class DeliveryPreparer {
                     ? withSharedRequest(withSourcePayload(ready), originalFormat)
                     : prepared;
         } catch (StoreException e) {
-            return park("its payment could not be read: " + e.getMessage(), Duration.ZERO);
+            return park(Sentence.of("outcome.payment-unread", e), Duration.ZERO);
         }
     }
 
@@ -133,14 +135,11 @@ public final class DeliveryPreparer {
                 tasks.find(task.lease().id()).map(TaskRow::providerTxnId).orElse("");
         ProviderAmounts.Lookup lookup = amounts.query(task, transactionId);
         if (lookup.failure().isPresent() && task.age().compareTo(QUERY_DEADLINE) < 0) {
-            return park(
-                    "the provider could not be asked for the amount: "
-                            + lookup.failure().get(),
-                    lookup.pause());
+            return park(Sentence.of("outcome.amount-not-asked", lookup.failure().get()), lookup.pause());
         }
         Optional<PaymentTask.Booking> booked = store.bookAttempt(task.lease(), lookup.event());
         if (booked.isEmpty()) {
-            return park("its amount could not be entered into the ledger", Duration.ZERO);
+            return park(Sentence.of("outcome.amount-not-entered"), Duration.ZERO);
         }
         PaymentTask.Booking booking = booked.get();
         LeasedTask ready = task.withBooking(booking.order(), booking.amountMinor(), booking.currency(), booking.info());
@@ -153,8 +152,8 @@ public final class DeliveryPreparer {
     private Prepared withOrder(LeasedTask task) throws InterruptedException {
         ProviderAmounts.Lookup lookup = amounts.queryOrder(task);
         if (lookup.failure().isPresent()) {
-            String reason = "the provider could not be asked for the order: "
-                    + lookup.failure().get();
+            Sentence reason =
+                    Sentence.of("outcome.order-not-asked", lookup.failure().get());
             if (task.age().compareTo(ORDER_DEADLINE) < 0) {
                 return park(reason, lookup.pause());
             }
@@ -170,7 +169,7 @@ public final class DeliveryPreparer {
         return store.bookAttempt(task.lease(), lookup.event())
                 .<Prepared>map(booking -> new Prepared.Ready(
                         task.withBooking(booking.order(), booking.amountMinor(), booking.currency(), booking.info())))
-                .orElseGet(() -> park("its order could not be entered into the ledger", Duration.ZERO));
+                .orElseGet(() -> park(Sentence.of("outcome.order-not-entered"), Duration.ZERO));
     }
 
     /** An entry that follows its event in a task of its own brings that event's payload, unless it was removed. */
@@ -220,14 +219,12 @@ public final class DeliveryPreparer {
                     .forEach(ended -> discrepancies.open(LedgerFindings.forwardedWithBatch(ended, task.lease())));
             return new Prepared.Ready(task);
         }
-        String detail = "task " + sender.task() + " forwards the request that holds this event";
+        Sentence detail = Sentence.of("outcome.note.forwarded-by", sender.task());
         return switch (sender.status()) {
-            case SUCCESS -> new Prepared.Skip(new Outcome.Done(detail));
+            case SUCCESS -> new Prepared.Skip(new Outcome.Done(detail.english()));
             // Forwarding the request now would also bring the event that was voided or booked by hand.
             case COMPENSATED ->
-                new Prepared.Skip(new Outcome.Permanent("task " + sender.task()
-                        + " was ended and no longer forwards the request that holds this event; book"
-                        + " it by hand if the shop lacks it, and resolve it"));
+                new Prepared.Skip(new Outcome.Permanent(Sentence.of("outcome.sender-ended", sender.task())));
             case PENDING, PROCESSING, FAILED -> park(detail, Duration.ZERO);
         };
     }
@@ -240,7 +237,7 @@ public final class DeliveryPreparer {
                 .map(content -> task.withPayload(content.request(), content.content()))
                 .orElse(task);
         return lacksRequest(whole)
-                ? new Prepared.Skip(new Outcome.Permanent("the request that held this event was erased"))
+                ? new Prepared.Skip(new Outcome.Permanent(Sentence.of("outcome.erased")))
                 : new Prepared.Ready(whole);
     }
 
@@ -248,7 +245,7 @@ public final class DeliveryPreparer {
         return task.payment().event().sharesRequest() && task.request().target().isEmpty();
     }
 
-    private static Prepared park(String reason, Duration delay) {
+    private static Prepared park(Sentence reason, Duration delay) {
         return new Prepared.Skip(new Outcome.Park(reason, delay));
     }
 }

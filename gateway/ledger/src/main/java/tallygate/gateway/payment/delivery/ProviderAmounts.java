@@ -11,6 +11,7 @@ import java.util.function.Function;
 import tallygate.callback.EffectKind;
 import tallygate.callback.PaymentEvent;
 import tallygate.callback.PaymentFacts;
+import tallygate.callback.Sentence;
 import tallygate.callback.provider.BoundProvider;
 import tallygate.callback.provider.StateQuery;
 import tallygate.callback.provider.read.EventDraft;
@@ -29,7 +30,7 @@ public final class ProviderAmounts {
      * @param failure why there was no response, if asking again may help
      * @param pause before asking again; zero for the usual one
      */
-    record Lookup(Optional<PaymentEvent> event, Optional<String> failure, Duration pause) {
+    record Lookup(Optional<PaymentEvent> event, Optional<Sentence> failure, Duration pause) {
         static final Lookup NOTHING = new Lookup(Optional.empty(), Optional.empty(), Duration.ZERO);
     }
 
@@ -105,7 +106,7 @@ public final class ProviderAmounts {
             throws InterruptedException {
         boolean isFirstTry = task.age().compareTo(ProviderClient.UNKNOWN_PAUSE) < 0;
         return switch (client.ask(task.endpoint(), isFirstTry, client.reporting(task.endpoint(), kind, call))) {
-            case Reply.Wait(String why, Duration pause) -> new Lookup(Optional.empty(), Optional.of(why), pause);
+            case Reply.Wait(Sentence why, Duration pause) -> new Lookup(Optional.empty(), Optional.of(why), pause);
             case Reply.Answered(StateQuery.Found.Known known) ->
                 new Lookup(choose.apply(known.events()), Optional.empty(), Duration.ZERO);
             case Reply.Answered(StateQuery.Found.Failed failed) ->

@@ -12,6 +12,7 @@ import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.random.RandomGenerator;
 import tallygate.callback.PaymentEvent;
+import tallygate.callback.Sentence;
 import tallygate.gateway.ingest.RecordingAlerts;
 import tallygate.gateway.ingest.SimNode;
 import tallygate.gateway.ingest.TextProvider;
@@ -164,7 +165,7 @@ public final class SimIntake {
                                 .route("shop", event, EventRouting.Origin.SINGLE)
                                 .getFirst(),
                         request,
-                        "",
+                        Sentence.EMPTY,
                         false,
                         request.body().length + event.content().length),
                 new PendingEvent.Slot(submission, 0),

@@ -13,6 +13,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.TestInstance;
 import tallygate.callback.PaymentEvent;
+import tallygate.callback.Sentence;
 import tallygate.gateway.audit.Actor;
 import tallygate.gateway.mysql.LedgerStoreRig;
 import tallygate.gateway.mysql.task.LaneIds;
@@ -134,7 +135,9 @@ public abstract class BookingRig<R extends LedgerStoreRig> {
     }
 
     protected void fail(LastOutcome outcome) {
-        rig.work().apply(List.of(new TaskTransition.Fail(claim().getFirst().lease(), outcome, "failed")));
+        rig.work()
+                .apply(List.of(
+                        new TaskTransition.Fail(claim().getFirst().lease(), outcome, Sentence.verbatim("failed"))));
     }
 
     protected long discrepancies(String kind) {

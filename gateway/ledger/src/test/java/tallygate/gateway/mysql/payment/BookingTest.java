@@ -15,6 +15,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import tallygate.callback.PaymentFacts.Basis;
+import tallygate.callback.Sentence;
 import tallygate.gateway.mysql.LedgerStoreRig;
 import tallygate.gateway.mysql.TestDatabases;
 import tallygate.gateway.payment.LedgerState;
@@ -147,7 +148,7 @@ class BookingTest extends BookingRig<LedgerStoreRig> {
         payments.book(List.of(refund, other));
 
         assertThat(deliverAll()).containsExactly("5 on B");
-        assertThat(rig.row(refund).lastError()).contains("not booked", "facts");
+        assertThat(rig.row(refund).lastError().english()).contains("not booked", "facts");
         assertThat(discrepancies("booking-failed")).isOne();
 
         rig.execute("UPDATE payment SET state = '" + intact + "' WHERE payment_key = 'shop:pay_1'");
@@ -155,7 +156,7 @@ class BookingTest extends BookingRig<LedgerStoreRig> {
         bookDue();
         assertThat(deliverAll()).containsExactly("-10 on A");
         assertThat(discrepancies("booking-failed")).isZero();
-        assertThat(rig.row(refund).lastError()).isEmpty();
+        assertThat(rig.row(refund).lastError().english()).isEmpty();
     }
 
     @Test
@@ -190,7 +191,9 @@ class BookingTest extends BookingRig<LedgerStoreRig> {
         book(event("refund", "refunded:1", 10));
         assertThat(deliverAll()).containsExactly("-10 on A");
 
-        rig.work().apply(List.of(new TaskTransition.Fail(running.lease(), LastOutcome.REFUSED, "no such order")));
+        rig.work()
+                .apply(List.of(new TaskTransition.Fail(
+                        running.lease(), LastOutcome.REFUSED, Sentence.verbatim("no such order"))));
         rig.execute("UPDATE async_task SET link_due = UTC_TIMESTAMP(3) WHERE link_due IS NOT NULL");
         bookDue();
 
@@ -215,7 +218,7 @@ class BookingTest extends BookingRig<LedgerStoreRig> {
         EventRouting routing = EventRouting.to("orders", false, false);
         NewTask recovered = task(
                         event("recovered", "paid:pay_1", 100).order("A"), routing, EventRouting.Origin.RECONSTRUCTED)
-                .held("confirm it");
+                .held(Sentence.verbatim("confirm it"));
         intake.insert(List.of(recovered), 0, LEASE);
         bookDue();
         book(event("paid", "paid:pay_1", 100).order("A"));

@@ -10,8 +10,10 @@ import java.util.List;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.function.Function;
+import tallygate.callback.Cause;
 import tallygate.callback.LedgerEffect;
 import tallygate.callback.PaymentEvent;
+import tallygate.callback.Sentence;
 import tallygate.gateway.mysql.LedgerStoreRig;
 import tallygate.gateway.payment.Booker;
 import tallygate.gateway.payment.PaymentStore;
@@ -87,7 +89,7 @@ final class SimulatedNode implements HandOver {
                         event,
                         routed.effectKey(),
                         request,
-                        isHeld ? new NewTask.Start.Held("too old") : new NewTask.Start.Due(),
+                        isHeld ? new NewTask.Start.Held(Sentence.verbatim("too old")) : new NewTask.Start.Due(),
                         routed.payment()))
                 .toList();
         List<NewTask> stored = new ArrayList<>();
@@ -146,17 +148,22 @@ final class SimulatedNode implements HandOver {
                 || response == Response.APPLIED_BUT_LOST
                 || response == Response.APPLIED_BUT_FAILED;
         if (reachesReceiver && !receivers.apply(task.route()).receive(Deliveries.of(task))) {
-            return new TaskTransition.Park(lease, later, WaitReason.EARLY, "too early: no such order");
+            return new TaskTransition.Park(
+                    lease,
+                    later,
+                    WaitReason.EARLY,
+                    Sentence.of("outcome.early", "no such order").causedBy(Cause.TOO_EARLY));
         }
         return switch (response) {
             case DONE ->
                 task.movesLiveMoney()
                         ? new TaskTransition.Done(lease, balanceDelay, "", true)
                         : new TaskTransition.Done(lease);
-            case REFUSED -> new TaskTransition.Retry(lease, later, LastOutcome.REFUSED, "429");
-            case REFUSED_FOR_GOOD -> new TaskTransition.Fail(lease, LastOutcome.REFUSED, "400");
-            case APPLIED_BUT_LOST, TIMED_OUT -> new TaskTransition.Retry(lease, later, LastOutcome.UNKNOWN, "timeout");
-            case APPLIED_BUT_FAILED -> new TaskTransition.Fail(lease, LastOutcome.UNKNOWN, "500");
+            case REFUSED -> new TaskTransition.Retry(lease, later, LastOutcome.REFUSED, Sentence.verbatim("429"));
+            case REFUSED_FOR_GOOD -> new TaskTransition.Fail(lease, LastOutcome.REFUSED, Sentence.verbatim("400"));
+            case APPLIED_BUT_LOST, TIMED_OUT ->
+                new TaskTransition.Retry(lease, later, LastOutcome.UNKNOWN, Sentence.verbatim("timeout"));
+            case APPLIED_BUT_FAILED -> new TaskTransition.Fail(lease, LastOutcome.UNKNOWN, Sentence.verbatim("500"));
             case NEVER_STARTED -> new TaskTransition.Release(lease);
         };
     }

@@ -2,6 +2,7 @@ package tallygate.gateway.worker.queue;
 
 import java.util.function.LongSupplier;
 import tallygate.callback.Outcome;
+import tallygate.callback.Sentence;
 import tallygate.gateway.worker.SimBreaker;
 import tallygate.gateway.worker.dispatch.TaskDispatcher;
 import tallygate.gateway.worker.limit.ReceiverSignal;
@@ -34,6 +35,6 @@ public final class SimCall {
     }
 
     public void interrupted() {
-        ends(new Outcome.Unknown("interrupted"));
+        ends(new Outcome.Unknown(Sentence.verbatim("interrupted")));
     }
 }

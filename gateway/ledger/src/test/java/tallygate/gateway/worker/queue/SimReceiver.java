@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import tallygate.callback.Outcome;
+import tallygate.callback.Sentence;
 import tallygate.callback.handler.OutcomeProbe;
 import tallygate.gateway.task.LeasedTask;
 import tallygate.gateway.worker.SimNode;
@@ -61,7 +62,9 @@ public final class SimReceiver {
             }
             case APPLIES_AND_DROPS -> {
                 world.timeline().after(toReceiver, () -> apply(key));
-                node.later(toReceiver + toAnswer, () -> call.ends(new Outcome.Unknown("connection reset")));
+                node.later(
+                        toReceiver + toAnswer,
+                        () -> call.ends(new Outcome.Unknown(Sentence.verbatim("connection reset"))));
             }
             case LIES -> node.later(toReceiver + toAnswer, () -> call.ends(new Outcome.Done("ok")));
             case NEVER_ANSWERS -> world.sometimes("never-answers");
@@ -95,11 +98,12 @@ public final class SimReceiver {
 
     private Outcome answer(SimPlan.Behaviour behaviour) {
         return switch (behaviour) {
-            case REFUSES -> new Outcome.Retry("HTTP 503", retryAfter());
-            case EARLY -> new Outcome.Park("no such order", Duration.ofMillis(random.nextInt(500)));
-            case UNDEPLOYED -> new Outcome.Misconfigured("HTTP 404");
-            case PERMANENT -> new Outcome.Permanent("HTTP 422");
-            case DROPS, DONE, APPLIES_AND_DROPS, LIES, NEVER_ANSWERS, KILLS -> new Outcome.Unknown("connection reset");
+            case REFUSES -> new Outcome.Retry(Sentence.verbatim("HTTP 503"), retryAfter());
+            case EARLY -> new Outcome.Park(Sentence.verbatim("no such order"), Duration.ofMillis(random.nextInt(500)));
+            case UNDEPLOYED -> new Outcome.Misconfigured(Sentence.verbatim("HTTP 404"));
+            case PERMANENT -> new Outcome.Permanent(Sentence.verbatim("HTTP 422"));
+            case DROPS, DONE, APPLIES_AND_DROPS, LIES, NEVER_ANSWERS, KILLS ->
+                new Outcome.Unknown(Sentence.verbatim("connection reset"));
         };
     }
 

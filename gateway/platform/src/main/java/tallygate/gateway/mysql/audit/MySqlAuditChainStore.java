@@ -9,7 +9,9 @@ import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
+import tallygate.callback.Cause;
 import tallygate.gateway.audit.AuditChainStore;
+import tallygate.gateway.mysql.jdbc.ErrorColumns;
 import tallygate.gateway.mysql.jdbc.Row;
 import tallygate.gateway.mysql.jdbc.Transactor;
 import tallygate.signature.HashAlgorithm;
@@ -106,12 +108,13 @@ public final class MySqlAuditChainStore implements AuditChainStore {
          LIMIT ?
         """;
     private static final String HEAD_AT = "SELECT row_hash FROM audit_log WHERE chain_seq = ?";
-    private static final String FAILED_WITHOUT_ATTEMPT = """
-        SELECT t.id, 'failed' AS finding FROM async_task t
-         WHERE t.status = {task.failed} AND COALESCE(t.last_error, '') NOT LIKE 'quarantined: %' AND NOT EXISTS (
-               SELECT 1 FROM task_attempt p WHERE p.task_id = t.id AND p.outcome = 'failed')
-         LIMIT ?
-        """;
+    private static final String FAILED_WITHOUT_ATTEMPT =
+            """
+            SELECT t.id, 'failed' AS finding FROM async_task t
+             WHERE t.status = {task.failed} AND %s IS NOT TRUE AND NOT EXISTS (
+                       SELECT 1 FROM task_attempt p WHERE p.task_id = t.id AND p.outcome = 'failed')
+                 LIMIT ?
+            """.formatted(ErrorColumns.is("t.last_error", Cause.QUARANTINED));
 
     private final Transactor transactor;
 

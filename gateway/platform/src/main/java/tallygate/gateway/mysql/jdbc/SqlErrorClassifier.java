@@ -14,6 +14,8 @@ import javax.net.ssl.SSLHandshakeException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import tallygate.callback.Cause;
+import tallygate.callback.Sentence;
 import tallygate.gateway.runtime.StoreException;
 import tallygate.gateway.runtime.StoreException.Kind;
 
@@ -35,6 +37,7 @@ public final class SqlErrorClassifier {
     private static final Set<Integer> SESSION_ENDED = Set.of(1053, 1077, 1079, 1927, 4031, 1158, 1159, 1160, 1161);
 
     private static final int LOCK_WAIT_TIMEOUT = 1205;
+    private static final Set<Integer> TIMED_OUT = Set.of(LOCK_WAIT_TIMEOUT, 1969, 3024);
     private static final int DUPLICATE_KEY = 1062;
     private static final int QUERY_INTERRUPTED = 1317;
     private static final int NO_SUCH_KEY = 1176;
@@ -52,18 +55,24 @@ public final class SqlErrorClassifier {
             log.warn("call=\"{}\" lock wait timed out; to find the holder, see runbooks/database.md#lock-waits", what);
         }
         Kind kind = kind(error, mayBeCommitted);
-        String message = message(what, kind, error);
+        Sentence message = summary(what, kind, error, quotation(error));
         // The server's message quotes the rejected value, which may be personal data.
         return kind == Kind.REFUSED ? new StoreException(kind, message) : new StoreException(kind, message, error);
     }
 
     /** Why the pool got no connection. Without the last error, a wrong password would look like an outage. */
     static StoreException ofBorrowing(String what, long seconds, SQLException timeout) {
-        String message = timeout.getCause() instanceof SQLException last
-                ? summary(what, Kind.UNAVAILABLE, last) + ": "
-                        + String.valueOf(last.getMessage()).lines().findFirst().orElse("")
-                : what + ": no connection to the database within " + seconds
-                        + " s; check its load and that its disk is not full";
+        Sentence message = timeout.getCause() instanceof SQLException last
+                ? summary(
+                        what,
+                        Kind.UNAVAILABLE,
+                        last,
+                        ": "
+                                + String.valueOf(last.getMessage())
+                                        .lines()
+                                        .findFirst()
+                                        .orElse(""))
+                : Sentence.of("outcome.detail.database-busy", what, seconds).causedBy(Cause.UNREACHABLE);
         return new StoreException(Kind.UNAVAILABLE, message, timeout);
     }
 
@@ -109,33 +118,38 @@ public final class SqlErrorClassifier {
         return "error " + error.getErrorCode() + quotation(error);
     }
 
-    private static String message(String what, Kind kind, SQLException error) {
-        return summary(what, kind, error) + quotation(error);
-    }
-
     private static String quotation(SQLException error) {
         return ServerMessages.quotable(error).map(words -> ": " + words).orElse("");
     }
 
-    /** The outcomes bundles translate these words. */
-    private static String summary(String what, Kind kind, SQLException error) {
+    private static Sentence summary(String what, Kind kind, SQLException error, String quotation) {
         int code = error.getErrorCode();
-        String cause = notExecuted(code)
+        Sentence why = notExecuted(code)
                 .or(() -> failedHandshake(error))
                 .or(() -> failedStatement(kind, error))
                 .orElseGet(() -> conclusion(kind, code));
-        return what + ": " + cause + " (error " + code + ", SQLState " + error.getSQLState() + ")";
+        return Sentence.of("outcome.detail.database-error", what, why, code, error.getSQLState(), quotation)
+                .causedBy(cause(error));
+    }
+
+    /** A lost connection and a timeout are both signs of an outage. Any other error is known by its number. */
+    private static Cause cause(SQLException error) {
+        boolean isOutage = String.valueOf(error.getSQLState()).matches("08...|70100|null")
+                || TIMED_OUT.contains(error.getErrorCode());
+        return isOutage ? Cause.UNREACHABLE : Cause.sql(error.getErrorCode());
     }
 
     /** The server is there and has said no, so nobody should look for an outage. */
-    private static Optional<String> failedStatement(Kind kind, SQLException error) {
+    private static Optional<Sentence> failedStatement(Kind kind, SQLException error) {
         boolean isAnswer = ServerMessages.quotable(error).isPresent()
                 || String.valueOf(error.getSQLState()).matches("(23|42|45).*");
-        return isAnswer && kind != Kind.REFUSED ? Optional.of("the server fails the statement") : Optional.empty();
+        return isAnswer && kind != Kind.REFUSED
+                ? Optional.of(Sentence.of("outcome.database.statement"))
+                : Optional.empty();
     }
 
     /** The driver reports a rejected certificate as a communications failure, like a server that is down. */
-    private static Optional<String> failedHandshake(SQLException error) {
+    private static Optional<Sentence> failedHandshake(SQLException error) {
         List<Throwable> causes = Stream.<Throwable>iterate(error, Objects::nonNull, Throwable::getCause)
                 .limit(CAUSES_MAX)
                 .toList();
@@ -144,7 +158,7 @@ public final class SqlErrorClassifier {
         if (root instanceof NullPointerException
                 && Stream.of(root.getStackTrace())
                         .anyMatch(frame -> frame.getMethodName().equals("checkServerTrusted"))) {
-            return Optional.of("the TLS handshake failed: the server's certificate names no host");
+            return Optional.of(Sentence.of("outcome.database.tls-no-host"));
         }
         boolean isTls = causes.stream()
                 .anyMatch(cause -> cause instanceof SSLHandshakeException
@@ -152,44 +166,42 @@ public final class SqlErrorClassifier {
                         || cause instanceof SSLParamsException);
         // A server that stops, or a proxy without one, also ends a handshake.
         boolean isCutOff = root instanceof EOFException || root instanceof SocketException;
-        return isTls && !isCutOff ? Optional.of("the TLS handshake failed: " + root.getMessage()) : Optional.empty();
+        return isTls && !isCutOff ? Optional.of(Sentence.of("outcome.database.tls", root)) : Optional.empty();
     }
 
     /** Why the server did not execute the statement; empty if the code does not prove that. */
-    private static Optional<String> notExecuted(int code) {
+    private static Optional<Sentence> notExecuted(int code) {
         return Optional.ofNullable(
                 switch (code) {
-                    case 1290, 1792, 1836 -> "the server is read-only";
-                    case 1047, 3100 -> "the server is not part of a working cluster";
-                    case 1040, 1203 -> "the server has too many connections";
-                    case 1226 -> "the user has too many connections or queries for its limits";
-                    case 1114, 1021 -> "the disk or a table is full";
-                    case 1030, 1026 -> "the server cannot use its files; check that its disk is not full";
-                    case 1041, 1038 -> "the server is out of memory";
-                    case 1969, 3024 -> "the statement timed out; check the load and that the disk is not full";
-                    case QUERY_INTERRUPTED -> "the statement was killed";
-                    case 1146, 1054 -> "a table or column is missing";
-                    case 1142, 1143, 1044 -> "the user lacks a privilege";
-                    case 1045 -> "the server refuses the user name or password, or it requires TLS";
-                    case 3159 -> "the server requires TLS; check sslMode in database.url";
-                    case 1049 -> "the database does not exist";
-                    case 1153 -> "the statement exceeds max_allowed_packet";
+                    case 1290, 1792, 1836 -> Sentence.of("outcome.database.read-only");
+                    case 1047, 3100 -> Sentence.of("outcome.database.not-primary");
+                    case 1040, 1203 -> Sentence.of("outcome.database.connections");
+                    case 1226 -> Sentence.of("outcome.database.user-limit");
+                    case 1114, 1021 -> Sentence.of("outcome.database.full");
+                    case 1030, 1026 -> Sentence.of("outcome.database.storage");
+                    case 1041, 1038 -> Sentence.of("outcome.database.memory");
+                    case 1969, 3024 -> Sentence.of("outcome.database.timeout");
+                    case QUERY_INTERRUPTED -> Sentence.of("outcome.database.killed");
+                    case 1146, 1054 -> Sentence.of("outcome.database.schema");
+                    case 1142, 1143, 1044 -> Sentence.of("outcome.database.privilege");
+                    case 1045 -> Sentence.of("outcome.database.password");
+                    case 3159 -> Sentence.of("outcome.database.tls-required");
+                    case 1049 -> Sentence.of("outcome.database.database");
+                    case 1153 -> Sentence.of("outcome.database.packet");
                     default -> null;
                 });
     }
 
     /** A server with a full disk often just waits, which shows as a lock wait or a lost connection. */
-    private static String conclusion(Kind kind, int code) {
+    private static Sentence conclusion(Kind kind, int code) {
         return switch (kind) {
             case TRANSIENT ->
                 code == LOCK_WAIT_TIMEOUT
-                        ? "a lock wait timed out; look for a blocking transaction or a full disk"
-                        : "rolled back by the database; retry";
-            case UNAVAILABLE -> "the database is unavailable; check that it runs and that its disk is not full";
-            case UNKNOWN ->
-                "the connection was lost, so the commit outcome is unknown; check that the database runs and that its"
-                        + " disk is not full";
-            case REFUSED -> "the database rejects the data of a row";
+                        ? Sentence.of("outcome.database.lock-wait")
+                        : Sentence.of("outcome.database.rolled-back");
+            case UNAVAILABLE -> Sentence.of("outcome.database.unavailable");
+            case UNKNOWN -> Sentence.of("outcome.database.commit-unknown").causedBy(Cause.UNREACHABLE);
+            case REFUSED -> Sentence.of("outcome.database.refused");
         };
     }
 }

@@ -5,12 +5,13 @@ import java.time.Duration;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
+import tallygate.callback.Sentence;
 import tallygate.gateway.mysql.jdbc.Batches;
+import tallygate.gateway.mysql.jdbc.ErrorColumns;
 import tallygate.gateway.mysql.jdbc.IdColumns;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
 import tallygate.gateway.mysql.jdbc.MultiRowSql;
 import tallygate.gateway.mysql.jdbc.Row;
-import tallygate.gateway.mysql.jdbc.TextColumns;
 import tallygate.gateway.mysql.jdbc.Transactor;
 import tallygate.gateway.reconcile.imports.FetchStore;
 
@@ -47,23 +48,23 @@ public final class MySqlFetchStore implements FetchStore {
 
     private static final String RESCHEDULE = """
         UPDATE statement_fetch
-           SET next_try_time = UTC_TIMESTAMP(3) + INTERVAL ? MICROSECOND, going = ?, detail = ?,
+           SET next_try_time = UTC_TIMESTAMP(3) + INTERVAL ? MICROSECOND, going = ?, detail = ?, detail_sentence = ?,
                %s
          WHERE source = ? AND bill_day = ? AND report = ? AND status = {fetch.wanted} AND tries = ?
         """.formatted(JdbcSession.TOUCH);
 
     private static final String END = """
         UPDATE statement_fetch
-           SET status = ?, going = '', detail = ?, updated_at = UTC_TIMESTAMP(3)
+           SET status = ?, going = '', detail = ?, detail_sentence = ?, updated_at = UTC_TIMESTAMP(3)
          WHERE source = ? AND bill_day = ? AND report = ? AND status = {fetch.wanted} AND tries = ?
         """;
 
     private static final String OF_DAY =
-            "SELECT source, bill_day, report, status, tries, next_try_time, detail FROM statement_fetch WHERE bill_day"
-                    + " = ? ORDER BY source, report";
+            "SELECT source, bill_day, report, status, tries, next_try_time, detail, detail_sentence FROM"
+                    + " statement_fetch WHERE bill_day = ? ORDER BY source, report";
 
     private static final String WANTED = """
-        SELECT source, bill_day, report, status, tries, next_try_time, detail
+        SELECT source, bill_day, report, status, tries, next_try_time, detail, detail_sentence
           FROM statement_fetch
          WHERE status = {fetch.wanted} AND source = ?
          ORDER BY bill_day, report
@@ -114,18 +115,21 @@ public final class MySqlFetchStore implements FetchStore {
     }
 
     @Override
-    public boolean reschedule(Leased leased, Duration delay, String resumeToken, String detail) {
-        return updateLeased("fetch later", RESCHEDULE, leased, delay, resumeToken, TextColumns.error(detail));
+    public boolean reschedule(Leased leased, Duration delay, String resumeToken, Sentence detail) {
+        var stored = ErrorColumns.of(detail);
+        return updateLeased("fetch later", RESCHEDULE, leased, delay, resumeToken, stored.text(), stored.sentence());
     }
 
     @Override
-    public boolean end(Leased leased, Outcome end, String detail) {
+    public boolean end(Leased leased, Outcome end, Sentence detail) {
+        var stored = ErrorColumns.of(detail);
         return updateLeased(
                 "end fetch",
                 END,
                 leased,
                 ReconcileCodes.Fetch.valueOf(end.name()).ordinal(),
-                TextColumns.error(detail));
+                stored.text(),
+                stored.sentence());
     }
 
     /** Returns false if the download has been leased again meanwhile. */
@@ -159,6 +163,6 @@ public final class MySqlFetchStore implements FetchStore {
                 STATES[row.getInt("status")],
                 row.getInt("tries"),
                 row.instant("next_try_time"),
-                row.getString("detail"));
+                ErrorColumns.read(row, "detail"));
     }
 }

@@ -3,6 +3,8 @@ package tallygate.gateway.reconcile.imports;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import tallygate.callback.Cause;
+import tallygate.callback.Sentence;
 import tallygate.gateway.alert.Alert;
 import tallygate.gateway.alert.AlertKind;
 import tallygate.gateway.alert.Alerts;
@@ -15,45 +17,54 @@ final class DownloadAlerts {
     private static final String NOT_FETCHED = "A statement download failed and will be retried.";
 
     /**
-     * A failure that is worth an alert, the most severe first. The download's stored detail begins with its prefix,
-     * which therefore never changes. A new failure's prefix is a code.
+     * A failure that is worth an alert, the most severe first. The download's stored detail has its cause.
      */
     enum Failure {
-        MISCONFIGURED("misconfigured: ", AlertKind.STATEMENT_NOT_FETCHED, Alert.Severity.CRITICAL, NOT_FETCHED),
-        REPEATED("failed repeatedly: ", AlertKind.STATEMENT_NOT_FETCHED, Alert.Severity.WARNING, NOT_FETCHED),
+        MISCONFIGURED(
+                "outcome.download.misconfigured",
+                Cause.DOWNLOAD_MISCONFIGURED,
+                AlertKind.STATEMENT_NOT_FETCHED,
+                Alert.Severity.CRITICAL,
+                NOT_FETCHED),
+        REPEATED(
+                "outcome.download.failing",
+                Cause.DOWNLOAD_FAILING,
+                AlertKind.STATEMENT_NOT_FETCHED,
+                Alert.Severity.WARNING,
+                NOT_FETCHED),
         REFUSED(
-                "refused: ",
+                "saga-error.refused",
+                Cause.DOWNLOAD_REFUSED,
                 AlertKind.STATEMENT_REFUSED,
                 Alert.Severity.WARNING,
                 "A downloaded statement was refused; the download will be retried.");
 
-        private final String prefix;
+        private final String key;
+        private final Cause cause;
         private final AlertKind kind;
         private final Alert.Severity severity;
         private final String summary;
 
-        Failure(String prefix, AlertKind kind, Alert.Severity severity, String summary) {
-            this.prefix = prefix;
+        Failure(String key, Cause cause, AlertKind kind, Alert.Severity severity, String summary) {
+            this.key = key;
+            this.cause = cause;
             this.kind = kind;
             this.severity = severity;
             this.summary = summary;
         }
 
-        String detail(String why) {
-            return prefix + why;
+        Sentence detail(Sentence why) {
+            return Sentence.of(key, why).causedBy(cause);
         }
 
         private Alert alert(FetchStore.View download) {
             return new Alert(
-                    kind,
-                    download.item().source(),
-                    severity,
-                    summary,
-                    Map.of(
-                            "day",
-                            download.item().day().toString(),
-                            "error",
-                            download.detail().substring(prefix.length())));
+                            kind,
+                            download.item().source(),
+                            severity,
+                            summary,
+                            Map.of("day", download.item().day().toString()))
+                    .withError(download.detail().arguments().getFirst());
         }
     }
 
@@ -71,7 +82,7 @@ final class DownloadAlerts {
         Map<Key, Alert> current = new HashMap<>();
         for (Failure failure : Failure.values()) {
             missing.stream()
-                    .filter(download -> download.detail().startsWith(failure.prefix))
+                    .filter(download -> download.detail().is(failure.cause))
                     .forEach(download -> current.putIfAbsent(
                             new Key(failure.kind, download.item().source()), failure.alert(download)));
         }

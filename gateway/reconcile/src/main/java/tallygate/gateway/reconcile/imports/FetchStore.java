@@ -5,6 +5,7 @@ import java.time.Instant;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
+import tallygate.callback.Sentence;
 
 /** The queue of statement downloads. Due times use the database's clock. */
 public interface FetchStore {
@@ -26,7 +27,7 @@ public interface FetchStore {
     }
 
     /** @param state wanted, taken, none or given-up */
-    record View(Item item, String state, int attempts, Instant next, String detail) {}
+    record View(Item item, String state, int attempts, Instant next, Sentence detail) {}
 
     /** Queues a download unless it is already known. Returns whether it was added. */
     boolean enqueue(Item item);
@@ -38,10 +39,10 @@ public interface FetchStore {
     Optional<Leased> leaseDue(List<String> sources, Duration lease);
 
     /** @return false if another node has taken over the lease */
-    boolean reschedule(Leased leased, Duration delay, String resumeToken, String detail);
+    boolean reschedule(Leased leased, Duration delay, String resumeToken, Sentence detail);
 
     /** @return false if another node has taken over the lease */
-    boolean end(Leased leased, Outcome end, String detail);
+    boolean end(Leased leased, Outcome end, Sentence detail);
 
     /** The account's downloads that are still tried, oldest first. */
     List<View> wanted(String source);

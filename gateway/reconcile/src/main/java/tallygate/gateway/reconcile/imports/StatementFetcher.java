@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import tallygate.callback.Sentence;
 import tallygate.callback.provider.QueryTools;
 import tallygate.callback.provider.StatementSource;
 import tallygate.callback.provider.StatementSource.Fetched;
@@ -150,19 +151,19 @@ public final class StatementFetcher {
                     BYTES_MAX);
             switch (feed.source().fetch(wanted, file, tools)) {
                 case Fetched.Whole(String sha1) -> importAndRun(feed, leased, file, sha1);
-                case Fetched.NothingThatDay(String detail) -> recordEmptyDay(feed, leased, detail);
-                case Fetched.NotYet(String why, String state, Duration _)
+                case Fetched.NothingThatDay(Sentence detail) -> recordEmptyDay(feed, leased, detail);
+                case Fetched.NotYet(Sentence why, String state, Duration _)
                 when state.equals(StatementSource.MAY_BE_EMPTY) && looksEmpty(feed.account(), item.day()) ->
                     presumeEmptyDay(feed, leased, why);
-                case Fetched.NotYet(String why, String resumeToken, Duration notBefore) -> {
+                case Fetched.NotYet(Sentence why, String resumeToken, Duration notBefore) -> {
                     log.info("account={} day={} statement not available yet: {}", item.source(), item.day(), why);
                     reschedule(feed, leased, notBefore, resumeToken, why);
                 }
-                case Fetched.Failed(String why, boolean isOurs, Optional<Duration> notBefore) ->
+                case Fetched.Failed(Sentence why, boolean isOurs, Optional<Duration> notBefore) ->
                     failed(feed, leased, why, isOurs, notBefore.orElse(Duration.ZERO));
             }
         } catch (IOException e) {
-            failed(feed, leased, "the file cannot be written: " + e, true, Duration.ZERO);
+            failed(feed, leased, Sentence.of("outcome.download.unwritable", e.toString()), true, Duration.ZERO);
         }
     }
 
@@ -186,15 +187,15 @@ public final class StatementFetcher {
         try {
             StatementImport.Imported imported =
                     importer.importFile(account, new StatementImport.Request(file, item.day(), sha1, "fetch"), false);
-            finish(feed, leased, imported.days(), Outcome.TAKEN, imported.rows() + " rows");
+            finish(feed, leased, imported.days(), Outcome.TAKEN, Sentence.of("outcome.download.rows", imported.rows()));
         } catch (BadStatementException e) {
-            String why = String.valueOf(e.getMessage());
+            Sentence why = Sentence.messageOf(e);
             log.error("account={} day={} statement refused: {}", item.source(), item.day(), why);
             reschedule(feed, leased, pause(leased), "", Failure.REFUSED.detail(why));
         }
     }
 
-    private void recordEmptyDay(Feed feed, Leased leased, String detail) throws InterruptedException {
+    private void recordEmptyDay(Feed feed, Leased leased, Sentence detail) throws InterruptedException {
         if (!feed.source().isByDay()) {
             queue.end(leased, Outcome.NONE, detail);
             return;
@@ -219,7 +220,7 @@ public final class StatementFetcher {
         return !tools.clock().instant().isBefore(account.day(day).to().plus(sinceItsEnd));
     }
 
-    private void presumeEmptyDay(Feed feed, Leased leased, String why) throws InterruptedException {
+    private void presumeEmptyDay(Feed feed, Leased leased, Sentence why) throws InterruptedException {
         Item item = leased.item();
         if (!leased.resumeToken().equals(PRESUMED_EMPTY)) {
             importEmptyDay(feed, item);
@@ -232,7 +233,7 @@ public final class StatementFetcher {
         }
     }
 
-    private void finish(Feed feed, Leased leased, Period days, Outcome outcome, String detail)
+    private void finish(Feed feed, Leased leased, Period days, Outcome outcome, Sentence detail)
             throws InterruptedException {
         Item item = leased.item();
         reconcile(feed, item, days);
@@ -250,10 +251,10 @@ public final class StatementFetcher {
                 .ifPresent(next -> queue.enqueueNow(new Item(item.source(), item.day(), next)));
     }
 
-    private void failed(Feed feed, Leased leased, String why, boolean isOurs, Duration notBefore) {
+    private void failed(Feed feed, Leased leased, Sentence why, boolean isOurs, Duration notBefore) {
         Item item = leased.item();
         log.warn("account={} day={} statement download failed and will be retried: {}", item.source(), item.day(), why);
-        String detail = why;
+        Sentence detail = why;
         // The merchant may have had no contract before the opening, but rejected credentials fail for every day.
         if (isOurs || (leased.attempts() >= ATTEMPTS_BEFORE_ALERT && !isBeforeOpening(feed.account(), item.day()))) {
             detail = (isOurs ? Failure.MISCONFIGURED : Failure.REPEATED).detail(why);
@@ -270,7 +271,7 @@ public final class StatementFetcher {
         return !account.day(day).to().isAfter(opened);
     }
 
-    private void reschedule(Feed feed, Leased leased, Duration delay, String resumeToken, String why) {
+    private void reschedule(Feed feed, Leased leased, Duration delay, String resumeToken, Sentence why) {
         Instant now = tools.clock().instant();
         LocalDate oldest = LocalDate.ofInstant(now, feed.account().zone()).minusDays(feed.days() + 2L);
         // Not every account has the last supplement.
@@ -278,7 +279,7 @@ public final class StatementFetcher {
         boolean isOptional = !supplements.isEmpty()
                 && supplements.getLast().equals(leased.item().report());
         if ((isOptional || leased.item().day().isBefore(oldest)) && leased.attempts() >= MAX_ATTEMPTS) {
-            queue.end(leased, Outcome.GIVEN_UP, "too old to retry; import it manually. Last error: " + why);
+            queue.end(leased, Outcome.GIVEN_UP, Sentence.of("outcome.download.given-up", why));
         } else {
             queue.reschedule(leased, delay, resumeToken, why);
         }

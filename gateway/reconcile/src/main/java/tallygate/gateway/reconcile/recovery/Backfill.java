@@ -106,7 +106,9 @@ public final class Backfill {
                 apply,
                 missing.get(),
                 shown,
-                result instanceof GapCheck.Checked.Failed failure ? Optional.of(failure.why()) : Optional.empty());
+                result instanceof GapCheck.Checked.Failed failure
+                        ? Optional.of(failure.why().english())
+                        : Optional.empty());
     }
 
     private EventList.Span span(EventList list, Instant since, Optional<Instant> until) throws InvalidRequestException {

@@ -18,6 +18,7 @@ import java.util.function.ToLongBiFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import tallygate.callback.PaymentEvent;
+import tallygate.callback.Sentence;
 import tallygate.callback.provider.EventList;
 import tallygate.callback.provider.EventList.ListedEvent;
 import tallygate.callback.provider.Webhooks;
@@ -75,7 +76,7 @@ public final class GapCheck {
         }
 
         /** The comparison failed. The next one starts from the same checkpoint. */
-        record Failed(String why, Optional<Duration> notBefore, boolean credentialsRefused) implements Checked {}
+        record Failed(Sentence why, Optional<Duration> notBefore, boolean credentialsRefused) implements Checked {}
 
         /** The account has no event list, or another node is checking it. */
         record Skipped(String why) implements Checked {}
@@ -385,7 +386,7 @@ public final class GapCheck {
                         : older;
             }
         }
-        return new Checked.Failed("the list has more than " + PAGES_MAX + " pages", Optional.empty(), false);
+        return new Checked.Failed(Sentence.of("outcome.query.long-list", PAGES_MAX), Optional.empty(), false);
     }
 
     /**

@@ -214,12 +214,13 @@ public final class GapCheckJob {
                 boolean hasFailedBefore = !failing.add(account);
                 if (hasFailedBefore || failure.credentialsRefused()) {
                     ofEventList.raise(new Alert(
-                            AlertKind.PROVIDER_NOT_ASKED,
-                            target.endpoint(),
-                            Alert.Severity.CRITICAL,
-                            "The provider's event list cannot be read, so missed webhooks are not recovered."
-                                    + (failure.credentialsRefused() ? " Check the API credentials." : ""),
-                            Map.of("account", account, "error", failure.why())));
+                                    AlertKind.PROVIDER_NOT_ASKED,
+                                    target.endpoint(),
+                                    Alert.Severity.CRITICAL,
+                                    "The provider's event list cannot be read, so missed webhooks are not recovered."
+                                            + (failure.credentialsRefused() ? " Check the API credentials." : ""),
+                                    Map.of("account", account))
+                            .withError(failure.why()));
                 }
                 return false;
             }

@@ -8,6 +8,7 @@ import java.util.OptionalLong;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import tallygate.callback.PaymentEvent;
+import tallygate.callback.Sentence;
 import tallygate.callback.provider.StateQuery;
 import tallygate.callback.provider.StateQuery.Found;
 import tallygate.callback.provider.StateQuery.Standing;
@@ -113,13 +114,13 @@ public final class InquiryProcessor {
             when known.standing() == Standing.IN_PROGRESS && awaitsDueDate(leased, known, query.get()) -> {}
             case Found.Known(Standing standing, List<PaymentEvent> events) ->
                 handleStatus(leased, standing, events, history);
-            case Found.NoSuch(String detail) -> retryLater(leased, "no-such", detail);
-            case Found.NotAskable(String detail) -> {
-                stores.inquiries().end(leased, Outcome.GIVEN_UP, "not-askable", detail);
+            case Found.NoSuch(Sentence detail) -> retryLater(leased, "no-such", detail.english());
+            case Found.NotAskable(Sentence detail) -> {
+                stores.inquiries().end(leased, Outcome.GIVEN_UP, "not-askable", detail.english());
                 open(inquiry, DiscrepancyKind.OUTCOME_UNKNOWN, "The provider cannot be queried: " + detail);
             }
-            case Found.Failed(String why, boolean _, Optional<Duration> notBefore) ->
-                retryLater(leased, "no-answer", why, notBefore.orElse(Duration.ZERO));
+            case Found.Failed(Sentence why, boolean _, Optional<Duration> notBefore) ->
+                retryLater(leased, "no-answer", why.english(), notBefore.orElse(Duration.ZERO));
         }
     }
 

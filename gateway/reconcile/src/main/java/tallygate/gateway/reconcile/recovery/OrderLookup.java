@@ -93,14 +93,15 @@ public final class OrderLookup {
         try {
             return query.isPresent()
                     ? query.get().ask(StateQuery.Subject.of("", order), tools)
-                    : Found.Failed.later("endpoint " + endpoint + " has no keys for its provider's API");
+                    : Found.Failed.later(
+                            Sentence.verbatim("endpoint " + endpoint + " has no keys for its provider's API"));
         } catch (RuntimeException e) {
             // The message may quote the response.
             log.error(
                     "endpoint={} error={} the response about an order could not be read",
                     endpoint,
                     e.getClass().getName());
-            return Found.Failed.later("the provider's response cannot be read");
+            return Found.Failed.later(Sentence.verbatim("the provider's response cannot be read"));
         }
     }
 
@@ -111,10 +112,10 @@ public final class OrderLookup {
      */
     OrderAnswer settle(Subject subject, Found found, boolean awaitsWebhook) throws InterruptedException {
         return switch (found) {
-            case Found.NoSuch(String detail) -> OrderAnswer.of(Kind.UNKNOWN, detail);
-            case Found.NotAskable(String detail) -> OrderAnswer.of(Kind.NO_ANSWER, detail);
+            case Found.NoSuch(Sentence detail) -> OrderAnswer.of(Kind.UNKNOWN, detail.english());
+            case Found.NotAskable(Sentence detail) -> OrderAnswer.of(Kind.NO_ANSWER, detail.english());
             case Found.Failed failed ->
-                OrderAnswer.of(Kind.NO_ANSWER, failed.why()).withPause(failed.notBefore());
+                OrderAnswer.of(Kind.NO_ANSWER, failed.why().english()).withPause(failed.notBefore());
             case Found.Known known -> {
                 List<OrderAnswer> answers = new ArrayList<>();
                 for (Found.Known part : providerClients
@@ -238,7 +239,8 @@ public final class OrderLookup {
             if (found instanceof Found.Failed failed) {
                 return Optional.of(OrderAnswer.of(
                         Kind.NO_ANSWER,
-                        "paid, but account " + account + " may have the same payment: " + failed.why()));
+                        "paid, but account " + account + " may have the same payment: "
+                                + failed.why().english()));
             }
             if (found instanceof Found.Known known && known.events().stream().anyMatch(inquiry::isAbout)) {
                 if (named.contains(account) && !named.contains(subject.account())) {

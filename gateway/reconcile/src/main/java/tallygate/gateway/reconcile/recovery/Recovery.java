@@ -8,12 +8,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
+import tallygate.callback.Cause;
 import tallygate.callback.EffectKind;
 import tallygate.callback.PaymentEvent;
 import tallygate.callback.PaymentFacts;
+import tallygate.callback.Sentence;
 import tallygate.gateway.forwarding.OptionalNotices;
 import tallygate.gateway.reconcile.Account;
-import tallygate.gateway.task.ErrorCause;
 import tallygate.gateway.task.NewTask;
 import tallygate.gateway.task.RecoveredRequests;
 import tallygate.gateway.task.TaskId;
@@ -184,7 +185,10 @@ public final class Recovery {
                         task.event(),
                         task.effectKey(),
                         request,
-                        isInDoubt ? new NewTask.Start.Held(ErrorCause.MAY_BE_DELIVERED.text()) : start(task),
+                        isInDoubt
+                                ? new NewTask.Start.Held(
+                                        Sentence.of("outcome.maybe-imported").causedBy(Cause.MAY_BE_DELIVERED))
+                                : start(task),
                         task.payment()))
                 .toList();
         List<NewTask> batch =
@@ -201,12 +205,12 @@ public final class Recovery {
     }
 
     private NewTask.Start start(EventRouting.Routed routed) {
-        String hold = HoldRules.reason(routed, clock.instant(), dedupMemory);
+        Sentence hold = HoldRules.reason(routed, clock.instant(), dedupMemory);
         boolean lacksWebhook = routed.payment().route().forwardsOriginal()
                 && !routed.payment().route().isIgnored()
                 && routed.payment().event().isRecovered();
         if (hold.isEmpty() && lacksWebhook) {
-            return new NewTask.Start.Held(ErrorCause.COPY_LACKS_WEBHOOK.text());
+            return new NewTask.Start.Held(Sentence.of("outcome.lacks-webhook").causedBy(Cause.COPY_LACKS_WEBHOOK));
         }
         return hold.isEmpty() ? new NewTask.Start.Due() : new NewTask.Start.Held(hold);
     }

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
+import tallygate.callback.Sentence;
 import tallygate.callback.provider.EventList;
 import tallygate.callback.provider.Webhooks;
 
@@ -68,7 +69,7 @@ public record Subscription(Set<String> types, List<Webhooks.Webhook> own, Option
                 own,
                 switch (webhooks) {
                     case Webhooks.Listed _ -> problem(own, enabled, missing);
-                    case Webhooks.Unknown(String _, boolean isRefused) ->
+                    case Webhooks.Unknown(Sentence _, boolean isRefused) ->
                         Optional.of(LIST_REFUSED).filter(_ -> isRefused);
                 },
                 webhooks instanceof Webhooks.Listed);

@@ -145,11 +145,18 @@ final class RowRecovery {
                         : recover(
                                 row, result, same, "query", known.standing() == StateQuery.Standing.PAID_THEN_REFUNDED);
             }
-            case StateQuery.Found.NoSuch none -> new Outcome(result, RecoveryPolicy.refusal("unknown", none.detail()));
+            case StateQuery.Found.NoSuch none ->
+                new Outcome(
+                        result, RecoveryPolicy.refusal("unknown", none.detail().english()));
             case StateQuery.Found.NotAskable not ->
-                new Outcome(result, RecoveryPolicy.refusal("not-askable", not.detail()));
+                new Outcome(
+                        result,
+                        RecoveryPolicy.refusal("not-askable", not.detail().english()));
             case StateQuery.Found.Failed failed ->
-                new Outcome(result, RecoveryPolicy.refusal("query-failed", failed.why()), true);
+                new Outcome(
+                        result,
+                        RecoveryPolicy.refusal("query-failed", failed.why().english()),
+                        true);
         };
     }
 

@@ -22,6 +22,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import tallygate.callback.PaymentEvent;
+import tallygate.callback.Sentence;
 import tallygate.callback.provider.EventList;
 import tallygate.callback.provider.QueryTools;
 import tallygate.callback.provider.StateQuery;
@@ -82,7 +83,7 @@ class GapCheckTest {
         private final List<ListedEvent> events = new ArrayList<>();
         private final List<Span> spans = new ArrayList<>();
         private int breaksAtPage = Integer.MAX_VALUE;
-        private Webhooks webhooks = new Webhooks.Unknown("none");
+        private Webhooks webhooks = new Webhooks.Unknown(Sentence.verbatim("none"));
 
         @Override
         public Webhooks webhooks(QueryTools tools) {
@@ -110,7 +111,7 @@ class GapCheckTest {
                 spans.add(span);
             }
             if (page == breaksAtPage) {
-                return new Failed("HTTP 500", false, Optional.empty());
+                return new Failed(Sentence.verbatim("HTTP 500"), false, Optional.empty());
             }
             List<ListedEvent> within = events.stream()
                     .filter(e -> !e.createdAt().isBefore(span.since())

@@ -27,6 +27,7 @@ import tallygate.callback.Announcement;
 import tallygate.callback.Customer;
 import tallygate.callback.PaymentEvent;
 import tallygate.callback.PaymentFacts;
+import tallygate.callback.Sentence;
 import tallygate.callback.provider.EventList;
 import tallygate.callback.provider.QueryTools;
 import tallygate.callback.provider.StateQuery;
@@ -68,7 +69,7 @@ abstract class ReconcileRig {
     private Optional<ReconcileStoreRig> real = Optional.empty();
     final List<Inquiry> opened = new ArrayList<>();
     Clock runClock = Clock.systemUTC();
-    StateQuery.Found answer = StateQuery.Found.Failed.later("not set");
+    StateQuery.Found answer = StateQuery.Found.Failed.later(Sentence.verbatim("not set"));
 
     @BeforeAll
     void open() {

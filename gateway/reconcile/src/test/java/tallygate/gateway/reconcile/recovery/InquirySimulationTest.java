@@ -23,6 +23,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.slf4j.LoggerFactory;
 import tallygate.callback.PaymentEvent;
+import tallygate.callback.Sentence;
 import tallygate.callback.provider.EventList;
 import tallygate.callback.provider.QueryTools;
 import tallygate.callback.provider.StateQuery;
@@ -187,10 +188,10 @@ class InquirySimulationTest {
                     }
                 }
                 case 2 -> {
-                    return StateQuery.Found.Failed.later("away");
+                    return StateQuery.Found.Failed.later(Sentence.verbatim("away"));
                 }
                 case 3 -> {
-                    return new StateQuery.Found.NoSuch("not yet");
+                    return new StateQuery.Found.NoSuch(Sentence.verbatim("not yet"));
                 }
                 case 4 -> {
                     return new StateQuery.Found.Known(StateQuery.Standing.IN_PROGRESS, List.of());

@@ -8,6 +8,7 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import tallygate.callback.Sentence;
 import tallygate.callback.provider.Webhooks;
 
 class SubscriptionTest {
@@ -51,7 +52,7 @@ class SubscriptionTest {
 
     @Test
     void withoutAnyEvidenceTheBookingTypesCount() {
-        assertThat(Subscription.of(new Webhooks.Unknown("403"), EXPECTED, Set.of("extra"), Set::of))
+        assertThat(Subscription.of(new Webhooks.Unknown(Sentence.verbatim("403")), EXPECTED, Set.of("extra"), Set::of))
                 .isEqualTo(new Subscription(Set.of("paid", "refunded", "extra"), List.of(), Optional.empty(), false));
     }
 }

@@ -58,13 +58,13 @@ final class LateStepResult {
         } else if (request.status() == StepStatus.DONE || request.status() == StepStatus.COMPENSATED) {
             return false;
         } else if (session.update(SagaAdminSql.RESOLVE, PARTICIPANT.name(), RESOLUTION, request.requestId()) == 1) {
-            complete(response, "");
+            complete(response, Sentence.EMPTY);
             resume();
         } else if (request.direction() == Direction.FORWARD
                 && (saga.status() != SagaStatus.RUNNING || request.status() == StepStatus.FAILED)) {
             storeGivenUp(response);
         } else {
-            complete(response, "");
+            complete(response, Sentence.EMPTY);
         }
         return true;
     }
@@ -91,7 +91,7 @@ final class LateStepResult {
         }
     }
 
-    private void complete(String response, String error) throws SQLException {
+    private void complete(String response, Sentence error) throws SQLException {
         StepStatus status = request.direction() == Direction.FORWARD ? StepStatus.DONE : StepStatus.COMPENSATED;
         SagaRequests.updateExisting(
                 session,

@@ -5,11 +5,13 @@ import java.sql.SQLException;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import tallygate.callback.Sentence;
 import tallygate.callback.provider.read.JsonReader;
 import tallygate.callback.provider.read.JsonValue;
 import tallygate.gateway.audit.Actor;
 import tallygate.gateway.ledger.Money;
 import tallygate.gateway.mysql.audit.AuditSql;
+import tallygate.gateway.mysql.jdbc.ErrorColumns;
 import tallygate.gateway.mysql.jdbc.IdColumns;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
 import tallygate.gateway.mysql.jdbc.Params;
@@ -80,7 +82,7 @@ public final class MySqlSagaAdminStore implements SagaAdminStore {
                     row.getInt("current_step"),
                     row.getBoolean("held"),
                     status.isFinal(),
-                    row.getString("last_error"),
+                    ErrorColumns.read(row, "last_error"),
                     row.instant("created_at"),
                     row.instant("updated_at"),
                     row.optionalInstant("waits_until").filter(_ -> status == SagaStatus.RUNNING),
@@ -132,7 +134,7 @@ public final class MySqlSagaAdminStore implements SagaAdminStore {
                                 row.getString("step_name"),
                                 row.getInt("number"),
                                 row.getString("outcome"),
-                                row.getString("detail"),
+                                ErrorColumns.read(row, "detail"),
                                 row.getString("actor"),
                                 Masking.text(row.getString("response")))));
     }
@@ -159,7 +161,7 @@ public final class MySqlSagaAdminStore implements SagaAdminStore {
                 row.getString("request_id"),
                 row.getString("step_name"),
                 row.getInt("tries"),
-                row.getString("last_error"),
+                ErrorColumns.read(row, "last_error"),
                 row.getInt("status") == SagaCodes.DeadLetter.OPEN.ordinal(),
                 row.getString("owner"),
                 row.getString("resolution"),
@@ -289,13 +291,13 @@ public final class MySqlSagaAdminStore implements SagaAdminStore {
     @Override
     public ActionResult skip(String requestId, Actor actor, String reason) {
         StepStatus to = requestId.contains(":c:") ? StepStatus.COMPENSATED : StepStatus.DONE;
-        String note = TextColumns.error("skipped by " + actor.name() + ": " + reason);
+        var note = ErrorColumns.of(Sentence.of("saga-error.skipped", actor.name(), reason));
         return decide(
                 requestId,
                 actor,
                 "saga-skip",
                 reason,
-                session -> session.update(SagaAdminSql.SKIP, to.code(), note, requestId));
+                session -> session.update(SagaAdminSql.SKIP, to.code(), note.text(), note.sentence(), requestId));
     }
 
     @Override

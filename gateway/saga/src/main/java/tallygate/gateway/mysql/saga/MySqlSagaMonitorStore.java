@@ -9,7 +9,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import tallygate.callback.Cause;
 import tallygate.gateway.alert.AlertKind;
+import tallygate.gateway.mysql.jdbc.ErrorColumns;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
 import tallygate.gateway.mysql.jdbc.Params;
 import tallygate.gateway.mysql.jdbc.Transactor;
@@ -17,11 +19,11 @@ import tallygate.gateway.saga.SagaDefinition;
 import tallygate.gateway.saga.SagaStatus;
 import tallygate.gateway.saga.Step;
 import tallygate.gateway.saga.monitor.SagaMonitorStore;
-import tallygate.gateway.saga.plan.SendDelay;
 import tallygate.gateway.saga.store.NewSaga;
 
 /** Leases monitoring duties to one node and finds unclaimed sagas. */
 public final class MySqlSagaMonitorStore implements SagaMonitorStore {
+    private static final String AWAITS_REFUND = ErrorColumns.is("l.last_error", Cause.REFUND_PENDING);
 
     private static final String OVERDUE = """
         SELECT saga_type, version, COUNT(*) AS total,
@@ -38,25 +40,26 @@ public final class MySqlSagaMonitorStore implements SagaMonitorStore {
             WHERE s.status IN ({saga.running}, {saga.compensating}) AND s.held = 0 AND s.waits_until IS NULL AND l.action_status IN ({step.sent}, {step.unknown})
               AND (l.request_id LIKE '%:c:%') = (s.status = {saga.compensating}) AND (l.last_error <> '' OR l.tries > 1)
             """
-            + "  AND COALESCE(l.last_error, '') NOT IN ('%s', '%s')%n"
-                    .formatted(SendDelay.REFUND_PENDING.error(), SendDelay.ROUTE_PAUSED.error());
+            + "  AND (%s OR %s) IS NOT TRUE%n"
+                    .formatted(AWAITS_REFUND, ErrorColumns.is("l.last_error", Cause.ROUTE_PAUSED));
 
     /** Here and below, the sample is the order of the newest saga. */
     private static final String AWAITING_REFUNDS = """
         SELECT s.saga_type, l.step_name, s.status, COUNT(*) AS total,
-               SUBSTRING(MAX(CONCAT(LPAD(s.id, 20, '0'), s.biz_id)), 21) AS sample_order, '' AS sample_error
+               SUBSTRING(MAX(CONCAT(LPAD(s.id, 20, '0'), s.biz_id)), 21) AS sample_order, '' AS sample_error, NULL AS sample_error_sentence
           FROM saga_instance s FORCE INDEX (k_active)
           STRAIGHT_JOIN saga_pause p ON p.saga_row = s.id AND p.ended_at > UTC_TIMESTAMP(3) - INTERVAL 5 MINUTE
           STRAIGHT_JOIN saga_log l ON l.saga_id = s.saga_id
          WHERE s.status = {saga.running} AND s.held = 0 AND s.waits_until IS NULL
            AND p.began_at <= UTC_TIMESTAMP(3) - INTERVAL ? MICROSECOND
-           AND l.action_status IN ({step.sent}, {step.unknown}) AND l.last_error = ?
-         GROUP BY s.saga_type, l.step_name, s.status
-        """;
+           AND l.action_status IN ({step.sent}, {step.unknown}) AND %s
+             GROUP BY s.saga_type, l.step_name, s.status
+        """.formatted(AWAITS_REFUND);
 
     private static final String STALLED = """
         SELECT s.saga_type, l.step_name, s.status, COUNT(*) AS total,
-               SUBSTRING(MAX(CONCAT(LPAD(s.id, 20, '0'), s.biz_id)), 21) AS sample_order, COALESCE(MAX(l.last_error), '') AS sample_error
+               SUBSTRING(MAX(CONCAT(LPAD(s.id, 20, '0'), s.biz_id)), 21) AS sample_order, MAX(l.last_error) AS sample_error,
+                   MAX(l.last_error_sentence) AS sample_error_sentence
         """ + FAILING_REQUESTS + """
           AND l.created_at <= UTC_TIMESTAMP(3) - INTERVAL ? MICROSECOND
         GROUP BY s.saga_type, l.step_name, s.status
@@ -66,7 +69,8 @@ public final class MySqlSagaMonitorStore implements SagaMonitorStore {
         SELECT s.saga_type, s.version, l.step_seq, CONCAT(s.saga_type, '/', l.step_name) AS subject, COUNT(*) AS total,
                TIMESTAMPDIFF(MICROSECOND, MIN(l.created_at), UTC_TIMESTAMP(3)) AS age_micros,
                SUBSTRING(MAX(CONCAT(LPAD(s.id, 20, '0'), s.biz_id)), 21) AS sample_order,
-               COALESCE(MAX(l.last_error), '') AS sample_error
+               MAX(l.last_error) AS sample_error,
+                   MAX(l.last_error_sentence) AS sample_error_sentence
         """ + FAILING_REQUESTS + """
           AND s.status = ?
         GROUP BY s.saga_type, s.version, l.step_seq, l.step_name
@@ -75,7 +79,7 @@ public final class MySqlSagaMonitorStore implements SagaMonitorStore {
     private static final String DEAD_LETTERS = """
         SELECT s.saga_type, s.version, l.step_seq, l.request_id AS subject, 1 AS total,
                TIMESTAMPDIFF(MICROSECOND, l.updated_at, UTC_TIMESTAMP(3)) AS age_micros, s.biz_id AS sample_order,
-               COALESCE(l.last_error, '') AS sample_error
+               l.last_error AS sample_error, l.last_error_sentence AS sample_error_sentence
           FROM (SELECT request_id FROM compensation_dead_letter WHERE status = {letter.open} ORDER BY id LIMIT ?) d
           STRAIGHT_JOIN saga_log l ON l.request_id = d.request_id
           STRAIGHT_JOIN saga_instance s ON s.saga_id = l.saga_id
@@ -89,7 +93,7 @@ public final class MySqlSagaMonitorStore implements SagaMonitorStore {
     private static final String ROLLED_BACK = """
         SELECT s.saga_type, s.version, l.step_seq, s.saga_id AS subject, 1 AS total,
                TIMESTAMPDIFF(MICROSECOND, l.updated_at, UTC_TIMESTAMP(3)) AS age_micros, s.biz_id AS sample_order,
-               COALESCE(l.last_error, '') AS sample_error
+               l.last_error AS sample_error, l.last_error_sentence AS sample_error_sentence
           FROM (SELECT saga_row FROM saga_rollback_review ORDER BY saga_row LIMIT ?) r
           STRAIGHT_JOIN saga_instance s ON s.id = r.saga_row
           STRAIGHT_JOIN saga_log l ON l.saga_id = s.saga_id
@@ -190,7 +194,7 @@ public final class MySqlSagaMonitorStore implements SagaMonitorStore {
                         row.getLong("total"),
                         Duration.ofMillis(row.getLong("age_micros") / 1000),
                         row.text("sample_order"),
-                        row.getString("sample_error")));
+                        ErrorColumns.read(row, "sample_error")));
             }
         });
         return found;
@@ -204,8 +208,7 @@ public final class MySqlSagaMonitorStore implements SagaMonitorStore {
     @Override
     public List<Stalled> awaitingRefunds(Duration minAge) {
         return transactor.read(
-                "sagas that await refunds",
-                session -> stalled(session.prepare(AWAITING_REFUNDS, minAge, SendDelay.REFUND_PENDING.error())));
+                "sagas that await refunds", session -> stalled(session.prepare(AWAITING_REFUNDS, minAge)));
     }
 
     private static List<Stalled> stalled(Params query) throws SQLException {
@@ -215,6 +218,6 @@ public final class MySqlSagaMonitorStore implements SagaMonitorStore {
                 row.getInt("status") == SagaStatus.COMPENSATING.code(),
                 row.getLong("total"),
                 row.text("sample_order"),
-                row.getString("sample_error")));
+                ErrorColumns.read(row, "sample_error")));
     }
 }

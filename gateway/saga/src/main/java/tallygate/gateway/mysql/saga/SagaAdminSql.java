@@ -7,7 +7,7 @@ import tallygate.gateway.saga.SagaStatus;
 /** SQL for saga administration. */
 final class SagaAdminSql {
     private static final String ROW = """
-        SELECT id, saga_id, saga_type, version, biz_id, status, current_step, held, COALESCE(last_error, '') AS last_error, created_at,
+        SELECT id, saga_id, saga_type, version, biz_id, status, current_step, held, last_error, last_error_sentence, created_at,
                updated_at, waits_until, task_id
           FROM saga_instance
         """;
@@ -46,7 +46,7 @@ final class SagaAdminSql {
         """;
 
     private static final String LETTER = """
-        SELECT id, saga_id, request_id, step_name, tries, last_error, status, owner, resolution, created_at,
+        SELECT id, saga_id, request_id, step_name, tries, last_error, last_error_sentence, status, owner, resolution, created_at,
                    COALESCE((SELECT s.biz_id FROM saga_instance s WHERE s.saga_id = d.saga_id), '') AS biz_id,
                    COALESCE((SELECT s.saga_type FROM saga_instance s WHERE s.saga_id = d.saga_id), '') AS saga_type
             FROM compensation_dead_letter d
@@ -61,7 +61,8 @@ final class SagaAdminSql {
      * update may be stamped a millisecond ahead ({@link JdbcSession#TOUCH}), which sorting takes off again.
      */
     static final String TIMELINE = """
-        SELECT created_at, 'sent' AS kind, request_id, step_name, 1 AS number, '' AS outcome, '' AS detail, '' AS actor, '' AS response,
+        SELECT created_at, 'sent' AS kind, request_id, step_name, 1 AS number, '' AS outcome, '' AS detail, NULL AS detail_sentence,
+                   '' AS actor, '' AS response,
                created_at AS sort_time, 3 * mark AS place
           FROM saga_log
          WHERE saga_id = ?
@@ -69,18 +70,18 @@ final class SagaAdminSql {
         SELECT updated_at,
                CASE action_status WHEN {step.sent} THEN 'waits' WHEN {step.done} THEN 'done' WHEN {step.failed} THEN 'failed' WHEN {step.compensated} THEN 'compensated'
                                   WHEN {step.compensation_failed} THEN 'compensation-failed' ELSE 'unknown' END,
-               request_id, step_name, tries, '', COALESCE(last_error, ''), '', CONVERT(COALESCE(response, '') USING utf8mb4),
+               request_id, step_name, tries, '', COALESCE(last_error, ''), last_error_sentence, '', CONVERT(COALESCE(response, '') USING utf8mb4),
                GREATEST(created_at, updated_at - INTERVAL 1000 MICROSECOND), 3 * mark + 1
           FROM saga_log
          WHERE saga_id = ?
          UNION ALL
-        SELECT at, kind, request_id, '', number, outcome, detail, '', '', at,
+        SELECT at, kind, request_id, '', number, outcome, detail, detail_sentence, '', '', at,
                COALESCE((SELECT MIN(IF(n.kind = 'turn', 3 * l.mark - 1, 3 * l.mark + 1)) FROM saga_log l
                           WHERE l.saga_id = n.saga_id AND (l.request_id = n.request_id OR n.kind = 'turn' AND l.request_id LIKE '%:c:%')), 1000000)
           FROM saga_note n
          WHERE saga_id = ?
          UNION ALL
-        SELECT at, action, '', '', 0, after_state, reason, actor, '', at, 1000000
+        SELECT at, action, '', '', 0, after_state, reason, NULL, actor, '', at, 1000000
           FROM audit_log
          WHERE object_type = 'saga' AND object_id = ?
          ORDER BY sort_time, place
@@ -97,7 +98,7 @@ final class SagaAdminSql {
 
     static final String SKIP = """
         UPDATE saga_log
-           SET action_status = ?, response = '{"skipped":true}', last_error = ?, updated_at = UTC_TIMESTAMP(3)
+           SET action_status = ?, response = '{"skipped":true}', last_error = ?, last_error_sentence = ?, updated_at = UTC_TIMESTAMP(3)
          WHERE request_id = ? AND action_status IN ({step.sent}, {step.failed}, {step.compensation_failed}, {step.unknown})
         """;
 

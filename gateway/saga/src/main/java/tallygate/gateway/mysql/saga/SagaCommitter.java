@@ -10,6 +10,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import tallygate.callback.Cause;
+import tallygate.callback.Sentence;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
 import tallygate.gateway.mysql.jdbc.Transactor;
 import tallygate.gateway.runtime.StoreException;
@@ -139,7 +141,8 @@ final class SagaCommitter {
                 List.of(write),
                 new StoreException(
                         StoreException.Kind.TRANSIENT,
-                        "write sagas: a lock wait timed out; look for a blocking transaction or a full disk"));
+                        Sentence.of("outcome.of-host", "write sagas", Sentence.of("outcome.database.lock-wait"))
+                                .causedBy(Cause.UNREACHABLE)));
     }
 
     /** Never throws. */

@@ -7,12 +7,13 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import tallygate.callback.Sentence;
 import tallygate.gateway.mysql.jdbc.Batches;
+import tallygate.gateway.mysql.jdbc.ErrorColumns;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
 import tallygate.gateway.mysql.jdbc.MultiRowSql;
 import tallygate.gateway.mysql.jdbc.Params;
 import tallygate.gateway.mysql.jdbc.SqlErrorClassifier;
-import tallygate.gateway.mysql.jdbc.TextColumns;
 import tallygate.gateway.saga.SagaId;
 import tallygate.gateway.saga.SagaLogEntry;
 import tallygate.gateway.saga.StepStatus;
@@ -33,7 +34,7 @@ final class SagaRequests {
     }
 
     /** The values that the requests of one statement have in common. */
-    private record Change(State before, State after, int mark, String statusUrl, String error) {}
+    private record Change(State before, State after, int mark, String statusUrl, Sentence error) {}
 
     private SagaRequests() {}
 
@@ -67,7 +68,8 @@ final class SagaRequests {
         List<SagaLogEntry> padded = Batches.parts(entries).getFirst();
         Params params = session.prepare(SagaSql.UPDATE_ENTRIES.exactly(padded.size()));
         change.after().bind(params);
-        params.addAll(change.mark(), change.statusUrl(), TextColumns.error(change.error()));
+        var error = ErrorColumns.of(change.error());
+        params.addAll(change.mark(), change.statusUrl(), error.text(), error.sentence());
         for (SagaLogEntry entry : padded) {
             params.addAll(entry.requestId(), due(entry));
         }
@@ -97,12 +99,14 @@ final class SagaRequests {
             Batches.update(session, SagaSql.INSERT_ENTRIES, added, (params, write) -> {
                 SagaLogEntry entry = write.after();
                 State.of(entry).bind(params);
+                var error = ErrorColumns.of(entry.error());
                 params.addAll(
                         entry.sequence(),
                         due(entry),
                         entry.statusUrl(),
                         entry.response().getBytes(StandardCharsets.UTF_8),
-                        TextColumns.error(entry.error()),
+                        error.text(),
+                        error.sentence(),
                         entry.requestId(),
                         SagaId.ofRequest(entry.requestId()).value(),
                         entry.seq(),

@@ -5,9 +5,10 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import tallygate.callback.Sentence;
 import tallygate.callback.saga.Reply;
+import tallygate.gateway.mysql.jdbc.ErrorColumns;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
-import tallygate.gateway.mysql.jdbc.TextColumns;
 import tallygate.gateway.mysql.payment.DiscrepancyWriter;
 import tallygate.gateway.saga.SagaDefinition;
 import tallygate.gateway.saga.SagaLogEntry;
@@ -57,7 +58,7 @@ final class SagaResult {
         }
         session.update(SagaSql.WAKE, request.row());
         String outcome = result instanceof Reply.Done ? "done" : result instanceof Reply.Failed ? "failed" : "unknown";
-        String detail = result instanceof Reply.Unknown(String error) ? TextColumns.error(error) : "";
+        Sentence detail = result instanceof Reply.Unknown(Sentence error) ? error : Sentence.EMPTY;
         var note = new Transition.Note(requestId, "result", request.tries(), outcome, detail, request.waited());
         SagaTransitions.note(session, request.row(), note);
         return new DeliveryResult.Stored(request.kind(), request.seq(), request.tries(), request.waited());
@@ -84,12 +85,12 @@ final class SagaResult {
         return switch (result) {
             case Reply.Done(String response) -> {
                 StepStatus status = isCompensation ? StepStatus.COMPENSATED : StepStatus.DONE;
-                yield settle(session, requestId, status, response, "", Duration.ZERO);
+                yield settle(session, requestId, status, response, Sentence.EMPTY, Duration.ZERO);
             }
-            case Reply.Failed(String reason, String response)
+            case Reply.Failed(Sentence reason, String response)
             when !isCompensation -> settle(session, requestId, StepStatus.FAILED, response, reason, Duration.ZERO);
             // A compensation is retried, and fails only when no attempt is left.
-            case Reply.Failed(String reason, String response) ->
+            case Reply.Failed(Sentence reason, String response) ->
                 sequence != 0 && sequence != request.sequence()
                         ? 0
                         : settle(
@@ -97,7 +98,7 @@ final class SagaResult {
                                 requestId,
                                 StepStatus.UNKNOWN,
                                 response,
-                                "refused: " + reason,
+                                Sentence.of("saga-error.refused", reason),
                                 retryDelay(session, request));
             case Reply.Unknown unknown ->
                 sequence == request.sequence() ? retry(session, requestId, request, unknown) : 0;
@@ -119,7 +120,7 @@ final class SagaResult {
         Step step = definition.step(entry.seq());
         // A send that has waited for a consumer is out of the count already.
         SagaLogEntry after = entry.queries() > 0
-                ? entry.unknown(Duration.ZERO, result.error())
+                ? entry.unknown(Duration.ZERO, result.why())
                 : ReplyClassifier.after(
                         new PlannedCall(PlannedCall.Kind.SEND, step, entry),
                         result,
@@ -141,14 +142,16 @@ final class SagaResult {
             String requestId,
             StepStatus status,
             String response,
-            String error,
+            Sentence error,
             Duration retryDelay)
             throws SQLException {
+        var stored = ErrorColumns.of(error);
         return session.update(
                 SagaSql.DELIVER,
                 status.code(),
                 response.getBytes(StandardCharsets.UTF_8),
-                TextColumns.error(error),
+                stored.text(),
+                stored.sentence(),
                 retryDelay,
                 requestId);
     }

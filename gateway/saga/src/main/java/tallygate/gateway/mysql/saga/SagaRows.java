@@ -9,6 +9,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import tallygate.gateway.mysql.jdbc.Batches;
+import tallygate.gateway.mysql.jdbc.ErrorColumns;
 import tallygate.gateway.mysql.jdbc.IdColumns;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
 import tallygate.gateway.mysql.jdbc.Row;
@@ -95,7 +96,7 @@ final class SagaRows {
                 micros(rows.getLong("due_micros")),
                 rows.getString("status_url"),
                 rows.text("response"),
-                rows.getString("last_error"));
+                ErrorColumns.read(rows, "last_error"));
     }
 
     private static Duration micros(long micros) {

@@ -90,7 +90,7 @@ public final class SagaSql {
     static final MultiRowSql ENTRIES = MultiRowSql.of("""
         SELECT saga_id, request_id, step_seq, action_status, tries, misses, asks, mark,
                TIMESTAMPDIFF(MICROSECOND, UTC_TIMESTAMP(3), next_try_time) AS due_micros, status_url, COALESCE(response, '') AS response,
-               COALESCE(last_error, '') AS last_error
+               last_error, last_error_sentence
           FROM saga_log FORCE INDEX (k_saga)
          WHERE saga_id IN ((…))
         """, "?");
@@ -122,7 +122,7 @@ public final class SagaSql {
                        nudged = 0, status = ?, current_step = GREATEST(current_step, ?), marks = GREATEST(marks, ?), held = ?,
                        lease_owner = IF(? = 1, 0, lease_owner), held_lock = IF(? = 1, NULL, IF(? = 1, lock_key, held_lock)),
                        ended_at = IF(? = 1, UTC_TIMESTAMP(3), NULL), waits_until = IF(status = {saga.running}, waits_until, NULL),
-                       last_error = COALESCE(?, last_error), crashes = 0,
+                       last_error = COALESCE(?, last_error), last_error_sentence = COALESCE(?, last_error_sentence), crashes = 0,
                        moves = moves + 1, updated_at = UTC_TIMESTAMP(3)
                  WHERE status = ? AND (id, lease_epoch) IN (%s(0, 0))
                 """.formatted("WHEN ? THEN CAST(? AS SIGNED) ".repeat(rows), "(?, ?), ".repeat(rows)));
@@ -144,13 +144,13 @@ public final class SagaSql {
     static final MultiRowSql INSERT_ENTRIES = MultiRowSql.fineGrained(
             """
             INSERT INTO saga_log (action_status, tries, misses, asks, mark, next_try_time, status_url, response, last_error,
-                                  request_id, saga_id, step_seq, step_name)
+                                  last_error_sentence, request_id, saga_id, step_seq, step_name)
             VALUES (…)
-            """, "(?, ?, ?, ?, ?, UTC_TIMESTAMP(3) + INTERVAL ? MICROSECOND, ?, ?, ?, ?, ?, ?, ?)");
+            """, "(?, ?, ?, ?, ?, UTC_TIMESTAMP(3) + INTERVAL ? MICROSECOND, ?, ?, ?, ?, ?, ?, ?, ?)");
 
     static final MultiRowSql UPDATE_ENTRIES = new MultiRowSql(rows -> """
         UPDATE saga_log FORCE INDEX (PRIMARY)
-           SET action_status = ?, tries = ?, misses = ?, asks = ?, mark = ?, status_url = ?, last_error = ?,
+           SET action_status = ?, tries = ?, misses = ?, asks = ?, mark = ?, status_url = ?, last_error = ?, last_error_sentence = ?,
                next_try_time = UTC_TIMESTAMP(3) + INTERVAL CASE request_id %s END MICROSECOND,
                response = CASE request_id %s END,
                %s
@@ -162,17 +162,18 @@ public final class SagaSql {
                     ", ?".repeat(rows - 1)));
 
     static final String DEAD_LETTER = """
-        INSERT INTO compensation_dead_letter (saga_id, step_seq, step_name, request_id, tries, last_error)
-        SELECT saga_id, ?, ?, ?, ?, ?
+        INSERT INTO compensation_dead_letter (saga_id, step_seq, step_name, request_id, tries, last_error, last_error_sentence)
+            SELECT saga_id, ?, ?, ?, ?, ?, ?
           FROM saga_instance
          WHERE id = ?
             ON DUPLICATE KEY UPDATE tries = compensation_dead_letter.tries + VALUES(tries),
-               last_error = VALUES(last_error), status = {letter.open}, updated_at = UTC_TIMESTAMP(3), resolved_at = NULL
+               last_error = VALUES(last_error), last_error_sentence = VALUES(last_error_sentence),
+                    status = {letter.open}, updated_at = UTC_TIMESTAMP(3), resolved_at = NULL
         """;
 
     static final String NOTE = """
-        INSERT INTO saga_note (kind, number, outcome, detail, took_millis, request_id, saga_id)
-        SELECT ?, ?, ?, ?, ?, ?, saga_id
+        INSERT INTO saga_note (kind, number, outcome, detail, detail_sentence, took_millis, request_id, saga_id)
+            SELECT ?, ?, ?, ?, ?, ?, ?, saga_id
           FROM saga_instance
          WHERE id = ?
         """;
@@ -192,7 +193,7 @@ public final class SagaSql {
 
     static final String DELIVER = """
         UPDATE saga_log
-           SET action_status = ?, response = ?, last_error = ?,
+           SET action_status = ?, response = ?, last_error = ?, last_error_sentence = ?,
                next_try_time = UTC_TIMESTAMP(3) + INTERVAL ? MICROSECOND,
                %s
          WHERE request_id = ? AND action_status IN ({step.sent}, {step.unknown})

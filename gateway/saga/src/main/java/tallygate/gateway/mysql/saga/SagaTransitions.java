@@ -10,10 +10,10 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
 import tallygate.gateway.mysql.jdbc.Batches;
+import tallygate.gateway.mysql.jdbc.ErrorColumns;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
 import tallygate.gateway.mysql.jdbc.Params;
 import tallygate.gateway.mysql.jdbc.SqlErrorClassifier;
-import tallygate.gateway.mysql.jdbc.TextColumns;
 import tallygate.gateway.saga.SagaStatus;
 import tallygate.gateway.saga.store.Transition;
 import tallygate.gateway.saga.store.Transition.LeaseAction;
@@ -40,7 +40,7 @@ final class SagaTransitions {
             int mark,
             Class<? extends LeaseAction> action,
             Duration lease,
-            String why) {
+            ErrorColumns why) {
         static Move of(Transition transition) {
             int mark = 0;
             for (Transition.Write write : transition.writes()) {
@@ -53,7 +53,7 @@ final class SagaTransitions {
                     mark,
                     transition.leaseAction().getClass(),
                     transition.leaseAction() instanceof LeaseAction.Keep(Duration lease) ? lease : Duration.ZERO,
-                    transition.details().why());
+                    ErrorColumns.of(transition.details().why()));
         }
 
         /** A saga takes its order's lock when it begins. */
@@ -133,7 +133,8 @@ final class SagaTransitions {
                 move.to().isFinal(),
                 move.begins(),
                 move.to().isEnded(),
-                move.why().isEmpty() ? null : TextColumns.error(move.why()),
+                move.why().textOrNull(),
+                move.why().sentence(),
                 move.from().code());
         for (Transition transition : padded) {
             params.add(transition.lease().row()).add(transition.lease().epoch());
@@ -177,13 +178,15 @@ final class SagaTransitions {
             session.update(SagaSql.OPEN_REVIEW, row);
         }
         for (Transition.DeadLetter letter : details.deadLetters()) {
+            var error = ErrorColumns.of(letter.error());
             session.update(
                     SagaSql.DEAD_LETTER,
                     letter.seq(),
                     letter.stepName(),
                     letter.requestId(),
                     letter.tries(),
-                    TextColumns.error(letter.error()),
+                    error.text(),
+                    error.sentence(),
                     row);
         }
         for (Transition.Note note : details.notes()) {
@@ -196,12 +199,14 @@ final class SagaTransitions {
     }
 
     static void note(JdbcSession session, long row, Transition.Note note) throws SQLException {
+        var detail = ErrorColumns.of(note.detail());
         session.update(
                 SagaSql.NOTE,
                 note.kind(),
                 note.number(),
                 note.outcome(),
-                TextColumns.truncate(note.detail(), 1000),
+                detail.text(),
+                detail.sentence(),
                 note.took().toMillis(),
                 note.requestId(),
                 row);

@@ -8,12 +8,14 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Function;
+import tallygate.callback.Cause;
 import tallygate.callback.Sentence;
 import tallygate.gateway.discrepancy.DiscrepancyFinding;
 import tallygate.gateway.discrepancy.DiscrepancyKind;
 import tallygate.gateway.discrepancy.DiscrepancyStore;
 import tallygate.gateway.ledger.Money;
 import tallygate.gateway.mysql.jdbc.Batches;
+import tallygate.gateway.mysql.jdbc.ErrorColumns;
 import tallygate.gateway.mysql.jdbc.IdColumns;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
 import tallygate.gateway.mysql.jdbc.MultiRowSql;
@@ -23,7 +25,6 @@ import tallygate.gateway.mysql.payment.DiscrepancyWriter;
 import tallygate.gateway.saga.PaymentFeed;
 import tallygate.gateway.saga.SagaSnapshot;
 import tallygate.gateway.saga.payment.OrderMoney;
-import tallygate.gateway.saga.payment.PaymentStep;
 import tallygate.gateway.saga.payment.StartingPayment;
 import tallygate.gateway.saga.payment.UndoneSaga;
 import tallygate.gateway.saga.store.TimeSpan;
@@ -59,13 +60,16 @@ final class UndoneSagas {
                     + " LIMIT "
                     + BATCH;
     private static final String WATCHED = """
-        SELECT s.task_id, COALESCE(s.last_error, '') AS why, TIMESTAMPDIFF(SECOND, s.updated_at, UTC_TIMESTAMP(3)) AS age_seconds,
+        SELECT s.task_id, s.last_error AS why, s.last_error_sentence AS why_sentence,
+                   TIMESTAMPDIFF(SECOND, s.updated_at, UTC_TIMESTAMP(3)) AS age_seconds,
                u.discrepancy_id, COALESCE(d.source, '') AS source, COALESCE(d.reference, '') AS reference
           FROM saga_undone u JOIN saga_instance s ON s.id = u.saga_row LEFT JOIN discrepancy d ON d.id = u.discrepancy_id
          WHERE u.saga_row = ?
         """;
     private static final String LAST_STEP = """
-        SELECT step_name, IF(action_status = {step.failed}, COALESCE(last_error, ''), '') AS error FROM saga_log
+        SELECT step_name, IF(action_status = {step.failed}, last_error, NULL) AS error,
+                   IF(action_status = {step.failed}, last_error_sentence, NULL) AS error_sentence
+              FROM saga_log
          WHERE saga_id = ? AND request_id NOT LIKE '%:c:%'
          ORDER BY action_status <> {step.failed}, action_status = {step.done}, step_seq DESC LIMIT 1
         """;
@@ -92,7 +96,7 @@ final class UndoneSagas {
     private record Watched(
             long row,
             OptionalLong task,
-            String why,
+            Sentence why,
             Duration age,
             OptionalLong discrepancy,
             String source,
@@ -100,7 +104,7 @@ final class UndoneSagas {
 
     private record Delivery(long task, String effectKey, boolean isDone) {}
 
-    private record LastStep(String name, String error) {}
+    private record LastStep(String name, Sentence error) {}
 
     private final Transactor transactor;
     private final DiscrepancyWriter discrepancies;
@@ -136,7 +140,7 @@ final class UndoneSagas {
                 .first(one -> new Watched(
                         row,
                         one.optionalLong("task_id"),
-                        one.getString("why"),
+                        ErrorColumns.read(one, "why"),
                         Duration.ofSeconds(one.getLong("age_seconds")),
                         one.optionalLong("discrepancy_id"),
                         one.text("source"),
@@ -146,8 +150,8 @@ final class UndoneSagas {
         }
         Watched watched = found.get();
         LastStep step = session.prepare(LAST_STEP, saga.id().value())
-                .first(one -> new LastStep(one.getString("step_name"), one.getString("error")))
-                .orElse(new LastStep("–", ""));
+                .first(one -> new LastStep(one.getString("step_name"), ErrorColumns.read(one, "error")))
+                .orElse(new LastStep("–", Sentence.EMPTY));
         OrderMoney money = order.money(feeds.apply(saga.type()));
         List<UndoneSaga.Other> others = order.sagas().stream()
                 .filter(other -> other.type().equals(saga.type()) || money.isShared(saga.type(), other.type()))
@@ -163,7 +167,8 @@ final class UndoneSagas {
                 && order.sagas().stream().anyMatch(own -> own.row() == row && own.wasCancelledUnbegun())) {
             return apply(session, watched, new UndoneSaga.Verdict.Superseded(begun.get()));
         }
-        String reason = TextColumns.truncate(step.error().isEmpty() ? watched.why() : step.error(), REASON_CHARS_MAX);
+        Sentence reason = (step.error().isEmpty() ? watched.why() : step.error())
+                .mapTexts(text -> TextColumns.truncate(text, REASON_CHARS_MAX));
         Optional<StartingPayment> payment = startingPayment(session, saga, watched.task());
         UndoneSaga.Verdict verdict =
                 new UndoneSaga(saga, watched.task(), payment, others, step.name(), reason, money).verdict();
@@ -173,7 +178,7 @@ final class UndoneSagas {
                     .orElse(finding));
         }
         if (payment.isPresent()
-                && step.error().equals(PaymentStep.GONE_BACK)
+                && step.error().is(Cause.MONEY_BACK)
                 && !saga.bizId().isEmpty()
                 && !reportTakenBack(order, saga, watched, payment.get(), money)
                 && verdict instanceof UndoneSaga.Verdict.NoMoney) {

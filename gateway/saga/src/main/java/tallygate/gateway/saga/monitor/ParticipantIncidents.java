@@ -75,16 +75,16 @@ final class ParticipantIncidents {
                 failures,
                 Comparator.comparing((Failure failure) -> !failure.isRetried()).thenComparing(Failure::age));
         return new Alert(
-                AlertKind.PARTICIPANT_FAILING,
-                latest.participant(),
-                Alert.Severity.CRITICAL,
-                "calls to a saga participant are failing",
-                Map.of(
-                        "error", latest.error(),
-                        "biz_id", latest.bizId(),
-                        "sagas", count(failures, AlertKind.SAGA_WAITING, AlertKind.SAGA_COMPENSATION_STUCK),
-                        "dead_letters", count(failures, AlertKind.SAGA_DEAD_LETTER),
-                        "rolled_back", count(failures, AlertKind.SAGA_ROLLED_BACK)));
+                        AlertKind.PARTICIPANT_FAILING,
+                        latest.participant(),
+                        Alert.Severity.CRITICAL,
+                        "calls to a saga participant are failing",
+                        Map.of(
+                                "biz_id", latest.bizId(),
+                                "sagas", count(failures, AlertKind.SAGA_WAITING, AlertKind.SAGA_COMPENSATION_STUCK),
+                                "dead_letters", count(failures, AlertKind.SAGA_DEAD_LETTER),
+                                "rolled_back", count(failures, AlertKind.SAGA_ROLLED_BACK)))
+                .withError(latest.error());
     }
 
     /** Empty for none, which leaves the fact out of messages. */

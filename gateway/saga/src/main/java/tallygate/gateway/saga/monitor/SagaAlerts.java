@@ -1,6 +1,7 @@
 package tallygate.gateway.saga.monitor;
 
 import java.util.Map;
+import tallygate.callback.Sentence;
 import tallygate.gateway.alert.Alert;
 import tallygate.gateway.alert.AlertKind;
 import tallygate.gateway.alert.AlertWording;
@@ -12,21 +13,24 @@ public final class SagaAlerts {
 
     static Alert rolledBack(SagaAdminStore.Row saga) {
         return new Alert(
-                AlertKind.SAGA_ROLLED_BACK,
-                saga.id().value(),
-                Alert.Severity.CRITICAL,
-                "a saga ran out of retries or time and was sent into rollback: run it again or accept the rollback",
-                Map.of("saga", saga.type(), "biz_id", saga.bizId(), "error", saga.error()));
+                        AlertKind.SAGA_ROLLED_BACK,
+                        saga.id().value(),
+                        Alert.Severity.CRITICAL,
+                        "a saga ran out of retries or time and was sent into rollback: run it again or accept the"
+                                + " rollback",
+                        Map.of("saga", saga.type(), "biz_id", saga.bizId()))
+                .withError(saga.error());
     }
 
-    public static Alert held(long row, String type, String bizId, String why) {
-        var facts = Map.of("saga", type, "biz_id", bizId, "why", why);
+    public static Alert held(long row, String type, String bizId, Sentence why) {
+        var facts = Map.of("saga", type, "biz_id", bizId);
         return new Alert(
-                AlertKind.SAGA_HELD,
-                "row " + row,
-                Alert.Severity.CRITICAL,
-                "a saga is suspended until an operator decides",
-                facts);
+                        AlertKind.SAGA_HELD,
+                        "row " + row,
+                        Alert.Severity.CRITICAL,
+                        "a saga is suspended until an operator decides",
+                        facts)
+                .withError("why", why);
     }
 
     public static Alert deadLetter(String requestId, Map<String, String> facts) {
@@ -55,9 +59,8 @@ public final class SagaAlerts {
 
     static Alert stalled(SagaMonitorStore.Stalled sagas) {
         String subject = sagas.type() + "/" + sagas.step();
-        Map<String, String> facts =
-                Map.of("sagas", Long.toString(sagas.count()), "biz_id", sagas.bizId(), "error", sagas.error());
-        return sagas.isCompensating()
+        Map<String, String> facts = Map.of("sagas", Long.toString(sagas.count()), "biz_id", sagas.bizId());
+        Alert alert = sagas.isCompensating()
                 ? new Alert(
                         AlertKind.SAGA_COMPENSATION_STUCK,
                         subject,
@@ -70,5 +73,6 @@ public final class SagaAlerts {
                         Alert.Severity.CRITICAL,
                         "sagas are waiting for a participant that is unavailable",
                         facts);
+        return alert.withError(sagas.error());
     }
 }

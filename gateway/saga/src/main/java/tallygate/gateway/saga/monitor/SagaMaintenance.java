@@ -203,9 +203,10 @@ public final class SagaMaintenance {
     private static Alert deadLetter(SagaAdminStore.Letter letter) {
         String saga = letter.saga().value();
         String tries = Integer.toString(letter.tries());
-        var facts = Map.of(
-                "saga", saga, "biz_id", letter.bizId(), "step", letter.step(), "tries", tries, "error", letter.error());
-        return SagaAlerts.deadLetter(letter.requestId(), facts).withFact("definition", letter.definition());
+        var facts = Map.of("saga", saga, "biz_id", letter.bizId(), "step", letter.step(), "tries", tries);
+        return SagaAlerts.deadLetter(letter.requestId(), facts)
+                .withError(letter.error())
+                .withFact("definition", letter.definition());
     }
 
     private static Alert unclaimed(SagaMonitorStore.Overdue overdue) {

@@ -3,6 +3,7 @@ package tallygate.gateway.saga.monitor;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import tallygate.callback.Sentence;
 import tallygate.gateway.alert.AlertKind;
 import tallygate.gateway.saga.store.NewSaga;
 
@@ -34,7 +35,7 @@ public interface SagaMonitorStore {
      * @param bizId of one of them
      * @param error the last error of one of them
      */
-    record Stalled(String type, String step, boolean isCompensating, long count, String bizId, String error) {}
+    record Stalled(String type, String step, boolean isCompensating, long count, String bizId, Sentence error) {}
 
     /** Requests first sent longer ago than this that have failed at least once and are not settled. */
     List<Stalled> stalled(Duration minAge);
@@ -52,7 +53,13 @@ public interface SagaMonitorStore {
      * @param error the last error of one of them
      */
     record Failure(
-            String participant, AlertKind alert, String subject, long count, Duration age, String bizId, String error) {
+            String participant,
+            AlertKind alert,
+            String subject,
+            long count,
+            Duration age,
+            String bizId,
+            Sentence error) {
         boolean isRetried() {
             return alert == AlertKind.SAGA_WAITING || alert == AlertKind.SAGA_COMPENSATION_STUCK;
         }

@@ -8,9 +8,10 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import tallygate.callback.Cause;
+import tallygate.callback.Sentence;
 import tallygate.callback.provider.read.JsonValue;
 import tallygate.callback.saga.Reply;
-import tallygate.config.value.DurationText;
 import tallygate.gateway.json.PlainJson;
 import tallygate.gateway.ledger.Money;
 import tallygate.gateway.saga.Direction;
@@ -35,7 +36,8 @@ import tallygate.signature.LetterCase;
 public final class PaymentStep {
     private static final Logger log = LoggerFactory.getLogger(PaymentStep.class);
     /** The stored error of a step that was stopped because its money had gone back. */
-    public static final String GONE_BACK = "the payment was refunded or disputed";
+    public static final Sentence GONE_BACK =
+            Sentence.of("saga-error.money-back").causedBy(Cause.MONEY_BACK);
 
     private static final Duration RECHECK_MIN = Duration.ofSeconds(1);
     private static final Duration RECHECK_MAX = Duration.ofSeconds(30);
@@ -56,8 +58,7 @@ public final class PaymentStep {
             JsonValue context = StepInput.context(definition, saga);
             Optional<String> invalid = invalidPointers(step, context).findFirst();
             if (invalid.isPresent() || saga.bizId().isEmpty()) {
-                return new Reply.Failed(
-                        invalid.orElse("bizId") + " is missing or invalid, so no payment can be awaited", "");
+                return new Reply.Failed(Sentence.of("saga-error.no-price", invalid.orElse("bizId")), "");
             }
             Money price = price(step, context);
             return reply(store.check(saga, step, price, feeds.apply(saga.type())), step, price);
@@ -168,8 +169,11 @@ public final class PaymentStep {
             case SagaPaymentStore.Wait.InDoubt(RestoreDoubt doubt) -> doubt.reply();
             case SagaPaymentStore.Wait.Expired(Money received) ->
                 new Reply.Failed(
-                        received.text() + " of " + price.text() + " was paid within "
-                                + DurationText.format(step.paymentWait().orElseThrow()),
+                        Sentence.of(
+                                "saga-error.unpaid",
+                                received.text(),
+                                price.text(),
+                                step.paymentWait().orElseThrow()),
                         "");
         };
     }

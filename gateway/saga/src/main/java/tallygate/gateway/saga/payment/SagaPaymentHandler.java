@@ -8,6 +8,7 @@ import tallygate.callback.Delivery;
 import tallygate.callback.EffectKind;
 import tallygate.callback.LedgerEffect;
 import tallygate.callback.Outcome;
+import tallygate.callback.Sentence;
 import tallygate.gateway.runtime.StoreException;
 import tallygate.gateway.task.EffectKeys;
 import tallygate.gateway.task.LeasedTask;
@@ -51,11 +52,11 @@ public final class SagaPaymentHandler implements LeasedHandler {
                 case IGNORED -> new Outcome.Done("test money pays no saga on a live route");
                 case NO_SAGA ->
                     isPayment(effect.get())
-                            ? Outcome.Park.early("the order has no saga " + type + " yet", Duration.ZERO)
+                            ? Outcome.Park.early(Sentence.of("outcome.order-without-saga", type), Duration.ZERO)
                             : new Outcome.Done("the order has no saga");
             };
         } catch (StoreException e) {
-            return new Outcome.Unknown("unknown whether the saga got the payment: " + e.kind());
+            return new Outcome.Unknown(Sentence.of("outcome.payment-unknown", e.kind()));
         }
     }
 

@@ -6,7 +6,6 @@ import java.util.OptionalLong;
 import tallygate.callback.Sentence;
 import tallygate.gateway.discrepancy.DiscrepancyFinding;
 import tallygate.gateway.discrepancy.DiscrepancyKind;
-import tallygate.gateway.discrepancy.OutcomeText;
 import tallygate.gateway.ledger.Money;
 import tallygate.gateway.saga.SagaId;
 import tallygate.gateway.saga.SagaSnapshot;
@@ -25,7 +24,7 @@ public record UndoneSaga(
         Optional<StartingPayment> startedBy,
         List<Other> others,
         String step,
-        String reason,
+        Sentence reason,
         OrderMoney money) {
     /** @param task the one that started it, which its reruns keep */
     public record Other(long row, SagaId id, SagaStatus status, OptionalLong task) {}
@@ -111,7 +110,7 @@ public record UndoneSaga(
                 Money.sums(held.amounts()),
                 saga.type(),
                 step,
-                reason.isEmpty() ? Sentence.of("saga.undone-by-operator") : OutcomeText.read(reason));
+                reason.isEmpty() ? Sentence.of("saga.undone-by-operator") : reason);
         Money first = held.amounts().getFirst();
         return DiscrepancyFinding.of(
                         DiscrepancyKind.PAID_BUT_UNDONE.code(), held.account(), held.reference(), "saga", text)

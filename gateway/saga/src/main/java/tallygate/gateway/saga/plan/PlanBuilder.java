@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import tallygate.callback.Sentence;
 import tallygate.gateway.saga.Direction;
 import tallygate.gateway.saga.SagaDefinition;
 import tallygate.gateway.saga.SagaLogEntry;
@@ -27,7 +28,7 @@ final class PlanBuilder {
     private final List<Transition.DeadLetter> deadLetters = new ArrayList<>();
     private final List<PlannedCall> calls = new ArrayList<>();
     private SagaSnapshot saga;
-    private String why = "";
+    private Sentence why = Sentence.EMPTY;
     private boolean isAnyInFlight;
     private boolean isAbandoned;
     private Optional<Duration> wait = Optional.empty();
@@ -66,7 +67,7 @@ final class PlanBuilder {
         return from == SagaStatus.CREATED;
     }
 
-    void transitionTo(SagaStatus status, String reason) {
+    void transitionTo(SagaStatus status, Sentence reason) {
         saga = saga.withStatus(status);
         why = reason;
     }
@@ -137,7 +138,7 @@ final class PlanBuilder {
         }
     }
 
-    void settle(SagaLogEntry entry, StepStatus status, String reason, Step step) {
+    void settle(SagaLogEntry entry, StepStatus status, Sentence reason, Step step) {
         write(entry.settled(status, entry.response(), reason), step);
     }
 
@@ -175,7 +176,7 @@ final class PlanBuilder {
         return plan(new Transition.LeaseAction.End());
     }
 
-    Plan hold(String reason) {
+    Plan hold(Sentence reason) {
         why = reason;
         return plan(new Transition.LeaseAction.Hold(reason));
     }

@@ -1,6 +1,7 @@
 package tallygate.gateway.saga.plan;
 
 import java.time.Duration;
+import tallygate.callback.Sentence;
 import tallygate.callback.saga.QueuedStep;
 import tallygate.callback.saga.Reply;
 import tallygate.gateway.saga.Direction;
@@ -34,18 +35,18 @@ public final class ReplyClassifier {
             SagaLogEntry entry, Reply reply, RetryDelays delays, Duration sagaAge, Duration timeLimit) {
         return switch (reply) {
             case Reply.Done(String response) -> done(entry, response);
-            case Reply.Failed(String reason, String response) -> failed(entry, reason, response, delays);
-            case Reply.Later later when SendDelay.is(later) -> entry.parked(later.notBefore(), later.error());
+            case Reply.Failed(Sentence reason, String response) -> failed(entry, reason, response, delays);
+            case Reply.Later later when SendDelay.is(later) -> entry.parked(later.notBefore(), later.why());
             case Reply.Later later -> unavailable(entry, later, delays, sagaAge, timeLimit);
             case Reply.Unknown unknown
-            when unknown.isUnavailable() -> unanswered(entry, unknown.error(), delays, sagaAge, timeLimit);
-            case Reply.Unknown(String error) ->
+            when unknown.isUnavailable() -> unanswered(entry, unknown.why(), delays, sagaAge, timeLimit);
+            case Reply.Unknown(Sentence error) ->
                 entry.unknown(delays.beforeRetry(entry.spentAttempts(), Duration.ZERO), error);
             case Reply.Accepted(String url, Duration retryAfter) -> entry.accepted(retryAfter, url);
             case Reply.NotSeen _ ->
                 entry.unknown(
                         delays.beforeRetry(entry.spentAttempts(), Duration.ZERO),
-                        "unexpected not-seen reply to a step call");
+                        Sentence.of("outcome.unexpected-not-seen"));
         };
     }
 
@@ -87,9 +88,9 @@ public final class ReplyClassifier {
         }
         if (why.isUnavailable() && left.isPositive()) {
             return (entry.queries() == 1 ? entry.uncounted() : entry)
-                    .queryAgain(backoff(sagaAge, Duration.ZERO, left), why.error());
+                    .queryAgain(backoff(sagaAge, Duration.ZERO, left), why.why());
         }
-        return entry.unknown(Duration.ZERO, why.error());
+        return entry.unknown(Duration.ZERO, why.why());
     }
 
     /** A quarter of the saga's age, but no further than just past the time that is left. */
@@ -104,13 +105,13 @@ public final class ReplyClassifier {
      */
     private static SagaLogEntry unavailable(
             SagaLogEntry entry, Reply.Later reply, RetryDelays delays, Duration sagaAge, Duration timeLimit) {
-        SagaLogEntry missed = entry.missed(Duration.ZERO, reply.error());
+        SagaLogEntry missed = entry.missed(Duration.ZERO, reply.why());
         if (entry.direction() == Direction.FORWARD && entry.isFirstAttempt() && sagaAge.compareTo(timeLimit) < 0) {
             return entry.parked(
-                    backoff(sagaAge, delays.delay(1, reply.notBefore()), timeLimit.minus(sagaAge)), reply.error());
+                    backoff(sagaAge, delays.delay(1, reply.notBefore()), timeLimit.minus(sagaAge)), reply.why());
         }
         return delays.allows(missed.spentAttempts())
-                ? entry.missed(delays.delay(entry.attempts(), reply.notBefore()), reply.error())
+                ? entry.missed(delays.delay(entry.attempts(), reply.notBefore()), reply.why())
                 : missed;
     }
 
@@ -118,7 +119,7 @@ public final class ReplyClassifier {
      * Like {@link #unavailable}, but the send may have taken effect, so a step is compensated if the saga rolls back.
      */
     private static SagaLogEntry unanswered(
-            SagaLogEntry entry, String error, RetryDelays delays, Duration sagaAge, Duration timeLimit) {
+            SagaLogEntry entry, Sentence error, RetryDelays delays, Duration sagaAge, Duration timeLimit) {
         if (entry.direction() == Direction.FORWARD && entry.isFirstAttempt()) {
             Duration first = delays.delay(1, Duration.ZERO);
             if (sagaAge.compareTo(timeLimit) < 0) {
@@ -136,36 +137,38 @@ public final class ReplyClassifier {
     private static SagaLogEntry afterQuery(SagaLogEntry entry, Reply reply, RetryDelays delays) {
         return switch (reply) {
             case Reply.Done(String response) -> done(entry, response);
-            case Reply.Failed(String reason, String response) -> failed(entry, reason, response, delays);
+            case Reply.Failed(Sentence reason, String response) -> failed(entry, reason, response, delays);
             case Reply.Accepted(String url, Duration retryAfter) ->
                 entry.accepted(delays.delay(entry.queries(), retryAfter), url);
             case Reply.NotSeen _ ->
                 entry.unknown(
-                        Duration.ZERO, entry.error().isEmpty() ? "the participant has not seen it" : entry.error());
-            case Reply.Later(String error, Duration retryAfter) ->
+                        Duration.ZERO, entry.error().isEmpty() ? Sentence.of("saga-error.not-seen") : entry.error());
+            case Reply.Later(Sentence error, Duration retryAfter) ->
                 entry.unknown(delays.beforeRetry(entry.spentAttempts(), retryAfter), error);
             // No send is left, so the request would be given up only because its participant is away.
             case Reply.Unknown unknown
             when unknown.isUnavailable() && !delays.allows(entry.spentAttempts()) ->
-                entry.queryAgain(delays.delay(entry.queries(), Duration.ZERO), unknown.error());
-            case Reply.Unknown(String error) ->
+                entry.queryAgain(delays.delay(entry.queries(), Duration.ZERO), unknown.why());
+            case Reply.Unknown(Sentence error) ->
                 entry.unknown(delays.beforeRetry(entry.spentAttempts(), Duration.ZERO), error);
         };
     }
 
     private static SagaLogEntry done(SagaLogEntry entry, String response) {
         return switch (entry.direction()) {
-            case FORWARD -> entry.settled(StepStatus.DONE, response, "");
-            case COMPENSATION -> entry.settled(StepStatus.COMPENSATED, response, "");
+            case FORWARD -> entry.settled(StepStatus.DONE, response, Sentence.EMPTY);
+            case COMPENSATION -> entry.settled(StepStatus.COMPENSATED, response, Sentence.EMPTY);
         };
     }
 
     /** A rejected compensation is retried, because only an operator may abandon it. */
-    private static SagaLogEntry failed(SagaLogEntry entry, String reason, String response, RetryDelays delays) {
+    private static SagaLogEntry failed(SagaLogEntry entry, Sentence reason, String response, RetryDelays delays) {
         return switch (entry.direction()) {
             case FORWARD -> entry.settled(StepStatus.FAILED, response, reason);
             case COMPENSATION ->
-                entry.unknown(delays.beforeRetry(entry.spentAttempts(), Duration.ZERO), "refused: " + reason);
+                entry.unknown(
+                        delays.beforeRetry(entry.spentAttempts(), Duration.ZERO),
+                        Sentence.of("saga-error.refused", reason));
         };
     }
 }

@@ -5,7 +5,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import tallygate.config.value.DurationText;
+import tallygate.callback.Sentence;
 import tallygate.gateway.saga.Direction;
 import tallygate.gateway.saga.SagaDefinition;
 import tallygate.gateway.saga.SagaLogEntry;
@@ -27,12 +27,11 @@ public final class SagaPlanner {
             SagaDefinition definition, SagaSnapshot saga, Set<String> inFlight, Duration lease, int crashesMax) {
         var builder = new PlanBuilder(definition, saga, inFlight);
         if (saga.crashes() >= crashesMax && inFlight.isEmpty()) {
-            return builder.hold("its lease expired " + saga.crashes()
-                    + " times in a row: the nodes executing it crashed or could not write");
+            return builder.hold(Sentence.of("saga-error.crashes", saga.crashes()));
         }
         return switch (saga.status()) {
             case CREATED -> {
-                builder.transitionTo(SagaStatus.RUNNING, "");
+                builder.transitionTo(SagaStatus.RUNNING, Sentence.EMPTY);
                 yield forward(builder, lease);
             }
             case RUNNING -> forward(builder, lease);
@@ -43,7 +42,7 @@ public final class SagaPlanner {
     }
 
     private static Plan forward(PlanBuilder builder, Duration lease) {
-        Optional<String> failure = failure(builder);
+        Optional<Sentence> failure = failure(builder);
         if (failure.isPresent()) {
             if (builder.isAnyForwardInFlight() || builder.isBeginning()) {
                 return builder.awaitReplies(lease);
@@ -72,22 +71,25 @@ public final class SagaPlanner {
     }
 
     /** Why the forward phase cannot continue; empty if it can. */
-    private static Optional<String> failure(PlanBuilder builder) {
+    private static Optional<Sentence> failure(PlanBuilder builder) {
         for (Step step : builder.definition().steps()) {
             Optional<SagaLogEntry> entry = builder.saga().entry(Direction.FORWARD, step.seq());
             if (entry.isPresent()
                     && (entry.get().status() == StepStatus.FAILED || entry.get().awaitsOperator())) {
-                return Optional.of(
-                        "step " + step.name() + " failed: " + entry.get().error());
+                return Optional.of(Sentence.of(
+                        "saga-error.step-failed", step.name(), entry.get().error()));
             }
             if (entry.isPresent() && builder.isExhausted(entry.get(), step)) {
-                return Optional.of("step " + step.name() + " exhausted its retries ("
-                        + entry.get().attempts() + "): " + entry.get().error());
+                return Optional.of(Sentence.of(
+                        "saga-error.exhausted",
+                        step.name(),
+                        entry.get().attempts(),
+                        entry.get().error()));
             }
         }
         return builder.definition().isLate(builder.saga()) && !mayPivotHaveRun(builder) && !isAllDone(builder)
-                ? Optional.of("the time limit of "
-                        + DurationText.format(builder.definition().timeLimit()) + " for the forward phase was exceeded")
+                ? Optional.of(Sentence.of(
+                        "saga-error.time-limit", builder.definition().timeLimit()))
                 : Optional.empty();
     }
 
@@ -103,7 +105,7 @@ public final class SagaPlanner {
                 .orElse(false);
     }
 
-    private static Plan beginRollback(PlanBuilder builder, String reason, Duration lease) {
+    private static Plan beginRollback(PlanBuilder builder, Sentence reason, Duration lease) {
         // A checkout that has not taken its payment needs no review: paid-but-undone reports any money of its order.
         boolean isUnpaid = builder.definition()
                 .paymentStep()
@@ -128,7 +130,7 @@ public final class SagaPlanner {
         }
     }
 
-    private static Plan deadLetterAndHold(PlanBuilder builder, String reason) {
+    private static Plan deadLetterAndHold(PlanBuilder builder, Sentence reason) {
         for (Step step : builder.definition().steps()) {
             builder.saga()
                     .entry(Direction.FORWARD, step.seq())
@@ -153,8 +155,8 @@ public final class SagaPlanner {
                 .ifPresent(step -> builder.saga()
                         .entry(Direction.FORWARD, step.seq())
                         .filter(wait -> !wait.status().isSettled())
-                        .ifPresent(
-                                wait -> builder.settle(wait, StepStatus.FAILED, "an operator ended the wait", step)));
+                        .ifPresent(wait ->
+                                builder.settle(wait, StepStatus.FAILED, Sentence.of("saga-error.wait-ended"), step)));
         List<Step> toCompensate = builder.definition().steps().stream()
                 .filter(step -> step.operations().compensation().isPresent())
                 .filter(step -> builder.saga()

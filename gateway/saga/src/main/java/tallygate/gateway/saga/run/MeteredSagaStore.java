@@ -3,6 +3,7 @@ package tallygate.gateway.saga.run;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import tallygate.callback.Sentence;
 import tallygate.gateway.alert.Alert;
 import tallygate.gateway.saga.SagaLease;
 import tallygate.gateway.saga.SagaSnapshot;
@@ -59,12 +60,10 @@ final class MeteredSagaStore implements SagaTransitionStore {
                     "request",
                     letter.requestId(),
                     "tries",
-                    tries,
-                    "error",
-                    letter.error());
-            alerts.accept(SagaAlerts.deadLetter(letter.requestId(), facts));
+                    tries);
+            alerts.accept(SagaAlerts.deadLetter(letter.requestId(), facts).withError(letter.error()));
         }
-        if (transition.leaseAction() instanceof Transition.LeaseAction.Hold(String why)) {
+        if (transition.leaseAction() instanceof Transition.LeaseAction.Hold(Sentence why)) {
             alerts.accept(SagaAlerts.held(transition.lease().row(), type, bizId, why));
         }
     }

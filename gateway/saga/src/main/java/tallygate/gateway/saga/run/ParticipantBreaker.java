@@ -3,6 +3,7 @@ package tallygate.gateway.saga.run;
 import java.time.Duration;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import tallygate.callback.Sentence;
 import tallygate.callback.saga.Reply;
 
 /**
@@ -16,7 +17,7 @@ final class ParticipantBreaker {
     private final LongSupplier nanos;
     private int failures;
     private long lastProbeNanos;
-    private String lastError = "";
+    private Sentence lastError = Sentence.EMPTY;
 
     ParticipantBreaker(LongSupplier nanos) {
         this.nanos = nanos;
@@ -27,7 +28,7 @@ final class ParticipantBreaker {
         synchronized (this) {
             long now = nanos.getAsLong();
             if (failures >= FAILURES_TO_OPEN && now - lastProbeNanos < PROBE_INTERVAL.toNanos()) {
-                return new Reply.Later("circuit breaker open after: " + lastError, PROBE_INTERVAL);
+                return new Reply.Later(Sentence.of("outcome.participant-breaker", lastError), PROBE_INTERVAL);
             }
             lastProbeNanos = now;
         }
@@ -39,7 +40,7 @@ final class ParticipantBreaker {
     private synchronized void record(Reply reply) {
         if (reply instanceof Reply.Later later) {
             failures = Math.min(failures + 1, FAILURES_TO_OPEN);
-            lastError = later.error();
+            lastError = later.why();
         } else {
             failures = 0;
         }

@@ -8,6 +8,7 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import tallygate.callback.Sentence;
 import tallygate.callback.TraceContext;
 import tallygate.callback.saga.Participant;
 import tallygate.callback.saga.Reply;
@@ -95,7 +96,9 @@ final class ParticipantInvoker {
                 catalog.participants().get(call.step().operations().participant());
         if (participant == null) {
             return new Reply.Later(
-                    "participant " + call.step().operations().participant() + " is not configured", Duration.ZERO);
+                    Sentence.of(
+                            "outcome.no-participant", call.step().operations().participant()),
+                    Duration.ZERO);
         }
         try {
             StepCall step = step(
@@ -110,14 +113,15 @@ final class ParticipantInvoker {
             };
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            return new Reply.Unknown("interrupted by shutdown");
+            return new Reply.Unknown(Sentence.of("outcome.shutdown"));
         } catch (RuntimeException | Error e) {
             log.error(
                     "request={} the participant's call threw {}",
                     call.entry().requestId(),
                     e.getClass().getName(),
                     e);
-            return new Reply.Unknown("the call threw " + e.getClass().getName());
+            return new Reply.Unknown(
+                    Sentence.of("outcome.call-threw.quote", e.getClass().getName()));
         }
     }
 

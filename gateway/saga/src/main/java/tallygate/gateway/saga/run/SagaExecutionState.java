@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import tallygate.callback.Sentence;
 import tallygate.callback.saga.QueuedStep;
 import tallygate.callback.saga.Reply;
 import tallygate.gateway.saga.SagaDefinition;
@@ -21,6 +22,7 @@ import tallygate.gateway.saga.plan.ReplyClassifier;
 import tallygate.gateway.saga.plan.SagaPlanner;
 import tallygate.gateway.saga.plan.SendDelay;
 import tallygate.gateway.saga.store.Transition;
+import tallygate.gateway.text.ErrorText;
 
 /** The in-memory state of an executing saga: its next plan and the replies received. Recovery does not depend on it. */
 public final class SagaExecutionState {
@@ -131,7 +133,7 @@ public final class SagaExecutionState {
         // A send that is put off again and again would fill the timeline, and so would the checks of a queue.
         boolean isWait = (reply instanceof Reply.Later later && SendDelay.is(later))
                 || (call.kind() == PlannedCall.Kind.ASK && QueuedStep.isQueue(before.statusUrl()));
-        if (!isWait || !after.error().equals(before.error())) {
+        if (!isWait || !ErrorText.of(after.error()).equals(ErrorText.of(before.error()))) {
             note(call, reply, took);
         }
         var write = new Transition.Write(Optional.of(before), after, call.step().name());
@@ -146,12 +148,12 @@ public final class SagaExecutionState {
         if (isFirstAttemptSuccess || call.step().awaitsPayment()) {
             return;
         }
-        String detail = switch (reply) {
-            case Reply.Done _, Reply.NotSeen _ -> "";
-            case Reply.Failed failed -> failed.reason();
-            case Reply.Later later -> later.error();
-            case Reply.Unknown unknown -> unknown.error();
-            case Reply.Accepted accepted -> accepted.statusUrl();
+        Sentence detail = switch (reply) {
+            case Reply.Done _, Reply.NotSeen _ -> Sentence.EMPTY;
+            case Reply.Failed failed -> failed.why();
+            case Reply.Later later -> later.why();
+            case Reply.Unknown unknown -> unknown.why();
+            case Reply.Accepted accepted -> Sentence.verbatim(accepted.statusUrl());
         };
         int number = call.kind() == PlannedCall.Kind.SEND
                 ? call.entry().attempts()

@@ -6,6 +6,7 @@ import java.util.function.Function;
 import tallygate.callback.Delivery;
 import tallygate.callback.LedgerEffect;
 import tallygate.callback.Outcome;
+import tallygate.callback.Sentence;
 import tallygate.gateway.runtime.StoreException;
 import tallygate.gateway.saga.payment.SagaPaymentHandler;
 import tallygate.gateway.saga.payment.SagaPaymentStore;
@@ -45,7 +46,7 @@ public final class EarlierCartsHandler implements LeasedHandler {
                 return new Outcome.Done("given to the sagas of its order");
             }
         } catch (StoreException e) {
-            return new Outcome.Unknown("unknown whether the saga got the payment: " + e.kind());
+            return new Outcome.Unknown(Sentence.of("outcome.payment-unknown", e.kind()));
         }
         return starter.handle(task);
     }

@@ -10,6 +10,7 @@ import org.slf4j.LoggerFactory;
 import tallygate.callback.Delivery;
 import tallygate.callback.LedgerEffect;
 import tallygate.callback.Outcome;
+import tallygate.callback.Sentence;
 import tallygate.callback.provider.read.JsonReader;
 import tallygate.callback.provider.read.JsonValue;
 import tallygate.callback.provider.read.JsonWriter;
@@ -46,7 +47,7 @@ public final class SagaStartHandler implements LeasedHandler {
     public Outcome handle(LeasedTask task) {
         Optional<SagaDefinition> definition = worker.catalog().configured(type);
         if (definition.isEmpty()) {
-            return new Outcome.Misconfigured("no saga is called " + type);
+            return new Outcome.Misconfigured(Sentence.of("outcome.no-saga", type));
         }
         NewSaga saga = new NewSaga(
                 SagaId.derived(type, identity(task)),
@@ -64,12 +65,11 @@ public final class SagaStartHandler implements LeasedHandler {
                 case StartResult.Known(SagaId id, SagaStatus _) ->
                     new Outcome.Done("saga " + id + " was already started");
                 case StartResult.Busy(SagaId holder) ->
-                    new Outcome.Park("saga " + holder + " holds the lock on this business id", Duration.ofSeconds(5));
-                case StartResult.Expired _ ->
-                    new Outcome.Unknown("the task's lease was lost before its saga was stored");
+                    new Outcome.Park(Sentence.of("outcome.saga-lock", holder), Duration.ofSeconds(5));
+                case StartResult.Expired _ -> new Outcome.Unknown(Sentence.of("outcome.saga-lease"));
             };
         } catch (StoreException e) {
-            return new Outcome.Unknown("unknown whether the saga was stored: " + e.kind());
+            return new Outcome.Unknown(Sentence.of("outcome.saga-unknown", e.kind()));
         }
     }
 

@@ -5,6 +5,7 @@ import java.util.Comparator;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
+import tallygate.callback.Sentence;
 import tallygate.callback.provider.read.JsonValue;
 import tallygate.gateway.saga.SagaDefinition;
 import tallygate.gateway.saga.SagaId;
@@ -59,8 +60,10 @@ public final class SagaStarter {
      * @throws tallygate.gateway.runtime.StoreException if the saga may not be stored; retrying is safe
      */
     public StartResult begin(String type, String key, String bizId, JsonValue payload, BooleanSupplier isStale) {
-        SagaDefinition definition =
-                definitions.apply(type).orElseThrow(() -> new IllegalArgumentException("no saga is called " + type));
+        SagaDefinition definition = definitions
+                .apply(type)
+                .orElseThrow(() -> new IllegalArgumentException(
+                        Sentence.of("outcome.no-saga", type).english()));
         byte[] input = SagaStartHandler.payload(new JsonValue.Nothing(), payload);
         definition.paymentStep().ifPresent(step -> requireOrderAndPrice(step, bizId, input));
         StartResult started = start.apply(new NewSaga(

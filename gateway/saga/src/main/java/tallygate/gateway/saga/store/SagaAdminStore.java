@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Function;
+import tallygate.callback.Sentence;
 import tallygate.callback.provider.read.JsonValue;
 import tallygate.gateway.audit.Actor;
 import tallygate.gateway.ledger.Money;
@@ -33,7 +34,7 @@ public interface SagaAdminStore {
             int step,
             boolean isHeld,
             boolean isFinal,
-            String error,
+            Sentence error,
             Instant createdAt,
             Instant updatedAt,
             Optional<Instant> waitsUntil,
@@ -59,7 +60,7 @@ public interface SagaAdminStore {
             String step,
             int number,
             String outcome,
-            String detail,
+            Sentence detail,
             String who,
             String response) {
         public Line withoutResponse() {
@@ -74,7 +75,7 @@ public interface SagaAdminStore {
             String requestId,
             String step,
             int tries,
-            String error,
+            Sentence error,
             boolean isOpen,
             String owner,
             String resolution,

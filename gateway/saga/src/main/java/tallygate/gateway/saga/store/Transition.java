@@ -3,6 +3,7 @@ package tallygate.gateway.saga.store;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import tallygate.callback.Sentence;
 import tallygate.gateway.saga.SagaLease;
 import tallygate.gateway.saga.SagaLogEntry;
 import tallygate.gateway.saga.SagaStatus;
@@ -39,7 +40,7 @@ public record Transition(
      * @param why why the saga is rolled back or held; empty if unchanged
      * @param isAbandoned the rollback begins because retries or time ran out, so an operator must review it
      */
-    public record Details(List<DeadLetter> deadLetters, List<Note> notes, String why, boolean isAbandoned) {
+    public record Details(List<DeadLetter> deadLetters, List<Note> notes, Sentence why, boolean isAbandoned) {
 
         public Details {
             deadLetters = List.copyOf(deadLetters);
@@ -53,10 +54,10 @@ public record Transition(
      * @param kind {@code call} or {@code ask}
      * @param outcome the reply's kind, in lower case
      */
-    public record Note(String requestId, String kind, int number, String outcome, String detail, Duration took) {}
+    public record Note(String requestId, String kind, int number, String outcome, Sentence detail, Duration took) {}
 
     /** @param tries how often it was sent */
-    public record DeadLetter(String requestId, int seq, String stepName, int tries, String error) {}
+    public record DeadLetter(String requestId, int seq, String stepName, int tries, Sentence error) {}
 
     public sealed interface LeaseAction {
         /** Extends the lease by this duration from now, or by up to {@link #SLACK} less. */
@@ -69,7 +70,7 @@ public record Transition(
         record Release(Duration delay) implements LeaseAction {}
 
         /** Suspends the saga until an operator decides. */
-        record Hold(String why) implements LeaseAction {}
+        record Hold(Sentence why) implements LeaseAction {}
 
         /** The saga has ended, so the next one with its business id may start. */
         record End() implements LeaseAction {}

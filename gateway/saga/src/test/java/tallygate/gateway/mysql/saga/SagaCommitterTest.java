@@ -21,6 +21,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import tallygate.callback.Sentence;
 import tallygate.gateway.mysql.SagaStoreRig;
 import tallygate.gateway.mysql.TestDatabases;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
@@ -134,7 +135,7 @@ class SagaCommitterTest {
                 Duration.ZERO,
                 "",
                 response,
-                "");
+                Sentence.EMPTY);
     }
 
     private static Transition move(
@@ -145,7 +146,7 @@ class SagaCommitterTest {
                 to,
                 1,
                 List.of(write),
-                new Transition.Details(List.of(), List.of(), "", false),
+                new Transition.Details(List.of(), List.of(), Sentence.EMPTY, false),
                 action);
     }
 

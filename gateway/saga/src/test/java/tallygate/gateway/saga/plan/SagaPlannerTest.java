@@ -7,6 +7,8 @@ import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import tallygate.callback.Cause;
+import tallygate.callback.Sentence;
 import tallygate.callback.saga.Reply;
 import tallygate.gateway.saga.Direction;
 import tallygate.gateway.saga.RetryDelays;
@@ -24,8 +26,8 @@ import tallygate.gateway.saga.store.Transition;
 /** Covers each branch of the planner without a store. */
 class SagaPlannerTest {
     private static final Reply DONE = new Reply.Done("{}");
-    private static final Reply UNAVAILABLE = new Reply.Later("HTTP 503", Duration.ZERO);
-    private static final Reply REFUSED = new Reply.Failed("sold out", "");
+    private static final Reply UNAVAILABLE = new Reply.Later(Sentence.verbatim("HTTP 503"), Duration.ZERO);
+    private static final Reply REFUSED = new Reply.Failed(Sentence.verbatim("sold out"), "");
 
     /** Feeds replies to a saga and treats every plan as committed. */
     private static final class Drive {
@@ -91,7 +93,7 @@ class SagaPlannerTest {
         drive.reply(DONE, Duration.ofMinutes(11));
         assertThat(drive.status()).isEqualTo(SagaStatus.COMPENSATING);
         assertThat(drive.calls()).containsExactly("SEND :c:s1");
-        drive.reply(new Reply.Unknown("timed out"), Duration.ofHours(5));
+        drive.reply(new Reply.Unknown(Sentence.verbatim("timed out")), Duration.ofHours(5));
         assertThat(drive.status()).isEqualTo(SagaStatus.COMPENSATING);
         assertThat(drive.calls()).containsExactly("SEND :c:s1");
         assertThat(drive.reply(DONE).status()).isEqualTo(SagaStatus.COMPENSATED);
@@ -102,7 +104,9 @@ class SagaPlannerTest {
         Step step = Sagas.withStatusQuery(Sagas.step(1, "pay", 1, false));
         Drive drive =
                 new Drive(new SagaDefinition("pay", 1, Duration.ofHours(1), SagaDefinition.Lock.NONE, List.of(step)));
-        assertThat(drive.reply(new Reply.Unknown("timed out")).calls()).isEmpty();
+        assertThat(drive.reply(new Reply.Unknown(Sentence.verbatim("timed out")))
+                        .calls())
+                .isEmpty();
         assertThat(drive.pass(Duration.ofSeconds(2)).calls()).containsExactly("ASK :s1");
         assertThat(drive.reply(new Reply.NotSeen()).calls()).containsExactly("SEND :s1");
         assertThat(drive.reply(DONE).status()).isEqualTo(SagaStatus.COMPLETED);
@@ -112,11 +116,13 @@ class SagaPlannerTest {
     void retriesAfterTwoFiveAndFifteenSeconds() {
         Drive drive = new Drive(Sagas.of(SagaDefinition.Lock.NONE, "order"));
         for (int pause : new int[] {2, 5, 15}) {
-            assertThat(drive.reply(new Reply.Unknown("500")).calls()).isEmpty();
+            assertThat(drive.reply(new Reply.Unknown(Sentence.verbatim("500"))).calls())
+                    .isEmpty();
             assertThat(drive.pass(Duration.ofSeconds(pause)).calls()).containsExactly("SEND :s1");
         }
         // It may have run, so it is undone.
-        assertThat(drive.reply(new Reply.Unknown("500")).calls()).containsExactly("SEND :c:s1");
+        assertThat(drive.reply(new Reply.Unknown(Sentence.verbatim("500"))).calls())
+                .containsExactly("SEND :c:s1");
     }
 
     @Test
@@ -135,7 +141,7 @@ class SagaPlannerTest {
             assertThat(drive.reply(UNAVAILABLE, Duration.ofSeconds(30)).calls()).containsExactly("SEND :s1");
         }
         for (int i = 0; i < 3; i++) {
-            assertThat(drive.reply(new Reply.Unknown("500"), Duration.ofSeconds(15))
+            assertThat(drive.reply(new Reply.Unknown(Sentence.verbatim("500")), Duration.ofSeconds(15))
                             .calls())
                     .containsExactly("SEND :s1");
         }
@@ -145,7 +151,7 @@ class SagaPlannerTest {
     @Test
     void undoesAStepThatMayHaveRunIfItsParticipantStaysDown() {
         Drive drive = new Drive(Sagas.of(SagaDefinition.Lock.NONE, "payment"));
-        drive.reply(new Reply.Unknown("connection closed"), Duration.ofSeconds(2));
+        drive.reply(new Reply.Unknown(Sentence.verbatim("connection closed")), Duration.ofSeconds(2));
         for (int i = 0; i < SagaLogEntry.FREE_MISSES + 3; i++) {
             assertThat(drive.calls()).containsExactly("SEND :s1");
             drive.reply(UNAVAILABLE, Duration.ofSeconds(15));
@@ -159,7 +165,7 @@ class SagaPlannerTest {
 
     @Test
     void aProxysErrorWaitsAsLongAsA503AndIsThenUndone() {
-        Reply proxy = Reply.Unknown.unavailable("HTTP 502");
+        Reply proxy = Reply.Unknown.unavailable(Sentence.verbatim("HTTP 502"));
         Drive drive = new Drive(Sagas.of(SagaDefinition.Lock.NONE, "payment"));
         for (int i = 0; i < 30; i++) {
             assertThat(drive.reply(i == 0 ? proxy : UNAVAILABLE, Duration.ofSeconds(30))
@@ -175,7 +181,7 @@ class SagaPlannerTest {
         Drive drive = new Drive(new SagaDefinition("pay", 1, Duration.ofHours(1), SagaDefinition.Lock.NONE, steps));
         drive.reply(DONE, Duration.ofHours(2));
         for (int i = 0; i < SagaLogEntry.FREE_MISSES; i++) {
-            drive.reply(Reply.Unknown.unavailable("HTTP 504"), Duration.ofSeconds(15));
+            drive.reply(Reply.Unknown.unavailable(Sentence.verbatim("HTTP 504")), Duration.ofSeconds(15));
             assertThat(drive.calls()).containsExactly("SEND :s2");
         }
         assertThat(drive.reply(DONE).status()).isEqualTo(SagaStatus.COMPLETED);
@@ -187,11 +193,15 @@ class SagaPlannerTest {
         Drive drive =
                 new Drive(new SagaDefinition("pay", 1, Duration.ofHours(1), SagaDefinition.Lock.NONE, List.of(step)));
         for (int i = 0; i < 3; i++) {
-            drive.reply(new Reply.Unknown("timed out"), Duration.ofSeconds(15)).reply(new Reply.NotSeen());
+            drive.reply(new Reply.Unknown(Sentence.verbatim("timed out")), Duration.ofSeconds(15))
+                    .reply(new Reply.NotSeen());
         }
-        drive.reply(new Reply.Unknown("timed out"));
+        drive.reply(new Reply.Unknown(Sentence.verbatim("timed out")));
         for (int i = 0; i < 10; i++) {
-            drive.reply(Reply.Unknown.unavailable("HTTP 502 to a status query"), Duration.ofSeconds(15));
+            drive.reply(
+                    Reply.Unknown.unavailable(
+                            Sentence.of("saga-error.status-query", 502).causedBy(Cause.http(502))),
+                    Duration.ofSeconds(15));
             assertThat(drive.calls()).containsExactly("ASK :s1");
         }
         assertThat(drive.reply(DONE).status()).isEqualTo(SagaStatus.COMPLETED);
@@ -245,7 +255,18 @@ class SagaPlannerTest {
         SagaDefinition definition =
                 new SagaDefinition("order", 1, Duration.ofHours(1), SagaDefinition.Lock.NONE, List.of(once));
         SagaLogEntry retried = new SagaLogEntry(
-                "sgtest:s1", 1, Direction.FORWARD, StepStatus.UNKNOWN, 0, -1, 1, 1, Duration.ZERO, "", "", "HTTP 500");
+                "sgtest:s1",
+                1,
+                Direction.FORWARD,
+                StepStatus.UNKNOWN,
+                0,
+                -1,
+                1,
+                1,
+                Duration.ZERO,
+                "",
+                "",
+                Sentence.verbatim("HTTP 500"));
         assertThat(retried.mayHaveRun()).isTrue();
         SagaSnapshot held =
                 Sagas.fresh(definition).withStatus(SagaStatus.RUNNING).with(retried);
@@ -253,7 +274,7 @@ class SagaPlannerTest {
         assertThat(plan.calls()).hasSize(1);
         SagaLogEntry sent = plan.calls().getFirst().entry();
         assertThat(sent.attempts()).isEqualTo(1);
-        SagaLogEntry missed = sent.missed(Duration.ZERO, "no connection");
+        SagaLogEntry missed = sent.missed(Duration.ZERO, Sentence.verbatim("no connection"));
         assertThat(missed.mayHaveRun()).isTrue();
         assertThat(SagaPlanner.next(definition, plan.after().with(missed), Set.of(), Sagas.LEASE, Sagas.CRASHES_MAX)
                         .after()

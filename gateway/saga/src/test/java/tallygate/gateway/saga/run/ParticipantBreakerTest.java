@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
+import tallygate.callback.Sentence;
 import tallygate.callback.saga.Reply;
 
 class ParticipantBreakerTest {
@@ -24,7 +25,7 @@ class ParticipantBreakerTest {
 
     @Test
     void opensProbesAndCloses() {
-        Reply unavailable = new Reply.Later("HTTP 503", Duration.ZERO);
+        Reply unavailable = new Reply.Later(Sentence.verbatim("HTTP 503"), Duration.ZERO);
         assertThat(admittedOfFifty(unavailable)).isEqualTo(5);
         now += ParticipantBreaker.PROBE_INTERVAL.toNanos();
         assertThat(admittedOfFifty(unavailable)).isOne();
@@ -34,6 +35,7 @@ class ParticipantBreakerTest {
 
     @Test
     void staysClosedOnRefusals() {
-        assertThat(admittedOfFifty(new Reply.Failed("sold out", ""))).isEqualTo(50);
+        assertThat(admittedOfFifty(new Reply.Failed(Sentence.verbatim("sold out"), "")))
+                .isEqualTo(50);
     }
 }

@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import tallygate.callback.Sentence;
 import tallygate.callback.saga.Reply;
 import tallygate.gateway.saga.Direction;
 import tallygate.gateway.saga.RetryDelays;
@@ -258,7 +259,8 @@ public interface SagaStoreContract {
         Plan plan = begin(executionState);
         executionState.onReply(plan.calls().getFirst(), new Reply.Done("{}"), Duration.ZERO);
         plan = begin(executionState);
-        executionState.onReply(plan.calls().getFirst(), new Reply.Failed("sold out", ""), Duration.ZERO);
+        executionState.onReply(
+                plan.calls().getFirst(), new Reply.Failed(Sentence.verbatim("sold out"), ""), Duration.ZERO);
         begin(executionState);
         rig().advance(Duration.ofMinutes(5));
         SagaSnapshot found = claim().getFirst();
@@ -283,7 +285,8 @@ public interface SagaStoreContract {
         var executionState =
                 new SagaExecutionState(slow, start("pause", ""), Sagas.LEASE, Sagas.CRASHES_MAX, _ -> false);
         Plan plan = begin(executionState);
-        executionState.onReply(plan.calls().getFirst(), new Reply.Unknown("timed out"), Duration.ZERO);
+        executionState.onReply(
+                plan.calls().getFirst(), new Reply.Unknown(Sentence.verbatim("timed out")), Duration.ZERO);
         assertThat(begin(executionState).transition().leaseAction()).isInstanceOf(Transition.LeaseAction.Release.class);
         rig().advance(Duration.ofSeconds(30));
         assertThat(claim()).isEmpty();
@@ -300,12 +303,13 @@ public interface SagaStoreContract {
         Plan plan = begin(executionState);
         executionState.onReply(plan.calls().getFirst(), new Reply.Done("{}"), Duration.ZERO);
         plan = begin(executionState);
-        executionState.onReply(plan.calls().getFirst(), new Reply.Failed("sold out", ""), Duration.ZERO);
+        executionState.onReply(
+                plan.calls().getFirst(), new Reply.Failed(Sentence.verbatim("sold out"), ""), Duration.ZERO);
         PlannedCall undo = begin(executionState).calls().getFirst();
         executionState.onReply(undo, new Reply.Accepted("", Duration.ofMinutes(2)), Duration.ZERO);
         begin(executionState);
         String request = undo.entry().requestId();
-        Reply refusal = new Reply.Failed("locked", "");
+        Reply refusal = new Reply.Failed(Sentence.verbatim("locked"), "");
         assertThat(rig().sagas().deliver(request, undo.entry().sequence() - 1, refusal))
                 .isEqualTo(new SagaStore.DeliveryResult.AlreadySettled());
         assertThat(rig().sagas().deliver(request, undo.entry().sequence(), refusal))

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import tallygate.callback.Sentence;
 import tallygate.callback.saga.Reply;
 import tallygate.gateway.runtime.StoreException;
 import tallygate.gateway.saga.Direction;
@@ -142,7 +143,7 @@ public final class SimSagaNode {
                 call.entry().requestId(), call.kind().ordinal(), call.entry().attempts());
         if (world.strikes(SagaSimPlan.Fault.REFUSED)) {
             world.sometimes("refused");
-            reply(call, execution, new Reply.Later("no connection", Duration.ZERO), wire());
+            reply(call, execution, new Reply.Later(Sentence.verbatim("no connection"), Duration.ZERO), wire());
             return;
         }
         if (call.kind() == PlannedCall.Kind.SEND
@@ -155,7 +156,7 @@ public final class SimSagaNode {
         if (byMessage) {
             reply(call, execution, published(), wire());
         } else {
-            act(TIMEOUT, () -> waiting.answer(new Reply.Unknown("timed out")));
+            act(TIMEOUT, () -> waiting.answer(new Reply.Unknown(Sentence.verbatim("timed out"))));
         }
         SagaId saga = execution.saga().id();
         transmit(() -> world.participants()
@@ -173,7 +174,7 @@ public final class SimSagaNode {
 
     private Reply published() {
         return world.strikes(SagaSimPlan.Fault.LOST)
-                ? new Reply.Unknown("not confirmed")
+                ? new Reply.Unknown(Sentence.verbatim("not confirmed"))
                 : new Reply.Accepted("", Duration.ofNanos(TIMEOUT));
     }
 

@@ -45,7 +45,8 @@ public final class ConsoleFixture implements AutoCloseable {
         boss.post("/endpoints/shop-stripe/test", Map.of());
         hostile = rig.task("evt-hostile");
         rig.change(
-                "UPDATE async_task SET event_type = ?, biz_id = ?, last_error = ? WHERE id = ?",
+                "UPDATE async_task SET event_type = ?, biz_id = ?, last_error_sentence = NULL, last_error = ? WHERE id"
+                        + " = ?",
                 EVIL,
                 EVIL,
                 EVIL.repeat(4),

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
+import tallygate.callback.Sentence;
 import tallygate.callback.receiver.CallbackHandler;
 import tallygate.callback.receiver.Envelope;
 import tallygate.callback.receiver.HandlerContext;
@@ -50,7 +51,7 @@ public final class ResultShop implements AutoCloseable {
                             .createObjectNode()
                             .put("requestId", call.request().requestId()))
                     ? new Reply.Done("{}")
-                    : new Reply.Later("stopped", Duration.ZERO);
+                    : new Reply.Later(Sentence.verbatim("stopped"), Duration.ZERO);
         }
     }
 

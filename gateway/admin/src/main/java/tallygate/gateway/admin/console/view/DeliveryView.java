@@ -3,11 +3,11 @@ package tallygate.gateway.admin.console.view;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import tallygate.callback.Outcome;
+import tallygate.callback.Cause;
+import tallygate.callback.Sentence;
 import tallygate.gateway.admin.api.OrderQueryWording;
 import tallygate.gateway.admin.api.OrderTimeline;
 import tallygate.gateway.admin.api.TaskView;
-import tallygate.gateway.discrepancy.OutcomeText;
 import tallygate.gateway.operations.TimelineEntry;
 import tallygate.gateway.reconcile.MatchResult;
 import tallygate.gateway.task.LastOutcome;
@@ -97,12 +97,12 @@ public record DeliveryView(
         if (task.status().equals("failed") && task.lastOutcome().orElse("").equals("unknown")) {
             return context.text("order.outcome-unknown");
         }
-        Optional<String> error = task.lastError().filter(_ -> task.status().matches("failed|pending"));
+        Optional<Sentence> error = task.lastError().filter(_ -> task.status().matches("failed|pending"));
         // A failing route's own text is about all its deliveries.
         return obstacle(context)
                 .filter(_ -> error.isEmpty() || !route.orElseThrow().isFailing())
                 .map(OverviewView.Verdict::text)
-                .or(() -> error.map(OutcomeText::read).map(context::text))
+                .or(() -> error.map(context::text))
                 .orElse("");
     }
 
@@ -146,7 +146,9 @@ public record DeliveryView(
     private String endHint(PageContext context) {
         boolean mayBeQueued = isToBroker
                 ? row.lastOutcome() == LastOutcome.UNKNOWN
-                : row.waitReason() == WaitReason.EARLY && row.attempts() > 0 && !Outcome.Park.isEarly(row.lastError());
+                : row.waitReason() == WaitReason.EARLY
+                        && row.attempts() > 0
+                        && !row.lastError().has(Cause.TOO_EARLY);
         return context.text("order.final") + (mayBeQueued ? " " + context.text("common.may-be-queued") : "");
     }
 
@@ -170,32 +172,30 @@ public record DeliveryView(
     }
 
     /**
-     * An entry's text is its subject, such as an attempt's number or a saga's request, and then what was stored about
-     * it. A person's reason stays as they wrote it.
+     * An entry's head, such as an attempt's number or a saga's request, and then what was stored about it.
      */
     public static String detail(PageContext context, TimelineEntry entry) {
-        String[] parts = entry.text().split(": ", 2);
+        String head = entry.head();
+        Sentence detail = entry.detail();
         if (entry.kind().equals("copy")) {
-            return parts.length == 1
-                    ? context.text("order.duplicate-number", parts[0])
-                    : context.text("order.duplicate-from", parts[0], parts[1]);
+            return detail.isEmpty()
+                    ? context.text("order.duplicate-number", head)
+                    : context.text("order.duplicate-from", head, detail.english());
         }
         if (entry.kind().equals(OrderTimeline.QUERY)) {
-            String[] query = entry.text().split(": ", 3);
+            String[] query = head.split(": ", 3);
             return context.text(
                     "order-query.of-account", query[0], context.text(OrderQueryWording.meaning(query[1], query[2])));
         }
-        if (entry.kind().equals("statement-row") && parts.length > 1) {
-            return context.text("saga.with-detail", parts[0], context.text(MatchResult.label(parts[1])));
+        if (entry.kind().equals("statement-row") && !detail.isEmpty()) {
+            return context.text("saga.with-detail", head, context.text(MatchResult.label(detail.english())));
         }
-        boolean isNumbered = entry.actor() == TimelineEntry.Actor.WORKER && parts[0].matches("\\d+");
+        boolean isNumbered = entry.actor() == TimelineEntry.Actor.WORKER && head.matches("\\d+");
         String label = entry.kind().startsWith("probe-") ? "order.probe-query" : "order.attempt";
-        String subject = isNumbered ? context.text(label, parts[0]) : parts[0];
-        if (parts.length == 1) {
+        String subject = isNumbered ? context.text(label, head) : head;
+        if (detail.isEmpty()) {
             return subject;
         }
-        boolean isPersonal = entry.actor() == TimelineEntry.Actor.PERSON && !parts[1].equals(NO_REASON);
-        return context.text(
-                "saga.with-detail", subject, isPersonal ? parts[1] : context.text(OutcomeText.read(parts[1])));
+        return context.text("saga.with-detail", subject, context.text(detail));
     }
 }

@@ -10,7 +10,6 @@ import tallygate.gateway.admin.RouteStatus;
 import tallygate.gateway.admin.console.view.Listing.Cell;
 import tallygate.gateway.admin.web.LocalUrls;
 import tallygate.gateway.alert.AlertKind;
-import tallygate.gateway.discrepancy.OutcomeText;
 import tallygate.gateway.node.LaneReading;
 import tallygate.gateway.node.NodeStore;
 import tallygate.gateway.task.TaskStatus;
@@ -89,7 +88,7 @@ public record LaneView(
         String why(PageContext context) {
             return version.map(name -> context.text("route.handler-version", name))
                             .orElse("")
-                    + (version.isPresent() ? context.text(OutcomeText.read(pause.why())) : pause.why());
+                    + context.text(pause.why());
         }
     }
 
@@ -115,7 +114,7 @@ public record LaneView(
                 Cell.withIcon(
                         "failed",
                         context.text("route.failing"),
-                        context.text(OutcomeText.read(failure.orElseThrow().error())));
+                        context.text(failure.orElseThrow().error()));
             case NO_NODE -> Cell.withIcon("idle", context.text("route.no-report"));
             case AT_LIMIT -> Cell.withIcon("warn", context.text("route.at-limit"));
             case THROTTLED ->

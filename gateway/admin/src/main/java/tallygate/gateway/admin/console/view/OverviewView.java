@@ -10,7 +10,6 @@ import tallygate.gateway.admin.api.AlertsApi;
 import tallygate.gateway.alert.AlertKind.Runbook;
 import tallygate.gateway.alert.Incident;
 import tallygate.gateway.alert.RecentDeliveries;
-import tallygate.gateway.discrepancy.OutcomeText;
 import tallygate.gateway.identity.AccessToken;
 import tallygate.gateway.ingest.EndpointService;
 import tallygate.gateway.operations.OperationsStore;
@@ -100,8 +99,7 @@ public record OverviewView(
     }
 
     private static String describe(PageContext context, UrlStatus status) {
-        String error =
-                OutcomeText.read(status.error()).in(context.alertWording().language());
+        String error = status.error().in(context.alertWording().language());
         return status.passedAt()
                 .map(at -> status.isFailing()
                         ? context.text("overview.url-failing", context.ago(at), error)

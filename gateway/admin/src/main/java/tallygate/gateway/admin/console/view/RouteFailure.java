@@ -3,12 +3,12 @@ package tallygate.gateway.admin.console.view;
 import java.time.Instant;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
-import tallygate.gateway.discrepancy.OutcomeText;
+import tallygate.callback.Sentence;
 import tallygate.gateway.task.TaskId;
 import tallygate.gateway.task.work.BackoffStore;
 
 /** A route's latest attempt, which failed and which no success has followed. */
-public record RouteFailure(TaskId task, String error, Instant at, BackoffStore.Waiting waiting) {
+public record RouteFailure(TaskId task, Sentence error, Instant at, BackoffStore.Waiting waiting) {
     private static final int ERROR_CHARS_MAX = 110;
 
     /** @param tasks the number of pending tasks, as shown */
@@ -24,7 +24,7 @@ public record RouteFailure(TaskId task, String error, Instant at, BackoffStore.W
         return context.text(
                 "route.last-response",
                 context.ago(at),
-                context.truncate(context.text(OutcomeText.read(error)), ERROR_CHARS_MAX),
+                context.truncate(context.text(error), ERROR_CHARS_MAX),
                 backlog);
     }
 }

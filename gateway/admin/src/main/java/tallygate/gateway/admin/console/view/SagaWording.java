@@ -1,8 +1,8 @@
 package tallygate.gateway.admin.console.view;
 
 import java.util.stream.Stream;
+import tallygate.callback.Sentence;
 import tallygate.gateway.admin.web.LocalUrls;
-import tallygate.gateway.discrepancy.OutcomeText;
 import tallygate.gateway.saga.SagaId;
 import tallygate.gateway.saga.SagaStatus;
 import tallygate.gateway.saga.store.SagaAdminStore;
@@ -30,8 +30,8 @@ public final class SagaWording {
                 .orElseGet(() -> Listing.Cell.withIcon(sign(saga.status()), status(context, saga.status()), error));
     }
 
-    public static String error(PageContext context, String stored) {
-        return context.text(OutcomeText.read(stored));
+    public static String error(PageContext context, Sentence stored) {
+        return context.text(stored);
     }
 
     /** Of a timeline entry: a participant's reply, or the status after an operator's action. */

@@ -96,6 +96,7 @@ public record TaskList(String headline, Filters filters, ConfigSummary config, F
         /** The list of this cause's tasks. */
         public String addressOf(FailureGroups.Cause cause) {
             String message = cause.message()
+                    .english()
                     .codePoints()
                     .limit(ERROR_MAX)
                     .mapToObj(Character::toString)

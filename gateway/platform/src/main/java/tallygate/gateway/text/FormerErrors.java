@@ -1,0 +1,153 @@
+package tallygate.gateway.text;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import tallygate.callback.Cause;
+import tallygate.callback.Sentence;
+
+/**
+ * Finds the causes of an error that is stored only as English text: by 0.12.0 or earlier, or by a shop that inserts its
+ * tasks. No other class reads an error's words. These texts are those of released versions, so they never change.
+ */
+public final class FormerErrors {
+    private static final String EARLY = "too early";
+    private static final String WAIT_HEADER = "the order does not exist yet: HTTP";
+
+    /** The first that fits gives an error its own cause. */
+    private static final List<Form> FORMS = List.of(
+            Form.quoting(Cause.PERMANENT, "permanent: ", "outcome.permanent"),
+            Form.beginning(Cause.RATE_LIMITED, "HTTP 429"),
+            Form.beginning(Cause.TOO_EARLY, EARLY),
+            Form.beginning(Cause.TOO_EARLY, WAIT_HEADER),
+            Form.beginning(Cause.BOOKED_APART, "booked-apart: "),
+            Form.beginning(
+                    Cause.QUERY_REFUSED_WITHOUT_MONEY,
+                    "the provider cannot be queried for an event that moves no money"),
+            Form.beginning(Cause.QUERY_REFUSED, "the provider cannot be queried"),
+            Form.beginning(Cause.QUARANTINED, "quarantined: "),
+            Form.beginning(Cause.BOOKING_FAILED, "not booked: "),
+            Form.beginning(
+                    Cause.COPY_LACKS_TYPE,
+                    "recovered without its webhook's event type: release it if the route should get it"),
+            Form.beginning(
+                    Cause.COPY_LACKS_WEBHOOK,
+                    "recovered by reconciliation, but this route needs the original callback"),
+            Form.beginning(Cause.MAY_BE_BOOKED, "may be booked already: resolve it if it is, otherwise release it"),
+            Form.beginning(Cause.MAY_BE_DELIVERED, "an imported task may have booked it already"),
+            Form.beginning(Cause.MAY_BE_DELIVERED, "an earlier version delivered this transaction"),
+            Form.beginning(Cause.REVOKED_KEY, "received under a revoked key"),
+            Form.beginning(Cause.REVOKED_KEY, "on hold: key "),
+            Form.beginning(Cause.TOO_OLD, "older than the dedup memory: ask the provider"),
+            Form.beginning(Cause.TIMEOUT, "no complete answer within "),
+            Form.beginning(Cause.CERTIFICATE, "TLS handshake failed: the server's certificate "),
+            Form.beginning(Cause.PARTICIPANT_AWAY, "unavailable: "),
+            Form.whole(Cause.MONEY_BACK, "the payment was refunded or disputed"),
+            Form.whole(
+                    Cause.RESTORED_MONEY_BACK,
+                    "the money has gone back, but the goods may have left before the restore"),
+            Form.whole(
+                    Cause.RESTORED_PAID_LATE,
+                    "it was paid after its deadline, and may have been rolled back before the restore"),
+            Form.whole(Cause.REFUND_PENDING, "a pending refund would return all the money"),
+            Form.whole(Cause.ROUTE_PAUSED, "a route that feeds it is paused"),
+            Form.quoting(Cause.DOWNLOAD_MISCONFIGURED, "misconfigured: ", "outcome.download.misconfigured"),
+            Form.quoting(Cause.DOWNLOAD_FAILING, "failed repeatedly: ", "outcome.download.failing"),
+            Form.quoting(Cause.DOWNLOAD_REFUSED, "refused: ", "saga-error.refused"),
+            Form.quoting(
+                    Cause.NONE, "unpaid in the shop's database, although the delivery got ", "outcome.unpaid-after"),
+            new Form(Cause.NONE, "unpaid in the shop's database", true, "outcome.unpaid"));
+
+    private static final String CLOCK = "; the receiver's clock and the gateway's differ by ";
+    private static final Pattern UNREACHABLE =
+            Pattern.compile("no connection|no complete answer|no response|timed out|cannot be reached|did not respond"
+                    + "|did not confirm the message|brokers are unreachable|HTTP 50[234]"
+                    + "|connection (was )?(closed|lost|reset|broke)|CommunicationsException|message: TimeoutException"
+                    + "|SQLState (08...|70100|null)\\)");
+    private static final Pattern DATABASE_ERROR = Pattern.compile("\\(error (\\d{1,9}), SQLState \\w+\\)");
+    private static final Pattern STATUS = Pattern.compile("HTTP (\\d{3})");
+
+    /** An exception's class, or a sentence without its details. */
+    private static final Pattern FIRST_CLAUSE = Pattern.compile("^(?:[\\w.-]+:\\d+: )?([^:;(]*).*", Pattern.DOTALL);
+
+    /** @param key of the message whose argument is the rest of the error; empty if no reader takes the rest */
+    private record Form(Cause cause, String text, boolean isWhole, String key) {
+        static Form beginning(Cause cause, String text) {
+            return new Form(cause, text, false, "");
+        }
+
+        static Form whole(Cause cause, String text) {
+            return new Form(cause, text, true, "");
+        }
+
+        static Form quoting(Cause cause, String text, String key) {
+            return new Form(cause, text, false, key);
+        }
+
+        boolean fits(String error) {
+            return isWhole ? error.equals(text) : error.startsWith(text);
+        }
+
+        String condition(String column) {
+            return column + " LIKE '" + text.replace("'", "''") + (isWhole ? "'" : "%'");
+        }
+    }
+
+    private FormerErrors() {}
+
+    /** The error with its causes. It stays English. */
+    public static Sentence read(String error) {
+        if (error.isEmpty()) {
+            return Sentence.EMPTY;
+        }
+        for (Form form : FORMS) {
+            if (form.fits(error)) {
+                return form.key().isEmpty()
+                        ? SentenceJson.plain(error, form.cause(), quoted(error))
+                        : Sentence.of(
+                                        form.key(),
+                                        read(error.substring(form.text().length())))
+                                .causedBy(form.cause());
+            }
+        }
+        return SentenceJson.plain(error, Cause.NONE, quoted(error));
+    }
+
+    private static List<Cause> quoted(String error) {
+        List<Cause> causes = new ArrayList<>();
+        if (error.contains(EARLY) || error.contains(WAIT_HEADER)) {
+            causes.add(Cause.TOO_EARLY);
+        }
+        if (error.contains(CLOCK)) {
+            causes.add(Cause.CLOCK);
+        }
+        Matcher database = DATABASE_ERROR.matcher(error);
+        Matcher status = STATUS.matcher(error);
+        if (UNREACHABLE.matcher(error).find()) {
+            causes.add(Cause.UNREACHABLE);
+        } else if (database.find()) {
+            causes.add(Cause.sql(Integer.parseInt(database.group(1))));
+        } else if (status.find()) {
+            causes.add(Cause.http(Integer.parseInt(status.group(1))));
+        } else {
+            causes.add(
+                    Cause.other(FIRST_CLAUSE.matcher(error).replaceFirst("$1").replaceAll("\\d+", "")));
+        }
+        return causes;
+    }
+
+    /** An SQL condition that the column's text has this cause of its own; null if the column is. */
+    public static String condition(String column, Cause cause) {
+        return FORMS.stream()
+                .filter(form -> form.cause().equals(cause))
+                .map(form -> form.condition(column))
+                .collect(Collectors.joining(" OR ", "(", ")"));
+    }
+
+    /** An SQL condition for the one wording of {@link Cause#TOO_EARLY} that a result sent afterwards never had. */
+    public static String isWaitHeader(String column) {
+        return Form.beginning(Cause.TOO_EARLY, WAIT_HEADER).condition(column);
+    }
+}
