@@ -21,6 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import tallygate.callback.Sentence;
 import tallygate.config.text.Language;
 import tallygate.gateway.admin.web.AdminResponse;
 import tallygate.gateway.alert.AlertWording;
@@ -29,7 +30,6 @@ import tallygate.gateway.mysql.MySqlStores;
 import tallygate.gateway.mysql.jdbc.DatabaseSettings;
 import tallygate.gateway.stepped.SteppedGateway;
 import tallygate.gateway.stepped.StubReceiver;
-import tallygate.gateway.text.OutcomeWordings;
 import tallygate.imitation.StripeCallback;
 import tallygate.project.Repository;
 import tallygate.signature.Header;
@@ -143,9 +143,9 @@ class NamedCauseTest {
         var real = gateway.database().settings();
         var wrong = new DatabaseSettings(real.url(), real.username(), "wrong", real.timeouts(), 2);
         try (var stores = MySqlStores.open(wrong, System::nanoTime)) {
-            String error = catchThrowable(stores.vault()::status).getMessage();
-            assertThat(error).contains("refuses the user name or password", "requires TLS");
-            assertThat(OutcomeWordings.translate(error, Language.CHINESE)).contains("拒绝了用户名或密码", "要求 TLS");
+            Sentence error = Sentence.messageOf(catchThrowable(stores.vault()::status));
+            assertThat(error.english()).contains("refuses the user name or password", "requires TLS");
+            assertThat(error.in(Language.CHINESE)).contains("拒绝了用户名或密码", "要求 TLS");
         }
     }
 
