@@ -7,6 +7,8 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import tallygate.callback.Cause;
+import tallygate.callback.Sentence;
 import tallygate.gateway.runtime.StoreException;
 import tallygate.gateway.task.intake.Insertion;
 
@@ -88,7 +90,7 @@ final class MemoryIntake {
             case NewTask.Start.Held held -> {
                 row.wait = WaitReason.HELD;
                 row.next = now.plus(NewTask.Start.Held.WAIT);
-                row.lastError = MemoryRow.cut(held.why().english());
+                row.lastError = MemoryRow.cut(held.why());
             }
         }
     }
@@ -135,7 +137,8 @@ final class MemoryIntake {
             TaskId id = tasks.find(task.id()).isPresent() ? newIds.get() : task.id();
             MemoryRow row = new MemoryRow(id, task, tasks.now());
             row.status = TaskStatus.FAILED;
-            row.lastError = MemoryRow.cut("quarantined: " + why);
+            row.lastError =
+                    MemoryRow.cut(Sentence.of("outcome.quarantined", why).causedBy(Cause.QUARANTINED));
             tasks.add(row);
             return new Insertion.Quarantined(id, why);
         }

@@ -5,6 +5,7 @@ import java.time.Instant;
 import java.util.Optional;
 import tallygate.callback.PaymentEvent;
 import tallygate.callback.Sentence;
+import tallygate.gateway.text.ErrorText;
 
 /** One row of {@code async_task} in memory. Mutable: the store changes it under its lock. */
 final class MemoryRow {
@@ -23,7 +24,7 @@ final class MemoryRow {
     int doneEpoch;
 
     WaitReason wait = WaitReason.NONE;
-    String lastError = "";
+    Sentence lastError = Sentence.EMPTY;
     LastOutcome lastOutcome = LastOutcome.NONE;
     Instant updatedAt;
     boolean isSignalled;
@@ -39,8 +40,8 @@ final class MemoryRow {
         this.next = now;
     }
 
-    static String cut(String text) {
-        return text.codePointCount(0, text.length()) <= 512 ? text : text.substring(0, text.offsetByCodePoints(0, 512));
+    static Sentence cut(Sentence error) {
+        return ErrorText.of(error);
     }
 
     String bizId() {
@@ -63,7 +64,7 @@ final class MemoryRow {
                 epoch,
                 wait,
                 Suspicion.NONE,
-                Sentence.verbatim(lastError),
+                lastError,
                 createdAt,
                 updatedAt,
                 Optional.empty());

@@ -17,6 +17,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import tallygate.callback.Sentence;
 import tallygate.gateway.task.work.Ordering;
 import tallygate.gateway.task.work.WorkStore;
 
@@ -77,7 +78,7 @@ final class MemoryTasks {
                 row.epoch = 0;
                 row.attempts = 0;
                 row.wait = WaitReason.NONE;
-                row.lastError = "";
+                row.lastError = Sentence.EMPTY;
             }
         }
         byId.put(row.id, row);

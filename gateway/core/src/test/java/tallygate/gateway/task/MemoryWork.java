@@ -6,6 +6,7 @@ import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import tallygate.callback.Sentence;
 import tallygate.callback.handler.LateResults;
 import tallygate.gateway.task.work.LateResultRule;
 import tallygate.gateway.task.work.ProbeStore;
@@ -78,22 +79,14 @@ final class MemoryWork {
                 }
             }
             case TaskTransition.Fail fail -> {
-                end(
-                        row,
-                        TaskStatus.FAILED,
-                        fail.outcome(),
-                        MemoryRow.cut(fail.error().english()));
+                end(row, TaskStatus.FAILED, fail.outcome(), MemoryRow.cut(fail.error()));
                 if (fail.isProbed()) {
                     probes.note(row.id, ProbeStore.Cause.FAILED, Duration.ZERO);
                 }
             }
             case TaskTransition.Lost lost -> {
                 int crashes = row.crashes;
-                end(
-                        row,
-                        TaskStatus.FAILED,
-                        LastOutcome.UNKNOWN,
-                        MemoryRow.cut(lost.error().english()));
+                end(row, TaskStatus.FAILED, LastOutcome.UNKNOWN, MemoryRow.cut(lost.error()));
                 row.attempts--;
                 row.crashes = crashes;
             }
@@ -103,7 +96,7 @@ final class MemoryWork {
                 row.statusUrl = "";
                 row.crashes = 0;
                 row.lastOutcome = retry.outcome();
-                row.lastError = MemoryRow.cut(retry.error().english());
+                row.lastError = MemoryRow.cut(retry.error());
             }
             case TaskTransition.Park park -> {
                 boolean takesBack = !removed.contains(InMemoryStore.Guard.WAIT_TAKES_START_BACK);
@@ -115,7 +108,7 @@ final class MemoryWork {
                 row.statusUrl = park.reason().isBeforeStart() ? row.statusUrl : park.statusUrl();
                 row.crashes = park.reason().isBeforeStart() ? row.crashes : 0;
                 if (reason != WaitReason.BREAKER || row.lastOutcome == LastOutcome.NONE) {
-                    row.lastError = MemoryRow.cut(park.error().english());
+                    row.lastError = MemoryRow.cut(park.error());
                 }
             }
             case TaskTransition.Release _ -> toPending(tasks, row, now, WaitReason.NONE, 1);
@@ -126,7 +119,7 @@ final class MemoryWork {
         return now.plusMillis(Math.max(0, delay.toMillis()));
     }
 
-    private void end(MemoryRow row, TaskStatus status, LastOutcome outcome, String error) {
+    private void end(MemoryRow row, TaskStatus status, LastOutcome outcome, Sentence error) {
         tasks.change(row, () -> {
             row.status = StatusMoves.checked(row.status, status);
             row.next = tasks.now();

@@ -224,7 +224,7 @@ interface OutcomeContract extends StoreContract {
         rig().work()
                 .apply(List.of(
                         new TaskTransition.Fail(lease, LastOutcome.REFUSED, Sentence.verbatim("🔥".repeat(600)))));
-        assertThat(rig().row(lease.id()).lastError().english()).isEqualTo("🔥".repeat(512));
+        assertThat(rig().row(lease.id()).lastError().english()).isEqualTo("🔥".repeat(255) + "…");
     }
 
     @Test

@@ -12,6 +12,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.extension.AfterEachCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
+import tallygate.callback.Cause;
 import tallygate.gateway.audit.AuditRow;
 
 /** Checks the invariants of all rows after each store test. */
@@ -47,8 +48,7 @@ public final class RowInvariants implements AfterEachCallback {
         assertThat(row.waitReason() == WaitReason.NONE || row.status() == TaskStatus.PENDING)
                 .as("%s: only what is pending waits", row)
                 .isTrue();
-        assertThat(row.status() != TaskStatus.FAILED
-                        || !row.lastError().english().isEmpty())
+        assertThat(row.status() != TaskStatus.FAILED || !row.lastError().isEmpty())
                 .as("%s: what failed says why", row)
                 .isTrue();
         assertThat(row.updatedAt()).as("%s", row).isAfterOrEqualTo(row.createdAt());
@@ -72,7 +72,7 @@ public final class RowInvariants implements AfterEachCallback {
                 assertThat(first.effectOf())
                         .as("%s carries the effect out itself", first)
                         .isEmpty();
-            } else if (!row.effectKey().isEmpty() && !row.lastError().english().startsWith("quarantined")) {
+            } else if (!row.effectKey().isEmpty() && !row.has(Cause.QUARANTINED)) {
                 assertThat(effects.add(row.effectKey()))
                         .as("%s: one row an effect", row)
                         .isTrue();

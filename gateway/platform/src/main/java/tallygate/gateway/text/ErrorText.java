@@ -53,7 +53,8 @@ public final class ErrorText {
             at += Character.charCount(point);
             int printable = isPrintable(point) ? point : ' ';
             if (line.length() + Character.charCount(printable) > charsMax) {
-                line.setCharAt(line.length() - 1, '…');
+                line.setLength(line.offsetByCodePoints(line.length(), -1));
+                line.append('…');
                 break;
             }
             line.appendCodePoint(printable);
