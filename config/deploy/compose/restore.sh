@@ -88,8 +88,7 @@ grep -vF -e /restore/restore.sql -e "$next" "$work/report" || :
 
 if [ $server = mariadb ]; then
   state="The restore is unfinished. Do not start the gateways: correct the cause, and run this command again."
-  # The logs from here on hold the restore itself, so they must never be added to this backup.
-  : >"$backup/restored"
+  end_logs "$backup"
 fi
 as_root $server mariadb --max-allowed-packet=1G <"$work/restore.sql"
 # With 1, restore-check says that some accounts need your help.

@@ -6,8 +6,6 @@ set -eu
 cd "$(dirname "$0")"
 . ./common.sh
 
-[ ! -e tallygate.yaml ] || fail 78 "The gateways read config/tallygate.yaml. Move your tallygate.yaml there, and run this again."
-
 live=secrets/live
 project=$(setting COMPOSE_PROJECT_NAME)
 project=${project:-tallygate}
@@ -38,14 +36,10 @@ certificate() {
     -keyout secrets/trial.key && cat secrets/trial.key && rm secrets/trial.key
 }
 
-# Usage: create FILE GENERATOR [PLACE UP TO 0.6.0]. A link at the former place lets existing containers restart.
+# Usage: create FILE GENERATOR
 create() {
   if [ -e "$1" ]; then
     echo "kept    $1"
-  elif [ -e "${3:-}" ]; then
-    cat "$3" > "$1"
-    ln -sf "../$1" "$3"
-    echo "moved   $3 to $1"
   elif problem=$($2 2>&1 > "$1.new"); then
     mv "$1.new" "$1"
     echo "created $1"
@@ -57,10 +51,10 @@ create() {
 
 create secrets/db-root password
 create secrets/grafana-admin password
-create secrets/gateway/db-password password secrets/db-password
-create secrets/gateway/stripe-secret signing_secret secrets/stripe-secret
-create secrets/gateway/orders-secret signing_secret secrets/orders-secret
-create secrets/tls/server.pem certificate tls/server.pem
+create secrets/gateway/db-password password
+create secrets/gateway/stripe-secret signing_secret
+create secrets/gateway/orders-secret signing_secret
+create secrets/tls/server.pem certificate
 
 # HAProxy also finds a key in a file beside the certificate.
 key=secrets/tls/server.pem.key

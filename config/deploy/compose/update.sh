@@ -1,5 +1,6 @@
 #!/bin/sh
 # Brings the running installation to the release in this folder, or to TALLYGATE_IMAGE. It removes no image, and never rolls back.
+# It replaces one node at a time. If the new node waits for an older version to stop, there is one short stop instead.
 # The manual's page is docs/en/docker.md.
 #   sh update.sh
 set -eu
@@ -14,7 +15,10 @@ case $(setting TALLYGATE_IMAGE) in
 esac
 sh setup.sh >/dev/null
 
-is_ready() { [ "$(docker inspect --format '{{.State.Health.Status}}' "$(container_of "$1")" 2>/dev/null)" = healthy ]; }
+health() { docker inspect --format '{{.State.Health.Status}} {{.RestartCount}}' "$(container_of "$1")" 2>/dev/null; }
+is_ready() { health "$1" | grep -q '^healthy '; }
+is_in_first_start() { [ "$(health "$1")" = 'starting 0' ]; }
+waits_for_older_nodes() { docker logs "$(container_of "$1")" 2>&1 | grep -q WAITING_FOR_OLDER_NODES; }
 
 back_up() {
   if has_mariadb_service; then
@@ -53,14 +57,35 @@ announce() {
   if [ -t 0 ]; then echo "Press Ctrl-C within ten seconds to leave that for a later run." && sleep 10; fi
 }
 
-print_rollback() {
-  echo "The earlier image is kept as $kept. To roll back, follow these steps of upgrade.md."
-  # The manual lies in another place in an archive than in a clone.
-  cat ../../docs/en/upgrade.md ../../../docs/en/upgrade.md 2>/dev/null | awk '/^## / { is_shown = $2 == "Rollback"; next } is_shown'
-  echo "With Compose, stay in this folder, and use these commands for the three steps of the full stop:"
-  echo "  1. docker compose stop gateway-1 gateway-2"
-  echo "  2. docker compose exec mariadb mariadb -p tallygate    (the password is in secrets/db-root)"
-  echo "  3. Set TALLYGATE_IMAGE=$kept in .env, and run: docker compose up -d --wait"
+# The new node migrates the database as soon as the old one has stopped.
+stop_older_node() {
+  echo "$first_node cannot run beside the older version, so $second_node stops now. Until $first_node has migrated the database,"
+  echo "webhooks get 503, and providers send them again."
+  if [ -n "$backup" ]; then
+    copy_logs "$backup"
+    end_logs "$backup"
+  fi
+  has_stopped=yes
+  state="No gateway takes webhooks: $second_node is stopped, and $first_node is not ready. See: docker compose logs $first_node
+If it is still migrating, wait until it is ready, and run this again."
+  docker compose stop "$second_node"
+}
+
+print_way_back() {
+  echo "The earlier image is kept as $kept."
+  if [ -z "$has_stopped" ]; then
+    echo "If it is of the same release, or no new node has become ready, you can go back to it: set TALLYGATE_IMAGE=$kept"
+    echo "in .env, and run: docker compose up -d --wait. Otherwise follow \"Go back\" in docs/en/upgrade.md."
+    return
+  fi
+  echo "It cannot run on the migrated database. The way back is a restore, after which you recover the payments since the upgrade:"
+  echo "  1. Set TALLYGATE_IMAGE=$kept in .env, and remove the configuration keys that its version does not know."
+  if [ -n "$backup" ]; then
+    echo "  2. sh restore.sh $earlier_backup"
+  else
+    echo "  2. docker compose stop gateway-1 gateway-2, restore your backup from before the upgrade, and start them paused."
+  fi
+  echo "  3. Follow \"After a restore\" in docs/en/backup.md."
 }
 
 # A node that is not ready goes first, so that the other keeps taking webhooks.
@@ -70,11 +95,12 @@ is_ready $second_node || fail 69 "No gateway is ready, so there is nothing to up
 
 # What the user must know if the script ends here.
 state="The update has stopped. No container was replaced."
-has_begun=
-trap '[ -z "$has_begun" ] || print_rollback; echo "$state"' EXIT
+has_begun='' has_stopped='' backup=''
+trap '[ -z "$has_begun" ] || print_way_back; echo "$state"' EXIT
 trap 'exit 130' INT TERM HUP
 
 back_up
+earlier_backup=$backup
 kept=tallygate:before-$(date -u +%Y%m%dT%H%M%SZ)
 docker tag "$(docker inspect --format '{{.Image}}' "$(container_of $second_node)")" "$kept"
 get_images
@@ -84,13 +110,20 @@ docker compose run --rm --no-deps -T -e TALLYGATE_LOG_FORMAT=text tools check-co
 alone=
 stays mariadb || alone=--no-deps
 has_begun=yes
-for node in $first_node $second_node; do
-  state="The update has stopped, because $node did not become ready. The other node still runs. See: docker compose logs $node"
-  start $alone --force-recreate "$node"
+state="The update has stopped, because $first_node did not become ready. The other node still runs. See: docker compose logs $first_node"
+docker compose up -d --no-build $alone --force-recreate $first_node </dev/null
+while is_in_first_start $first_node; do
+  if [ -z "$has_stopped" ] && waits_for_older_nodes $first_node; then stop_older_node; fi
+  sleep 1
 done
+is_ready $first_node
+state="The update has stopped, because $second_node did not become ready. The other node still runs. See: docker compose logs $second_node"
+start $alone --force-recreate $second_node
 
 state="Both gateways are updated, but not every other service. Run this again."
 if has_mariadb_service; then
+  # The earlier backup gets no more logs, so the new version needs its own.
+  [ -z "$has_stopped" ] || take_backup
   announce mariadb "The database restarts now. Meanwhile webhooks get 503, and providers send them again."
   start mariadb
 fi

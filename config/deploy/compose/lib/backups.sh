@@ -29,6 +29,9 @@ continues() {
   [ -e "$last" ] && [ ! -e "$1/restored" ] && [ "$(read_log 'cksum <' "${last##*/}" 2>/dev/null)" = "$(cksum <"$last")" ]
 }
 
+# Usage: end_logs BACKUP. No later log is added to it, because those hold a restore or a migration.
+end_logs() { : >"$1/restored"; }
+
 # Usage: copy_logs BACKUP. Closes the server's current log, and copies those that the backup lacks, from its dump's on.
 copy_logs() {
   first=$(gzip -dc "$1/dump.sql.gz" 2>/dev/null | sed -n "/CHANGE MASTER/ { s/.*_LOG_FILE='\([^']*\)'.*/\1/p; q; }")

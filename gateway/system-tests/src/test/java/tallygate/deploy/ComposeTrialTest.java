@@ -80,22 +80,13 @@ class ComposeTrialTest {
     }
 
     @Test
-    void theScriptKeepsWhatExistsAlsoWhereEarlierReleasesPutIt() throws IOException {
-        output("sh", "setup.sh");
-        String real = Files.readString(folder.resolve("secrets/tls/server.pem"));
-        output("sh", "-ec", "mv secrets/tls .; rm -r secrets/*; echo old > secrets/db-password");
+    void theScriptKeepsWhatExists() {
         output("sh", "setup.sh");
         String[] digests = {"sh", "-c", "find secrets -type f | sort | xargs cksum"};
         String before = output(digests);
 
         assertThat(output("sh", "setup.sh").lines()).allMatch(line -> line.startsWith("kept"));
         assertThat(output(digests)).isEqualTo(before);
-        assertThat(folder.resolve("secrets/gateway/db-password")).hasContent("old");
-        assertThat(folder.resolve("secrets/db-password")).hasContent("old");
-        assertThat(folder.resolve("secrets/tls/server.pem")).hasContent(real);
-
-        Files.writeString(folder.resolve("tallygate.yaml"), "edited");
-        assertThat(run("sh", "setup.sh").text()).contains("Move your tallygate.yaml");
     }
 
     @Test

@@ -94,8 +94,10 @@ public final class OlderNodes {
             if (poll % POLLS_PER_LEASE == 0) {
                 log.warn(
                         "event=WAITING_FOR_OLDER_NODES nodes={} This version never runs beside an older one. It"
-                                + " migrates the database once these nodes have stopped, or have not renewed their"
-                                + " leases for 30 s. To finish the upgrade, stop them",
+                            + " migrates the database once these nodes have stopped, or have not renewed their leases"
+                            + " for 30 s. To finish the upgrade, take a backup, which is the only way back, and stop"
+                            + " them. With Compose, this release's update.sh does both; with Helm, set stopOldPods."
+                            + " See upgrade.md",
                         running);
             }
             waiter.pause(running, isAnyAlive);
