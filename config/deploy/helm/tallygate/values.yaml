@@ -14,6 +14,8 @@ replicas: 2
 paused: false
 # Replaces the gateways with one idle pod that has their configuration and secrets, for commands such as restore-check.
 maintenance: false
+# Stops all old pods without waiting for a new one to be ready. Set it once, for the upgrade from before 0.13.0; see README.md.
+stopOldPods: false
 
 # Any key of the configuration file. It is merged over what the chart derives from the values below.
 # Refer to secrets as ${file:/run/secrets/tallygate/KEY}. Quote numeric ids: Helm rounds long numbers.

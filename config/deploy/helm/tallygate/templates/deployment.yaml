@@ -15,8 +15,12 @@ spec:
     matchLabels: {{- include "tallygate.selector" . | nindent 6 }}
   strategy:
     type: RollingUpdate
+    {{- if .Values.stopOldPods }}
+    rollingUpdate: { maxSurge: 1, maxUnavailable: 100% }
+    {{- else }}
     # A new pod must be ready before an old one stops.
     rollingUpdate: { maxSurge: 1, maxUnavailable: 0 }
+    {{- end }}
   template:
     metadata:
       labels: {{- include "tallygate.podLabels" . | nindent 8 }}

@@ -250,6 +250,20 @@ class HelmChartTest {
         }
     }
 
+    /** A pod that waits for an older version is never ready. If its template changed, it would be replaced too. */
+    @Test
+    void oldPodsStopWithoutAReadyNewOneOnlyIfAsked() throws IOException {
+        Map<String, Object> usual = least.get("Deployment/pay-tallygate");
+        Map<String, Object> stopping = rendered(LEAST + "stopOldPods: true").get("Deployment/pay-tallygate");
+
+        judge(stopping);
+        assertThat(Deployment.at(usual, "spec", "strategy", "rollingUpdate"))
+                .isEqualTo(Map.of("maxSurge", 1, "maxUnavailable", 0));
+        assertThat(Deployment.at(stopping, "spec", "strategy", "rollingUpdate"))
+                .isEqualTo(Map.of("maxSurge", 1, "maxUnavailable", "100%"));
+        assertThat(Deployment.at(stopping, "spec", "template")).isEqualTo(Deployment.at(usual, "spec", "template"));
+    }
+
     @Test
     void startsPausedOnlyIfAsked() throws IOException {
         assertThat(Deployment.at(container(rendered(LEAST + "paused: true")), "args"))
