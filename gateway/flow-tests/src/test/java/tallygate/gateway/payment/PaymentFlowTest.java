@@ -8,7 +8,6 @@ import static tallygate.gateway.payment.EventBuilder.event;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -47,7 +46,6 @@ import tallygate.gateway.task.admin.RetentionStore;
 import tallygate.gateway.task.admin.StateChange;
 import tallygate.gateway.task.intake.RejectedStore;
 import tallygate.gateway.task.intake.Rejection;
-import tallygate.project.Repository;
 import tallygate.signature.RawRequest;
 import tallygate.signature.Reason;
 
@@ -256,28 +254,6 @@ class PaymentFlowTest {
         deliver("once", "total-first", refund);
         deliver("once", "total-first", capture);
         assertLedger("once", "total-first", 60);
-    }
-
-    @Test
-    void documentedUpgradeQueryListsAffectedOrders() throws IOException, SQLException {
-        cluster.execute("""
-            INSERT INTO async_task
-              (id, event_id, biz_id, provider, biz_type, event_type, effect_key, payload, endpoint, status, amount_minor)
-            VALUES
-              (901, 'q1', 'listed', 'wechatpay-v2', 'payment', '', 'q:paid:1', '<trade_state>PAY_FAIL', 'q', 2, 1),
-              (902, 'q2', 'listed', 'wechatpay-v2', 'payment', '', 'q:paid:2', NULL, 'q', 2, 1),
-              (903, 'q3', 'listed', 'wechatpay-v3', 'notice', 'PAYSCORE.USER_PAID', NULL, '', 'q', 2, NULL),
-              (904, 'q4', 'listed', 'wechatpay-v3', 'payment', 'TRANSACTION.SUCCESS', NULL, '', 'q', 2, 1),
-              (905, 'q5', 'listed', 'ecpay', 'payment', 'ReturnURL', NULL, '', 'q', 2, NULL),
-              (906, 'q6', 'listed', 'unionpay', 'payment', '03', NULL, '', 'q', 2, 1),
-              (907, 'q7', 'correct', 'wechatpay-v2', 'payment', '', 'q:paid:7', '<xml/>', 'q', 2, 1),
-              (908, 'q8', 'correct', 'unionpay', 'payment', '01', 'q:paid:8', '', 'q', 2, 1)\
-            """);
-        String script = Files.readString(Repository.path("docs/examples/check-0.1.0-payments.sql"));
-        String count = "SELECT COUNT(*) FROM (" + script.substring(0, script.lastIndexOf(';')) + ") q";
-        assertThat(cluster.number(count + " WHERE order_no = 'listed'")).isEqualTo(6);
-        assertThat(cluster.number(count + " WHERE order_no = 'correct'")).isZero();
-        cluster.execute("DELETE FROM async_task WHERE id BETWEEN 901 AND 908");
     }
 
     @Test

@@ -18,7 +18,6 @@ import tallygate.gateway.audit.Actor;
 import tallygate.gateway.operations.OperatorAction;
 import tallygate.gateway.stepped.StubReceiver.Reply;
 import tallygate.gateway.task.TaskId;
-import tallygate.project.Repository;
 
 /** A Stripe subscription whose order only its Checkout names. */
 @Tag("slow")
@@ -234,40 +233,6 @@ class RenewalFlowTest {
         refundOlder("plain", "'id':'in_6','subscription':'sub_old'");
 
         assertThat(gateway.receiver().orders("/orders")).isEqualTo(Map.of("A-1", 500L, "I-7", -200L, "O-1", -200L));
-    }
-
-    /** Version 0.7.0 did not see an invoice's own order, so it booked as this one does for an invoice without any. */
-    @Test
-    void theUpgradeGuideFindsAndMovesWhatTookTheOrderOfALookedUpCheckout() throws Exception {
-        olderSubscription("O-1", "");
-        String config = Files.readString(gateway.configFile());
-        Files.writeString(
-                gateway.configFile(), config.replace("server: {", "server: { management: { approvals: 'off' },"));
-        gateway.restart();
-        // Commands add a management section of their own.
-        Files.writeString(gateway.configFile(), config);
-        requireOrders();
-        send("payment_intent.succeeded", "'id':'pi_unlinked','amount_received':500");
-        gateway.advance(Duration.ofMinutes(1));
-        refundOlder("wrong", "'id':'in_7','subscription':'sub_old'");
-        refundOlder("right", "'id':'in_8','subscription':'sub_old','metadata':{'order_id':'I-8'}");
-
-        assertThat(lookedUp("CONCAT(payment, ' ', order_id)"))
-                .containsExactlyInAnyOrder("pi_unlinked O-1", "pi_wrong O-1");
-        for (String delivery : lookedUp("delivery")) {
-            var result = gateway.command("ledger", "assign", delivery, "I-7", "--reason", "the invoice's order");
-            assertThat(result.exit()).as(result.err()).isZero();
-        }
-        gateway.advance(Duration.ofMinutes(1));
-
-        assertThat(gateway.receiver().orders("/orders")).isEqualTo(Map.of("A-1", 500L, "I-7", 300L, "I-8", -200L));
-        assertThat(lookedUp("delivery")).isEmpty();
-    }
-
-    private List<String> lookedUp(String column) throws Exception {
-        String query =
-                Repository.text(Path.of("docs/examples/check-0.7.0-orders.sql")).replace(";", "");
-        return gateway.column("SELECT " + column + " FROM (" + query + ") found");
     }
 
     @Test

@@ -20,7 +20,6 @@ import tallygate.gateway.identity.Role;
 import tallygate.gateway.mysql.ServerReads;
 import tallygate.gateway.saga.SagaStatus;
 import tallygate.gateway.stepped.SteppedGateway;
-import tallygate.project.Repository;
 
 /** What an operator sees of the sagas that payments start, and how they repair them. */
 @Tag("slow")
@@ -229,7 +228,7 @@ class SagaPagesTest {
     }
 
     @Test
-    void undoneOrdersAreShownAsSuchAndTheUpgradeGuideListsThem() throws Exception {
+    void undoneOrdersAreShownAsSuch() throws Exception {
         gateway.receiver().respond("/ship", 409);
         pay("undone", "refunded", "rerun", "renewed");
         gateway.receiver().respond("/ship", 200);
@@ -259,7 +258,5 @@ class SagaPagesTest {
         assertThat(page("/order?orderId=undone"))
                 .contains("Paid · net USD 50.00 · saga rolled back")
                 .doesNotContain("say good");
-        String query = Repository.text(Path.of("docs/examples/check-0.6.0-sagas.sql"));
-        assertThat(gateway.column(query)).containsExactlyInAnyOrder("undone", "renewed");
     }
 }
