@@ -17,6 +17,7 @@ public enum RestoreDoubt {
     /** Going on could ship an order that was cancelled, or that an operator has run again. */
     PAID_LATE(Sentence.of("saga-error.restored-paid-late").causedBy(Cause.RESTORED_PAID_LATE));
 
+    @SuppressWarnings("ImmutableEnumChecker")
     private final Sentence error;
 
     RestoreDoubt(Sentence error) {

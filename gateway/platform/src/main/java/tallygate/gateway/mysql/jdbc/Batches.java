@@ -39,7 +39,7 @@ public final class Batches {
     }
 
     /** The same for an update or delete. Returns the number of affected rows. */
-    public static int updateAll(JdbcSession session, MultiRowSql sql, Collection<?> keys, Object... leading)
+    public static int updateAll(JdbcSession session, MultiRowSql sql, Collection<?> keys, @Nullable Object... leading)
             throws SQLException {
         int affected = 0;
         for (List<?> part : parts(keys)) {
@@ -60,7 +60,7 @@ public final class Batches {
         return parts;
     }
 
-    private static Params bind(JdbcSession session, MultiRowSql sql, List<?> part, Object... leading)
+    private static Params bind(JdbcSession session, MultiRowSql sql, List<?> part, @Nullable Object... leading)
             throws SQLException {
         return session.prepare(sql.exactly(part.size()), leading).addAll(part.toArray());
     }

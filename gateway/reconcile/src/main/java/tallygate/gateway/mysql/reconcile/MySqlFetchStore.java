@@ -133,7 +133,7 @@ public final class MySqlFetchStore implements FetchStore {
     }
 
     /** Returns false if the download has been leased again meanwhile. */
-    private boolean updateLeased(String what, String sql, Leased leased, Object... values) {
+    private boolean updateLeased(String what, String sql, Leased leased, @Nullable Object... values) {
         return transactor.autocommit(
                 what,
                 session -> session.prepare(sql, values)

@@ -40,7 +40,10 @@ final class DownloadAlerts {
                 "A downloaded statement was refused; the download will be retried.");
 
         private final String key;
+
+        @SuppressWarnings("ImmutableEnumChecker")
         private final Cause cause;
+
         private final AlertKind kind;
         private final Alert.Severity severity;
         private final String summary;

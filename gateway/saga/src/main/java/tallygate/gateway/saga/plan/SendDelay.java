@@ -16,7 +16,9 @@ public enum SendDelay {
     REFUND_PENDING(Sentence.of("saga-error.refund-pending").causedBy(Cause.REFUND_PENDING), 15),
     ROUTE_PAUSED(Sentence.of("saga-error.route-paused").causedBy(Cause.ROUTE_PAUSED), 10);
 
+    @SuppressWarnings("ImmutableEnumChecker")
     private final Sentence error;
+
     private final Duration recheck;
 
     SendDelay(Sentence error, int recheckSeconds) {
