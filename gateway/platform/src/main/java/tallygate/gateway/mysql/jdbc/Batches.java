@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** Runs a {@link MultiRowSql} statement for any number of items, in as few round trips as its sizes allow. */
 public final class Batches {
