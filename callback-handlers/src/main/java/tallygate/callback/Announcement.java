@@ -14,7 +14,7 @@ public record Announcement(Direction direction, String reference, boolean isDisp
     public static final Announcement NOTHING = new Announcement(Direction.NOTHING, ANY, false, 0);
     public static final Announcement UNKNOWN = new Announcement(Direction.UNKNOWN, ANY, false, 0);
 
-    /** A node of version 0.4.0 reads this as an unknown type. */
+    /** The stored form of a thin event. */
     private static final String STORED_THIN = "UNKNOWN false -1 *";
 
     /** The names are stored. */

@@ -12,6 +12,13 @@ UPDATE retention_mark
    SET last_id = 0
  WHERE name = 'ledger-hours' AND EXISTS (SELECT 1 FROM node WHERE hours_incarnation <> incarnation);
 
+-- If a node of version 0.5.0 ran last, it may have cleared link_due of a held task without applying the operator's answer.
+UPDATE hand_question q
+       STRAIGHT_JOIN discrepancy d ON d.source = q.account AND d.reference = q.reference AND d.kind = 'booked-by-hand'
+       STRAIGHT_JOIN async_task t ON t.id = q.task_id
+   SET t.link_due = UTC_TIMESTAMP(3)
+ WHERE q.answer = 'NONE' AND d.status = 2 AND d.resolved_by <> 'reconcile' AND t.status = 0 AND t.wait_reason = 5 AND t.link_due IS NULL;
+
 ALTER TABLE node DROP COLUMN ledger_incarnation, DROP COLUMN hours_incarnation;
 
 -- An alert that was sent before there were incidents gets one of its own, so that it is resolved and not sent again.

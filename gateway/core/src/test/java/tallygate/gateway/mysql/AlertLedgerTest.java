@@ -327,6 +327,7 @@ class AlertLedgerTest {
     }
 
     @Test
+    @Tag("slow")
     @Tag("mysql-ci")
     void anAlertFromBeforeThereWereIncidentsIsNotSentAgainAndIsResolvedAtItsEnd() throws Exception {
         var old = new OldSchema(rig.database(), 64);
@@ -352,7 +353,8 @@ class AlertLedgerTest {
     }
 
     @Test
-    @Tag("mysql-ci")
+    @Tag("slow")
+    @Tag("mysql")
     void aSentAlertThatHasAnIncidentGetsNoSecondOne() throws Exception {
         var old = new OldSchema(rig.database(), 72);
         one.alerts.raise(backlog("the \"new\" 订单"));

@@ -1,5 +1,7 @@
 package tallygate.gateway.payment;
 
+import tallygate.gateway.mysql.schema.MigrationStatement;
+import tallygate.gateway.mysql.schema.MigrationScript;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Files;
@@ -260,7 +262,7 @@ class BookedByHandFlowTest {
     }
 
     @Test
-    void anAnswerNeedsNeitherTheErrorTextNorItsTrigger() throws Exception {
+    void anAnswerNeedsNoErrorTextAndTheMigrationRestoresItsTrigger() throws Exception {
         adjust("paid --amount 10");
         shop.checkout("A", 10_000);
         gateway.execute("UPDATE async_task SET last_error_sentence = NULL, last_error = 'reworded'");
@@ -272,6 +274,13 @@ class BookedByHandFlowTest {
                         new DiscrepancyMove.Resolve("the same"),
                         PERSON);
         gateway.execute("UPDATE async_task SET link_due = NULL");
+        gateway.execute(MigrationScript.BUNDLED.stream()
+                .filter(script -> script.version().equals("73.1"))
+                .flatMap(script -> script.statements().stream())
+                .map(MigrationStatement::sql)
+                .filter(sql -> sql.startsWith("UPDATE hand_question"))
+                .findFirst()
+                .orElseThrow());
         gateway.restart().advance(Duration.ofSeconds(5));
 
         assertState(10_000, 10_000, 0);

@@ -54,12 +54,7 @@ public final class DeliveryPages {
     public List<AdminRoute> routes() {
         return List.of(
                 AdminRoute.get("/tasks", Permission.READ, this::list),
-                AdminRoute.get("/tasks.csv", Permission.READ, this::export),
-                AdminRoute.get(
-                        "/replay",
-                        Permission.READ,
-                        call -> AdminResponse.seeOther(TaskList.Filters.of(call::query, views.context(call))
-                                .listAddress(true))));
+                AdminRoute.get("/tasks.csv", Permission.READ, this::export));
     }
 
     private AdminResponse list(AdminRequest call) {

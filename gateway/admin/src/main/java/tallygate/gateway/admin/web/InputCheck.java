@@ -19,8 +19,8 @@ import tallygate.signature.Header;
 
 /**
  * Compares an API request with what its route declares, before the action runs. It refuses where going on would do
- * something other than what was asked. Whatever else has no effect is named in {@link #IGNORED}, because programs
- * written for earlier versions may send it.
+ * something other than what was asked. Whatever else has no effect is named in {@link #IGNORED}, so that the
+ * caller can see it.
  */
 public final class InputCheck {
     public static final String IGNORED = "Tallygate-Ignored";

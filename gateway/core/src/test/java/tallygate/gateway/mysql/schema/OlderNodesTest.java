@@ -15,7 +15,7 @@ import tallygate.gateway.runtime.StoreException;
 
 /** A new node migrates only when no older node runs, and none can come back afterwards. */
 @Tag("slow")
-@Tag("mysql-ci")
+@Tag("mysql")
 @Tag("F-53")
 class OlderNodesTest {
     /** The statements with which every older version joins, renews and leaves, without their other columns. */
@@ -80,6 +80,7 @@ class OlderNodesTest {
     }
 
     @Test
+    @Tag("mysql-ci")
     void aFrozenNodeIsGivenOneLeasePeriodAndCanThenNeitherRenewNorJoin() {
         migrate(_ -> {});
 

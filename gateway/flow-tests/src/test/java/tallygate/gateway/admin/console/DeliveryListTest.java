@@ -60,10 +60,8 @@ class DeliveryListTest {
     }
 
     @Test
-    void theReplayAddressLeadsToTheList() {
-        assertThat(location(lin.get("/replay?route=orders&from=2020-01-02")))
-                .isEqualTo("/tasks?route=orders&from=2020-01-02T00%3A00%3A00Z&replay=true");
-        assertThat(body(lin.get(location(lin.get("/replay")))))
+    void aReplayFirstAsksForItsTimeRange() {
+        assertThat(body(lin.get("/tasks?replay=true")))
                 .contains("Choose the time range")
                 .doesNotContain("action=\"/replay\"");
     }

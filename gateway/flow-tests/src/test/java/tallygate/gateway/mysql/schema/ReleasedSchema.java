@@ -24,18 +24,6 @@ public final class ReleasedSchema {
 
     /** Drops whatever the database holds. */
     public static void recreate(TestDatabase database, int lastMigration) throws SQLException {
-        String name = database.settings().url().replaceFirst(".*/", "");
-        try (Connection connection = database.connectAsRoot();
-                JdbcSession session = new JdbcSession(connection)) {
-            session.execute("DROP DATABASE " + name);
-            session.execute("CREATE DATABASE " + name + " CHARACTER SET utf8mb4 COLLATE utf8mb4_bin");
-        }
-        try (Connection connection = database.connect();
-                JdbcSession session = new JdbcSession(connection)) {
-            new Migrations(session, OlderNodes.REFUSE_IF_ALIVE)
-                    .apply(MigrationScript.BUNDLED.stream()
-                            .filter(script -> script.versionNumbers()[0] <= lastMigration)
-                            .toList());
-        }
+        new OldSchema(database, lastMigration);
     }
 }

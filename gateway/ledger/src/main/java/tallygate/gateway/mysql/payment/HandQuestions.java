@@ -33,17 +33,6 @@ final class HandQuestions {
     private static final String IS_RESOLVED =
             "d.status = {discrepancy.resolved} AND d.resolved_by <> '" + DiscrepancyStore.RECONCILE.name() + "'";
 
-    /**
-     * The held tasks whose question is resolved. A node of version 0.5.0 takes away their trigger without applying the
-     * answer.
-     */
-    static final String ANSWERED =
-            "SELECT q.task_id FROM hand_question q FORCE INDEX (k_answer) STRAIGHT_JOIN" + DISCREPANCY
-                    + " STRAIGHT_JOIN async_task t FORCE INDEX (PRIMARY) ON t.id = q.task_id WHERE q.answer = 'NONE'"
-                    + " AND "
-                    + IS_RESOLVED
-                    + " AND t.status = {task.pending} AND t.wait_reason = {wait.held} AND t.link_due IS NULL";
-
     private static final String IS_CALLED_SAME = "SELECT 1 FROM hand_question q STRAIGHT_JOIN" + DISCREPANCY
             + " WHERE q.answer = 'NONE' AND q.task_id = ? AND q.outcome <> 'NOTHING' AND " + IS_RESOLVED;
 

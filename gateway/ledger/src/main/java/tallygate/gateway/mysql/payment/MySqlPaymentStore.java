@@ -55,9 +55,7 @@ public final class MySqlPaymentStore implements PaymentStore {
           ORDER BY next_retry_time LIMIT %d)
         UNION
         (SELECT id FROM async_task FORCE INDEX (k_link) WHERE link_due <= UTC_TIMESTAMP(3) ORDER BY link_due LIMIT %2$d)
-        UNION
-        (%3$s LIMIT %2$d)
-        """.formatted(LaneIds.BOOKING, BATCH_SIZE, HandQuestions.ANSWERED);
+        """.formatted(LaneIds.BOOKING, BATCH_SIZE);
 
     private static final String ACCOUNT = "SELECT source FROM async_task WHERE id = ?";
     private static final String CLAIM_BATCH =

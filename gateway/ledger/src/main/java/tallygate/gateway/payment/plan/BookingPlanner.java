@@ -605,7 +605,7 @@ public final class BookingPlanner {
 
     /** False while the payment consists of tasks that earlier versions have finished. */
     boolean hasNews() {
-        // A node of version 0.2.0 clears the trigger of a correction without booking it.
+        // A correction that version 0.2.0 has touched may have lost its trigger without being booked.
         return tasks.stream().anyMatch(task -> task.progress().trigger() != Trigger.NONE || task.hasCorrection())
                 || facts.all().stream().anyMatch(fact -> !fact.source().isHistory());
     }

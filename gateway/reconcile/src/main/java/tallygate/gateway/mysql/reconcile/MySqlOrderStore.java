@@ -247,7 +247,7 @@ public final class MySqlOrderStore implements OrderStore {
                 ShopOrder.State.values()[row.getInt("status")],
                 row.optionalInstant("closed_at"),
                 due(row),
-                // A report through an earlier version's API leaves the list's total behind.
+                // An old row may have kept a list's total after a report through the API.
                 row.optionalDecimal("total")
                         .filter(_ -> lastDay.isPresent())
                         .map(total -> new OrderRow.Total(total, isMinor)),

@@ -38,7 +38,7 @@ public record Inquiry(
         BANK_MISS,
         /** A statement row has no callback, and the query during the run was inconclusive. */
         CALLBACK_MISSING,
-        /** A query about an open order has found the payment. Never stored, since earlier versions do not know it. */
+        /** A query about an open order has found the payment. It is stored as {@link #CALLBACK_MISSING}. */
         OPEN_ORDER;
 
         /** The name that is stored and shown. */
@@ -81,7 +81,7 @@ public record Inquiry(
         return event.effect().filter(effect -> effect.key().equals(reference)).isPresent();
     }
 
-    /** The same payment as one that is missing, which is what earlier versions can follow up. */
+    /** The same payment as one that is missing, which is the form that is stored. */
     Inquiry asMissing() {
         return new Inquiry(
                 source, Reason.CALLBACK_MISSING, reference, endpoint, transaction, order, amountMinor, currency, task);

@@ -46,7 +46,7 @@ public final class SagaPauses {
          LIMIT 1
         """;
 
-    /** What has happened since the script of a restore has run. Earlier versions record a resumed route too. */
+    /** What has happened since the script of a restore has run. */
     private static final String SINCE_RESTORE = """
         SELECT p.route FROM lane l STRAIGHT_JOIN saga_pause p ON p.saga_row = 0 AND p.ended_at >= l.paused_at WHERE l.route = ?
         """;
