@@ -1,7 +1,6 @@
 @import java.util.List
 @import tallygate.gateway.admin.console.JobPages
 @import tallygate.gateway.admin.console.view.PageContext
-@import tallygate.gateway.discrepancy.OutcomeText
 @import tallygate.gateway.operations.BulkJob
 @import tallygate.gateway.task.TaskId
 @param PageContext context
@@ -15,7 +14,7 @@
 @template.layout(context = context, title = context.text("job.job-named", job.id()), content = @`
 <div class="lead"><div><p class="crumb"><a href="/tasks">${context.text("menu.deliveries")}</a> / <a href="/jobs">${context.text("common.jobs")}</a></p><h1>${planned ? context.text("job.tasks-send-again", count) : context.text("job.job-named", job.id())}</h1><p><bdi>${context.truncate(context.text(job.cause()), 300)}</bdi></p></div></div>
 <div class="two"><section id="job" class="card" aria-labelledby="job-title" hx-get="${runs ? "/jobs/" + job.id() : null}" hx-trigger="${runs ? "every 2s" : null}" hx-select="${runs ? "#job" : null}" hx-swap="${runs ? "outerHTML" : null}">
-<header><h2 id="job-title"><span class="st ${JobPages.sign(job.state())}">${JobPages.state(context, job.state())}</span></h2><span role="status"><bdi>${context.truncate(context.text(OutcomeText.read(job.note())), 300)}</bdi></span></header>
+<header><h2 id="job-title"><span class="st ${JobPages.sign(job.state())}">${JobPages.state(context, job.state())}</span></h2><span role="status"><bdi>${context.truncate(context.text(job.note()), 300)}</bdi></span></header>
 <div class="in flow">
 @if(planned || job.plan().hasCanary())
 <ol class="stages"><li class="${passed >= 1 ? "past" : runs ? "now" : null}"><strong>${context.text("job.task")}</strong><br><span class="soft">${context.text("job.canary")}</span></li><li class="${passed >= 11 ? "past" : runs && passed >= 1 ? "now" : null}"><strong>${context.text("job.more")}</strong><br><span class="soft">${context.text("job.if-first-succeeds")}</span></li><li class="${passed >= 11 ? "now" : null}"><strong>${context.text("job.rest")}</strong><br><span class="soft">${context.text("job.stops-at-first-new")}</span></li></ol>

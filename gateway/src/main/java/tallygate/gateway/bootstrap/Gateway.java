@@ -287,6 +287,11 @@ public final class Gateway {
         alerts.database().recordFailure(failure);
     }
 
+    /** Reports that the start waits for nodes of an older version. */
+    public void waitsForOlderNodes() {
+        alerts.database().recordWaitForOlderNodes();
+    }
+
     private synchronized void certificatesChanged() {
         GatewayConfig config = loaded.config();
         bindings = certificates.addCertificates(config.endpoints(), bindings);

@@ -28,7 +28,6 @@ class OlderNodeIT {
 
     OlderNodeIT() throws SQLException {}
 
-
     @BeforeEach
     void startTheOlderNode() {
         old.execute("""
@@ -52,7 +51,8 @@ class OlderNodeIT {
 
     private void awaitWaiting(RunningGateway gateway) {
         await().atMost(TIMEOUT).ignoreExceptions().until(() -> {
-            old.execute("UPDATE node SET heartbeat_at = UTC_TIMESTAMP(3), lease_until = heartbeat_at + INTERVAL 30 SECOND");
+            old.execute(
+                    "UPDATE node SET heartbeat_at = UTC_TIMESTAMP(3), lease_until = heartbeat_at + INTERVAL 30 SECOND");
             return gateway.get("/readyz").body().contains("waits for older nodes to stop");
         });
     }
@@ -81,7 +81,8 @@ class OlderNodeIT {
 
     @Test
     void aConfigurationThatContradictsTheDataIsRefusedWhileTheOlderNodeCanGoOn() throws Exception {
-        old.execute("INSERT INTO async_task (source, provider, route, event_id) VALUES ('before', 'stripe', 'orders', 'evt_1')");
+        old.execute("INSERT INTO async_task (source, provider, route, event_id) VALUES ('before', 'stripe', 'orders',"
+                + " 'evt_1')");
 
         try (var gateway = new RunningGateway(folder, config("renamed"))) {
             await().atMost(TIMEOUT).until(() -> !gateway.isAlive());

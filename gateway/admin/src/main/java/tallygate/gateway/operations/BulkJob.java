@@ -15,7 +15,7 @@ public record BulkJob(
         Plan plan,
         State state,
         Progress progress,
-        String note,
+        Sentence note,
         Instant createdAt) {
     /**
      * The job's rate, and whether it runs as a canary: 1 task, then 10, then all, stopping at the first new failure.

@@ -3,6 +3,7 @@ package tallygate.gateway.operations;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import tallygate.callback.Sentence;
 import tallygate.gateway.audit.Actor;
 
 /**
@@ -47,9 +48,9 @@ public final class BulkRetryRunner {
 
     private void advance(BulkJob job) {
         if (job.plan().hasCanary() && job.progress().failed() > 0) {
-            store.move(job.id(), BulkJob.State.RUNS, BulkJob.State.STOPPED, SELF, "stopped at the first new failure");
+            store.move(job.id(), BulkJob.State.RUNS, BulkJob.State.STOPPED, SELF, Sentence.of("outcome.job-stopped"));
         } else if (job.progress().toGo() == 0 && job.progress().sent() == 0) {
-            store.move(job.id(), BulkJob.State.RUNS, BulkJob.State.DONE, SELF, "");
+            store.move(job.id(), BulkJob.State.RUNS, BulkJob.State.DONE, SELF, Sentence.EMPTY);
         } else {
             store.send(job.id(), job.mayBeSent());
         }

@@ -42,7 +42,7 @@ public interface BulkStore {
      *
      * @return false when the job is not in the state it is moved from
      */
-    boolean move(long job, BulkJob.State from, BulkJob.State to, Actor actor, String note);
+    boolean move(long job, BulkJob.State from, BulkJob.State to, Actor actor, Sentence note);
 
     /** Leases to this node, for 30 seconds, all running jobs that no other live node works on. */
     List<Long> lease(long owner);

@@ -23,6 +23,9 @@ public record TimelineEntry(Instant at, Actor actor, String kind, String subject
         return detail.isEmpty() ? Sentence.verbatim(head) : Sentence.of("outcome.of-host", head, detail);
     }
 
+    /** Stored in place of a reason that a person may leave out. */
+    public static final String NO_REASON = "no reason given";
+
     public enum Actor {
         PROVIDER,
         GATE,

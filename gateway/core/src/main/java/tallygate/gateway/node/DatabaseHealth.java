@@ -26,6 +26,7 @@ public final class DatabaseHealth {
     private final InstantSource clock;
     private long lastSuccessNanos;
     private boolean hasConnected;
+    private boolean isWaitingForOlderNodes;
     private @Nullable Sentence error;
 
     public DatabaseHealth(Alerts alerts, LongSupplier nanos, InstantSource clock) {
@@ -38,6 +39,13 @@ public final class DatabaseHealth {
     synchronized void recordSuccess() {
         lastSuccessNanos = nanos.getAsLong();
         hasConnected = true;
+        error = null;
+    }
+
+    /** The database has answered, but this node may not use it yet. That is no outage. */
+    public synchronized void recordWaitForOlderNodes() {
+        lastSuccessNanos = nanos.getAsLong();
+        isWaitingForOlderNodes = true;
         error = null;
     }
 
@@ -59,7 +67,10 @@ public final class DatabaseHealth {
         if (isDown()) {
             return "down: no successful write for " + sinceSuccess().toSeconds() + " s";
         }
-        return hasConnected ? "up" : "connecting";
+        if (hasConnected) {
+            return "up";
+        }
+        return isWaitingForOlderNodes ? "waits for older nodes to stop, or migrates after them" : "connecting";
     }
 
     public synchronized void updateAlert() {

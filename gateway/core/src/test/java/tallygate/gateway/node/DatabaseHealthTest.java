@@ -38,6 +38,16 @@ class DatabaseHealthTest {
     }
 
     @Test
+    void waitingForOlderNodesIsNoOutageAlthoughTheDatabaseWasLateToStart() {
+        health.recordFailure(new StoreException(StoreException.Kind.UNAVAILABLE, "Connection refused"));
+        health.recordWaitForOlderNodes();
+
+        assertThat(alertsAfter(600)).isEmpty();
+        assertThat(health.state()).startsWith("waits for older nodes to stop");
+        assertThat(health.isUp()).isFalse();
+    }
+
+    @Test
     void aHangingHeartbeatIsAnOutageButALongMigrationIsNot() {
         assertThat(alertsAfter(600)).isEmpty();
 

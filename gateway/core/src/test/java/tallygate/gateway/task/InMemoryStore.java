@@ -258,7 +258,7 @@ public final class InMemoryStore
     }
 
     @Override
-    public synchronized ChangeResult release(TaskId id, Actor actor, String reason) {
+    public synchronized ChangeResult release(TaskId id, Actor actor, Sentence reason) {
         return admin.release(id, actor, reason);
     }
 
@@ -343,7 +343,7 @@ public final class InMemoryStore
     }
 
     @Override
-    public synchronized ChangeResult releaseUnsent(TaskId id, Actor actor, String reason) {
+    public synchronized ChangeResult releaseUnsent(TaskId id, Actor actor, Sentence reason) {
         return admin.releaseUnsent(id, actor, reason);
     }
 }

@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.NavigableSet;
 import java.util.Optional;
+import tallygate.callback.Sentence;
 import tallygate.gateway.audit.Actor;
 import tallygate.gateway.audit.AuditRow;
 import tallygate.gateway.task.admin.AdminStore;
@@ -81,12 +82,12 @@ final class MemoryAdmin implements AdminStore {
             row.crashes = 0;
             row.retryCount = change.to() == TaskStatus.PENDING ? 0 : row.retryCount;
         });
-        write(change.actor(), change.action(), row, before, change.reason());
+        write(change.actor(), change.action(), row, before, change.reason().english());
         return new ChangeResult.Made(row.view());
     }
 
     @Override
-    public ChangeResult release(TaskId id, Actor actor, String reason) {
+    public ChangeResult release(TaskId id, Actor actor, Sentence reason) {
         Optional<MemoryRow> found = tasks.find(id);
         if (found.isEmpty()) {
             return new ChangeResult.Missing();
@@ -100,7 +101,7 @@ final class MemoryAdmin implements AdminStore {
             row.next = tasks.now();
             row.wait = WaitReason.NONE;
         });
-        write(actor, "task-release", row, before, reason);
+        write(actor, "task-release", row, before, reason.english());
         return new ChangeResult.Made(row.view());
     }
 
@@ -158,7 +159,7 @@ final class MemoryAdmin implements AdminStore {
     }
 
     @Override
-    public ChangeResult releaseUnsent(TaskId id, Actor actor, String reason) {
+    public ChangeResult releaseUnsent(TaskId id, Actor actor, Sentence reason) {
         throw new UnsupportedOperationException("the memory store has no ledger");
     }
 }

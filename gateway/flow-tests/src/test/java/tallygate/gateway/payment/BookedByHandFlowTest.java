@@ -1,7 +1,5 @@
 package tallygate.gateway.payment;
 
-import tallygate.gateway.mysql.schema.MigrationStatement;
-import tallygate.gateway.mysql.schema.MigrationScript;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Files;
@@ -25,6 +23,8 @@ import tallygate.gateway.discrepancy.DiscrepancyFinding;
 import tallygate.gateway.discrepancy.DiscrepancyMove;
 import tallygate.gateway.discrepancy.DiscrepancyStore;
 import tallygate.gateway.mysql.payment.LedgerDifferences;
+import tallygate.gateway.mysql.schema.MigrationScript;
+import tallygate.gateway.mysql.schema.MigrationStatement;
 import tallygate.gateway.operations.AdjustmentTasks;
 import tallygate.gateway.operations.ApprovalStore;
 import tallygate.gateway.operations.OperatorAction;
@@ -85,7 +85,7 @@ class BookedByHandFlowTest {
 
     private void release() throws Exception {
         assertThat(gateway.command(
-                                "tasks",
+                                "deliveries",
                                 "release",
                                 gateway.column("SELECT task_id FROM discrepancy WHERE status = 0")
                                         .getFirst(),

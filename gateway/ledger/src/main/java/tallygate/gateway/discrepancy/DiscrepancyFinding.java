@@ -67,7 +67,7 @@ public record DiscrepancyFinding(
     }
 
     /** A finding without amounts, such as an effect that a probe reports missing. */
-    public static DiscrepancyFinding ofTask(String kind, TaskRow task, String foundBy, String detail) {
+    public static DiscrepancyFinding ofTask(String kind, TaskRow task, String foundBy, Sentence detail) {
         return of(kind, task.source(), task.id().toString(), foundBy, detail)
                 .about(task.id().value(), task.bizId())
                 .withOurs(task.amountMinor(), task.currency());

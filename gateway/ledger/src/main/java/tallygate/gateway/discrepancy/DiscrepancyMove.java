@@ -18,7 +18,7 @@ public sealed interface DiscrepancyMove {
      * @param isHarmless whether its unknown event type is no longer reported on that endpoint, until it is reopened
      */
     record Resolve(String note, boolean isHarmless) implements DiscrepancyMove {
-        /** As the whole note, this is how clients of version 0.4.0 mark a type. */
+        /** As the whole note, this marks a type. The console's button posts it. */
         public static final String HARMLESS = "harmless";
 
         private static final String ESCAPE = "\\";
@@ -32,7 +32,7 @@ public sealed interface DiscrepancyMove {
         }
 
         /**
-         * The mark is stored as the resolution's first word, as in 0.4.0. A note that merely begins with it is escaped.
+         * The mark is stored as the resolution's first word. A note that merely begins with it is escaped.
          */
         public String stored() {
             if (isHarmless == marksHarmless(note)) {

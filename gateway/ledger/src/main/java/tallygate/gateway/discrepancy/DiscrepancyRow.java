@@ -3,6 +3,7 @@ package tallygate.gateway.discrepancy;
 import java.time.Instant;
 import java.util.Locale;
 import java.util.Optional;
+import tallygate.callback.Sentence;
 
 /**
  * A stored discrepancy.
@@ -20,8 +21,8 @@ public record DiscrepancyRow(
         DiscrepancyFinding finding,
         DiscrepancyStatus status,
         String owner,
-        String note,
-        String resolution,
+        Sentence note,
+        Sentence resolution,
         String resolvedBy,
         Instant openedAt,
         Instant updatedAt,

@@ -3,6 +3,7 @@ package tallygate.gateway.discrepancy;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import tallygate.callback.Sentence;
 import tallygate.gateway.audit.Actor;
 import tallygate.gateway.runtime.StoreException;
 
@@ -65,7 +66,7 @@ public interface DiscrepancyStore {
      *
      * @return false if it is missing or already resolved
      */
-    boolean explain(String source, String reference, String kind, String how);
+    boolean explain(String source, String reference, String kind, Sentence how);
 
     /** The discrepancy, if an operator has resolved it. */
     Optional<DiscrepancyRow> findAccepted(String source, String reference, String kind);

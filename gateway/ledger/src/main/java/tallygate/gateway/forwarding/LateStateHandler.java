@@ -89,7 +89,7 @@ public final class LateStateHandler extends HandlerDecorator implements LeasedHa
                                 TaskStatus.SUCCESS,
                                 TaskStatus.PENDING,
                                 GATEWAY,
-                                "the older event of delivery " + delivery.taskId() + " followed it"))
+                                Sentence.of("outcome.followed", delivery.taskId())))
                         instanceof ChangeResult.Made;
         log.info(
                 "task={} route={} newest={} repeated={} delivered after a newer event",

@@ -32,6 +32,7 @@ public final class RevokedSignatures {
     }
 
     void resolve(Delivery delivery) {
-        discrepancies.explain(delivery.source(), Long.toString(delivery.taskId()), KIND, "the shop has it");
+        discrepancies.explain(
+                delivery.source(), Long.toString(delivery.taskId()), KIND, Sentence.of("outcome.note.shop-has-it"));
     }
 }

@@ -135,7 +135,7 @@ final class BalanceRound {
                 boolean endsMissing =
                         order.records().isReported() && !books.probe().knowsDeliveries();
                 if (openReport(order).isPresent() || endsMissing) {
-                    store.close(order, "the shop's balance agrees with the ledger", endsMissing);
+                    store.close(order, Sentence.of("note.balance-agrees"), endsMissing);
                 }
                 finished.add(order);
             }
@@ -150,10 +150,7 @@ final class BalanceRound {
         long ledgerMinor = sum.total().minor();
         if (order.records().isReported()) {
             if (openReport(order).isPresent()) {
-                store.close(
-                        order,
-                        "another discrepancy says what the shop lacks; the balance is compared again after it",
-                        false);
+                store.close(order, Sentence.of("note.other-report"), false);
             }
             retry(order, State.WAITING, Sentence.EMPTY);
         } else if (untilAtRest(order, sum).isPositive()) {

@@ -68,7 +68,7 @@ public interface BalanceStore {
     void forget(Collection<Order> orders);
 
     /** Closes the order's {@code shop-differs}, and any {@code effect-missing} that a query for a yes or no has left. */
-    void close(Order order, String how, boolean includesMissing);
+    void close(Order order, Sentence how, boolean includesMissing);
 
     /**
      * @param route gets the question if there is none yet

@@ -35,7 +35,7 @@ import tallygate.gateway.task.work.ProbeStore;
 public final class OrderProbes {
     private static final Duration REVIEW_INTERVAL = Duration.ofSeconds(15);
     private static final Duration AFTER_UNCLEAR_YES = Duration.ofHours(1);
-    private static final String SHOP_HAS_IT = "the shop's database shows the order as paid";
+    private static final Sentence SHOP_HAS_IT = Sentence.of("outcome.note.shop-shows-paid");
 
     /** What the database knew of a route's query at the last review. */
     private record Review(OrderProbeStore.Query query, long atNanos, boolean hasSaidYes, Set<TaskId> reported) {}
@@ -125,7 +125,7 @@ public final class OrderProbes {
     }
 
     private void endAsRefunded(Probe probe, List<TaskId> settled) {
-        closeReport(probe, "all the order's money has gone back");
+        closeReport(probe, Sentence.of("outcome.note.refunded-in-full"));
         end(probe, ProbeStore.Answer.CANNOT_TELL, settled);
     }
 
@@ -154,7 +154,7 @@ public final class OrderProbes {
         end(probe, ProbeStore.Answer.APPLIED, settled);
     }
 
-    private void closeReport(Probe probe, String how) {
+    private void closeReport(Probe probe, Sentence how) {
         for (String reference : probe.reports()) {
             discrepancies.explain(account(probe.task()), reference, OutcomeProbeJob.KIND, how);
         }

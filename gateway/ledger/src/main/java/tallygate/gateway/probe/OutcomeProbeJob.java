@@ -231,19 +231,18 @@ public final class OutcomeProbeJob implements ProbeJob {
                 return;
             }
         }
-        String detail = "The task succeeded, but its receiver reports that it was not applied"
-                + (probe.reopened() > 0 ? ", even after a retry." : ".")
-                + (isPayloadRemoved ? " It cannot be retried because retention has removed its payload." : "");
+        Sentence report =
+                Sentence.of(probe.reopened() > 0 ? "outcome.joined.not-applied-again" : "outcome.joined.not-applied");
+        Sentence detail = isPayloadRemoved ? Sentence.of("outcome.detail.payload-removed", report) : report;
         discrepancies.open(DiscrepancyFinding.ofTask(KIND, probe.task(), "probe", detail));
         probes.settle(id, ProbeStore.Answer.NOT_APPLIED, Sentence.of("outcome.discrepancy-opened"), false);
-        alert(probe, detail);
+        alert(probe, detail.english());
     }
 
     /** A guarded update: a task whose status has changed meanwhile is left alone. */
     private ChangeResult reopen(TaskId id) {
         Sentence reason = Sentence.of("outcome.task-not-applied");
-        ChangeResult changed =
-                tasks.change(new StateChange(id, TaskStatus.SUCCESS, TaskStatus.PENDING, PROBE, reason.english()));
+        ChangeResult changed = tasks.change(new StateChange(id, TaskStatus.SUCCESS, TaskStatus.PENDING, PROBE, reason));
         if (changed instanceof ChangeResult.Made) {
             log.warn(
                     "event=TASK_REOPENED task={} the receiver reports no effect; retrying with the same idempotency"
@@ -263,10 +262,10 @@ public final class OutcomeProbeJob implements ProbeJob {
         TaskId id = probe.task().id();
         if (probe.asked() + 1 >= rule.maxQueries()) {
             // Resolving the discrepancy is how an operator ends the alert.
-            String detail = "The receiver could not confirm whether the task was applied.";
+            Sentence detail = Sentence.of("outcome.detail.unconfirmed");
             discrepancies.open(DiscrepancyFinding.ofTask(KIND, probe.task(), "probe", detail));
             probes.settle(id, ProbeStore.Answer.CANNOT_TELL, Sentence.of("outcome.asked", probe.asked() + 1), false);
-            alert(probe, detail);
+            alert(probe, detail.english());
             return;
         }
         probes.postpone(id, retryDelay(probe.asked()));

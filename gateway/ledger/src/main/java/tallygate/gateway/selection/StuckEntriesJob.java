@@ -196,7 +196,7 @@ public final class StuckEntriesJob {
         List<Total> totals = store.totals(report);
         if (totals.isEmpty()) {
             discrepancies.explain(
-                    cause.source(), cause.reference(), cause.kind(), "Nothing is held up by this any more.");
+                    cause.source(), cause.reference(), cause.kind(), Sentence.of("outcome.note.not-held"));
             return;
         }
         long count = totals.stream().mapToLong(Total::entries).sum();

@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import tallygate.callback.Sentence;
 import tallygate.gateway.discrepancy.DiscrepancyFinding;
 import tallygate.gateway.discrepancy.DiscrepancyKind;
 import tallygate.gateway.discrepancy.DiscrepancyQuery;
@@ -45,7 +46,10 @@ public final class UnselectedPaymentsJob {
                 if (finding.task().isPresent()
                         && selection.reconsider(new TaskId(finding.task().getAsLong()))) {
                     discrepancies.explain(
-                            finding.source(), finding.reference(), finding.kind(), "A route selects the payment now.");
+                            finding.source(),
+                            finding.reference(),
+                            finding.kind(),
+                            Sentence.of("outcome.note.selected"));
                 }
             } catch (IllegalArgumentException e) {
                 log.warn("discrepancy={} its payment cannot be read: {}", row.id(), e.getMessage());

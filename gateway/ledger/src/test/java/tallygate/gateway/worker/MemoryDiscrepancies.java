@@ -3,6 +3,7 @@ package tallygate.gateway.worker;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import tallygate.callback.Sentence;
 import tallygate.gateway.audit.Actor;
 import tallygate.gateway.discrepancy.DiscrepancyFinding;
 import tallygate.gateway.discrepancy.DiscrepancyMove;
@@ -30,7 +31,7 @@ final class MemoryDiscrepancies implements DiscrepancyStore {
     }
 
     @Override
-    public boolean explain(String source, String reference, String kind, String how) {
+    public boolean explain(String source, String reference, String kind, Sentence how) {
         return false;
     }
 

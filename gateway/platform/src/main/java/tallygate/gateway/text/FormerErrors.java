@@ -13,6 +13,12 @@ import tallygate.callback.Sentence;
  * tasks. No other class reads an error's words. These texts are those of released versions, so they never change.
  */
 public final class FormerErrors {
+    /** The audit log's reason for a withdrawal, in a task's history that has no {@code end_reason}. */
+    public static final String WITHDRAWN = "withdrawn before the receiver had applied it";
+
+    /** Likewise, the start of the reason for a task whose money was booked by hand. */
+    public static final String BOOKED_BY_HAND = "booked by hand: ";
+
     private static final String EARLY = "too early";
     private static final String WAIT_HEADER = "the order does not exist yet: HTTP";
 

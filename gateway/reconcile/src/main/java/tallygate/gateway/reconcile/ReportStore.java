@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Function;
+import tallygate.callback.Sentence;
 import tallygate.gateway.audit.Actor;
 import tallygate.gateway.discrepancy.DiscrepancyRow;
 import tallygate.gateway.reconcile.statement.PayoutRecord;
@@ -111,5 +112,5 @@ public interface ReportStore {
      * Withdraws an approval that could not be carried out, and says why in the discrepancy's note and the audit log.
      * Does nothing if the discrepancy has changed since it was read.
      */
-    void withdrawApproval(DiscrepancyRow approved, String why);
+    void withdrawApproval(DiscrepancyRow approved, Sentence why);
 }

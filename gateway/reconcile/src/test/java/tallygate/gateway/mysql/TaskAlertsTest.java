@@ -9,6 +9,7 @@ import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import tallygate.callback.Sentence;
 import tallygate.gateway.alert.Alert;
 import tallygate.gateway.alert.AlertManager;
 import tallygate.gateway.alert.LoggedAlerts;
@@ -142,7 +143,7 @@ class TaskAlertsTest {
                         "effect-missing",
                         RIG.stores().admin().find(new TaskId(1)).orElseThrow(),
                         "probe",
-                        "missing"));
+                        Sentence.verbatim("missing")));
         for (String kind : List.of("order-blocked", "early-overdue", "effect-missing")) {
             alertManager.raise(new Alert(kind, "1", Alert.Severity.WARNING, "Raised by the worker.", Map.of()));
         }

@@ -15,8 +15,6 @@ import tallygate.gateway.cli.support.AdminApiMixin;
 import tallygate.gateway.cli.support.BaseCommand;
 import tallygate.gateway.cli.support.RelativeTime;
 import tallygate.gateway.cli.support.Table;
-import tallygate.gateway.cli.support.Terminal;
-import tallygate.gateway.discrepancy.OutcomeText;
 
 /** Plans and controls bulk retries. */
 @Command(name = "jobs", mixinStandardHelpOptions = true)
@@ -26,7 +24,7 @@ public final class JobsCommand extends BaseCommand {
     }
 
     static String line(JsonNode job) {
-        String note = OutcomeText.read(job.path("note").asText()).in(Terminal.language());
+        String note = job.path("note").asText();
         return table().rows(List.of(job)) + (note.isEmpty() ? "" : "\n" + note) + AdminApiMixin.approvalNote(job);
     }
 

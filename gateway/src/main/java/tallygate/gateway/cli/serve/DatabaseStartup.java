@@ -128,6 +128,7 @@ final class DatabaseStartup {
             Duration pause = MIGRATION_PAUSE_STEP.multipliedBy(Math.min(waits + 1, MIGRATION_PAUSE_STEPS_MAX));
             try {
                 return OptionalInt.of(stores.migrate((_, _) -> {
+                    gateway.waitsForOlderNodes();
                     if (stopRequested.await(OlderNodes.POLL_INTERVAL.toMillis(), TimeUnit.MILLISECONDS)) {
                         throw new CancellationException();
                     }

@@ -102,7 +102,7 @@ public final class JobsApi {
             int done,
             int failed,
             int skipped,
-            String note,
+            Sentence note,
             Optional<Long> approval) {
         static JobView of(BulkJob job, OptionalLong approval) {
             BulkJob.Progress progress = job.progress();
@@ -274,7 +274,7 @@ public final class JobsApi {
      */
     public BulkJob transition(long id, BulkJob.State to, Actor actor) {
         BulkJob job = find(id);
-        String note = to == BulkJob.State.STOPPED ? "by hand" : "";
+        Sentence note = to == BulkJob.State.STOPPED ? Sentence.of("note.stopped-by-hand") : Sentence.EMPTY;
         boolean isMoved = (to != BulkJob.State.RUNS && bulk.move(id, BulkJob.State.RUNS, to, actor, note))
                 || (to != BulkJob.State.PAUSED && bulk.move(id, BulkJob.State.PAUSED, to, actor, note));
         if (!isMoved) {

@@ -18,6 +18,7 @@ import tallygate.gateway.admin.web.ProblemException;
 import tallygate.gateway.identity.Permission;
 import tallygate.gateway.node.LaneReading;
 import tallygate.gateway.node.NodeStore;
+import tallygate.gateway.operations.TimelineEntry;
 import tallygate.gateway.task.TaskId;
 import tallygate.gateway.task.TaskRow;
 import tallygate.gateway.task.TaskStatus;
@@ -234,7 +235,7 @@ public final class LanesApi {
         String reason = TasksApi.reason(call.body(RetryNow.class)
                 .reason()
                 .filter(text -> !text.isBlank())
-                .orElse("no reason given"));
+                .orElse(TimelineEntry.NO_REASON));
         return AdminResponse.ok(new Retried(route, backoff.retryNow(route, call.actor(), reason)));
     }
 

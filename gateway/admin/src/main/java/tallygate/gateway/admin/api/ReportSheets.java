@@ -283,7 +283,7 @@ public final class ReportSheets {
                 .column("currency", 10, row -> row.finding().currency())
                 .column("accepted-by", 16, row -> row.resolvedBy())
                 .column("time", 20, row -> orEmpty(row.resolvedAt().map(time -> local(time, report.account()))))
-                .column("reason", 50, row -> row.resolution())
+                .column("reason", 50, row -> row.resolution().english())
                 .column("note", 110, row -> row.finding().sentence().in(language))
                 .column("group", 24, row -> group(row.finding()))
                 .build();

@@ -247,7 +247,7 @@ public final class TasksApi {
         if (!seen.isCopyHeldForShop()) {
             throw ProblemException.conflict("error.no-held-copy", seen.id());
         }
-        return reported(store.releaseUnsent(seen.id(), actor, reason));
+        return reported(store.releaseUnsent(seen.id(), actor, Sentence.verbatim(reason)));
     }
 
     /** Requests approval to resend a delivered task. */

@@ -114,7 +114,7 @@ public record BookListings(PageContext context, Messages text) {
                                                             Math.abs(theirs.orElse(0) - ours.orElse(0)),
                                                             finding.currency())),
                                     Cell.of(one.resolvedBy()),
-                                    Cell.of(one.resolution()));
+                                    Cell.of(context.text(one.resolution())));
                         })
                         .toList(),
                 "no-rows");

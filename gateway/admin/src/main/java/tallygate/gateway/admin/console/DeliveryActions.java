@@ -17,6 +17,7 @@ import tallygate.gateway.discrepancy.DiscrepancyStore;
 import tallygate.gateway.identity.Permission;
 import tallygate.gateway.operations.OperationsStore;
 import tallygate.gateway.operations.OperatorAction;
+import tallygate.gateway.operations.TimelineEntry;
 import tallygate.gateway.task.TaskId;
 import tallygate.gateway.task.TaskRow;
 import tallygate.gateway.task.TaskStatus;
@@ -126,7 +127,7 @@ public final class DeliveryActions {
         return call.form("reason")
                 .filter(text -> !text.isBlank())
                 .map(OperatorAction::checkedReason)
-                .orElse(DeliveryView.NO_REASON);
+                .orElse(TimelineEntry.NO_REASON);
     }
 
     private static AdminResponse awaitApproval(AdminRequest call, long approval) {

@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
-import tallygate.callback.Sentence;
 import tallygate.config.text.Messages;
 import tallygate.gateway.admin.api.DiscrepanciesApi;
 import tallygate.gateway.admin.api.DiscrepancyMoves;
@@ -33,7 +32,6 @@ import tallygate.gateway.discrepancy.DiscrepancyMove;
 import tallygate.gateway.discrepancy.DiscrepancyRow;
 import tallygate.gateway.discrepancy.DiscrepancyStatus;
 import tallygate.gateway.discrepancy.DiscrepancyStore;
-import tallygate.gateway.discrepancy.OutcomeText;
 import tallygate.gateway.identity.Permission;
 import tallygate.gateway.payment.HandQuestion;
 import tallygate.gateway.payment.plan.LedgerFindings;
@@ -126,19 +124,6 @@ public final class DiscrepancyPages {
         return views.table(call, list);
     }
 
-    /** A person's words stay as they wrote them. */
-    private static String resolution(PageContext context, DiscrepancyRow discrepancy) {
-        return discrepancy.resolvedBy().equals(DiscrepancyStore.RECONCILE.name())
-                ? context.text(OutcomeText.read(discrepancy.resolution()))
-                : discrepancy.resolution();
-    }
-
-    /** The gateway writes a note only to say why an approved delivery was not made. */
-    private static String note(PageContext context, DiscrepancyRow discrepancy) {
-        Sentence read = OutcomeText.read(discrepancy.note());
-        return read.key().startsWith("outcome.not-delivered") ? context.text(read) : discrepancy.note();
-    }
-
     static Set<DiscrepancyStatus> statuses(AdminRequest call) {
         return call.query("show").orElse("").equals("all")
                 ? Set.of()
@@ -225,8 +210,8 @@ public final class DiscrepancyPages {
                         finding.sentence().in(StatementPages.language(context)),
                         ""),
                 new Row("", "", Cell.of(context.text("common.status")), state(context, discrepancy)),
-                Row.field(context.text("common.note"), note(context, discrepancy), ""),
-                Row.field(context.text("discrepancy.resolution"), resolution(context, discrepancy), "")));
+                Row.field(context.text("common.note"), context.text(discrepancy.note()), ""),
+                Row.field(context.text("discrepancy.resolution"), context.text(discrepancy.resolution()), "")));
         Optional<DoubtSection> doubt = responseForms
                 .report(discrepancy)
                 .map(report -> new DoubtSection(context, discrepancy, report, responseForms.sample(call, report)));

@@ -26,6 +26,7 @@ import tallygate.gateway.identity.Permission;
 import tallygate.gateway.node.LaneReading;
 import tallygate.gateway.operations.FormReports;
 import tallygate.gateway.operations.OperatorAction;
+import tallygate.gateway.operations.TimelineEntry;
 import tallygate.gateway.response.Responder;
 import tallygate.gateway.response.StoredForm;
 import tallygate.gateway.task.work.BackoffStore;
@@ -203,7 +204,7 @@ public final class LanePages {
         String reason = call.form("reason")
                 .filter(text -> !text.isBlank())
                 .map(OperatorAction::checkedReason)
-                .orElse("no reason given");
+                .orElse(TimelineEntry.NO_REASON);
         return Notice.done("route.retried", backoff.retryNow(route, call.actor(), reason))
                 .showOnFormPage(call, pathOf(route));
     }

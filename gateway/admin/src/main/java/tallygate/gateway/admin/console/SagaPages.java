@@ -37,7 +37,6 @@ import tallygate.gateway.saga.store.SagaAdminStore;
 public final class SagaPages {
     private static final int ROWS = 50;
     private static final int DEAD_LETTERS_MAX = 200;
-    private static final String RETRY_REASON = "retried in the console";
 
     private final Views views;
     private final SagaAdminStore store;
@@ -316,7 +315,10 @@ public final class SagaPages {
 
     private AdminResponse retry(AdminRequest call) {
         return toResponse(
-                call, "notice.retried", store.retry(call.path("request"), call.actor(), RETRY_REASON), "/dead-letters");
+                call,
+                "notice.retried",
+                store.retry(call.path("request"), call.actor(), retryReason(call)),
+                "/dead-letters");
     }
 
     private AdminResponse retrySaga(AdminRequest call) {
@@ -324,7 +326,7 @@ public final class SagaPages {
         return toResponse(
                 call,
                 "notice.retried",
-                store.retryDeadLetters(id, call.actor(), RETRY_REASON),
+                store.retryDeadLetters(id, call.actor(), retryReason(call)),
                 SagaWording.address(id));
     }
 
@@ -337,7 +339,7 @@ public final class SagaPages {
                 .toList();
         int retried = 0;
         for (SagaId saga : sagas) {
-            if (store.retryDeadLetters(saga, call.actor(), RETRY_REASON) == SagaAdminStore.ActionResult.MADE) {
+            if (store.retryDeadLetters(saga, call.actor(), retryReason(call)) == SagaAdminStore.ActionResult.MADE) {
                 retried++;
             }
         }
@@ -422,5 +424,10 @@ public final class SagaPages {
                     "/dead-letters/retry");
         }
         return views.table(call, list);
+    }
+
+    /** The retry buttons ask for no reason, so this stands in for the operator's words. */
+    private String retryReason(AdminRequest call) {
+        return views.context(call).text(Sentence.of("saga-error.console-retry"));
     }
 }

@@ -273,7 +273,12 @@ final class AdjustHandler extends ActionHandler<Adjust> {
             return Optional.empty();
         }
         LedgerTaskInserts.insertEvents(session, plan.tasks(), lanes, cipher);
-        new HandBookings(session).write(plan.actions(), MySqlDiscrepancyStore.WRITER, approved.by(), approved.reason());
+        new HandBookings(session)
+                .write(
+                        plan.actions(),
+                        MySqlDiscrepancyStore.WRITER,
+                        approved.by(),
+                        Sentence.verbatim(approved.reason()));
         return Optional.of(new Change("", "entered with task " + plan.booking().task()));
     }
 

@@ -64,7 +64,7 @@ final class RebuildHandler extends ActionHandler<RebuildPayment> {
                     LedgerFindings.accountOf(preview.payment()),
                     preview.payment(),
                     LedgerFindings.DIFFERS,
-                    "The payment was rebuilt.");
+                    Sentence.of("outcome.note.rebuilt"));
         }
         return Optional.of(new Change("net " + preview.netBefore(), "net " + preview.netAfter()));
     }

@@ -9,6 +9,7 @@ import tallygate.callback.Sentence;
 import tallygate.gateway.audit.Actor;
 import tallygate.gateway.mysql.audit.AuditSql;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
+import tallygate.gateway.mysql.jdbc.NoteColumns;
 import tallygate.gateway.mysql.jdbc.Params;
 import tallygate.gateway.mysql.jdbc.Row;
 import tallygate.gateway.mysql.jdbc.TextColumns;
@@ -30,7 +31,7 @@ public final class MySqlBulkStore implements BulkStore {
     private static final String ITEM = "INSERT INTO bulk_item (job_id, seq, task_id, lease_epoch) VALUES (?, ?, ?, ?)";
 
     private static final String JOB = """
-        SELECT id, cause, requested_by, reason, per_second, canary, status, note, created_at, selection, action
+        SELECT id, cause, requested_by, reason, per_second, canary, status, note, note_sentence, created_at, selection, action
           FROM bulk_job
         """;
 
@@ -53,7 +54,8 @@ public final class MySqlBulkStore implements BulkStore {
         """;
 
     private static final String SET_STATUS =
-            "UPDATE bulk_job SET status = ?, note = ?, updated_at = UTC_TIMESTAMP(3) WHERE id = ? AND status = ?";
+            "UPDATE bulk_job SET status = ?, note = ?, note_sentence = ?, updated_at = UTC_TIMESTAMP(3) WHERE id = ?"
+                    + " AND status = ?";
 
     private static final String LEASABLE = """
         SELECT id
@@ -172,12 +174,18 @@ public final class MySqlBulkStore implements BulkStore {
     }
 
     @Override
-    public boolean move(long job, BulkJob.State from, BulkJob.State to, Actor actor, String note) {
+    public boolean move(long job, BulkJob.State from, BulkJob.State to, Actor actor, Sentence note) {
         return transactor.transaction("change job state", session -> {
-            String stored = TextColumns.truncate(note, 1000);
-            boolean isMoved = session.update(SET_STATUS, to.ordinal(), stored, job, from.ordinal()) == 1;
+            boolean isMoved = session.update(
+                            SET_STATUS,
+                            to.ordinal(),
+                            NoteColumns.text(note),
+                            NoteColumns.sentence(note),
+                            job,
+                            from.ordinal())
+                    == 1;
             if (isMoved) {
-                audit(session, actor, "job-" + to.name().toLowerCase(Locale.ROOT), job, "state=" + to, note);
+                audit(session, actor, "job-" + to.name().toLowerCase(Locale.ROOT), job, "state=" + to, note.english());
             }
             return isMoved;
         });
@@ -266,12 +274,11 @@ public final class MySqlBulkStore implements BulkStore {
     }
 
     /** A running job cannot end its stage while one of its tasks is held, such as a suspect. */
-    private static String note(JdbcSession session, Row job) throws SQLException {
+    private static Sentence note(JdbcSession session, Row job) throws SQLException {
         Optional<TaskId> held = job.getInt("status") == BulkJob.State.RUNS.ordinal()
                 ? session.prepare(FIRST_HELD, job.getLong("id")).first(row -> new TaskId(row.getLong("id")))
                 : Optional.empty();
-        return held.map(task -> "waits for delivery " + task + ", which is held; release or resolve it")
-                .orElse(job.getString("note"));
+        return held.map(task -> Sentence.of("outcome.job-held", task)).orElse(NoteColumns.read(job, "note"));
     }
 
     private static BulkJob.Progress progress(JdbcSession session, long job) throws SQLException {

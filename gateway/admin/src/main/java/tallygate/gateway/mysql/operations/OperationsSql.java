@@ -89,7 +89,7 @@ public final class OperationsSql {
         """;
 
     static final String AUDIT_OF = """
-        SELECT at, action, actor, reason
+        SELECT at, action, actor, reason, reason_sentence
           FROM audit_log
          WHERE object_type = 'task' AND object_id = ?
          ORDER BY id DESC

@@ -9,11 +9,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import tallygate.callback.Sentence;
-import tallygate.gateway.discrepancy.OutcomeText;
 import tallygate.gateway.ledger.Money;
 import tallygate.gateway.mysql.jdbc.ErrorColumns;
 import tallygate.gateway.mysql.jdbc.IdColumns;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
+import tallygate.gateway.mysql.jdbc.NoteColumns;
 import tallygate.gateway.mysql.reconcile.ReconcileCodes;
 import tallygate.gateway.mysql.taskadmin.MySqlAdminStore;
 import tallygate.gateway.operations.AdjustmentTasks;
@@ -144,15 +144,9 @@ final class Timeline {
         session.prepare(OperationsSql.AUDIT_OF, task.id().toString()).forEach(row -> {
             String name = row.getString("actor");
             Actor actor = AUTOMATIC_ACTORS.contains(name) ? Actor.GATE : Actor.PERSON;
-            String reason = row.getString("reason");
-            boolean isPersonal = actor == Actor.PERSON && !reason.equals("no reason given");
-            add(
-                    row.instant("at"),
-                    actor,
-                    row.getString("action"),
-                    task,
-                    name,
-                    isPersonal ? Sentence.verbatim(reason) : OutcomeText.read(reason));
+            Sentence reason = NoteColumns.read(row, "reason");
+            Sentence shown = reason.text().equals(TimelineEntry.NO_REASON) ? Sentence.of("outcome.no-reason") : reason;
+            add(row.instant("at"), actor, row.getString("action"), task, name, shown);
         });
     }
 

@@ -151,7 +151,7 @@ public final class BookingUpdates {
                     change.seen().id(),
                     before(change),
                     TaskStatus.PENDING,
-                    "its order or ledger entry has changed");
+                    Sentence.of("outcome.note.reopened"));
         }
         for (Change change : withdrawn) {
             auditWithdrawal(session, change.seen().id(), before(change));
@@ -205,7 +205,7 @@ public final class BookingUpdates {
     }
 
     /** {@link TaskEvent#ANSWER_BOOKED}. Without {@code AWAITS_BOOKING}, an ended task's event counts. */
-    public static boolean endAsBooked(JdbcSession session, TaskId task, Actor actor, String reason)
+    public static boolean endAsBooked(JdbcSession session, TaskId task, Actor actor, Sentence reason)
             throws SQLException {
         return end(
                 session,
@@ -213,16 +213,16 @@ public final class BookingUpdates {
                 TaskState.StoredEnd.RESOLVED,
                 PaymentFlag.AWAITS_BOOKING.bit(),
                 actor,
-                TaskStates.BOOKED_BY_HAND + reason);
+                Sentence.of("outcome.by-hand.quote", reason));
     }
 
     /** {@link TaskEvent#ANSWER_DUPLICATE}. */
     public static boolean endAsDuplicate(JdbcSession session, TaskId task, Actor actor) throws SQLException {
-        return end(session, task, TaskState.StoredEnd.REJECTED, 0, actor, "the ledger has this movement already");
+        return end(session, task, TaskState.StoredEnd.REJECTED, 0, actor, Sentence.of("outcome.in-ledger"));
     }
 
     private static boolean end(
-            JdbcSession session, TaskId task, TaskState.StoredEnd end, int clearedFlags, Actor actor, String reason)
+            JdbcSession session, TaskId task, TaskState.StoredEnd end, int clearedFlags, Actor actor, Sentence reason)
             throws SQLException {
         boolean hasEnded = session.update(ANSWER, TaskStatus.COMPENSATED.code(), end.code(), clearedFlags, task) == 1;
         if (hasEnded) {
@@ -236,7 +236,14 @@ public final class BookingUpdates {
     }
 
     private static void auditWithdrawal(JdbcSession session, TaskId task, String before) throws SQLException {
-        audit(session, TaskStates.LEDGER, "task-cancel", task, before, TaskStatus.COMPENSATED, TaskStates.WITHDRAWN);
+        audit(
+                session,
+                TaskStates.LEDGER,
+                "task-cancel",
+                task,
+                before,
+                TaskStatus.COMPENSATED,
+                Sentence.of("outcome.note.withdrawn"));
     }
 
     private static void audit(
@@ -246,7 +253,7 @@ public final class BookingUpdates {
             TaskId task,
             String before,
             TaskStatus after,
-            String reason)
+            Sentence reason)
             throws SQLException {
         AuditSql.write(
                 session, actor, new AuditSql.Entry(action, "task", task.toString(), before, "status=" + after, reason));

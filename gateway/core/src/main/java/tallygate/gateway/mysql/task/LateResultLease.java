@@ -12,6 +12,7 @@ import java.util.OptionalInt;
 import java.util.Set;
 import java.util.stream.Collectors;
 import tallygate.callback.Outcome;
+import tallygate.callback.Sentence;
 import tallygate.callback.handler.LateResults;
 import tallygate.gateway.audit.Actor;
 import tallygate.gateway.mysql.audit.AuditSql;
@@ -162,7 +163,7 @@ public final class LateResultLease {
                         id.toString(),
                         "status=FAILED",
                         "status=PROCESSING",
-                        "the receiver reported it as done after it had failed"));
+                        Sentence.of("outcome.late-done")));
     }
 
     private void reportOnce(JdbcSession session, TaskId id) throws SQLException {

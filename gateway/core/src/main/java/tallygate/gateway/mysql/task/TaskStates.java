@@ -18,37 +18,29 @@ import tallygate.gateway.task.TaskStatus;
 import tallygate.gateway.task.WaitReason;
 import tallygate.gateway.text.FormerErrors;
 
-/**
- * Reads what a task's row and history say about its state. It alone draws conclusions from the texts that
- * the audit log stores, which earlier versions wrote instead of a code. All expressions are about a task {@code t}.
- */
+/** Reads what a task's row and history say about its state. All expressions are about a task {@code t}. */
 public final class TaskStates {
     /** Who the audit log names for what booking does. */
     public static final Actor LEDGER = new Actor("ledger", "gateway");
 
-    /** The reason of a withdrawal in the audit log. Earlier versions read it back too, so its wording must stay. */
-    static final String WITHDRAWN = "withdrawn before the receiver had applied it";
-
-    /** Begins the reason with which booking ends a task whose money is booked by hand. */
-    static final String BOOKED_BY_HAND = "booked by hand: ";
-
     /**
-     * A {@link TaskState.StoredEnd}. For a task that an earlier version has ended, its last audit entry tells. Such a
+     * A {@link TaskState.StoredEnd}. For a task that a version before 0.11.0 has ended, its last audit entry tells. Such a
      * version leaves a stored reason when it reopens a task, but it starts a new epoch.
      */
-    static final String END_REASON = """
-        CASE WHEN t.status <> {task.compensated} THEN NULL
-             WHEN t.end_reason IS NOT NULL AND t.end_epoch = t.lease_epoch THEN t.end_reason
-             WHEN t.payment_flags & ({flag.ignored} | {flag.awaits_booking}) <> 0 THEN NULL
-             ELSE (SELECT CASE WHEN a.actor = '%s' AND a.origin = '%s' AND a.reason = '%s' THEN {end.withdrawn}
-                               WHEN a.action = 'task-settle' OR a.reason LIKE '%s%%' THEN {end.resolved}
-                               WHEN a.before_state LIKE '%%wait_reason=HELD' THEN {end.rejected}
-                               ELSE {end.cancelled} END
-                     FROM audit_log a FORCE INDEX (k_object)
-                    WHERE a.object_type = 'task' AND a.object_id = CONVERT(t.id, CHAR) COLLATE utf8mb4_bin
-                      AND a.action IN ('task-cancel', 'task-settle')
-                    ORDER BY a.id DESC LIMIT 1) END\
-        """.formatted(LEDGER.name(), LEDGER.origin(), WITHDRAWN, BOOKED_BY_HAND);
+    static final String END_REASON =
+            """
+            CASE WHEN t.status <> {task.compensated} THEN NULL
+                 WHEN t.end_reason IS NOT NULL AND t.end_epoch = t.lease_epoch THEN t.end_reason
+                 WHEN t.payment_flags & ({flag.ignored} | {flag.awaits_booking}) <> 0 THEN NULL
+                 ELSE (SELECT CASE WHEN a.actor = '%s' AND a.origin = '%s' AND a.reason = '%s' THEN {end.withdrawn}
+                                   WHEN a.action = 'task-settle' OR a.reason LIKE '%s%%' THEN {end.resolved}
+                                   WHEN a.before_state LIKE '%%wait_reason=HELD' THEN {end.rejected}
+                                   ELSE {end.cancelled} END
+                         FROM audit_log a FORCE INDEX (k_object)
+                        WHERE a.object_type = 'task' AND a.object_id = CONVERT(t.id, CHAR) COLLATE utf8mb4_bin
+                          AND a.action IN ('task-cancel', 'task-settle')
+                        ORDER BY a.id DESC LIMIT 1) END\
+            """.formatted(LEDGER.name(), LEDGER.origin(), FormerErrors.WITHDRAWN, FormerErrors.BOOKED_BY_HAND);
 
     /** The {@link TaskState#word} of what {@link TaskState#of} returns, for filtering in the database. */
     public static final String STATE = """

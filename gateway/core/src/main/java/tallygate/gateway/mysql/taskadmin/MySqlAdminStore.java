@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import tallygate.callback.Sentence;
 import tallygate.gateway.audit.Actor;
 import tallygate.gateway.audit.AuditRow;
 import tallygate.gateway.mysql.audit.AuditSql;
@@ -144,7 +145,7 @@ public final class MySqlAdminStore implements AdminStore {
     }
 
     @Override
-    public ChangeResult release(TaskId id, Actor actor, String reason) {
+    public ChangeResult release(TaskId id, Actor actor, Sentence reason) {
         return transactor.transaction("release task", session -> {
             Optional<LockedState> seen = lock(session, id);
             if (seen.isEmpty()) {
@@ -163,14 +164,15 @@ public final class MySqlAdminStore implements AdminStore {
     }
 
     @Override
-    public ChangeResult releaseUnsent(TaskId id, Actor actor, String reason) {
+    public ChangeResult releaseUnsent(TaskId id, Actor actor, Sentence reason) {
         return transactor.transaction(
                 "release copy unsent", session -> releaseUnsent(session, releaseCheck, id, actor, reason));
     }
 
     /** Inside the caller's transaction. */
     public static ChangeResult releaseUnsent(
-            JdbcSession session, ReleaseCheck releaseCheck, TaskId id, Actor actor, String reason) throws SQLException {
+            JdbcSession session, ReleaseCheck releaseCheck, TaskId id, Actor actor, Sentence reason)
+            throws SQLException {
         Optional<LockedState> seen = lock(session, id);
         if (seen.isEmpty()) {
             return new ChangeResult.Missing();
@@ -213,7 +215,7 @@ public final class MySqlAdminStore implements AdminStore {
             LockedState before,
             Actor actor,
             String action,
-            String reason)
+            Sentence reason)
             throws SQLException {
         if (!changed) {
             throw new IllegalStateException("task " + id + " changed under its lock, rolled back");

@@ -2,6 +2,7 @@ package tallygate.gateway.task.admin;
 
 import java.util.List;
 import java.util.Optional;
+import tallygate.callback.Sentence;
 import tallygate.gateway.audit.Actor;
 import tallygate.gateway.audit.AuditRow;
 import tallygate.gateway.task.TaskContent;
@@ -40,10 +41,15 @@ public interface AdminStore {
     ChangeResult change(StateChange change);
 
     /** Makes a held task due at once. Stale when it is not pending and held. */
-    ChangeResult release(TaskId id, Actor actor, String reason);
+    ChangeResult release(TaskId id, Actor actor, Sentence reason);
+
+    /** Releases it with a reason in a person's words. */
+    default ChangeResult release(TaskId id, Actor actor, String reason) {
+        return release(id, actor, Sentence.verbatim(reason));
+    }
 
     /** Has a copy that is held for lack of its webhook booked, and not sent. Stale for any other task. */
-    ChangeResult releaseUnsent(TaskId id, Actor actor, String reason);
+    ChangeResult releaseUnsent(TaskId id, Actor actor, Sentence reason);
 
     /** Writes an audit entry for an object other than a task. */
     void audit(Actor actor, String action, String objectType, String objectId, String reason);

@@ -1,6 +1,7 @@
 package tallygate.gateway.task.admin;
 
 import java.util.stream.Stream;
+import tallygate.callback.Sentence;
 import tallygate.gateway.audit.Actor;
 import tallygate.gateway.task.TaskEvent;
 import tallygate.gateway.task.TaskId;
@@ -12,7 +13,7 @@ import tallygate.gateway.task.TaskStatus;
  *
  * @param reason why, in the actor's words; 1..1000 characters
  */
-public record StateChange(TaskId task, TaskStatus from, TaskStatus to, Actor actor, String reason) {
+public record StateChange(TaskId task, TaskStatus from, TaskStatus to, Actor actor, Sentence reason) {
     public StateChange {
         TaskEvent event = event(from, to);
         if (from == to
@@ -22,9 +23,15 @@ public record StateChange(TaskId task, TaskStatus from, TaskStatus to, Actor act
                         .noneMatch(next -> next.status() == to)) {
             throw new IllegalStateException(from + " -> " + to + " is not a legal transition");
         }
-        if (reason.isBlank() || reason.length() > 1000) {
-            throw new IllegalArgumentException("a reason has 1..1000 characters, got " + reason.length());
+        String words = reason.english();
+        if (words.isBlank() || words.length() > 1000) {
+            throw new IllegalArgumentException("a reason has 1..1000 characters, got " + words.length());
         }
+    }
+
+    /** With a reason in a person's words. */
+    public StateChange(TaskId task, TaskStatus from, TaskStatus to, Actor actor, String reason) {
+        this(task, from, to, actor, Sentence.verbatim(reason));
     }
 
     private static TaskEvent event(TaskStatus from, TaskStatus to) {

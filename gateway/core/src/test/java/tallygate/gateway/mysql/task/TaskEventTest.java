@@ -218,7 +218,8 @@ class TaskEventTest {
             case SCHEDULE, HAND_OVER, SUPPRESS, IGNORE, REOPEN, WITHDRAW -> () -> bookUnlessRefused(event);
             case ASK -> () -> run(session -> BookingUpdates.hold(session, ID, Sentence.verbatim("asked")));
             case ANSWER_DELIVER -> () -> run(session -> BookingUpdates.deliver(session, ID));
-            case ANSWER_BOOKED -> () -> run(session -> BookingUpdates.endAsBooked(session, ID, ACTOR, "same"));
+            case ANSWER_BOOKED ->
+                () -> run(session -> BookingUpdates.endAsBooked(session, ID, ACTOR, Sentence.verbatim("same")));
             case ANSWER_DUPLICATE -> () -> run(session -> BookingUpdates.endAsDuplicate(session, ID, ACTOR));
             case RETRY ->
                 () -> run(session -> OperatorUpdates.skipBackoff(session, ID)

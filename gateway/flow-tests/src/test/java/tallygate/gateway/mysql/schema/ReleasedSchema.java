@@ -1,11 +1,9 @@
 package tallygate.gateway.mysql.schema;
 
-import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.Map;
 import java.util.stream.Collectors;
 import tallygate.gateway.mysql.TestDatabases.TestDatabase;
-import tallygate.gateway.mysql.jdbc.JdbcSession;
 
 /** Gives a test database the schema of a release, so that the later migrations can be run over its rows. */
 public final class ReleasedSchema {

@@ -15,8 +15,8 @@ import tallygate.gateway.discrepancy.DiscrepancyFinding;
 import tallygate.gateway.discrepancy.DiscrepancyMove;
 import tallygate.gateway.discrepancy.DiscrepancyRow;
 import tallygate.gateway.discrepancy.DiscrepancyStatus;
-import tallygate.gateway.discrepancy.OutcomeText;
 import tallygate.gateway.json.PlainJson;
+import tallygate.gateway.mysql.jdbc.NoteColumns;
 import tallygate.gateway.mysql.jdbc.Row;
 import tallygate.gateway.text.SentenceJson;
 
@@ -46,8 +46,8 @@ public final class DiscrepancyRows {
                         DiscrepancyFinding.Delivery.values()[row.getInt("delivery")]),
                 DiscrepancyStatus.of(row.getInt("status")),
                 row.getString("owner"),
-                row.getString("note"),
-                DiscrepancyMove.Resolve.unescaped(row.getString("resolution")),
+                NoteColumns.read(row, "note"),
+                NoteColumns.read(row, "resolution").mapTexts(DiscrepancyMove.Resolve::unescaped),
                 row.getString("resolved_by"),
                 row.instant("opened_at"),
                 row.instant("updated_at"),
@@ -55,12 +55,12 @@ public final class DiscrepancyRows {
                 row.optionalInstant("resolved_at"));
     }
 
-    /** A node of an older version updates only the English detail, which then prevails. */
+    /** An old row, or one with a very long text, has only the English detail. */
     private static Sentence sentence(Row row) throws SQLException {
         String detail = row.getString("detail");
         try {
             Sentence stored = renderable(Objects.requireNonNullElse(row.getString("sentence"), "{}"));
-            return stored.english().startsWith(detail) ? stored : OutcomeText.read(detail);
+            return stored.english().isEmpty() ? Sentence.verbatim(detail) : stored;
         } catch (JsonProcessingException | RuntimeException e) {
             log.error("discrepancy={} its text could not be rendered; showing the English one", row.getLong("id"), e);
             return Sentence.verbatim(detail);

@@ -7,7 +7,7 @@ public final class DiscrepancySql {
     private static final String SELECT = """
         SELECT id, version, kind, source, reference, statement, task_id, biz_id, ours_minor, theirs_minor, currency,
                detail, status, owner, note, resolution, resolved_by, opened_at, updated_at, seen_at, resolved_at,
-               bill_day, sentence, delivery
+               bill_day, sentence, delivery, note_sentence, resolution_sentence
         """;
 
     public static final String COLUMNS = SELECT + "  FROM discrepancy\n";
@@ -64,6 +64,8 @@ public final class DiscrepancySql {
                updated_at = UTC_TIMESTAMP(3)
          WHERE id = ? AND version = ? AND status IN ({discrepancy.open}, {discrepancy.in_work})
         """;
+
+    static final String SET_RESOLUTION_SENTENCE = "UPDATE discrepancy SET resolution_sentence = ? WHERE id = ?";
 
     static final String REOPEN = """
         UPDATE discrepancy

@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
+import tallygate.callback.Sentence;
 import tallygate.gateway.audit.Actor;
 import tallygate.gateway.discrepancy.DiscrepancyFinding;
 import tallygate.gateway.discrepancy.DiscrepancyKind;
@@ -20,6 +21,7 @@ import tallygate.gateway.ledger.HandBooking;
 import tallygate.gateway.mysql.audit.AuditSql;
 import tallygate.gateway.mysql.jdbc.IdColumns;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
+import tallygate.gateway.mysql.jdbc.NoteColumns;
 import tallygate.gateway.mysql.jdbc.Params;
 import tallygate.gateway.mysql.jdbc.TextColumns;
 import tallygate.gateway.mysql.jdbc.Transactor;
@@ -203,19 +205,22 @@ public final class MySqlDiscrepancyStore implements DiscrepancyStore {
     }
 
     @Override
-    public boolean explain(String source, String reference, String kind, String how) {
+    public boolean explain(String source, String reference, String kind, Sentence how) {
         return transactor.transaction("explain discrepancy", session -> explain(session, source, reference, kind, how));
     }
 
     /** Runs in the caller's transaction. */
-    public static boolean explain(JdbcSession session, String source, String reference, String kind, String how)
+    public static boolean explain(JdbcSession session, String source, String reference, String kind, Sentence how)
             throws SQLException {
         Optional<DiscrepancyRow> row = byKey(session, source, reference, kind);
         if (row.isEmpty() || row.get().status() == DiscrepancyStatus.RESOLVED) {
             return false;
         }
-        var resolve = new DiscrepancyMove.Resolve(TextColumns.truncate(how, 1000));
-        moved(session, row.get(), row.get().version(), resolve, RECONCILE);
+        moved(session, row.get(), row.get().version(), new DiscrepancyMove.Resolve(NoteColumns.text(how)), RECONCILE);
+        session.update(
+                DiscrepancySql.SET_RESOLUTION_SENTENCE,
+                NoteColumns.sentence(how),
+                row.get().id());
         return true;
     }
 

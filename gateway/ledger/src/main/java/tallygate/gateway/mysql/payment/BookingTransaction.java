@@ -443,7 +443,7 @@ final class BookingTransaction {
                                 finding.source(),
                                 finding.reference(),
                                 finding.kind(),
-                                "The events no longer disagree.");
+                                Sentence.of("outcome.note.agree"));
             }
         }
     }
@@ -462,7 +462,7 @@ final class BookingTransaction {
                                 task.event().account(),
                                 Long.toString(task.id().value()),
                                 LedgerFindings.BOOKING_FAILED,
-                                "The event is booked now.");
+                                Sentence.of("outcome.note.booked"));
             }
         }
     }

@@ -1,6 +1,7 @@
 package tallygate.gateway.mysql.payment;
 
 import java.sql.SQLException;
+import tallygate.callback.Sentence;
 import tallygate.gateway.discrepancy.DiscrepancyFinding;
 import tallygate.gateway.discrepancy.DiscrepancyStore;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
@@ -14,7 +15,7 @@ public record DiscrepancyWriter(Opener opener, Resolver resolver) {
 
     @FunctionalInterface
     public interface Resolver {
-        boolean resolve(JdbcSession session, String source, String reference, String kind, String how)
+        boolean resolve(JdbcSession session, String source, String reference, String kind, Sentence how)
                 throws SQLException;
     }
 }

@@ -285,11 +285,11 @@ public final class HandBookings {
                 new AdjustmentPlanner(named, neighbours(accepted, accounts)).accept(accepted),
                 discrepancies,
                 TaskStates.LEDGER,
-                "");
+                Sentence.EMPTY);
     }
 
     /** @param actor who resolves tasks, for this reason */
-    public void write(HandActions actions, DiscrepancyWriter discrepancies, Actor actor, String reason)
+    public void write(HandActions actions, DiscrepancyWriter discrepancies, Actor actor, Sentence reason)
             throws SQLException {
         for (HandActions.TaskAction action : actions.tasks()) {
             new WaitingTasks(session).apply(action, actor, reason);

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import tallygate.callback.Sentence;
 import tallygate.gateway.ledger.HandBooking;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
 import tallygate.gateway.mysql.task.TaskStates;
@@ -55,7 +56,7 @@ final class HandComparison {
         }
         plain.planned().forEach(payment -> payment.tasks().forEach(task -> tasks.put(task.id(), task)));
         HandActions actions = decide(readConnected());
-        table.write(actions, tools.discrepancies(), TaskStates.LEDGER, "the receiver has this movement");
+        table.write(actions, tools.discrepancies(), TaskStates.LEDGER, Sentence.of("outcome.note.receiver-has-it"));
         actions.bookings().forEach(booking -> seen.add(booking.id()));
         BookingTransaction answered = new BookingTransaction(session, tools).including(bookings, actions.adjustments());
         List<PaymentTask> changed = new ArrayList<>(answered.taskRows().lock(tasks.keySet()));

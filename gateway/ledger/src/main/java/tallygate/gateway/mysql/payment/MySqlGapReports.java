@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.stream.Collectors;
+import tallygate.callback.Sentence;
 import tallygate.gateway.discrepancy.DiscrepancyMove;
 import tallygate.gateway.discrepancy.DiscrepancyStatus;
 import tallygate.gateway.discrepancy.DiscrepancyStore;
@@ -255,7 +256,7 @@ public final class MySqlGapReports implements GapReports {
                         report.account(),
                         report.reference(),
                         LedgerFindings.UNBOOKED,
-                        "The ledger now explains every such event.");
+                        Sentence.of("outcome.note.explained"));
     }
 
     private static OpenGap gap(Row row) throws SQLException {

@@ -7,6 +7,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import tallygate.callback.Sentence;
 import tallygate.gateway.discrepancy.DiscrepancyKind;
 import tallygate.gateway.discrepancy.DiscrepancyStore;
 import tallygate.gateway.ledger.Fact;
@@ -211,7 +212,11 @@ public final class MySqlStuckEntries implements StuckEntryStore {
     public void remove(TaskId task, String account) {
         database.update("end stale signature", END_STALE, column(Watched.stale(task)));
         // Before 0.9.0, each delivery had a report of its own.
-        discrepancies.explain(account, task.toString(), DiscrepancyKind.SIGNATURE_STALE.code(), "the shop has it");
+        discrepancies.explain(
+                account,
+                task.toString(),
+                DiscrepancyKind.SIGNATURE_STALE.code(),
+                Sentence.of("outcome.note.shop-has-it"));
     }
 
     @Override
@@ -221,13 +226,13 @@ public final class MySqlStuckEntries implements StuckEntryStore {
 
     @Override
     public boolean release(TaskId task) {
-        return tasks.release(task, TaskStates.LEDGER, "its route takes it now") instanceof ChangeResult.Made;
+        return tasks.release(task, TaskStates.LEDGER, Sentence.of("outcome.note.route-takes-it"))
+                instanceof ChangeResult.Made;
     }
 
     @Override
     public boolean releaseUnsent(TaskId task) {
-        return tasks.releaseUnsent(
-                        task, TaskStates.LEDGER, "booked and not forwarded, because the shop cannot use a copy")
+        return tasks.releaseUnsent(task, TaskStates.LEDGER, Sentence.of("outcome.note.copy-unsent"))
                 instanceof ChangeResult.Made;
     }
 
@@ -245,7 +250,7 @@ public final class MySqlStuckEntries implements StuckEntryStore {
                                 task.toString(),
                                 "",
                                 "order=" + order,
-                                "order-field names its order now"));
+                                Sentence.of("outcome.note.order-named")));
             }
             return isRecorded;
         });

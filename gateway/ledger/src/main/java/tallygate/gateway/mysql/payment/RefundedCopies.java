@@ -108,7 +108,7 @@ final class RefundedCopies {
         if (FullRefunds.cover(copy, after)) {
             for (TaskId task : tasks) {
                 MySqlAdminStore.releaseUnsent(
-                        session, RevokedKeys::isSuspect, task, TaskStates.LEDGER, "it was refunded in full");
+                        session, RevokedKeys::isSuspect, task, TaskStates.LEDGER, Sentence.of("note.was-refunded"));
             }
         }
         boolean wasKept = FullRefunds.isKeptWithoutWebhook(copy, before);
@@ -135,7 +135,7 @@ final class RefundedCopies {
                             finding.source(),
                             finding.reference(),
                             finding.kind(),
-                            "Nothing is held up by this any more.");
+                            Sentence.of("outcome.note.not-held"));
         }
     }
 

@@ -32,7 +32,7 @@ final class WaitingTasks {
     }
 
     /** Also makes the task due for booking. */
-    void apply(HandActions.TaskAction action, Actor actor, String reason) throws SQLException {
+    void apply(HandActions.TaskAction action, Actor actor, Sentence reason) throws SQLException {
         PaymentTask task = action.task();
         changed(
                 task.id(),

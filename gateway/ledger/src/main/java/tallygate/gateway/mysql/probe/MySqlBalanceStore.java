@@ -206,7 +206,7 @@ public final class MySqlBalanceStore implements BalanceStore {
     }
 
     @Override
-    public void close(Order order, String how, boolean includesMissing) {
+    public void close(Order order, Sentence how, boolean includesMissing) {
         database.transaction("close a shop's difference", session -> {
             if (order.report().isPresent()) {
                 DiscrepancyFinding finding = order.report().get().finding();

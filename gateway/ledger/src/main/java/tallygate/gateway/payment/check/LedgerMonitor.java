@@ -69,7 +69,8 @@ public final class LedgerMonitor {
             if (store.check(found.reference(), found.bizId())
                     .filter(LedgerCheckStore.Difference::isDamage)
                     .isEmpty()) {
-                discrepancies.explain(found.source(), found.reference(), found.kind(), "The payment adds up again.");
+                discrepancies.explain(
+                        found.source(), found.reference(), found.kind(), Sentence.of("outcome.note.adds-up"));
             }
         }
     }

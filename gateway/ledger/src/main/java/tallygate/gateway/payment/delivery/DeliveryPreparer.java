@@ -184,10 +184,7 @@ public final class DeliveryPreparer {
 
     private void reportUnknownAmount(LeasedTask task) {
         TaskId id = task.lease().id();
-        String detail =
-                "The amount of an event is absent or unreadable, and the provider did not supply it. The event is"
-                    + " delivered without an effect. Configure the endpoint's API credentials and run the task again,"
-                    + " or book it by hand.";
+        Sentence detail = Sentence.of("outcome.detail.amount-unknown");
         log.warn("task={} account={} delivered without an effect: its amount is unknown", id, task.source());
         discrepancies.open(DiscrepancyFinding.of(
                         DiscrepancyKind.AMOUNT_UNKNOWN.code(),
@@ -201,7 +198,7 @@ public final class DeliveryPreparer {
                 AlertKind.DISCREPANCIES_OPEN,
                 "reconcile",
                 Alert.Severity.WARNING,
-                detail,
+                detail.english(),
                 Map.of("account", task.source(), "task", id.toString())));
     }
 

@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
+import tallygate.callback.Sentence;
 import tallygate.gateway.discrepancy.DiscrepancyFinding;
 import tallygate.gateway.ledger.Fact;
 import tallygate.gateway.ledger.HandBooking;
@@ -35,7 +36,7 @@ public final class HandActions {
     public record TaskAction(PaymentTask task, Step step, PaymentInfo info) {}
 
     /** Ends the discrepancy of a question. One that has no answer is forgotten. */
-    public record Closing(String account, String reference, String how) {}
+    public record Closing(String account, String reference, Sentence how) {}
 
     final Map<TaskId, TaskAction> tasks = new TreeMap<>();
     final Map<String, Fact> adjustments = new LinkedHashMap<>();

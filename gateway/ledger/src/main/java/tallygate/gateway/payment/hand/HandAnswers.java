@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import tallygate.callback.Sentence;
 import tallygate.gateway.ledger.EffectKey;
 import tallygate.gateway.ledger.HandBooking;
 import tallygate.gateway.ledger.HandPair;
@@ -33,8 +34,7 @@ public final class HandAnswers {
     /** @param reference the effect that waits. The order and amount are the hand booking's */
     public record Inherited(String account, String reference, long task, String order, long minor) {}
 
-    private static final String OUTDATED =
-            "The movement or the hand booking has changed, so this question no longer applies.";
+    private static final Sentence OUTDATED = Sentence.of("outcome.note.question-gone");
 
     private final Map<String, HandQuestion> questions = new LinkedHashMap<>();
     private final Set<String> current = new HashSet<>();
@@ -107,9 +107,7 @@ public final class HandAnswers {
 
     private void answer(HandQuestion question, Answer answer) {
         save(question.with(answer));
-        close(
-                question,
-                answer == Answer.ANOTHER ? "It is another movement." : "It is the same movement, and counts once.");
+        close(question, Sentence.of(answer == Answer.ANOTHER ? "note.another-movement" : "note.same-movement"));
     }
 
     private Optional<HandQuestion> open(HandPair pair) {
@@ -181,7 +179,7 @@ public final class HandAnswers {
         actions.questions.add(question);
     }
 
-    private void close(HandQuestion question, String how) {
+    private void close(HandQuestion question, Sentence how) {
         actions.closings.add(new HandActions.Closing(question.account(), question.reference(), how));
     }
 }

@@ -401,7 +401,7 @@ public final class BookingPlanner {
                         .filter(Position::lacksAmount)
                         .anyMatch(position -> draft.fact.reports(position.effect()));
         if (lacksAmount) {
-            findings.add(LedgerFindings.unbooked(draft.task, draft.order, "they name no readable amount"));
+            findings.add(LedgerFindings.unbooked(draft.task, draft.order));
         }
     }
 

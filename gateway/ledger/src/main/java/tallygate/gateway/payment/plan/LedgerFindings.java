@@ -96,20 +96,21 @@ public final class LedgerFindings {
         return amount(fact).map(money -> OptionalLong.of(money.minor())).orElse(OptionalLong.empty());
     }
 
-    static DiscrepancyFinding unbooked(PaymentTask task, String order, String cause) {
+    static DiscrepancyFinding unbooked(PaymentTask task, String order) {
         PaymentTask.Event event = task.event();
         return about(
                 task,
                 UNBOOKED,
                 event.endpoint() + " " + event.type(),
                 order,
-                "Endpoint %s received events of type %s that may have moved money, but %s. The latest is %s%s. Book them by hand; the task list shows all of this type."
-                        .formatted(
-                                event.endpoint(),
-                                event.type(),
-                                cause,
-                                event.id(),
-                                order.isEmpty() ? "" : ", for order " + order));
+                Sentence.of(
+                        "outcome.detail.unbooked",
+                        event.endpoint(),
+                        event.type(),
+                        Sentence.of("outcome.detail.no-amount"),
+                        order.isEmpty()
+                                ? Sentence.verbatim(event.id())
+                                : Sentence.of("outcome.detail.for-order.quote", event.id(), order)));
     }
 
     /** @param reference the gap's group, numbered if earlier ones are taken */
@@ -144,10 +145,10 @@ public final class LedgerFindings {
                 UNBOOKED,
                 "voided " + voided.event().id(),
                 order,
-                "Event %s was voided, and with it %s, which reported the same movement. Ask the provider whether the money moved. If it did, reconcile that day or book it by hand."
-                        .formatted(
-                                voided.event().id(),
-                                String.join(", ", siblings.subList(0, Math.min(siblings.size(), NAMED_MAX)))));
+                Sentence.of(
+                        "outcome.detail.voided.quote",
+                        voided.event().id(),
+                        String.join(", ", siblings.subList(0, Math.min(siblings.size(), NAMED_MAX)))));
     }
 
     static DiscrepancyFinding reportedAfterVoid(PaymentTask task, String order, String voidedEvent) {
@@ -340,10 +341,9 @@ public final class LedgerFindings {
     }
 
     private static DiscrepancyFinding about(
-            PaymentTask task, String kind, String reference, String order, String detail) {
+            PaymentTask task, String kind, String reference, String order, Sentence detail) {
         PaymentTask.Booking booking = task.booking();
-        return about(
-                task, kind, reference, order, booking.amountMinor(), booking.currency(), Sentence.verbatim(detail));
+        return about(task, kind, reference, order, booking.amountMinor(), booking.currency(), detail);
     }
 
     private static DiscrepancyFinding about(

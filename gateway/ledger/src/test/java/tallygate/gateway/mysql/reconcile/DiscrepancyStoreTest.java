@@ -17,6 +17,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
+import tallygate.callback.Sentence;
+import tallygate.config.text.Language;
 import tallygate.gateway.audit.Actor;
 import tallygate.gateway.discrepancy.DiscrepancyFinding;
 import tallygate.gateway.discrepancy.DiscrepancyMove;
@@ -165,9 +167,9 @@ class DiscrepancyStoreTest {
     void reopensAnAutomaticallyResolvedDiscrepancy() {
         DiscrepancyRow row = openOne();
 
-        assertThat(store().explain("wechat-shop", "4200001", "amount-short", "bill corrected"))
+        assertThat(store().explain("wechat-shop", "4200001", "amount-short", Sentence.verbatim("bill corrected")))
                 .isTrue();
-        assertThat(store().explain("wechat-shop", "4200001", "amount-short", "again"))
+        assertThat(store().explain("wechat-shop", "4200001", "amount-short", Sentence.verbatim("again")))
                 .isFalse();
         assertThat(store().find(row.id()).orElseThrow().resolvedBy()).isEqualTo("reconcile");
 
@@ -177,12 +179,38 @@ class DiscrepancyStoreTest {
     }
 
     @Test
+    void translatesTheGatewaysResolutionButNeverAPersonsWords() {
+        long id = openOne().id();
+        store().explain("wechat-shop", "4200001", "amount-short", Sentence.of("note.saga-completed", "sg1"));
+        assertThat(store().find(id).orElseThrow().resolution().in(Language.CHINESE))
+                .isEqualTo("Saga sg1 已完成");
+
+        store().open(finding(70));
+        DiscrepancyRow reopened = store().find(id).orElseThrow();
+        assertThat(reopened.resolution().isEmpty()).isTrue();
+
+        made(store().move(id, reopened.version(), new DiscrepancyMove.Resolve("saga sg2 has completed"), ANNE));
+        assertThat(store().find(id).orElseThrow().resolution().in(Language.CHINESE))
+                .isEqualTo("saga sg2 has completed");
+    }
+
+    @Test
+    void keepsAFindingsMessageWhoseEnglishHasBeenReworded() {
+        Sentence detail = Sentence.of("ledger.order-late", "A-7");
+        long id = store().open(DiscrepancyFinding.of("amount-short", "shop", "p1", "ledger", detail))
+                .id();
+        rig().execute("UPDATE discrepancy SET detail = 'as an earlier release worded it'");
+
+        assertThat(store().find(id).orElseThrow().finding().sentence()).isEqualTo(detail);
+    }
+
+    @Test
     void keepsAnOperatorsResolution() {
         DiscrepancyRow row = openOne();
         made(store().move(row.id(), row.version(), new DiscrepancyMove.Resolve("written off"), ANNE));
 
         assertThat(store().open(finding(90))).isEqualTo(new Opened.Settled(row.id()));
-        assertThat(store().find(row.id()).orElseThrow().resolution()).isEqualTo("written off");
+        assertThat(store().find(row.id()).orElseThrow().resolution().english()).isEqualTo("written off");
     }
 
     @Test

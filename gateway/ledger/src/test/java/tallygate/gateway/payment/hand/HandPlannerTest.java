@@ -16,6 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
+import tallygate.callback.Sentence;
 import tallygate.gateway.discrepancy.DiscrepancyFinding;
 import tallygate.gateway.discrepancy.DiscrepancyRow;
 import tallygate.gateway.discrepancy.DiscrepancyStatus;
@@ -202,8 +203,8 @@ class HandPlannerTest {
                 finding,
                 DiscrepancyStatus.RESOLVED,
                 "",
-                "",
-                "booked",
+                Sentence.EMPTY,
+                Sentence.verbatim("booked"),
                 "finance",
                 now,
                 now,

@@ -1,21 +1,28 @@
 package tallygate.gateway.mysql.audit;
 
 import java.sql.SQLException;
+import tallygate.callback.Sentence;
 import tallygate.gateway.audit.Actor;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
+import tallygate.gateway.mysql.jdbc.NoteColumns;
 import tallygate.gateway.mysql.jdbc.TextColumns;
 
 /** Statements on {@code audit_log}, and the one way to write it: inside the transaction of the change. */
 public final class AuditSql {
     static final String WRITE = """
-        INSERT INTO audit_log (actor, origin, action, object_type, object_id, before_state, after_state, reason)
-        VALUES (?, ?, ?, ?, ?, ?, ?, ?)
+        INSERT INTO audit_log (actor, origin, action, object_type, object_id, before_state, after_state, reason, reason_sentence)
+        VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?)
         """;
 
     private AuditSql() {}
 
     public record Entry(
-            String action, String objectType, String objectId, String before, String after, String reason) {}
+            String action, String objectType, String objectId, String before, String after, Sentence reason) {
+        /** With a reason in a person's words. */
+        public Entry(String action, String objectType, String objectId, String before, String after, String reason) {
+            this(action, objectType, objectId, before, after, Sentence.verbatim(reason));
+        }
+    }
 
     public static void write(JdbcSession session, Actor actor, Entry entry) throws SQLException {
         session.update(
@@ -27,6 +34,7 @@ public final class AuditSql {
                 TextColumns.truncate(entry.objectId(), 255),
                 entry.before(),
                 entry.after(),
-                TextColumns.truncate(entry.reason(), 1000));
+                NoteColumns.text(entry.reason()),
+                NoteColumns.sentence(entry.reason()));
     }
 }

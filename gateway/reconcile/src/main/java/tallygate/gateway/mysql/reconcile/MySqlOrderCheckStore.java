@@ -4,6 +4,7 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import tallygate.callback.Sentence;
 import tallygate.gateway.discrepancy.DiscrepancyFinding;
 import tallygate.gateway.discrepancy.DiscrepancyKind;
 import tallygate.gateway.mysql.discrepancy.DiscrepancyRows;
@@ -186,11 +187,7 @@ public final class MySqlOrderCheckStore {
             if (found.stream().noneMatch(finding -> UnwantedPayments.isSame(known, finding))
                     && payments.hasEnded(known)) {
                 MySqlDiscrepancyStore.explain(
-                        session,
-                        known.source(),
-                        known.reference(),
-                        known.kind(),
-                        "the order's money and its report agree now");
+                        session, known.source(), known.reference(), known.kind(), Sentence.of("note.order-agrees"));
             }
         }
         return true;

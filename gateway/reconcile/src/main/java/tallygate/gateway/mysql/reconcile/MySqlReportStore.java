@@ -14,6 +14,7 @@ import java.util.OptionalLong;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import tallygate.callback.Sentence;
 import tallygate.gateway.audit.Actor;
 import tallygate.gateway.discrepancy.DiscrepancyKind;
 import tallygate.gateway.discrepancy.DiscrepancyRow;
@@ -25,6 +26,7 @@ import tallygate.gateway.mysql.jdbc.Batches;
 import tallygate.gateway.mysql.jdbc.IdColumns;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
 import tallygate.gateway.mysql.jdbc.MultiRowSql;
+import tallygate.gateway.mysql.jdbc.NoteColumns;
 import tallygate.gateway.mysql.jdbc.Params;
 import tallygate.gateway.mysql.jdbc.Row;
 import tallygate.gateway.mysql.jdbc.TextColumns;
@@ -149,7 +151,7 @@ public final class MySqlReportStore implements ReportStore {
 
     private static final String WITHDRAW = """
         UPDATE discrepancy
-           SET delivery = {delivery.available}, note = ?, version = version + 1, updated_at = UTC_TIMESTAMP(3)
+           SET delivery = {delivery.available}, note = ?, note_sentence = ?, version = version + 1, updated_at = UTC_TIMESTAMP(3)
          WHERE id = ? AND version = ? AND delivery = {delivery.approved}
         """;
 
@@ -455,9 +457,10 @@ public final class MySqlReportStore implements ReportStore {
     }
 
     @Override
-    public void withdrawApproval(DiscrepancyRow approved, String why) {
-        String reason = "The approved delivery was not made: " + why;
-        String note = approved.note().isEmpty() ? reason : reason + ". Earlier note: " + approved.note();
+    public void withdrawApproval(DiscrepancyRow approved, Sentence why) {
+        Sentence reason = Sentence.of("outcome.not-delivered", why);
+        Sentence note =
+                approved.note().isEmpty() ? reason : Sentence.of("outcome.not-delivered-noted", why, approved.note());
         var entry = new AuditSql.Entry(
                 "discrepancy-not-delivered",
                 "discrepancy",
@@ -466,7 +469,8 @@ public final class MySqlReportStore implements ReportStore {
                 "delivery available",
                 reason);
         transactor.transaction("withdraw approval", session -> {
-            int changed = session.update(WITHDRAW, TextColumns.truncate(note, 1000), approved.id(), approved.version());
+            int changed = session.update(
+                    WITHDRAW, NoteColumns.text(note), NoteColumns.sentence(note), approved.id(), approved.version());
             if (changed == 1) {
                 AuditSql.write(session, DiscrepancyStore.RECONCILE, entry);
             }

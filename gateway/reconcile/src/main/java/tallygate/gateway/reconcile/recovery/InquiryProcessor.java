@@ -281,10 +281,10 @@ public final class InquiryProcessor {
 
     private void reportUnpaid(Inquiry inquiry, String why) {
         open(inquiry, DiscrepancyKind.STATUS_OVER, why + "; stop fulfilment and check how the callback was verified");
-        explain(inquiry, "now status-over: " + why);
+        explain(inquiry, Sentence.of("note.now-status-over", why));
     }
 
-    private void explain(Inquiry inquiry, String how) {
+    private void explain(Inquiry inquiry, Sentence how) {
         stores.discrepancies().explain(inquiry.source(), inquiry.reference(), inquiry.kind(), how);
     }
 

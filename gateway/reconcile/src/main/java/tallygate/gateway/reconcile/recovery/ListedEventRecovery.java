@@ -128,6 +128,6 @@ final class ListedEventRecovery {
                 .map(row -> row.finding().reference())
                 .filter(event -> scopes.stream().anyMatch(scope -> store.hasWebhook(scope, event)))
                 .forEach(event -> discrepancies.explain(
-                        source, event, DiscrepancyKind.WEBHOOK_MISSING.code(), "the webhook has arrived"));
+                        source, event, DiscrepancyKind.WEBHOOK_MISSING.code(), Sentence.of("outcome.note.arrived")));
     }
 }

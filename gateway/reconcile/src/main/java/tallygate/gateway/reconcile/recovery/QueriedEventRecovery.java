@@ -116,7 +116,7 @@ final class QueriedEventRecovery {
                         inquiry.source(),
                         inquiry.reference(),
                         DiscrepancyKind.CALLBACK_MISSING.code(),
-                        "the provider reports: " + standing);
+                        Sentence.of("note.provider-reports", standing));
     }
 
     /** What the ledger has on the event's payment. */

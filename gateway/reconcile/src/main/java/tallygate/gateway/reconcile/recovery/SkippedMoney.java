@@ -81,8 +81,7 @@ public final class SkippedMoney {
 
     private void resolve() {
         if (isOpen()) {
-            discrepancies.explain(
-                    source, REFERENCE, KIND, "no unknown movement is left between the first start and the opening");
+            discrepancies.explain(source, REFERENCE, KIND, Sentence.of("outcome.note.none-left"));
         }
     }
 

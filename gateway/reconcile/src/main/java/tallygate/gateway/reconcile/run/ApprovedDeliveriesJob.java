@@ -10,6 +10,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import tallygate.callback.Sentence;
 import tallygate.gateway.discrepancy.DiscrepancyRow;
 import tallygate.gateway.reconcile.Account;
 import tallygate.gateway.reconcile.ReportStore;
@@ -49,12 +50,12 @@ public final class ApprovedDeliveriesJob {
     public NextRun run() throws InterruptedException {
         List<DiscrepancyRow> waiting = store.approvedDeliveries();
         tries.keySet().retainAll(waiting.stream().map(Approval::of).collect(Collectors.toSet()));
-        Map<String, String> obstacles = new HashMap<>();
+        Map<String, Sentence> obstacles = new HashMap<>();
         for (DiscrepancyRow approved : waiting) {
             String source = approved.finding().source();
             // Only a statement's row can be delivered, and its discrepancy has a day.
             LocalDate day = approved.finding().day().orElseThrow();
-            String why = obstacles.get(source + " " + day);
+            Sentence why = obstacles.get(source + " " + day);
             if (why == null) {
                 why = reconcile(source, day);
                 obstacles.put(source + " " + day, why);
@@ -68,20 +69,17 @@ public final class ApprovedDeliveriesJob {
     }
 
     /** Returns why an approved delivery of the day is not made, if one is still waiting afterwards. */
-    private String reconcile(String source, LocalDate day) throws InterruptedException {
+    private Sentence reconcile(String source, LocalDate day) throws InterruptedException {
         Optional<Account> account = accounts.apply(source);
         if (account.isEmpty()) {
-            return "account " + source
-                    + " has no statement settings or no endpoint. Restore them, and request it again";
+            return Sentence.of("outcome.delivery-no-account", source);
         }
         try {
             reconciliation.run(account.get(), day, false);
-            return "the stored statement of " + day + " has no row that can be delivered for it. If your shop lacks the"
-                    + " movement, enter it with ledger adjust";
+            return Sentence.of("outcome.delivery-no-row", day);
         } catch (RuntimeException e) {
             log.error("account={} day={} the run for an approved delivery failed", source, day, e);
-            return "the reconciliation of " + day + " failed, and the log has the cause. Remove it, and request the"
-                    + " delivery again";
+            return Sentence.of("outcome.delivery-run-failed", day);
         }
     }
 }

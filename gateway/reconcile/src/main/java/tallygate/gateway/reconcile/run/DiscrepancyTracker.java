@@ -12,6 +12,7 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import tallygate.callback.Sentence;
 import tallygate.gateway.discrepancy.DiscrepancyFinding;
 import tallygate.gateway.discrepancy.DiscrepancyKind;
 import tallygate.gateway.discrepancy.DiscrepancyMove;
@@ -122,7 +123,7 @@ final class DiscrepancyTracker {
         of(reference).forEach((kind, found) -> {
             if (which.test(kind)
                     && store.explain(
-                            account.source(), reference, kind, "now " + now + ", by the statement of " + day)) {
+                            account.source(), reference, kind, Sentence.of("note.now-by-statement", now, day))) {
                 found.day().ifPresent(changedDays::add);
             }
         });
@@ -132,7 +133,7 @@ final class DiscrepancyTracker {
     void settleVanished(LocalDate day) {
         unsettled.forEach((reference, kinds) -> kinds.forEach((kind, found) -> {
             if (found.isOfRow() && found.day().equals(Optional.of(day)) && !seen.contains(kind + " " + reference)) {
-                settleWithoutRow(reference, kind, found, "the statement of " + day + " no longer has this row");
+                settleWithoutRow(reference, kind, found, Sentence.of("outcome.statement-row-gone", day));
             }
         }));
     }
@@ -147,13 +148,13 @@ final class DiscrepancyTracker {
                     ? lacksEither
                     : kind.endsWith("-miss") ? lacksDay : found.isOfRow() && lacksTrade;
             if (isUnsupported && found.day().equals(Optional.of(day))) {
-                settleWithoutRow(reference, kind, found, "the statement of " + day + " was removed");
+                settleWithoutRow(reference, kind, found, Sentence.of("outcome.statement-removed", day));
             }
         }));
     }
 
-    private void settleWithoutRow(String reference, String kind, Unsettled found, String why) {
-        String how = found.isApproved() ? why + ", so the approved delivery was not made" : why;
+    private void settleWithoutRow(String reference, String kind, Unsettled found, Sentence why) {
+        Sentence how = found.isApproved() ? Sentence.of("outcome.delivery-dropped", why) : why;
         store.explain(account.source(), reference, kind, how);
     }
 

@@ -146,12 +146,7 @@ final class CompletedCheckouts {
             Reported open = reported.get();
             discrepancies
                     .resolver()
-                    .resolve(
-                            session,
-                            open.source(),
-                            open.reference(),
-                            open.kind(),
-                            "the order's money and its sagas agree now");
+                    .resolve(session, open.source(), open.reference(), open.kind(), Sentence.of("note.sagas-agree"));
         }
         return isUnderWay
                 ? session.update(CHECK_AGAIN, Optional.empty(), RECHECK, due.row())

@@ -266,7 +266,7 @@ final class UndoneSagas {
             case UndoneSaga.Verdict.Report(DiscrepancyFinding finding) -> {
                 DiscrepancyStore.Opened opened = discrepancies.opener().open(session, finding);
                 if (!watched.discrepancy().equals(OptionalLong.of(opened.id()))) {
-                    resolve(session, watched, "more money came; see discrepancy " + opened.id());
+                    resolve(session, watched, Sentence.of("note.more-money", opened.id()));
                 }
                 yield opened instanceof DiscrepancyStore.Opened.Settled
                         ? session.update(FORGET, watched.row())
@@ -274,7 +274,7 @@ final class UndoneSagas {
             }
             case UndoneSaga.Verdict.Undecided _ -> checkAgain(session, watched, watched.discrepancy(), RECHECK_MIN);
             case UndoneSaga.Verdict.NoMoney(boolean hadMoney) -> {
-                resolve(session, watched, "the order no longer holds the money");
+                resolve(session, watched, Sentence.of("note.money-gone"));
                 yield hadMoney && watched.age().compareTo(WATCH_REFUNDED) < 0
                         ? session.update(CHECK_IN, watched.discrepancy(), RECHECK_REFUNDED, watched.row())
                         : session.update(FORGET, watched.row());
@@ -283,10 +283,9 @@ final class UndoneSagas {
                 resolve(
                         session,
                         watched,
-                        "saga " + by.id()
-                                + (by.status().isRolledBack()
-                                        ? " rolled back too, and is reported instead"
-                                        : " has completed"));
+                        Sentence.of(
+                                by.status().isRolledBack() ? "note.saga-reported-instead" : "note.saga-completed",
+                                by.id()));
                 if (by.status().isRolledBack()) {
                     watch(session, by.row());
                 }
@@ -301,7 +300,7 @@ final class UndoneSagas {
         return session.update(CHECK_IN, discrepancy, Duration.ofSeconds(seconds), watched.row());
     }
 
-    private void resolve(JdbcSession session, Watched watched, String how) throws SQLException {
+    private void resolve(JdbcSession session, Watched watched, Sentence how) throws SQLException {
         if (watched.discrepancy().isPresent()) {
             discrepancies.resolver().resolve(session, watched.source(), watched.reference(), KIND, how);
         }

@@ -7,6 +7,7 @@ import java.util.List;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import tallygate.callback.Sentence;
 import tallygate.gateway.discrepancy.DiscrepancyFinding;
 import tallygate.gateway.discrepancy.DiscrepancyStore;
 import tallygate.gateway.mysql.SagaStoreRig;
@@ -30,7 +31,7 @@ class PaymentsUnderWayTest {
         assertThat(isMissing("A")).isTrue();
         assertThat(isMissing("B")).isFalse();
 
-        discrepancies.explain("shop", "paid:a", "callback-missing", "delivered");
+        discrepancies.explain("shop", "paid:a", "callback-missing", Sentence.verbatim("delivered"));
         assertThat(isMissing("A")).isFalse();
     }
 

@@ -30,9 +30,6 @@ public record DeliveryView(
         Optional<LaneView> route,
         boolean requiresApproval,
         boolean isToBroker) {
-    /** What is audited for an action that needs no reason and got none. */
-    public static final String NO_REASON = "no reason given";
-
     /**
      * An action that the delivery's status allows.
      *
