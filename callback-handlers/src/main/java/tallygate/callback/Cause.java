@@ -71,7 +71,7 @@ public record Cause(String code) {
     /** A downloaded statement cannot be imported. */
     public static final Cause DOWNLOAD_REFUSED = new Cause("download-refused");
 
-    private static final String OTHER = "error-";
+    private static final String OTHER = "other-";
     private static final String HTTP = "http-";
     private static final String SQL = "sql-";
 

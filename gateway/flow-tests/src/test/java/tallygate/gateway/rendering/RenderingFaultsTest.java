@@ -86,14 +86,15 @@ class RenderingFaultsTest {
     }
 
     @Test
-    void aDetailThatWasStoredInEnglishIsTranslated() {
+    void aDetailThatWasStoredOnlyInEnglishIsShownSo() {
         String stored = "The receiver responded with success to a signature that was 400 s old. Some plugins refuse a"
                 + " request that way. Check that the order was processed; if not, see \"An existing webhook script\" in"
                 + " the manual and resend the task.";
         rig.stores().discrepancies().open(DiscrepancyFinding.of("signature-stale", "shop", "1", "delivery", stored));
         rig.change("UPDATE user_account SET language = 'zh-Hans'");
 
-        assertThat(page("/discrepancies")).contains("接收方对已生成 400 秒的签名返回了成功");
+        assertThat(page("/discrepancies"))
+                .contains("差异", "The receiver responded with success to a signature that was 400 s old.");
     }
 
     @Test

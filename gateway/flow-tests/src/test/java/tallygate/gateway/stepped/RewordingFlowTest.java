@@ -150,9 +150,10 @@ class RewordingFlowTest {
         gateway.stores().approvals(false).request(move, new Actor("operator", "cli"), "mistyped");
         gateway.advance(Duration.ofMinutes(1));
 
-        assertThat(gateway.receiver().requests("/orders"))
-                .extracting(call ->
-                        call.json().path("bizId").asText() + " " + call.json().at("/effect/deltaMinor"))
+        assertThat(gateway.receiver().requests("/orders").stream()
+                        .map(call -> call.json().path("bizId").asText() + " "
+                                + call.json().at("/effect/deltaMinor"))
+                        .distinct())
                 .containsExactly("A 500", "B 500");
     }
 

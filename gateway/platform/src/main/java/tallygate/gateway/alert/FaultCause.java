@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Set;
 import tallygate.callback.Cause;
 import tallygate.callback.Sentence;
+import tallygate.gateway.text.FormerErrors;
 import tallygate.signature.Reason;
 
 /**
@@ -45,7 +46,7 @@ record FaultCause(Type type, String code) {
             return new FaultCause(error.is(Cause.TIMEOUT) ? Type.TIMEOUT : Type.UNREACHABLE, "unavailable");
         }
         Cause cause = error.causes()
-                .filter(one -> one.isSql() || one.isHttp() || one.isOther())
+                .filter(one -> one.isSql() || one.isHttp() || one.isOther() || FormerErrors.isHashed(one))
                 .findFirst()
                 .orElseGet(() -> Cause.other(leadingKey(error)));
         return new FaultCause(cause.isHttp() && !cause.isServerError() ? Type.REFUSAL : Type.ERROR, cause.code());

@@ -18,8 +18,10 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import tallygate.callback.Cause;
 import tallygate.gateway.alert.Alert.Severity;
 import tallygate.gateway.alert.AlertLedger.Aged;
+import tallygate.gateway.text.FormerErrors;
 
 /**
  * The life of one incident, from its first alert to its end. The fields are stored as JSON, so their names are a stored
@@ -210,15 +212,21 @@ public final class TrackedIncident {
     boolean hasNewCause(Told before, Instant now) {
         return causes.entrySet().stream()
                 .anyMatch(
-                        cause -> !before.causes().contains(cause.getKey()) && hasPassed(QUIET, cause.getValue(), now));
+                        cause -> !isKnown(cause.getKey(), before.causes()) && hasPassed(QUIET, cause.getValue(), now));
+    }
+
+    /** A fault that 0.12.0 has told by a hash of its text may go on under any code for another fault. */
+    private static boolean isKnown(String cause, Set<String> known) {
+        return known.contains(cause)
+                || (new Cause(cause).isOther() && known.stream().map(Cause::new).anyMatch(FormerErrors::isHashed));
     }
 
     /** As it is to be sent to a channel: led by an alert with a cause that is new to it, if there is one. */
     Incident messageFor(String channel) {
         Set<String> known = toldTo(channel).map(Told::causes).orElse(Set.of());
         List<Alert> alerts = new ArrayList<>(evidence);
-        alerts.sort(Comparator.comparing(
-                alert -> causesOf(alert).noneMatch(cause -> causes.containsKey(cause) && !known.contains(cause))
+        alerts.sort(Comparator.comparing(alert ->
+                causesOf(alert).noneMatch(cause -> causes.containsKey(cause) && !isKnown(cause, known))
                         && !known.isEmpty()));
         return new Incident(key, latest.severity(), latest.since(), alerts, latest.count());
     }

@@ -66,6 +66,9 @@ public final class FormerErrors {
                     Cause.NONE, "unpaid in the shop's database, although the delivery got ", "outcome.unpaid-after"),
             new Form(Cause.NONE, "unpaid in the shop's database", true, "outcome.unpaid"));
 
+    /** Begins the code of any other fault, which is a hash of its first clause. */
+    private static final String HASHED = "error-";
+
     private static final String CLOCK = "; the receiver's clock and the gateway's differ by ";
     private static final Pattern UNREACHABLE =
             Pattern.compile("no connection|no complete answer|no response|timed out|cannot be reached|did not respond"
@@ -110,12 +113,15 @@ public final class FormerErrors {
         }
         for (Form form : FORMS) {
             if (form.fits(error)) {
-                return form.key().isEmpty()
-                        ? SentenceJson.plain(error, form.cause(), quoted(error))
-                        : Sentence.of(
-                                        form.key(),
-                                        read(error.substring(form.text().length())))
-                                .causedBy(form.cause());
+                if (form.key().isEmpty()) {
+                    return SentenceJson.plain(error, form.cause(), quoted(error));
+                }
+                Sentence rest = read(error.substring(form.text().length()));
+                // A failed task's alert has the whole error, and a download's only the rest.
+                Sentence argument = form.cause().equals(Cause.PERMANENT)
+                        ? SentenceJson.plain(rest.english(), rest.cause(), quoted(error))
+                        : rest;
+                return Sentence.of(form.key(), argument).causedBy(form.cause());
             }
         }
         return SentenceJson.plain(error, Cause.NONE, quoted(error));
@@ -138,10 +144,15 @@ public final class FormerErrors {
         } else if (status.find()) {
             causes.add(Cause.http(Integer.parseInt(status.group(1))));
         } else {
-            causes.add(
-                    Cause.other(FIRST_CLAUSE.matcher(error).replaceFirst("$1").replaceAll("\\d+", "")));
+            String clause = FIRST_CLAUSE.matcher(error).replaceFirst("$1").replaceAll("\\d+", "");
+            causes.add(new Cause(HASHED + Integer.toHexString(clause.hashCode())));
         }
         return causes;
+    }
+
+    /** Whether the cause is a hash of a text. The same fault has a {@link Cause#other} once it is stored with its causes. */
+    public static boolean isHashed(Cause cause) {
+        return cause.code().startsWith(HASHED);
     }
 
     /** An SQL condition that the column's text has this cause of its own; null if the column is. */

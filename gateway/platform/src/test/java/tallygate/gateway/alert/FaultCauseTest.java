@@ -26,6 +26,7 @@ class FaultCauseTest {
         beat: the database is unavailable (error 0, SQLState 08S01) | UNREACHABLE | unavailable
         beat: the server is read-only (error 1290, SQLState HY000) | ERROR | sql-1290
         HTTP 500 (empty) | ERROR | http-500
+        permanent: the handler refused: no such member | ERROR | error-27d854ae
         HTTP 404 (empty) | REFUSAL | http-404
         HTTP 302, redirects are not followed | REFUSAL | http-302
         HTTP 200 (4 bytes), which does not match success-when | REFUSAL | http-200

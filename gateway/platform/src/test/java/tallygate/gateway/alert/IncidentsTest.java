@@ -24,8 +24,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
+import tallygate.callback.Sentence;
 import tallygate.config.text.Language;
 import tallygate.gateway.alert.Alert.Severity;
+import tallygate.gateway.text.ErrorText;
 
 /** When an incident is sent, sent again and resolved, on one node with a stepped clock. */
 class IncidentsTest {
@@ -312,6 +314,24 @@ class IncidentsTest {
         assertThat(messages)
                 .extracting(message -> message.raised().getFirst().fact("error"))
                 .containsExactly("no connection", "HTTP 404");
+    }
+
+    @Test
+    void aFaultThatWasSentByItsTextIsNotSentAgainOnceItHasASentence() throws Exception {
+        raise(AlertKind.ROUTE_FAILING, "a", CRITICAL, "error", "the broker refused the message");
+        pass(ofMinutes(6));
+        String json = ErrorText.json(Sentence.of("outcome.broker-refused"));
+        raise(
+                AlertKind.ROUTE_FAILING,
+                "a",
+                CRITICAL,
+                "error",
+                "the broker refused the message",
+                AlertWording.sentenceFact("error"),
+                json);
+        pass(ofMinutes(30));
+
+        assertThat(messages).hasSize(1);
     }
 
     @Test

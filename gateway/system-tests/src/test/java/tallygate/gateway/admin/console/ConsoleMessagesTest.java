@@ -7,6 +7,7 @@ import java.util.Set;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import tallygate.callback.Sentence;
 import tallygate.callback.provider.Finding;
@@ -35,9 +36,11 @@ class ConsoleMessagesTest {
             .keySet();
 
     private static String sources() {
-        return Repository.applicationSources().stream()
-                .filter(file -> file.toString()
-                        .matches(".*/src/main/((.*/)?(jte|admin|operations|approval)/.*|.*/Sentence.java)"))
+        return Stream.concat(
+                        Repository.applicationSources().stream()
+                                .filter(file -> file.toString()
+                                        .matches(".*/src/main/(.*/)?(jte|admin|operations|approval)/.*")),
+                        Repository.files("/Sentence.java").stream())
                 .map(Repository::text)
                 .collect(Collectors.joining());
     }
@@ -61,7 +64,9 @@ class ConsoleMessagesTest {
                         .flatMap(call -> KEY.matcher(call.group(1)).results())
                         .map(MatchResult::group))
                 .hasSizeGreaterThan(500)
-                .filteredOn(key -> !keys.contains(key) && !Sentence.isKnown(key))
+                .filteredOn(key -> !keys.contains(key)
+                        && !Sentence.isKnown(key)
+                        && !Messages.of("outcomes", Language.ENGLISH).has(key))
                 .isEmpty();
     }
 
