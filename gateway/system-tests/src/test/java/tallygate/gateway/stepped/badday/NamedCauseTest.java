@@ -28,6 +28,7 @@ import tallygate.gateway.alert.AlertWording;
 import tallygate.gateway.cli.support.Exit;
 import tallygate.gateway.mysql.MySqlStores;
 import tallygate.gateway.mysql.jdbc.DatabaseSettings;
+import tallygate.gateway.stepped.RaisedAlerts;
 import tallygate.gateway.stepped.SteppedGateway;
 import tallygate.gateway.stepped.StubReceiver;
 import tallygate.imitation.StripeCallback;
@@ -87,13 +88,13 @@ class NamedCauseTest {
     @Test
     void aReloadThatCannotReadTheSagasNamesTheDatabasesError() throws Exception {
         start(CONFIG);
-        asRoot("RENAME TABLE saga_instance TO elsewhere");
+        asRoot("ALTER TABLE saga_definition RENAME COLUMN body TO elsewhere");
         try {
             SteppedGateway.Response refused = gateway.post("/api/v1/reload", "{}");
             assertThat(refused.status()).isEqualTo(422);
-            assertThat(refused.body()).contains("reload again", "error 1146");
+            assertThat(refused.body()).contains("reload again", "error 1054");
         } finally {
-            asRoot("RENAME TABLE elsewhere TO saga_instance");
+            asRoot("ALTER TABLE saga_definition RENAME COLUMN elsewhere TO body");
         }
         assertThat(gateway.post("/api/v1/reload", "{}").status()).isEqualTo(200);
     }
@@ -118,6 +119,10 @@ class NamedCauseTest {
                 }
                 gateway.advance(Duration.ofSeconds(7));
             }
+            assertThat(RaisedAlerts.facts(gateway, kind))
+                    .isNotEmpty()
+                    .allSatisfy(facts -> assertThat(new AlertWording(Language.CHINESE).facts(facts))
+                            .anyMatch(fact -> fact.contains(chinese)));
         } finally {
             asRoot("DROP TRIGGER fault");
         }
@@ -129,10 +134,7 @@ class NamedCauseTest {
                 .allSatisfy(alert -> {
                     String error = alert.at("/facts/error").asText();
                     assertThat(error).contains(english, "error " + code);
-                    assertThat(new AlertWording(Language.CHINESE).facts(Map.of("error", error)))
-                            .singleElement()
-                            .asString()
-                            .contains(chinese);
+
                     assertThat(alert.toString()).doesNotContain("row value");
                 });
     }
