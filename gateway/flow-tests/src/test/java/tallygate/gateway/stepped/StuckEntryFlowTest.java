@@ -208,6 +208,22 @@ class StuckEntryFlowTest {
     }
 
     @Test
+    void aHeldCopysReportKeepsItsIdentityWhenMessagesAreReworded() throws Exception {
+        gateway.reload(config("opened: 2020-01-01,", "").replace("route: orders", "route: plugin"));
+        Rewording.set(true);
+        try {
+            reconcileARowOf("A");
+        } finally {
+            Rewording.set(false);
+        }
+
+        assertThat(open())
+                .map(report -> report.path("reference").asText())
+                .as("as version 0.12.0 stored it")
+                .containsExactly("shop recovered by reconciliation, but this route needs the original callback");
+    }
+
+    @Test
     void aHeldCopyIsReportedUntilItsWebhookComes() throws Exception {
         gateway.reload(config("opened: 2020-01-01,", "").replace("route: orders", "route: plugin"));
         reconcileARowOf("A");

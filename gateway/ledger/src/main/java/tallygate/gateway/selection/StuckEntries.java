@@ -35,6 +35,7 @@ import tallygate.gateway.task.TaskRow;
 import tallygate.gateway.task.TaskStatus;
 import tallygate.gateway.task.intake.IntakeStore;
 import tallygate.gateway.task.routing.EventRouting;
+import tallygate.gateway.text.FormerErrors;
 
 /** Tells whether a task's entry cannot reach a receiver, and lets it go if the present configuration allows that. */
 public final class StuckEntries {
@@ -196,7 +197,7 @@ public final class StuckEntries {
                 effect,
                 amount,
                 endpoint,
-                finding(COPY_HELD, task, task.lastError().english(), cause)));
+                finding(COPY_HELD, task, FormerErrors.referenceOf(task.lastError()), cause)));
     }
 
     /**

@@ -155,6 +155,21 @@ public final class FormerErrors {
         return cause.code().startsWith(HASHED);
     }
 
+    /**
+     * Names a hold in a discrepancy's reference, which must not change when a message is reworded. If a released version
+     * has stored its text there, the name is that text, so that an accepted discrepancy stays accepted.
+     */
+    public static String referenceOf(Sentence hold) {
+        if (hold.key().isEmpty()) {
+            return hold.english();
+        }
+        return FORMS.stream()
+                .filter(form -> form.key().isEmpty() && hold.is(form.cause()))
+                .map(Form::text)
+                .findFirst()
+                .orElse(hold.key());
+    }
+
     /** An SQL condition that the column's text has this cause of its own; null if the column is. */
     public static String condition(String column, Cause cause) {
         return FORMS.stream()

@@ -11,6 +11,7 @@ import tallygate.gateway.payment.HandQuestion;
 import tallygate.gateway.payment.HandQuestion.Outcome;
 import tallygate.gateway.payment.HandQuestion.Side;
 import tallygate.gateway.payment.plan.LedgerFindings;
+import tallygate.gateway.text.SentenceJson;
 
 /** The wording of the discrepancies about hand bookings. */
 public final class HandFindings {
@@ -95,7 +96,9 @@ public final class HandFindings {
         return finding(
                 LedgerFindings.UNDELIVERED,
                 booking.account(),
-                booking.effect() + HandQuestion.suffix(booking.id(), detail.english()),
+                booking.effect()
+                        + HandQuestion.suffix(
+                                booking.id(), SentenceJson.write(detail).toString()),
                 task,
                 booked,
                 OptionalLong.empty(),
