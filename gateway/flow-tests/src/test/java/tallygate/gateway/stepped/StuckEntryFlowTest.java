@@ -12,6 +12,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import tallygate.gateway.stepped.StubReceiver.Reply;
@@ -22,6 +23,7 @@ import tallygate.imitation.StripeEvents;
  */
 @Tag("slow")
 @Tag("mysql")
+@Isolated
 class StuckEntryFlowTest {
     private static final String TYPO = "events: [payment_intent.suceeded],";
 
