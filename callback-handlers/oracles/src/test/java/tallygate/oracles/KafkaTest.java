@@ -43,6 +43,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import tallygate.callback.Delivery;
 import tallygate.callback.Outcome;
+import tallygate.callback.Sentence;
 import tallygate.callback.handler.DoneWhen;
 import tallygate.callback.handler.Handler;
 import tallygate.callback.handler.HandlerTools;
@@ -358,8 +359,10 @@ class KafkaTest {
     void theCheckNamesWhatIsMissing(Need need) throws Throwable {
         for (boolean mayDescribe : List.of(false, true)) {
             KafkaConfig config = need.without("check", mayDescribe);
-            eventually(() -> assertThat(KafkaAccess.check(config))
-                    .isEqualTo(new KafkaAccess(List.of(need.causeFor(config)), Optional.empty())));
+            eventually(() -> assertThat(KafkaAccess.check(config)).satisfies(access -> {
+                assertThat(access.missing()).extracting(Sentence::english).containsExactly(need.causeFor(config));
+                assertThat(access.unchecked()).isEmpty();
+            }));
             assertThat(KafkaAccess.check(guarded(config.topic(), KafkaBroker.LOGIN, new DoneWhen.Published()))
                             .missing())
                     .hasSize(need == Need.TOPIC || need == Need.WRITE ? 1 : 0);
@@ -379,6 +382,7 @@ class KafkaTest {
         Map<String, String> wrong = new HashMap<>(KafkaBroker.LOGIN);
         wrong.compute("sasl.jaas.config", (_, line) -> line.replace("secret", "expired"));
         assertThat(KafkaAccess.check(guarded("t", wrong, result(Duration.ZERO))).missing())
+                .extracting(Sentence::english)
                 .containsExactly("the brokers rejected the credentials");
 
         KafkaAccess absent = KafkaAccess.check(
@@ -401,16 +405,22 @@ class KafkaTest {
                 Optional.empty());
         try (Handler handler = handler(config)) {
             eventually(() -> assertThat(handler.handle(delivery(6)))
-                    .isEqualTo(new Outcome.Unknown(error, Duration.ofMinutes(10))));
+                    .isInstanceOfSatisfying(Outcome.Unknown.class, unknown -> {
+                        assertThat(unknown.error()).hasToString(error);
+                        assertThat(unknown.notBefore()).isEqualTo(Duration.ofMinutes(10));
+                    }));
         }
         try (var participant = new KafkaParticipant(
                 config, (_, _, _) -> StepResults.Taken.APPLIED, new ResultTokens(() -> new byte[32]))) {
-            eventually(() -> assertThat(participant.ask(step)).isEqualTo(Reply.Unknown.unavailable(error)));
+            eventually(() -> assertThat(participant.ask(step)).isInstanceOfSatisfying(Reply.Unknown.class, unknown -> {
+                assertThat(unknown.error()).isEqualTo("unavailable: " + error);
+                assertThat(unknown.isUnavailable()).isTrue();
+            }));
 
             need.provide(config.topic());
             tell(config.topic() + ".results", "{}");
-            eventually(() ->
-                    assertThat(participant.ask(step)).isEqualTo(new Reply.Unknown("no result from " + config.topic())));
+            eventually(() -> assertThat(participant.ask(step))
+                    .isEqualTo(new Reply.Unknown(Sentence.of("saga-error.no-result", config.topic()))));
         }
     }
 
