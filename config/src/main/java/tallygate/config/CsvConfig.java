@@ -102,12 +102,7 @@ public record CsvConfig(
                     TIME));
 
     private static Key<String> column(String name) {
-        Key<String> key = Key.of("csv.column." + name, Kinds.line(200)).orAbsent(Words.of("csv.column.default"));
-        return switch (name) {
-            case "net-currency", "subscription" -> key;
-            case "balance" -> key;
-            default -> key;
-        };
+        return Key.of("csv.column." + name, Kinds.line(200)).orAbsent(Words.of("csv.column.default"));
     }
 
     private static Key<List<String>> words(String name) {

@@ -34,8 +34,6 @@ public record HandlerDatabaseConfig(
             .hint("user", "write username");
 
     private static final Key<Secret> PROBE_URL = Key.of("probe-database.url", URL.kind());
-    private static final Key<String> PROBE_USERNAME = USERNAME;
-    private static final Key<Secret> PROBE_PASSWORD = PASSWORD;
     private static final Key<Integer> PROBE_POOL_SIZE =
             Key.of("probe-database.pool-size", POOL_SIZE.kind()).or("1");
 
@@ -43,8 +41,8 @@ public record HandlerDatabaseConfig(
                     "routes.NAME.probe.database",
                     "probe-database.section",
                     PROBE_URL,
-                    PROBE_USERNAME,
-                    PROBE_PASSWORD,
+                    USERNAME,
+                    PASSWORD,
                     PROBE_POOL_SIZE)
             .hint("user", "write username");
 
@@ -69,8 +67,8 @@ public record HandlerDatabaseConfig(
     static Optional<HandlerDatabaseConfig> ofProbe(Section section) {
         var config = new HandlerDatabaseConfig(
                 section.required(PROBE_URL),
-                section.optional(PROBE_USERNAME),
-                section.optional(PROBE_PASSWORD),
+                section.optional(USERNAME),
+                section.optional(PASSWORD),
                 section.value(PROBE_POOL_SIZE));
         return config.url().map(_ -> config);
     }

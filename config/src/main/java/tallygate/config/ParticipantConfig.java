@@ -51,7 +51,6 @@ public record ParticipantConfig(
 
     private static final Key<String> SERVERS = Key.optional("participant.servers", Kinds.nonBlank(1000));
     private static final Key<String> TOPIC = Key.optional("participant.topic", Kinds.nonBlank(200));
-    private static final Key<Path> CLIENT_PROPERTIES = KafkaHandlerConfig.CLIENT;
 
     static final Group GROUP = Group.of(
                     "sagas.participants.NAME",
@@ -64,7 +63,7 @@ public record ParticipantConfig(
                     HttpClientConfig.PROXY,
                     SERVERS,
                     TOPIC,
-                    CLIENT_PROPERTIES)
+                    KafkaHandlerConfig.CLIENT)
             .plus(ParticipantQueueConfig.KEYS)
             .with(HttpClientConfig.AUTH, HttpClientConfig.TLS, Group.Branch.one("success-when", SuccessConfig.GROUP));
 
@@ -106,7 +105,7 @@ public record ParticipantConfig(
     private static Optional<KafkaHandlerConfig> readKafka(
             Section section, Duration confirmWait, Duration resultWithin) {
         Optional<String> topic = section.optional(TOPIC);
-        Optional<Path> properties = section.optional(CLIENT_PROPERTIES);
+        Optional<Path> properties = section.optional(KafkaHandlerConfig.CLIENT);
         var doneWhen = new DoneWhenConfig(DoneWhenConfig.Event.RESULT, Duration.ZERO, resultWithin);
         return section.optional(SERVERS)
                 .flatMap(servers ->

@@ -154,7 +154,7 @@ final class EventRuleReader {
         return effects;
     }
 
-    /** {@code announces}, followed by the earlier ways to say the same. */
+    /** The rules of {@code announces}, followed by those of {@code unbooked}, whose direction is unknown. */
     private List<EventRule.AnnouncementChoice> announces() {
         List<EventRule.AnnouncementChoice> rules = new ArrayList<>();
         for (Section rule : section.sections("announces")) {

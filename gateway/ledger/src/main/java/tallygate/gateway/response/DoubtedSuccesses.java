@@ -25,8 +25,6 @@ import tallygate.gateway.worker.dispatch.HandlerDecorator;
  * could book twice at a receiver for which that body means success.
  */
 public final class DoubtedSuccesses extends HandlerDecorator implements NonBlockingHandler {
-    static final Sentence CALLED_A_FAILURE = Sentence.of("outcome.called-failure", "");
-
     private final ResponseForms forms;
     private final boolean sendsOriginal;
 
