@@ -63,8 +63,11 @@ record RejectionDiagnosis(Recipe recipe, Endpoint endpoint, List<BoundMode> mode
         };
     }
 
-    private static Cause diagnoseKey(SignatureResult.Invalid invalid) {
-        return invalid.detail().startsWith("signed in mode") ? Cause.WRONG_MODE : Cause.WRONG_KEY;
+    private Cause diagnoseKey(SignatureResult.Invalid invalid) {
+        boolean hasKeyOfMode = modes.stream()
+                .anyMatch(bound -> bound.mode().equals(invalid.mode())
+                        && !bound.verifiers().isEmpty());
+        return hasKeyOfMode ? Cause.WRONG_KEY : Cause.WRONG_MODE;
     }
 
     private String describeKeys() {

@@ -29,7 +29,7 @@ class CoreSqlTest {
     private static final Set<String> CORE_CODES =
             Set.of("answer", "cause", "end", "flag", "outcome", "suspicion", "task", "wait");
 
-    /** The core's own data in a later module's table. It cannot move while older nodes read it there. */
+    /** The core's own data in a later module's table. */
     private static final Map<String, String> EXCEPTIONS = Map.of(
             "MySqlOpenings.java names event_gap_mark",
             "intake needs an account's opening, which shares a row with the position of reconciliation's gap check",

@@ -75,9 +75,7 @@ class RefundTotalFlowTest {
         send("partial_refund", ",'refund_amount':'60.00'");
 
         assertThat(open()).singleElement().asString().contains("A-1", "the whole total was booked");
-        assertThat(gateway.column("SELECT cause FROM ledger_gap"))
-                .as("readable by 0.5.0")
-                .containsExactly("MONEY_OUT");
+        assertThat(gateway.column("SELECT cause FROM ledger_gap")).containsExactly("FIRST_TOTAL");
         assertThat(gateway.receiver().orders("/orders")).isEqualTo(Map.of("A-1", -3000L));
     }
 
