@@ -2,7 +2,6 @@ package tallygate.gateway.operations;
 
 import tallygate.callback.Sentence;
 
-
 /** An operator's input that an action cannot take, whether it came from the console or the API. Nothing was done. */
 public final class InvalidArgumentException extends RuntimeException {
     private static final long serialVersionUID = 1;

@@ -2,7 +2,6 @@ package tallygate.gateway.probe;
 
 import tallygate.callback.Sentence;
 
-
 /**
  * How far the gateway checks that a route's shop has booked what it was sent.
  *

@@ -2,7 +2,6 @@ package tallygate.gateway.response;
 
 import tallygate.callback.Sentence;
 
-
 /**
  * A form that a route or step has responded with.
  *

@@ -24,46 +24,43 @@ public final class FormerErrors {
 
     /** The first that fits gives an error its own cause. */
     private static final List<Form> FORMS = List.of(
-            Form.quoting(Cause.PERMANENT, "permanent: ", "outcome.permanent"),
-            Form.beginning(Cause.RATE_LIMITED, "HTTP 429"),
-            Form.beginning(Cause.TOO_EARLY, EARLY),
-            Form.beginning(Cause.TOO_EARLY, WAIT_HEADER),
-            Form.beginning(Cause.BOOKED_APART, "booked-apart: "),
-            Form.beginning(
+            quoting(Cause.PERMANENT, "permanent: ", "outcome.permanent"),
+            beginning(Cause.RATE_LIMITED, "HTTP 429"),
+            beginning(Cause.TOO_EARLY, EARLY),
+            beginning(Cause.TOO_EARLY, WAIT_HEADER),
+            beginning(Cause.BOOKED_APART, "booked-apart: "),
+            beginning(
                     Cause.QUERY_REFUSED_WITHOUT_MONEY,
                     "the provider cannot be queried for an event that moves no money"),
-            Form.beginning(Cause.QUERY_REFUSED, "the provider cannot be queried"),
-            Form.beginning(Cause.QUARANTINED, "quarantined: "),
-            Form.beginning(Cause.BOOKING_FAILED, "not booked: "),
-            Form.beginning(
+            beginning(Cause.QUERY_REFUSED, "the provider cannot be queried"),
+            beginning(Cause.QUARANTINED, "quarantined: "),
+            beginning(Cause.BOOKING_FAILED, "not booked: "),
+            beginning(
                     Cause.COPY_LACKS_TYPE,
                     "recovered without its webhook's event type: release it if the route should get it"),
-            Form.beginning(
+            beginning(
                     Cause.COPY_LACKS_WEBHOOK,
                     "recovered by reconciliation, but this route needs the original callback"),
-            Form.beginning(Cause.MAY_BE_BOOKED, "may be booked already: resolve it if it is, otherwise release it"),
-            Form.beginning(Cause.MAY_BE_DELIVERED, "an imported task may have booked it already"),
-            Form.beginning(Cause.MAY_BE_DELIVERED, "an earlier version delivered this transaction"),
-            Form.beginning(Cause.REVOKED_KEY, "received under a revoked key"),
-            Form.beginning(Cause.REVOKED_KEY, "on hold: key "),
-            Form.beginning(Cause.TOO_OLD, "older than the dedup memory: ask the provider"),
-            Form.beginning(Cause.TIMEOUT, "no complete answer within "),
-            Form.beginning(Cause.CERTIFICATE, "TLS handshake failed: the server's certificate "),
-            Form.beginning(Cause.PARTICIPANT_AWAY, "unavailable: "),
-            Form.whole(Cause.MONEY_BACK, "the payment was refunded or disputed"),
-            Form.whole(
-                    Cause.RESTORED_MONEY_BACK,
-                    "the money has gone back, but the goods may have left before the restore"),
-            Form.whole(
+            beginning(Cause.MAY_BE_BOOKED, "may be booked already: resolve it if it is, otherwise release it"),
+            beginning(Cause.MAY_BE_DELIVERED, "an imported task may have booked it already"),
+            beginning(Cause.MAY_BE_DELIVERED, "an earlier version delivered this transaction"),
+            beginning(Cause.REVOKED_KEY, "received under a revoked key"),
+            beginning(Cause.REVOKED_KEY, "on hold: key "),
+            beginning(Cause.TOO_OLD, "older than the dedup memory: ask the provider"),
+            beginning(Cause.TIMEOUT, "no complete answer within "),
+            beginning(Cause.CERTIFICATE, "TLS handshake failed: the server's certificate "),
+            beginning(Cause.PARTICIPANT_AWAY, "unavailable: "),
+            whole(Cause.MONEY_BACK, "the payment was refunded or disputed"),
+            whole(Cause.RESTORED_MONEY_BACK, "the money has gone back, but the goods may have left before the restore"),
+            whole(
                     Cause.RESTORED_PAID_LATE,
                     "it was paid after its deadline, and may have been rolled back before the restore"),
-            Form.whole(Cause.REFUND_PENDING, "a pending refund would return all the money"),
-            Form.whole(Cause.ROUTE_PAUSED, "a route that feeds it is paused"),
-            Form.quoting(Cause.DOWNLOAD_MISCONFIGURED, "misconfigured: ", "outcome.download.misconfigured"),
-            Form.quoting(Cause.DOWNLOAD_FAILING, "failed repeatedly: ", "outcome.download.failing"),
-            Form.quoting(Cause.DOWNLOAD_REFUSED, "refused: ", "saga-error.refused"),
-            Form.quoting(
-                    Cause.NONE, "unpaid in the shop's database, although the delivery got ", "outcome.unpaid-after"),
+            whole(Cause.REFUND_PENDING, "a pending refund would return all the money"),
+            whole(Cause.ROUTE_PAUSED, "a route that feeds it is paused"),
+            quoting(Cause.DOWNLOAD_MISCONFIGURED, "misconfigured: ", "outcome.download.misconfigured"),
+            quoting(Cause.DOWNLOAD_FAILING, "failed repeatedly: ", "outcome.download.failing"),
+            quoting(Cause.DOWNLOAD_REFUSED, "refused: ", "saga-error.refused"),
+            quoting(Cause.NONE, "unpaid in the shop's database, although the delivery got ", "outcome.unpaid-after"),
             new Form(Cause.NONE, "unpaid in the shop's database", true, "outcome.unpaid"));
 
     /** Begins the code of any other fault, which is a hash of its first clause. */
@@ -83,18 +80,6 @@ public final class FormerErrors {
 
     /** @param key of the message whose argument is the rest of the error; empty if no reader takes the rest */
     private record Form(Cause cause, String text, boolean isWhole, String key) {
-        static Form beginning(Cause cause, String text) {
-            return new Form(cause, text, false, "");
-        }
-
-        static Form whole(Cause cause, String text) {
-            return new Form(cause, text, true, "");
-        }
-
-        static Form quoting(Cause cause, String text, String key) {
-            return new Form(cause, text, false, key);
-        }
-
         boolean fits(String error) {
             return isWhole ? error.equals(text) : error.startsWith(text);
         }
@@ -105,6 +90,18 @@ public final class FormerErrors {
     }
 
     private FormerErrors() {}
+
+    private static Form beginning(Cause cause, String text) {
+        return new Form(cause, text, false, "");
+    }
+
+    private static Form whole(Cause cause, String text) {
+        return new Form(cause, text, true, "");
+    }
+
+    private static Form quoting(Cause cause, String text, String key) {
+        return new Form(cause, text, false, key);
+    }
 
     /** The error with its causes. It stays English. */
     public static Sentence read(String error) {
@@ -180,6 +177,6 @@ public final class FormerErrors {
 
     /** An SQL condition for the one wording of {@link Cause#TOO_EARLY} that a result sent afterwards never had. */
     public static String isWaitHeader(String column) {
-        return Form.beginning(Cause.TOO_EARLY, WAIT_HEADER).condition(column);
+        return beginning(Cause.TOO_EARLY, WAIT_HEADER).condition(column);
     }
 }

@@ -2,7 +2,6 @@ package tallygate.gateway.reconcile.statement;
 
 import tallygate.callback.Sentence;
 
-
 /** An unreadable row. Reading continues, so that several problems are reported together. */
 public final class BadRowException extends Exception {
     private static final long serialVersionUID = 1L;
