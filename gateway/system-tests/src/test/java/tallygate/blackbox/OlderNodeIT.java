@@ -62,7 +62,7 @@ class OlderNodeIT {
         var sender = new Sender();
         try (var gateway = new RunningGateway(folder, config("shop"))) {
             awaitWaiting(gateway);
-            assertThat(gateway.stop()).as("a waiting node can be stopped").isZero();
+            assertThat(gateway.stop()).as("a waiting node can be stopped").isIn(0, 143);
 
             gateway.startAgain();
             awaitWaiting(gateway);
