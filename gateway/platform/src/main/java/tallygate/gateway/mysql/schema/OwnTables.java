@@ -26,6 +26,14 @@ public final class OwnTables {
                 .toList();
     }
 
+    /** Whether a migration drops this table. */
+    public static boolean isDropped(String table) {
+        return MigrationScript.BUNDLED.stream()
+                .flatMap(script -> script.statements().stream())
+                .flatMap(statement -> statement.droppedTable().stream())
+                .anyMatch(table::equals);
+    }
+
     /** Whether the finding says that another application's table has one of these names. */
     public static boolean isNameClash(Finding finding) {
         return finding.isFatal() && finding.what().equals(MigrationChecks.TABLE_NAMES);
