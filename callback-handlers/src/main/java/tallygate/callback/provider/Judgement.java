@@ -42,8 +42,13 @@ public sealed interface Judgement {
      *
      * @param detail for operators only; contains no secret or body
      * @param answer the response, never one that the provider treats as success
+     * @param lacksHeader whether a required header is absent, which a proxy may have caused
      */
-    record Refused(Reason reason, String detail, Answer answer) implements Judgement {}
+    record Refused(Reason reason, String detail, Answer answer, boolean lacksHeader) implements Judgement {
+        public Refused(Reason reason, String detail, Answer answer) {
+            this(reason, detail, answer, false);
+        }
+    }
 
     /**
      * An unsigned or incomplete notification. The provider must be queried before anything is delivered.

@@ -62,7 +62,7 @@ record CodedProvider(
         try {
             return scheme.verify(request, at);
         } catch (VerificationException e) {
-            return new Judgement.Refused(e.reason(), e.detail(), responses.refused());
+            return new Judgement.Refused(e.reason(), e.detail(), responses.refused(), e.lacksHeader());
         } catch (UnreadableException e) {
             return new Judgement.Refused(Reason.BODY_MALFORMED, String.valueOf(e.getMessage()), responses.refused());
         }

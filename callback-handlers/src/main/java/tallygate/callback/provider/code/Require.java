@@ -23,7 +23,7 @@ final class Require {
     /** Returns a required header. A duplicate is rejected as ambiguous. */
     static String header(RawRequest request, String name, Reason whenMissing) throws VerificationException {
         return optionalHeader(request, name)
-                .orElseThrow(() -> new VerificationException(whenMissing, "header " + name + " is missing"));
+                .orElseThrow(() -> new VerificationException(whenMissing, "header " + name + " is missing", true));
     }
 
     /** Returns an optional header. A duplicate is rejected as ambiguous. */

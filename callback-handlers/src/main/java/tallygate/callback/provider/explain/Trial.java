@@ -90,7 +90,7 @@ public record Trial(BoundProvider provider, Optional<String> publicUrl) {
     }
 
     private static List<Finding> missingSignature(Judgement.Refused refused) {
-        return refused.detail().startsWith("header ")
+        return refused.lacksHeader()
                 ? singleFinding(Cause.HEADER_MISSING, refused.detail() + "; a proxy may have dropped it")
                 : singleFinding(Cause.FIELD_MISSING, refused.detail());
     }

@@ -182,6 +182,7 @@ final class ModeReader {
         Source source = time.parsed("from", from, Sources::parse).orElse(_ -> "");
         TimeRule rule = new TimeRule(
                 source,
+                Sources.headerOf(from),
                 from.startsWith("sig:"),
                 unit(time),
                 new TimeRule.Window(time.duration("past", DEFAULT_WINDOW), time.duration("future", DEFAULT_WINDOW)),

@@ -81,13 +81,18 @@ record RejectionDiagnosis(Recipe recipe, Endpoint endpoint, List<BoundMode> mode
     private List<Finding> diagnoseHeaders(RawRequest request, SignatureResult.Invalid invalid) {
         List<Finding> findings = new ArrayList<>();
         Set<String> requiredHeaders = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
-        requiredHeaders.addAll(invalid.mode().uniqueHeaders());
+        Mode mode = invalid.mode();
+        requiredHeaders.addAll(mode.uniqueHeaders());
+        mode.time().flatMap(TimeRule::header).ifPresent(requiredHeaders::add);
+        if (!mode.form().allHeaders().isEmpty()) {
+            requiredHeaders.add(mode.form().allHeaders());
+        }
         for (String header : requiredHeaders) {
             int times = request.headerValues(header).size();
-            if (times > 1) {
+            if (times > 1 && mode.uniqueHeaders().contains(header)) {
                 findings.add(new Finding(
                         Cause.HEADER_AMBIGUOUS, header + " appears " + times + " times; a proxy may have added one"));
-            } else if (times == 0) {
+            } else if (request.headerValues(header).stream().allMatch(String::isEmpty)) {
                 findings.add(
                         new Finding(Cause.HEADER_MISSING, header + " is missing" + similarHeader(request, header)));
             }

@@ -9,10 +9,17 @@ import tallygate.signature.Reason;
 /**
  * The signed timestamp of a request and its replay window. Both limits are inclusive.
  *
+ * @param header the header that has it, if it has one of its own
  * @param isAlwaysChecked false if the provider documents no window and may resend old timestamps; then only a
  *     configured tolerance applies
  */
-record TimeRule(Source source, boolean isInSignature, TimeUnit unit, Window window, boolean isAlwaysChecked) {
+record TimeRule(
+        Source source,
+        Optional<String> header,
+        boolean isInSignature,
+        TimeUnit unit,
+        Window window,
+        boolean isAlwaysChecked) {
     /** The allowed skew into the past and the future. */
     record Window(Duration past, Duration future) {}
 

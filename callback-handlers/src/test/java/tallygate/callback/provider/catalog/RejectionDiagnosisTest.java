@@ -139,6 +139,26 @@ class RejectionDiagnosisTest {
         }
     }
 
+    /** Without its header, a request of HitPay or Midtrans is one of their other format, which is signed in a field. */
+    static Stream<SampleEndpoint> withOneFormat() {
+        return signed().filter(endpoint -> !List.of("hitpay", "midtrans").contains(endpoint.provider()));
+    }
+
+    @ParameterizedTest
+    @MethodSource("withOneFormat")
+    void aDroppedHeaderIsNotTakenForAMissingField(SampleEndpoint endpoint) {
+        ProviderFixture fixture = ProviderFixture.of(endpoint);
+        for (Header header : fixture.request().headers()) {
+            RawRequest changed = ProviderFixture.without(fixture.request(), header);
+            if (isRefused(fixture, changed)) {
+                assertThat(explained(fixture, changed))
+                        .as(header.name())
+                        .extracting(Finding::cause)
+                        .doesNotContain(Cause.FIELD_MISSING);
+            }
+        }
+    }
+
     @ParameterizedTest
     @MethodSource("signed")
     void diagnosesDuplicateHeader(SampleEndpoint endpoint) {

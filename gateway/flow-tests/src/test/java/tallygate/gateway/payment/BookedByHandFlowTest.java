@@ -319,6 +319,28 @@ class BookedByHandFlowTest {
     }
 
     @Test
+    void anAcceptedRequestToCheckStaysClosedWhateverItsReference() throws Exception {
+        adjust("paid --amount 90 --payment pi_A --booked");
+        shop.checkout("A", 10_000);
+        answerSame();
+        assertThat(shop.open("correction-undelivered")).hasSize(1);
+        answerSame();
+        // Up to 0.12.0, the reference ended in a hash of the English text.
+        gateway.execute("UPDATE discrepancy SET reference = 'paid:pi_A #0123456789ab'"
+                + " WHERE kind = 'correction-undelivered'");
+
+        gateway.restart();
+        shop.refund("A", "re_1", 700);
+        gateway.execute("DELETE FROM payment");
+        shop.approved("ledger", "rebuild", "shop:pi_A");
+        gateway.advance(Duration.ofHours(2));
+
+        assertThat(shop.net("A")).isEqualTo(9300);
+        assertThat(gateway.column("SELECT kind FROM discrepancy WHERE status = 0"))
+                .isEmpty();
+    }
+
+    @Test
     void verifyNoticesLostHandBookings() throws Exception {
         adjust("paid --amount 100 --payment pi_A");
         long accepted = accept("refund-unknown", "refunded:re_1", "B", 700);

@@ -197,6 +197,19 @@ class OlderNodesTest {
         assertThat(ledgerMarks()).containsExactly("1 7 500000");
     }
 
+    @Test
+    void aGapKeepsItsExactCause() {
+        database.execute(LEAVE.formatted(1), """
+            INSERT INTO ledger_gap (account, event_id, cause, exact_cause, endpoint, event_type, task_id, biz_id, currency)
+            VALUES ('a', '1', 'UNKNOWN_TYPE', 'THIN_EVENT', 'e', 't', 1, '', ''), ('a', '2', 'MONEY_IN', NULL, 'e', 't', 2, '', '')
+            """);
+
+        migrate(_ -> {});
+
+        assertThat(database.column("SELECT cause FROM ledger_gap ORDER BY event_id"))
+                .containsExactly("THIN_EVENT", "MONEY_IN");
+    }
+
     private List<String> ledgerMarks() {
         return database.column("SELECT CONCAT_WS(' ', is_complete, last_task_id, last_id)"
                 + " FROM ledger_history, retention_mark WHERE name = 'ledger-hours'");

@@ -88,7 +88,7 @@ public final class DiscrepancySql {
           FROM discrepancy d
          WHERE d.status IN ({discrepancy.open}, {discrepancy.in_work}) AND EXISTS (
                SELECT 1 FROM ledger_gap g JOIN async_task i ON i.source = g.account AND i.event_id = CONCAT('%s', g.event_id)
-                WHERE g.discrepancy_id = d.id AND g.exact_cause = 'THIN_EVENT' AND i.status <> {task.failed})
+                WHERE g.discrepancy_id = d.id AND g.cause = 'THIN_EVENT' AND i.status <> {task.failed})
         """.formatted(InquiryTasks.ID_PREFIX);
 
     static final String IS_RESOLVED =

@@ -32,8 +32,8 @@ public final class MySqlGapReports implements GapReports {
     private static final int BATCH = 500;
 
     private static final String INSERT = """
-        INSERT INTO ledger_gap (account, event_id, cause, exact_cause, endpoint, event_type, task_id, biz_id, amount_minor, currency)
-        VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?)
+        INSERT INTO ledger_gap (account, event_id, cause, endpoint, event_type, task_id, biz_id, amount_minor, currency)
+        VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?)
         ON DUPLICATE KEY UPDATE task_id = task_id
         """;
 
@@ -41,8 +41,8 @@ public final class MySqlGapReports implements GapReports {
     private static final String TIE = "UPDATE ledger_gap SET discrepancy_id = ? WHERE account = ? AND event_id = ?";
 
     private static final String GAPS =
-            "SELECT account, event_id, COALESCE(exact_cause, cause) AS cause, endpoint, event_type, task_id, biz_id,"
-                    + " amount_minor, currency FROM ledger_gap g ";
+            "SELECT account, event_id, cause, endpoint, event_type, task_id, biz_id, amount_minor, currency FROM"
+                    + " ledger_gap g ";
 
     /** The task that fetches the full form of a gap's thin event. */
     private static final String INQUIRY =
@@ -55,11 +55,11 @@ public final class MySqlGapReports implements GapReports {
      */
     private static final String DUE = GAPS + """
         WHERE discrepancy_id = 0 AND created_at <= UTC_TIMESTAMP(3) - INTERVAL ? SECOND
-          AND NOT (COALESCE(exact_cause, cause) IN ('MONEY_IN', 'MONEY_OUT') AND biz_id <> '' AND EXISTS (
+          AND NOT (cause IN ('MONEY_IN', 'MONEY_OUT') AND biz_id <> '' AND EXISTS (
                 SELECT 1 FROM discrepancy d
                  WHERE d.biz_id = g.biz_id AND d.source = g.account AND d.kind = 'booked-by-hand'
                    AND d.status IN ({discrepancy.open}, {discrepancy.in_work})))
-          AND NOT (exact_cause <=> 'THIN_EVENT' AND created_at > UTC_TIMESTAMP(3) - INTERVAL ? SECOND AND EXISTS (
+          AND NOT (cause = 'THIN_EVENT' AND created_at > UTC_TIMESTAMP(3) - INTERVAL ? SECOND AND EXISTS (
                 %s AND i.status IN ({task.pending}, {task.processing}) AND i.last_outcome = {outcome.none}))
         ORDER BY created_at LIMIT ?
         """.formatted(INQUIRY);
@@ -77,7 +77,7 @@ public final class MySqlGapReports implements GapReports {
      * will do. An object can be updated many times, so an update from another time does not stand in for an inquiry.
      */
     private static final String HAS_FULL_EVENT = """
-        g.exact_cause <=> 'THIN_EVENT' AND (EXISTS (%1$s AND i.status = {task.success}) OR EXISTS (
+        g.cause = 'THIN_EVENT' AND (EXISTS (%1$s AND i.status = {task.success}) OR EXISTS (
             SELECT 1 FROM async_task t STRAIGHT_JOIN async_task f FORCE INDEX (k_txn) ON f.provider_txn_id = t.provider_txn_id
              WHERE t.id = g.task_id AND t.provider_txn_id <> '' AND f.source = g.account
                AND (t.event_type = CONCAT('v1.', f.event_type) OR t.event_type LIKE '%%.succeeded' AND f.effect_key IS NOT NULL)
@@ -135,7 +135,6 @@ public final class MySqlGapReports implements GapReports {
                         INSERT,
                         IdColumns.column(gap.account()),
                         IdColumns.column(gap.eventId()),
-                        gap.cause().name(),
                         gap.cause().name(),
                         IdColumns.column(gap.endpoint()),
                         IdColumns.column(gap.type()),
