@@ -107,7 +107,7 @@ routes:                                        # all examples
       connect-timeout: 2s
       secret: ${env:ORDERS_HANDLER_SECRET}     # whsec_ and base64; default: unsigned, with a warning
       format: envelope                         # or original
-      success-when: { html-page: accept }
+      success-when: { html-page: retry }
       already-done: [409]                      # default: none
       permanent: [410]                         # default: only the built-in statuses
       retry: [423]                             # default: only the built-in statuses
@@ -137,7 +137,7 @@ routes:                                        # all examples
       # balance-sql: SELECT paid_minor - refunded_minor FROM orders WHERE order_no = ?
       # sql: SELECT pay_time IS NOT NULL FROM orders WHERE order_no = ?
     retry:                                     # docs/en/retry-policies.md
-      schedule: [1s, 4s, 16s, 64s, 5m, 30m, 2h]  # or four-days, which init writes
+      schedule: four-days                      # or a list, such as [1s, 1m, 1h]
       jitter: 20%
       retry-after-max: 1h
       on-unknown:                              # default: as above

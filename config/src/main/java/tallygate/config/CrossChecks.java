@@ -211,10 +211,10 @@ record CrossChecks(Section root, ServerConfig server) {
         });
         Map<String, String> texts = new LinkedHashMap<>();
         policies.forEach((path, retry) -> {
-            if (retry.longestTotal().compareTo(dedup.memory()) >= 0) {
+            if (retry.longestChosenTotal().compareTo(dedup.memory()) >= 0) {
                 texts.put(
                         path,
-                        "may take " + retry.longestTotal().toDays()
+                        "may take " + retry.longestChosenTotal().toDays()
                                 + " days in total, but must end within dedup.memory ("
                                 + DurationText.format(dedup.memory()) + "); shorten it");
             }

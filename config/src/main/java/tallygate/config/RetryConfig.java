@@ -25,14 +25,7 @@ public record RetryConfig(
         Optional<Backoff> refused,
         Optional<Backoff> unknown,
         Duration retryAfterMax) {
-    public static final List<Duration> DEFAULT_SCHEDULE = List.of(
-            Duration.ofSeconds(1),
-            Duration.ofSeconds(4),
-            Duration.ofSeconds(16),
-            Duration.ofSeconds(64),
-            Duration.ofMinutes(5),
-            Duration.ofMinutes(30),
-            Duration.ofHours(2));
+    public static final List<Duration> DEFAULT_SCHEDULE = ScheduleKind.FOUR_DAYS;
 
     private static final Key<List<Duration>> SCHEDULE = Key.of(
                     "schedule", BackoffReader.SCHEDULE.kind(), BackoffReader.SCHEDULE.words())
@@ -64,9 +57,10 @@ public record RetryConfig(
                 section.value(RETRY_AFTER_MAX));
     }
 
-    /** The maximum sum of all delays, not counting Retry-After. */
-    public Duration longestTotal() {
-        Duration longest = longestTotal(backoff);
+    /** The maximum sum of the delays that the user has chosen, not counting Retry-After. */
+    Duration longestChosenTotal() {
+        Duration longest =
+                backoff.equals(new Backoff.Schedule(DEFAULT_SCHEDULE)) ? Duration.ZERO : longestTotal(backoff);
         for (Optional<Backoff> other : List.of(refused, unknown)) {
             Duration total = other.map(this::longestTotal).orElse(Duration.ZERO);
             longest = total.compareTo(longest) > 0 ? total : longest;

@@ -22,7 +22,7 @@ record ScheduleKind(Kind<List<Duration>> list) implements Kind<List<Duration>> {
      * every minute. The whole takes about 100 hours, so that a receiver that breaks on Friday evening can be repaired
      * on Monday.
      */
-    private static final List<Duration> FOUR_DAYS = Stream.of(
+    static final List<Duration> FOUR_DAYS = Stream.of(
                     ("1s 4s 16s " + "1m ".repeat(15) + "5m ".repeat(9) + "30m 2h 4h 8h" + " 12h".repeat(7)).split(" "))
             .map(DurationText::parse)
             .toList();

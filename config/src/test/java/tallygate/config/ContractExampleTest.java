@@ -9,7 +9,6 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import tallygate.config.key.Section;
 import tallygate.config.value.BindAddress;
 import tallygate.config.value.Jitter;
 
@@ -86,8 +85,7 @@ class ContractExampleTest {
         RouteConfig orders = config.routeOf(stripe);
         assertThat(orders.retry().jitter()).isEqualTo(new Jitter.Share(20));
         assertThat(orders.retry().backoff())
-                .isEqualTo(
-                        Section.defaults(RetryConfig.GROUP, RetryConfig::from).backoff());
+                .satisfies(backoff -> assertThat(backoff.retriesMax()).isEqualTo(7));
         assertThat(orders.handler()).isInstanceOfSatisfying(HttpHandlerConfig.class, http -> {
             assertThat(http.url()).hasToString("http://orders.internal/payment-events");
             assertThat(http.timeout()).isEqualTo(Duration.ofSeconds(5));

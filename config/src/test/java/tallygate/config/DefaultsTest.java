@@ -79,7 +79,6 @@ class DefaultsTest {
                         "routes.orders.handler.resign = auto",
                         "routes.orders.handler.retry = []",
                         "routes.orders.handler.signing-key-id = PUB_KEY_ID_TALLYGATE",
-                        "routes.orders.handler.success-when.html-page = accept",
                         "routes.orders.handler.success-when.status = [200-299]",
                         "routes.orders.handler.timeout = 5s",
                         "routes.orders.order-wait = 0s",
@@ -87,7 +86,8 @@ class DefaultsTest {
                         "routes.orders.priority = 5",
                         "routes.orders.retry.jitter = 20%",
                         "routes.orders.retry.retry-after-max = 1h",
-                        "routes.orders.retry.schedule = [1s, 4s, 16s, 64s, 5m, 30m, 2h]",
+                        "routes.orders.retry.schedule = [1s, 4s, 16s, " + "1m, ".repeat(15) + "5m, ".repeat(9)
+                                + "30m, 2h, 4h, 8h" + ", 12h".repeat(7) + "]",
                         "routes.orders.run-max = 1m",
                         "routes.orders.scan = 200ms",
                         "routes.orders.select-wait = 5m",
@@ -155,7 +155,7 @@ class DefaultsTest {
         assertThat(route.retry()).isEqualTo(Section.defaults(RetryConfig.GROUP, RetryConfig::from));
         assertThat(route.early()).isEqualTo(EarlyConfig.standard());
         assertThat(route.bizTypes()).isEmpty();
-        assertThat(route.retry().backoff().retriesMax()).isEqualTo(7);
+        assertThat(route.retry().backoff().retriesMax()).isEqualTo(38);
         assertThat(route.retry().refused()).isEqualTo(Optional.empty());
         assertThat(((HttpHandlerConfig) route.handler()).success().status()).hasToString("[200-299]");
         assertThat(((HttpHandlerConfig) route.handler()).secrets()).isEmpty();

@@ -141,6 +141,13 @@ class RouteTest {
     }
 
     @Test
+    void theDefaultScheduleLoadsWithTheShortestMemory() {
+        assertThat(Yaml.config("dedup: { memory: 2d }\nroutes: { r: { handler: { kind: log } } }")
+                        .routes())
+                .hasSize(1);
+    }
+
+    @Test
     void readsAllRouteSettings() {
         RouteConfig route = route("""
             handler:

@@ -73,17 +73,24 @@ final class HttpHandler implements NonBlockingHandler {
 
     @Override
     public Outcome forward(Delivery delivery, Optional<Predicate<String>> successTest) throws InterruptedException {
+        HttpConfig.SuccessWhen success = success(FailedCall.LISTENER.orElse(_ -> {}));
         return switch (config.format()) {
-            case HttpConfig.Format.Envelope(HttpConfig.SuccessWhen success) -> sendEnvelope(delivery, success);
-            case HttpConfig.Format.Original(HttpConfig.SuccessWhen success) ->
-                forwardOriginal(delivery, success, successTest);
+            case HttpConfig.Format.Envelope _ -> sendEnvelope(delivery, success);
+            case HttpConfig.Format.Original _ -> forwardOriginal(delivery, success, successTest);
         };
+    }
+
+    private HttpConfig.SuccessWhen success(Consumer<FailedCall> listener) {
+        HttpConfig.SuccessWhen rule = config.format().success();
+        return listener instanceof ResponseListener responses && responses.acceptsPage()
+                ? new HttpConfig.SuccessWhen(rule.statuses(), rule.body(), false, rule.retriesErrorBody())
+                : rule;
     }
 
     @Override
     public CompletionStage<Optional<Outcome>> tryHandle(
             Delivery delivery, CompletionStage<?> cancelled, Consumer<FailedCall> onFailedCall) {
-        if (!(config.format() instanceof HttpConfig.Format.Envelope(HttpConfig.SuccessWhen success))
+        if (!(config.format() instanceof HttpConfig.Format.Envelope)
                 || config.body().isPresent()
                 || !delivery.statusUrl().isEmpty()
                 || !tools.tokens().isKeyLoaded()) {
@@ -93,7 +100,7 @@ final class HttpHandler implements NonBlockingHandler {
         return calls.tryCall(() -> post(delivery, Envelope.of(delivery)), cancelled)
                 .thenApply(called -> called.map(result -> outcome(
                         result,
-                        answer -> classifyEnvelopeResponse(delivery, answer, false, success),
+                        answer -> classifyEnvelopeResponse(delivery, answer, false, success(onFailedCall)),
                         target,
                         List.of(),
                         started,
@@ -106,7 +113,7 @@ final class HttpHandler implements NonBlockingHandler {
             Optional<Predicate<String>> successTest,
             CompletionStage<?> cancelled,
             Consumer<FailedCall> onFailedCall) {
-        if (!(config.format() instanceof HttpConfig.Format.Original(HttpConfig.SuccessWhen success))) {
+        if (!(config.format() instanceof HttpConfig.Format.Original)) {
             return tryHandle(delivery, cancelled, onFailedCall);
         }
         HttpCall call;
@@ -119,7 +126,7 @@ final class HttpHandler implements NonBlockingHandler {
         return calls.tryCall(() -> call, cancelled)
                 .thenApply(called -> called.map(result -> outcome(
                         result,
-                        answer -> classifier.ofOriginal(answer, success, successTest),
+                        answer -> classifier.ofOriginal(answer, success(onFailedCall), successTest),
                         call.target(),
                         call.headers(),
                         started,

@@ -25,12 +25,23 @@ import tallygate.callback.HtmlPage;
  * <p>Forms are stored. A change to these rules makes every route whose form it changes open a discrepancy.
  *
  * @param text at most {@link #LENGTH_MAX} characters
- * @param saysSuccess whether it says only {@code ok}, {@code success} or {@code true}
  */
-public record ResponseForm(String text, boolean saysSuccess) {
+public record ResponseForm(String text, Meaning meaning) {
+    /** What a body tells someone who does not know the receiver. */
+    public enum Meaning {
+        /** It says only {@code ok}, {@code success} or {@code true}. */
+        SUCCESS,
+        /** It states no result, or a code of 0 or 200, which a few frameworks use for a failure. */
+        USUAL,
+        UNKNOWN
+    }
+
     public static final int LENGTH_MAX = 160;
 
-    private static final ResponseForm EMPTY = new ResponseForm("empty", false);
+    /** A whole page. A fragment has the same text, but is no login or maintenance page. */
+    public static final ResponseForm PAGE = new ResponseForm("HTML", Meaning.UNKNOWN);
+
+    public static final ResponseForm EMPTY = new ResponseForm("empty", Meaning.USUAL);
     private static final JsonFactory JSON = new JsonFactory();
     private static final int FIELDS_MAX = 8;
     private static final int SHORT_TEXT = 60;
@@ -92,14 +103,17 @@ public record ResponseForm(String text, boolean saysSuccess) {
             return withFields("JSON", jsonFields(text, sent));
         }
         if (ErrorBody.PHP_FAILURE.matcher(text).find()) {
-            return new ResponseForm("PHP fatal error", false);
+            return new ResponseForm("PHP fatal error", Meaning.UNKNOWN);
         }
         if (text.startsWith("<")) {
-            return HtmlPage.matches(text) || HTML_FRAGMENT.matcher(text).lookingAt()
-                    ? new ResponseForm("HTML", false)
+            if (HtmlPage.matches(text)) {
+                return PAGE;
+            }
+            return HTML_FRAGMENT.matcher(text).lookingAt()
+                    ? new ResponseForm(PAGE.text(), Meaning.USUAL)
                     : withFields("XML", xmlFields(text, sent));
         }
-        return isJsonArray(text) ? new ResponseForm("JSON array", false) : ofText(text, sent);
+        return isJsonArray(text) ? new ResponseForm("JSON array", Meaning.USUAL) : ofText(text, sent);
     }
 
     /** Whether a body of this form may state a result that the form does not show, such as in a nested field. */
@@ -110,24 +124,39 @@ public record ResponseForm(String text, boolean saysSuccess) {
 
     private static ResponseForm ofText(String text, Collection<String> sent) {
         if (text.indexOf('\uFFFD') >= 0 || CONTROL.matcher(text).find()) {
-            return new ResponseForm("binary", false);
+            return new ResponseForm("binary", Meaning.USUAL);
         }
         boolean isQuoted = text.length() > 1 && text.startsWith("\"") && text.endsWith("\"");
         String words = words(isQuoted ? text.substring(1, text.length() - 1) : text, sent);
-        return words.equals("…")
-                ? new ResponseForm("long text", false)
-                : new ResponseForm("text \"" + words + "\"", isSuccessWord(words));
+        if (words.equals("…")) {
+            return new ResponseForm("long text", Meaning.USUAL);
+        }
+        Meaning unlessSuccess = words.isEmpty() || words.equals("null") ? Meaning.USUAL : Meaning.UNKNOWN;
+        return new ResponseForm("text \"" + words + "\"", isSuccessWord(words) ? Meaning.SUCCESS : unlessSuccess);
     }
 
     private static ResponseForm withFields(String kind, SortedMap<String, String> fields) {
         var text = new StringBuilder(kind);
         boolean saysSuccess = !fields.isEmpty();
+        boolean isUsual = true;
         for (var field : fields.entrySet()) {
             text.append(' ').append(field.getKey()).append('=').append(field.getValue());
             saysSuccess &= isSuccessWord(field.getValue());
+            isUsual &= isSuccessWord(field.getValue()) || isSuccessCode(key(field.getKey()), field.getValue());
         }
         int characters = Math.min(LENGTH_MAX, text.codePointCount(0, text.length()));
-        return new ResponseForm(text.substring(0, text.offsetByCodePoints(0, characters)), saysSuccess);
+        return new ResponseForm(
+                text.substring(0, text.offsetByCodePoints(0, characters)),
+                saysSuccess ? Meaning.SUCCESS : isUsual ? Meaning.USUAL : Meaning.UNKNOWN);
+    }
+
+    /** A {@code status} of 0 is a failure in many PHP shops. */
+    private static boolean isSuccessCode(String key, String value) {
+        return CODE_FIELDS.contains(key) && (value.equals("200") || (value.equals("0") && !key.contains("stat")));
+    }
+
+    public boolean saysSuccess() {
+        return meaning == Meaning.SUCCESS;
     }
 
     private static boolean isSuccessWord(String words) {

@@ -9,6 +9,9 @@ import tallygate.callback.FailedCall;
  * {@code success-when} defines success. It may be called on an I/O thread, and must not block.
  */
 public interface ResponseListener extends Consumer<FailedCall> {
+    /** Whether an HTML page counts as done, although the route's {@code success-when} would retry it. */
+    boolean acceptsPage();
+
     /** @param exchange describes the call without its credentials, which takes some time */
     void acceptSuccess(byte[] body, Supplier<FailedCall> exchange);
 }

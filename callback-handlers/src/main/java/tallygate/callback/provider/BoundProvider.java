@@ -36,6 +36,11 @@ public interface BoundProvider {
         return Optional.empty();
     }
 
+    /** The success response that a definition gives to this webhook, although the provider may not insist on it. */
+    default Optional<Answer> definedSuccess(RawRequest webhook) {
+        return Optional.empty();
+    }
+
     /**
      * Whether verification takes over about 100 µs (SM2, ECDSA, RSA with decryption) and must run off the event loop.
      */

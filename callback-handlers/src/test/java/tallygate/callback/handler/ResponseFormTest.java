@@ -54,7 +54,31 @@ class ResponseFormTest {
         <br /><b>Fatal error</b>: x in a.php                         | PHP fatal error
         """)
     void keepsOnlyWhatStatesAResult(String body, String form) {
-        assertThat(of(body)).isEqualTo(new ResponseForm(form, false));
+        assertThat(of(body).text()).isEqualTo(form);
+        assertThat(of(body).saysSuccess()).isFalse();
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+        ` `                            | USUAL
+        null                           | USUAL
+        {"id":17}                      | USUAL
+        {"code":0,"msg":"saved"}       | USUAL
+        {"errcode":0}                  | USUAL
+        {"status":200,"success":true}  | USUAL
+        <p>Thanks</p>                  | USUAL
+        {"code":1}                     | UNKNOWN
+        {"code":1002003001}            | UNKNOWN
+        {"status":0}                   | UNKNOWN
+        {"result":0}                   | UNKNOWN
+        {"code":200,"subCode":7}       | UNKNOWN
+        {"code":0,"success":false}     | UNKNOWN
+        0                              | UNKNOWN
+        Please sign in                 | UNKNOWN
+        <html><title>Sign in</title>   | UNKNOWN
+        """)
+    void knowsOnlyTheUsualSuccesses(String body, ResponseForm.Meaning meaning) {
+        assertThat(of(body).meaning()).isEqualTo(meaning);
     }
 
     @ParameterizedTest

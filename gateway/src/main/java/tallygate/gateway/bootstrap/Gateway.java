@@ -200,6 +200,7 @@ public final class Gateway {
      */
     public void open() {
         stores.lanes().register(loaded.config().routes().keySet());
+        responseForms.refresh();
         restore.open(loaded.config().routes().keySet(), () -> sagas.setSuspended(clock.isSkewed()));
         var checks = new CheckProtocol(stores.resultKey());
         intake.respondToChecks(checks);

@@ -175,6 +175,11 @@ final class EndpointProvider implements BoundProvider {
     }
 
     @Override
+    public Optional<Answer> definedSuccess(RawRequest webhook) {
+        return provider.definedSuccess(webhook);
+    }
+
+    @Override
     public Answer tryAgain() {
         return provider.tryAgain();
     }

@@ -113,6 +113,13 @@ final class RecipeProvider implements BoundProvider {
     }
 
     @Override
+    public Optional<Answer> definedSuccess(RawRequest webhook) {
+        Scope scope = new Scope(webhook, endpoint);
+        scope.innerFrom(recipe.events().inner());
+        return ResponseRule.find(recipe.responses().success(), scope);
+    }
+
+    @Override
     public Answer tryAgain() {
         return ResponseRule.first(recipe.responses().tryAgain(), new Scope(NO_REQUEST, endpoint));
     }

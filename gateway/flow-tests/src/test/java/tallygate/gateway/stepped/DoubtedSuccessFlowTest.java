@@ -2,15 +2,22 @@ package tallygate.gateway.stepped;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import tallygate.gateway.mysql.RootSql;
 import tallygate.gateway.stepped.StubReceiver.Reply;
+import tallygate.gateway.stepped.movein.Adyen;
+import tallygate.gateway.stepped.movein.Provider;
+import tallygate.gateway.task.TaskStatus;
 
 /** A receiver or a participant responds 200 with a body that is unlike its success. */
 @Tag("slow")
@@ -24,6 +31,13 @@ class DoubtedSuccessFlowTest {
           told: { handler: { kind: http, url: "RECEIVER/told", success-when: { status: 200 } } }
           healthy: { handler: { kind: http, url: "RECEIVER/healthy" } }
         """;
+
+    private static final String ONE_ROUTE = """
+        approvals: off
+        endpoints: [{ name: shop, provider: stripe, secrets: [SECRET], route: orders }]
+        routes: { orders: { handler: { kind: http, url: "RECEIVER/orders", format: %s } } }
+        """;
+    private static final String PAGE = "<!DOCTYPE html><html><head><title>Sign in</title></head></html>";
 
     @TempDir
     private Path folder;
@@ -192,7 +206,7 @@ class DoubtedSuccessFlowTest {
         gateway.receiver()
                 .respond(
                         "/orders",
-                        request -> Reply.json(request.body().contains("pi_A") ? "{\"code\":1}" : "{\"code\":2}"));
+                        request -> Reply.json(request.body().contains("pi_A") ? "{\"code\":0}" : "{\"code\":200}"));
 
         gateway.stripe("shop", gateway.payment("A", 5000));
         gateway.stripe(other, "shop", gateway.payment("B", 5000), SteppedGateway.SECRET);
@@ -253,15 +267,161 @@ class DoubtedSuccessFlowTest {
                     - { name: stock, participant: shop, action: /stock, compensation: /undo }
                     - { name: ship, participant: shop, action: /ship, pivot: true }
             """);
-        gateway.receiver().respond("/stock", _ -> Reply.json("{\"status\":\"reserved\"}"));
+        gateway.receiver().respond("/stock", _ -> Reply.json("{\"code\":0}"));
         gateway.receiver().respond("/ship", 409);
-        gateway.receiver().respond("/undo", _ -> Reply.json("{\"status\":\"released\"}"));
+        gateway.receiver().respond("/undo", _ -> Reply.json("{\"code\":200}"));
         pay("A");
         assertThat(reported()).isEmpty();
 
         gateway.receiver().respond("/undo", _ -> Reply.json("{\"status\":\"locked\"}"));
         pay("B");
         assertThat(reported()).containsExactly("order/stock/compensation#2");
+    }
+
+    @Test
+    void aLoginPageIsRetriedUnlessTheRouteAcceptsPages() throws Exception {
+        gateway = new SteppedGateway(
+                folder, CONFIG.replace("/healthy\"", "/healthy\", success-when: { html-page: accept }"));
+        gateway.receiver().respond("/", _ -> Reply.json(PAGE));
+
+        pay("A");
+
+        assertThat(deliveredRoutes()).containsExactly("healthy");
+        gateway.receiver().respond("/", 200);
+        gateway.advance(Duration.ofMinutes(1));
+        assertThat(deliveredRoutes()).containsExactly("healthy", "orders", "plugin", "told");
+        assertThat(reported()).isEmpty();
+    }
+
+    @Test
+    void aRouteWithoutARetrySettingOutlastsAWeekend() throws Exception {
+        gateway = new SteppedGateway(folder, ONE_ROUTE.formatted("envelope"));
+        gateway.receiver().respond("/", 500);
+        pay("A");
+        for (int hours = 0; hours < 72; hours += 6) {
+            gateway.advance(Duration.ofHours(6));
+        }
+
+        gateway.receiver().respond("/", 200);
+        gateway.advance(Duration.ofHours(15));
+
+        assertThat(deliveredRoutes()).containsExactly("orders");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        envelope | JSON code=1002003001 | {"code":1002003001}
+        original | text "done"          | done
+        envelope | HTML                 | <!DOCTYPE html><title>Thanks</title>
+        original | HTML                 | <!DOCTYPE html><title>Thanks</title>
+        """)
+    void aFormThatAnEarlierVersionLearntIsAskedAboutOnceAndNotRetried(String format, String form, String body)
+            throws Exception {
+        gateway = new SteppedGateway(folder, ONE_ROUTE.formatted(format));
+        pay("A");
+        gateway.stopNode();
+        gateway.execute("UPDATE response_form SET form = '" + form + "' WHERE is_first AND verdict = 1");
+        gateway.addNode();
+        SteppedNode other = gateway.addNode();
+        gateway.receiver().respond("/", _ -> Reply.json(body));
+
+        pay("B");
+        gateway.stripe(other, "shop", gateway.payment("C", 5000), SteppedGateway.SECRET);
+        gateway.runUntilIdle().advance(Duration.ofSeconds(5));
+
+        assertThat(gateway.column("SELECT detail FROM discrepancy"))
+                .singleElement()
+                .asString()
+                .contains("orders A, B, C");
+        answer("success");
+        pay("D");
+        gateway.restart();
+        pay("E");
+        assertThat(gateway.number("SELECT COUNT(*) FROM discrepancy WHERE resolved_by = ''"))
+                .isZero();
+        assertThat(gateway.receiver().requests("/")).hasSize(5);
+    }
+
+    @Test
+    void anUnknownFirstResponseIsDoubtedAndItsPaymentsCanBeSentAgain() throws Exception {
+        gateway = new SteppedGateway(folder, ONE_ROUTE.formatted("envelope"));
+        gateway.receiver().respond("/", _ -> Reply.json("{\"code\":1002003001}"));
+        pay("A");
+        pay("B");
+        assertThat(reported()).containsExactly("orders#1");
+
+        gateway.receiver().respond("/", _ -> Reply.json("{\"code\":0}"));
+        answer("failure", "--resend");
+        pay("C");
+
+        assertThat(gateway.receiver().requests("/")).hasSize(5);
+        assertThat(reported()).containsExactly("orders#1");
+    }
+
+    /** WooCommerce refuses a signature with 204. */
+    @ParameterizedTest
+    @CsvSource({"orders, false, 0", "orders, true, 2", "?wc-api=wc_stripe, true, 1"})
+    void a204ThatAForgeryGetsTooCountsOnlyWhereItMayHaveBeenTheSuccess(String path, boolean hasLearnt, int delivered)
+            throws Exception {
+        gateway = new SteppedGateway(folder, ONE_ROUTE.formatted("original").replace("/orders", "/" + path));
+        if (hasLearnt) {
+            pay("A");
+            gateway.restart();
+        }
+        gateway.receiver().respond("/", 204);
+
+        pay("B");
+
+        assertThat(deliveredRoutes()).hasSize(delivered);
+    }
+
+    /** FastAdmin's success is 1, and its failure 0. */
+    @Test
+    void aWellKnownCodeIsDoubtedWhileTheFirstFormMayBeTheSuccess() throws Exception {
+        gateway = new SteppedGateway(folder, ONE_ROUTE.formatted("envelope"));
+        gateway.receiver().respond("/", _ -> Reply.json("{\"code\":1}"));
+        pay("A");
+        gateway.receiver().respond("/", _ -> Reply.json("{\"code\":0}"));
+        pay("B");
+        assertThat(reported()).containsExactly("orders#1", "orders#2");
+
+        answer("first-failure");
+
+        assertThat(gateway.column("SELECT verdict FROM response_form ORDER BY number"))
+                .containsExactly("2", "1");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"original, 0", "envelope, 1"})
+    void theProvidersOwnSuccessIsKnownOnlyToAnUnchangedShop(String format, int doubts) throws Exception {
+        var adyen = new Adyen(Adyen.Capture.AUTOMATIC);
+        String keys = "adyen, capture: automatic, secrets: ['%s']"
+                .formatted(adyen.keys().get("secrets"));
+        gateway = new SteppedGateway(folder, ONE_ROUTE.formatted(format).replace("stripe, secrets: [SECRET]", keys));
+        gateway.receiver().respond("/", _ -> Reply.json("[accepted]"));
+
+        for (Provider.Webhook webhook : adyen.pay(new Provider.Order(1, 5000, gateway.now()), gateway.now())) {
+            gateway.webhook("/callbacks/shop", webhook.headers(), webhook.body().getBytes(StandardCharsets.UTF_8));
+        }
+        gateway.runUntilIdle().advance(Duration.ofSeconds(5));
+
+        assertThat(deliveredRoutes()).containsExactly("orders");
+        assertThat(reported()).hasSize(doubts);
+    }
+
+    /** Answers the newest discrepancy. */
+    private void answer(String... words) throws Exception {
+        var command = new ArrayList<>(List.of("reconcile", "answer", "--reason", "looked it up"));
+        command.add(Long.toString(gateway.number("SELECT MAX(id) FROM discrepancy")));
+        command.addAll(List.of(words));
+        var result = gateway.command(command.toArray(String[]::new));
+        assertThat(result.exit()).as(result.err()).isZero();
+        gateway.advance(Duration.ofSeconds(15));
+    }
+
+    private List<String> deliveredRoutes() throws Exception {
+        return gateway.column(
+                "SELECT route FROM async_task WHERE status = " + TaskStatus.SUCCESS.code() + " ORDER BY 1");
     }
 
     private void pay(String order) throws Exception {

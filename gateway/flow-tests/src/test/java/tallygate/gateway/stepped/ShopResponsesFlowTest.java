@@ -36,9 +36,10 @@ class ShopResponsesFlowTest {
         Jeepay      | envelope | {"code":0,"msg":"SUCCESS"}                            | {"code":12,"msg":"数据库服务异常"}                  | reported
         FastAdmin   | envelope | {"code":1,"msg":"TEXT","time":"TIME","data":{"id":ID}} | {"code":0,"msg":"TEXT","time":"TIME","data":null}  | reported
         """)
-    void itsSuccessesAreQuietAndItsFailureIsNot(
+    void itsSuccessIsAskedAboutAtMostOnceAndItsFailureIsNoticed(
             String shop, String format, String success, String failure, String result) throws Exception {
         try (var gateway = new SteppedGateway(folder, """
+            approvals: off
             endpoints: [{ name: shop, provider: stripe, secrets: [SECRET], route: orders }]
             routes: { orders: { retry: { schedule: [1s, 1h] }, handler: { kind: http, url: RECEIVER, format: %s } } }
             """.formatted(format))) {
@@ -55,14 +56,18 @@ class ShopResponsesFlowTest {
             }
             gateway.runUntilIdle().advance(Duration.ofSeconds(5));
             assertThat(gateway.receiver().requests("/")).hasSize(12);
-            assertThat(gateway.discrepancyKinds()).isEmpty();
+            boolean isUnusual = shop.equals("FastAdmin") || success.equals("-1");
+            assertThat(gateway.discrepancyKinds()).hasSize(isUnusual ? 1 : 0);
+            for (String id : gateway.column("SELECT id FROM discrepancy")) {
+                gateway.command("reconcile", "answer", id, "success", "--reason=booked");
+            }
 
             gateway.stripe("shop", gateway.payment("lost", 900));
             gateway.runUntilIdle().advance(Duration.ofSeconds(5));
 
             boolean isRetried = result.equals("retried");
             assertThat(gateway.receiver().requests("/")).hasSize(isRetried ? 14 : 13);
-            assertThat(gateway.column("SELECT biz_id FROM discrepancy WHERE kind = 'success-doubted'"))
+            assertThat(gateway.column("SELECT biz_id FROM discrepancy WHERE resolved_by = ''"))
                     .isEqualTo(isRetried ? List.of() : List.of("lost"));
         }
     }

@@ -70,7 +70,7 @@ public final class StubReceiver implements AutoCloseable {
 
     public StubReceiver(int port) throws IOException {
         server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), port), 512);
-        respond("/", 204);
+        respond("/", 200);
         server.setExecutor(threads);
         server.createContext("/", this::handle);
         server.start();

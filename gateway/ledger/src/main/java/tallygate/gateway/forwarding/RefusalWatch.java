@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -32,7 +33,7 @@ public final class RefusalWatch extends HandlerDecorator implements NonBlockingH
 
     private final Function<String, Optional<BoundProvider>> providers;
     private final InstantSource clock;
-    private final boolean doubts204;
+    private final BooleanSupplier doubts204;
     private final Map<String, Outcome> usual = new ConcurrentHashMap<>();
     private final Set<Outcome> refusals = ConcurrentHashMap.newKeySet();
 
@@ -44,7 +45,7 @@ public final class RefusalWatch extends HandlerDecorator implements NonBlockingH
             Handler delegate,
             Function<String, Optional<BoundProvider>> providers,
             InstantSource clock,
-            boolean doubts204) {
+            BooleanSupplier doubts204) {
         super(delegate);
         this.doubts204 = doubts204;
         this.providers = providers;
@@ -91,8 +92,8 @@ public final class RefusalWatch extends HandlerDecorator implements NonBlockingH
     private Optional<Outcome> refusal(Outcome.Done outcome, @Nullable Outcome before, String type, Delivery delivery)
             throws InterruptedException {
         boolean isDoubtful = before != null
-                || (doubts204
-                        && outcome.equals(NO_CONTENT)
+                || (outcome.equals(NO_CONTENT)
+                        && doubts204.getAsBoolean()
                         && delivery.provider().equals("stripe")
                         && !usual.containsValue(outcome));
         if (refusals.contains(outcome) || (isDoubtful && isResponseToForgery(outcome, delivery))) {

@@ -41,9 +41,11 @@ public final class DoubtedSteps implements Participant {
         if (!(reply instanceof Reply.Done(String result))) {
             return reply;
         }
+        ResponseForm form = ResponseForm.of(result, List.of(request.bizId(), request.sagaId(), request.requestId()));
         var response = new ResponseForms.Response(
                 Responder.step(request),
-                ResponseForm.of(result, List.of(request.bizId(), request.sagaId(), request.requestId())),
+                form,
+                form.meaning() == ResponseForm.Meaning.UNKNOWN,
                 ErrorBody.doubt(result).isPresent(),
                 request.sagaType(),
                 () -> new FormStore.Doubt(0, 0, request.sagaId(), ResponseForms.sample(result)));

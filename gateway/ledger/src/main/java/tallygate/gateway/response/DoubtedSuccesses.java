@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -15,6 +16,9 @@ import tallygate.callback.handler.Handler;
 import tallygate.callback.handler.NonBlockingHandler;
 import tallygate.callback.handler.ResponseForm;
 import tallygate.callback.handler.ResponseListener;
+import tallygate.callback.provider.BoundProvider;
+import tallygate.config.HttpHandlerConfig;
+import tallygate.config.SuccessConfig;
 import tallygate.gateway.response.ResponseForms.Response;
 import tallygate.gateway.response.StoredForm.Verdict;
 import tallygate.gateway.runtime.StoreException;
@@ -27,11 +31,20 @@ import tallygate.gateway.worker.dispatch.HandlerDecorator;
 public final class DoubtedSuccesses extends HandlerDecorator implements NonBlockingHandler {
     private final ResponseForms forms;
     private final boolean sendsOriginal;
+    private final SuccessConfig successWhen;
+    private final Function<String, Optional<BoundProvider>> providers;
 
-    public DoubtedSuccesses(Handler http, ResponseForms forms, boolean sendsOriginal) {
+    /** @param providers by endpoint name */
+    public DoubtedSuccesses(
+            Handler http,
+            ResponseForms forms,
+            HttpHandlerConfig config,
+            Function<String, Optional<BoundProvider>> providers) {
         super(http);
         this.forms = forms;
-        this.sendsOriginal = sendsOriginal;
+        this.sendsOriginal = config.format() == HttpHandlerConfig.Format.ORIGINAL;
+        this.successWhen = config.success();
+        this.providers = providers;
     }
 
     @Override
@@ -91,6 +104,12 @@ public final class DoubtedSuccesses extends HandlerDecorator implements NonBlock
         }
 
         @Override
+        public boolean acceptsPage() {
+            return successWhen.htmlPage().isEmpty()
+                    && forms.mayBeSuccess(Responder.route(delivery.route()), ResponseForm.PAGE);
+        }
+
+        @Override
         public void acceptSuccess(byte[] body, Supplier<FailedCall> exchange) {
             success = new Success(body, exchange);
         }
@@ -111,9 +130,11 @@ public final class DoubtedSuccesses extends HandlerDecorator implements NonBlock
             if (!done.isDoubted() && successTest.filter(test -> !test.test("")).isPresent()) {
                 return Optional.empty();
             }
+            ResponseForm form = ResponseForm.of(seen.body(), sentValues());
             var response = new Response(
                     Responder.route(delivery.route()),
-                    ResponseForm.of(seen.body(), sentValues()),
+                    form,
+                    form.meaning() == ResponseForm.Meaning.UNKNOWN && !isExpected(form),
                     done.isDoubted(),
                     delivery.source().isEmpty() ? delivery.route() : delivery.source(),
                     () -> new FormStore.Doubt(
@@ -124,6 +145,20 @@ public final class DoubtedSuccesses extends HandlerDecorator implements NonBlock
             return forms.isKnownSuccess(response)
                     ? Optional.empty()
                     : Optional.of(() -> judge(response, done, seen.exchange()));
+        }
+
+        /** Whether the route's setting or the provider's protocol names this form as the success. */
+        private boolean isExpected(ResponseForm form) {
+            if (form.equals(ResponseForm.PAGE)) {
+                return successWhen.acceptsPages();
+            }
+            return sendsOriginal
+                    && providers
+                            .apply(delivery.endpoint())
+                            .flatMap(provider -> provider.definedSuccess(delivery.request()))
+                            .filter(answer ->
+                                    ResponseForm.of(answer.body(), sentValues()).equals(form))
+                            .isPresent();
         }
 
         private List<String> sentValues() {

@@ -53,10 +53,10 @@ public record FormReport(StoredForm form, List<StoredForm> forms, List<Affected>
                 : Optional.empty();
     }
 
-    /** The first form, if it is another one and still counts as success. */
+    /** The first form, if it is another one and may still be the success. */
     public Optional<StoredForm> first() {
         return forms.stream()
-                .filter(other -> other.isFirst() && other.verdict() == Verdict.SUCCESS && !other.equals(form))
+                .filter(other -> other.isFirst() && other.mayBeSuccess() && !other.equals(form))
                 .findFirst();
     }
 

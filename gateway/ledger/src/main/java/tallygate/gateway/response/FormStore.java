@@ -24,6 +24,9 @@ public interface FormStore {
     /** @return false, with nothing written, if the responder has a form with this number already */
     boolean add(StoredForm form);
 
+    /** Doubts the form, with what has counted as done since it was learnt, if it is still unconfirmed. */
+    void doubt(StoredForm form);
+
     /** @return false, with nothing written, if the form is no longer doubted */
     boolean addDoubt(StoredForm form, Doubt doubt);
 

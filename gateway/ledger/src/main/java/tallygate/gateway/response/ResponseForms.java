@@ -34,12 +34,18 @@ public final class ResponseForms {
     /**
      * A 2xx response that would count as done.
      *
-     * @param suggestsError such a form does not become the success by being the first
+     * @param isUnknown only an operator can make this form the success
+     * @param suggestsError such a form does not count as the first
      * @param source see {@link StoredForm#source}
      * @param doubt is called only if the response is recorded
      */
     record Response(
-            Responder responder, ResponseForm form, boolean suggestsError, String source, Supplier<Doubt> doubt) {}
+            Responder responder,
+            ResponseForm form,
+            boolean isUnknown,
+            boolean suggestsError,
+            String source,
+            Supplier<Doubt> doubt) {}
 
     private final FormStore store;
 
@@ -47,7 +53,6 @@ public final class ResponseForms {
     private final ReentrantLock learning = new ReentrantLock();
 
     private volatile Map<Responder, List<StoredForm>> known = new ConcurrentHashMap<>();
-    private volatile boolean isLoaded;
     private volatile Runnable wakeJob = () -> {};
 
     public ResponseForms(FormStore store) {
@@ -70,16 +75,30 @@ public final class ResponseForms {
                 : NextRun.notBefore(REFRESH_IN_DOUBT);
     }
 
-    private FormStore.Snapshot refresh() {
+    /** Reads the stored forms. Call it before the first delivery. */
+    public FormStore.Snapshot refresh() {
         FormStore.Snapshot stored = store.read();
         known = new ConcurrentHashMap<>(stored.forms().stream().collect(Collectors.groupingBy(StoredForm::responder)));
-        isLoaded = true;
         return stored;
+    }
+
+    /** Whether the form is a success of this responder, or its first form that awaits an answer. */
+    public boolean mayBeSuccess(Responder responder, ResponseForm form) {
+        return known.getOrDefault(responder, List.of()).stream()
+                .anyMatch(stored -> stored.mayBeSuccess() && stored.form().equals(form.text()));
     }
 
     /** True if {@link #judge} would say success without the database. */
     boolean isKnownSuccess(Response response) {
-        return verdict(formsOf(response), response).orElse(Verdict.DOUBTED) == Verdict.SUCCESS;
+        List<StoredForm> forms = formsOf(response);
+        return verdict(forms, response).orElse(Verdict.DOUBTED) == Verdict.SUCCESS
+                && unconfirmed(forms, response).isEmpty();
+    }
+
+    /** The response's form, if it is unknown and became the success by being the first, as any did in 0.12.0. */
+    private static Optional<StoredForm> unconfirmed(List<StoredForm> forms, Response response) {
+        return find(forms, response)
+                .filter(form -> response.isUnknown() && form.isUnconfirmed() && !acceptsOthers(forms));
     }
 
     /**
@@ -91,7 +110,12 @@ public final class ResponseForms {
         while (true) {
             List<StoredForm> forms = formsOf(response);
             Optional<Verdict> verdict = verdict(forms, response);
-            if (verdict.isEmpty()) {
+            Optional<StoredForm> unconfirmed = unconfirmed(forms, response);
+            if (unconfirmed.isPresent()) {
+                if (!doubt(unconfirmed.get())) {
+                    return Verdict.SUCCESS;
+                }
+            } else if (verdict.isEmpty()) {
                 if (!learn(response)) {
                     return Verdict.SUCCESS;
                 }
@@ -105,6 +129,18 @@ public final class ResponseForms {
                 refresh();
             }
         }
+    }
+
+    /** @return false if nothing is stored; the next such response tries again, and then lists this one too */
+    private boolean doubt(StoredForm form) {
+        try {
+            store.doubt(form);
+        } catch (StoreException e) {
+            log.warn("kind={} the response form {} is not doubted yet", e.kind(), form.reference());
+            return false;
+        }
+        refresh();
+        return true;
     }
 
     private List<StoredForm> formsOf(Response response) {
@@ -133,7 +169,7 @@ public final class ResponseForms {
     }
 
     private static boolean hasSuccess(List<StoredForm> forms) {
-        return forms.stream().anyMatch(form -> form.isFirst() || form.verdict() == Verdict.SUCCESS);
+        return forms.stream().anyMatch(StoredForm::mayBeSuccess);
     }
 
     private static boolean acceptsOthers(List<StoredForm> forms) {
@@ -148,6 +184,10 @@ public final class ResponseForms {
     private boolean learn(Response response) {
         learning.lock();
         try {
+            // An operator may just have called the first form a failure, which makes this one the first.
+            if (formsOf(response).stream().anyMatch(form -> form.isFirst() && form.verdict() == Verdict.DOUBTED)) {
+                refresh();
+            }
             List<StoredForm> forms = formsOf(response);
             if (verdict(forms, response).isPresent()) {
                 return true;
@@ -163,7 +203,7 @@ public final class ResponseForms {
                 }
                 return true;
             } catch (StoreException e) {
-                if (!response.form().saysSuccess() && !(form.isFirst() && isLoaded)) {
+                if (!response.form().saysSuccess() && form.verdict() != Verdict.SUCCESS) {
                     throw e;
                 }
                 log.warn("kind={} the first response form of {} is not stored yet", e.kind(), form.reference());
@@ -181,7 +221,7 @@ public final class ResponseForms {
                 response.responder(),
                 forms.isEmpty() ? 1 : forms.getLast().number() + 1,
                 isOthers ? StoredForm.OTHERS : response.form().text(),
-                isFirst ? Verdict.SUCCESS : Verdict.DOUBTED,
+                isFirst && !response.isUnknown() ? Verdict.SUCCESS : Verdict.DOUBTED,
                 isFirst,
                 response.source());
     }

@@ -6,7 +6,7 @@ import tallygate.callback.Sentence;
  * A form that a route or step has responded with.
  *
  * @param number from 1, in the order in which the responder's forms were seen
- * @param isFirst it became the success without an operator; an operator may have called it a failure since
+ * @param isFirst it was the responder's first form, and no operator has called it a success
  * @param source of its discrepancy: the account of its first delivery, or the saga's type
  */
 public record StoredForm(
@@ -28,6 +28,16 @@ public record StoredForm(
     /** Of its discrepancy. Version 0.11.0 used the responder's name alone. */
     public String reference() {
         return responder.name() + "#" + number;
+    }
+
+    /** Whether it is a success, or the first form and still doubted. */
+    public boolean mayBeSuccess() {
+        return verdict == Verdict.SUCCESS || (isFirst && verdict == Verdict.DOUBTED);
+    }
+
+    /** Whether it is a success only by having been the first. */
+    public boolean isUnconfirmed() {
+        return isFirst && verdict == Verdict.SUCCESS;
     }
 
     public boolean isOthers() {

@@ -35,7 +35,7 @@ class RefusalWatchTest {
             },
             _ -> Optional.of(GATEWAY),
             InstantSource.fixed(NOW),
-            true);
+            () -> true);
 
     private static BoundProvider stripe(String secret) {
         var keys = new Credentials(Map.of("secrets", new Credentials.Value.Text(secret)));

@@ -10,12 +10,13 @@ import java.util.function.Function;
 import java.util.stream.IntStream;
 import tallygate.callback.handler.Handler;
 import tallygate.callback.handler.NonBlockingHandler;
+import tallygate.callback.handler.ResponseForm;
+import tallygate.callback.provider.BoundProvider;
 import tallygate.callback.provider.Resigner;
 import tallygate.config.GatewayConfig;
 import tallygate.config.HttpHandlerConfig;
 import tallygate.config.ResignConfig;
 import tallygate.config.RouteConfig;
-import tallygate.config.SuccessConfig;
 import tallygate.gateway.discrepancy.DiscrepancyStore;
 import tallygate.gateway.forwarding.ForwardingHandler;
 import tallygate.gateway.forwarding.LateState;
@@ -26,6 +27,7 @@ import tallygate.gateway.forwarding.StaleSignatures;
 import tallygate.gateway.ingest.endpoint.Endpoint;
 import tallygate.gateway.mysql.MySqlStores;
 import tallygate.gateway.response.DoubtedSuccesses;
+import tallygate.gateway.response.Responder;
 import tallygate.gateway.response.ResponseForms;
 import tallygate.gateway.runtime.RuntimeContext;
 import tallygate.gateway.task.LeasedTask;
@@ -60,6 +62,8 @@ public final class ForwardingFactory {
         Function<String, Optional<ForwardingHandler.Source>> sources = name -> endpoints
                 .apply(name)
                 .map(endpoint -> new ForwardingHandler.Source(endpoint.bound(), endpoint.aliases()));
+        Function<String, Optional<BoundProvider>> providers =
+                name -> endpoints.apply(name).map(Endpoint::bound);
         return routes.stream()
                 .map(route -> {
                     RouteConfig settings =
@@ -69,17 +73,17 @@ public final class ForwardingFactory {
                         return route;
                     }
                     if (!settings.sendsOriginal()) {
-                        return route.withHandler(new DoubtedSuccesses(client, forms, false));
+                        return route.withHandler(new DoubtedSuccesses(client, forms, http, providers));
                     }
                     Handler sender = acceptsAny2xx(http)
                             ? new RefusalWatch(
                                     client,
-                                    name -> endpoints.apply(name).map(Endpoint::bound),
+                                    providers,
                                     runtime.clock(),
-                                    doubts204(http))
+                                    () -> doubts204(http) && !mayAcceptWith204(route.name(), http, forms))
                             : client;
                     var handler = new ForwardingHandler(
-                            new DoubtedSuccesses(sender, forms, true),
+                            new DoubtedSuccesses(sender, forms, http, providers),
                             signing(http.resign()),
                             sources,
                             stores.staleSignatures(),
@@ -102,7 +106,14 @@ public final class ForwardingFactory {
      * error pages accepts any 204.
      */
     public static boolean doubts204(HttpHandlerConfig http) {
-        return acceptsAny2xx(http) && http.success().htmlPage() == SuccessConfig.HtmlPage.RETRY;
+        return acceptsAny2xx(http) && !http.success().acceptsPages();
+    }
+
+    /** A script that verifies nothing, and has so far accepted without a body, would get each payment again and again. */
+    private static boolean mayAcceptWith204(String route, HttpHandlerConfig http, ResponseForms forms) {
+        return http.success().htmlPage().isEmpty()
+                && !http.url().toString().contains("wc-api")
+                && forms.mayBeSuccess(Responder.route(route), ResponseForm.EMPTY);
     }
 
     /** @throws IllegalArgumentException if the key cannot be read */

@@ -29,7 +29,6 @@ import tallygate.config.LocalHandlerConfig;
 import tallygate.config.LogHandlerConfig;
 import tallygate.config.RedisHandlerConfig;
 import tallygate.config.SagaHandlerConfig;
-import tallygate.config.SuccessConfig;
 import tallygate.config.value.Secret;
 import tallygate.config.value.StatusSet;
 
@@ -99,7 +98,7 @@ public final class HandlerFactory {
         var success = new HttpConfig.SuccessWhen(
                 statuses(http.success().status()),
                 http.success().body(),
-                http.success().htmlPage() == SuccessConfig.HtmlPage.RETRY,
+                !http.success().acceptsPages(),
                 // A shop's status list, such as the one that init writes, says nothing about its error pages.
                 http.format() == HttpHandlerConfig.Format.ORIGINAL
                         || !http.success().isExplicit());

@@ -76,10 +76,8 @@ final class HandlerVersion {
     }
 
     private static String success(SuccessConfig success) {
-        String htmlPage = switch (success.htmlPage()) {
-            case ACCEPT -> "";
-            case RETRY -> ", htmlPage=RETRY";
-        };
+        String htmlPage =
+                success.htmlPage().equals(Optional.of(SuccessConfig.HtmlPage.RETRY)) ? ", htmlPage=RETRY" : "";
         return "SuccessConfig[status=%s, body=%s%s]".formatted(success.status(), optional(success.body()), htmlPage);
     }
 

@@ -1,5 +1,6 @@
 package tallygate.gateway.cli.check;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -27,7 +28,7 @@ final class FirstForm {
                                 ResponseForm.of(response.body(), List.of()).text())));
     }
 
-    /** Empty unless a running gateway knows the route's success. */
+    /** Empty unless a running gateway knows the route's first form or its success. */
     static Optional<ReceiverFinding> stored(Path configFile, String route) {
         try {
             return ApiAccess.of(configFile)
@@ -35,14 +36,18 @@ final class FirstForm {
                     .body()
                     .path("items")
                     .valueStream()
-                    .filter(form -> form.path("verdict").asText().equals("success"))
+                    .filter(form -> form.path("verdict").asText().equals("success") || isDoubtedFirst(form))
                     .max(Comparator.comparing(form -> form.path("isFirst").asBoolean()))
                     .map(form -> ReceiverFinding.passed(
-                                    "form.stored",
+                                    isDoubtedFirst(form) ? "form.doubted" : "form.stored",
                                     DisplayText.text(form.path("form").asText()))
                             .about(route));
         } catch (ApiAccess.Unreachable _) {
             return Optional.empty();
         }
+    }
+
+    private static boolean isDoubtedFirst(JsonNode form) {
+        return form.path("isFirst").asBoolean() && form.path("verdict").asText().equals("doubted");
     }
 }

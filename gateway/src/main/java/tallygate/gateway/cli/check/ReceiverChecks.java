@@ -17,7 +17,6 @@ import tallygate.config.EndpointConfig;
 import tallygate.config.GatewayConfig;
 import tallygate.config.HttpHandlerConfig;
 import tallygate.config.RouteConfig;
-import tallygate.config.SuccessConfig;
 import tallygate.config.text.Language;
 import tallygate.gateway.bootstrap.factory.ClientOptionsLoader;
 import tallygate.gateway.bootstrap.factory.EndpointBindings;
@@ -143,20 +142,9 @@ final class ReceiverChecks {
             case UNPROVEN -> attested.containsKey(POINT);
             case FAILED -> false;
         });
-        List<String> acceptingPages = routes().stream()
-                .filter(route -> route.handler() instanceof HttpHandlerConfig http
-                        && http.success().body().isEmpty()
-                        && http.success().htmlPage() == SuccessConfig.HtmlPage.ACCEPT)
-                .map(RouteConfig::name)
-                .toList();
-        // Only advice, because some plugins accept with a whole page.
-        BilingualText advice = acceptingPages.isEmpty()
-                ? BilingualText.NONE
-                : ReceiverFinding.text("checklist.html-page", String.join(", ", acceptingPages));
         Function<Language, String> evidence = language ->
                 findings.stream().map(finding -> finding.text().in(language)).collect(Collectors.joining(" "))
-                        + Attestation.words(attested, POINT).in(language)
-                        + advice.in(language);
+                        + Attestation.words(attested, POINT).in(language);
         return Checkpoint.evaluated(
                 POINT,
                 title,

@@ -22,5 +22,8 @@ final class DiscardingFormStore implements FormStore {
     }
 
     @Override
+    public void doubt(StoredForm form) {}
+
+    @Override
     public void report(StoredForm form) {}
 }

@@ -35,6 +35,7 @@ class HandlerVersionTest {
         fe2bdc4537a6 | kind: log
         01b561e057ec | kind: saga, saga: checkout
         9f8c63d39306 | kind: http, url: "http://shop/pay"
+        9f8c63d39306 | kind: http, url: "http://shop/pay", success-when: { html-page: accept }
         58ae592503d5 | kind: http, url: "http://shop/pay", secret: [SECRET, SECRET], timeout: 9s, connect-timeout: 1s
         07c73883b990 | kind: http, url: "http://shop/pay", already-done: [409], permanent: [410-412], retry: [400, 404]
         83cfc832c703 | kind: http, url: "http://shop/pay", success-when: { status: [200, 204], body: OK }

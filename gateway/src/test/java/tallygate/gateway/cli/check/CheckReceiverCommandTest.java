@@ -136,9 +136,9 @@ class CheckReceiverCommandTest {
     @CsvSource(delimiter = '|', textBlock = """
         200    | 400      | 2xx | [passed]
         200    | 204      | 200 | [passed]
-        200    | 204      | 2xx, html-page: retry | [passed]
-        204    | 204      | 2xx, html-page: retry | [not proven]
-        200    | 204      | 2xx | Set success-when: { status: 200 }
+        200    | 204      | 2xx | [passed]
+        204    | 204      | 2xx | [not proven]
+        200    | 204      | 2xx, html-page: accept | Set success-when: { status: 200 }
         204    | 400      | 200 | Set success-when: { status: 204 }
         200 ok | 200 fail | 2xx | [passed]
         200 ok | 200 no   | 2xx | Set success-when: { body: "ok" }
@@ -189,24 +189,20 @@ class CheckReceiverCommandTest {
                 .contains(expected);
     }
 
-    @ParameterizedTest
-    @CsvSource({"status: 200, true", "html-page: retry, false"})
-    void theChecklistRecommendsRetryingPagesAndStillPasses(String successWhen, boolean isRecommended) throws Exception {
+    @Test
+    void theChecklistPassesAProvenPlugin() throws Exception {
         var calls = new AtomicInteger();
         String url = serve((_, _) -> calls.getAndIncrement() == 0 ? "400" : "200");
-        var config = ((Loading.Loaded)
-                        GatewayConfig.parse("""
-                            endpoints: [{ name: shop, provider: stripe, secrets: [%s], route: shop }]
-                            routes: { shop: { handler: { kind: http, url: "%s", format: original, success-when: { %s } } } }
-                            """.formatted(STRIPE_SECRET, url, successWhen), folder, Map.of()))
-                .config();
+        var config =
+                ((Loading.Loaded) GatewayConfig.parse("""
+                    endpoints: [{ name: shop, provider: stripe, secrets: [%s], route: shop }]
+                    routes: { shop: { handler: { kind: http, url: "%s", format: original } } }
+                    """.formatted(STRIPE_SECRET, url), folder, Map.of())).config();
 
         Checkpoint point = new ReceiverChecks(config, EndpointBindings.of(config.endpoints(), Providers.builtIn()))
                 .checkpoint(Map.of(), _ -> false);
 
         assertThat(point.verdict()).isEqualTo(Checkpoint.Verdict.HELD);
-        assertThat(point.evidence().english().contains("success-when.html-page"))
-                .isEqualTo(isRecommended);
     }
 
     private String receive(Fault fault, Headers headers, String body) throws Exception {

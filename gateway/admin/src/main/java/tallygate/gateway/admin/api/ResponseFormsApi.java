@@ -26,7 +26,7 @@ public final class ResponseFormsApi {
      * A form of a 2xx response.
      *
      * @param verdict doubted, success or failure
-     * @param isFirst it became the success without an operator
+     * @param isFirst see {@link StoredForm#isFirst}
      */
     public record FormView(String form, String verdict, boolean isFirst) {
         static FormView of(StoredForm form) {

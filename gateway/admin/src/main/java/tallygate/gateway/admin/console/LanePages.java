@@ -151,10 +151,14 @@ public final class LanePages {
     /** After an operator has called the first form a failure, the first one that counts as success. */
     private Optional<String> firstForm(PageContext context, LaneView lane) {
         return forms.forms(Responder.route(lane.route())).stream()
-                .filter(form -> form.verdict() == StoredForm.Verdict.SUCCESS)
+                .filter(StoredForm::mayBeSuccess)
                 .max(Comparator.comparing(StoredForm::isFirst))
                 .map(form -> context.text(
-                        ResponseForm.hidesResult(form.form()) ? "route.success-form-vague" : "route.success-form",
+                        form.verdict() == StoredForm.Verdict.DOUBTED
+                                ? "route.success-form-doubted"
+                                : ResponseForm.hidesResult(form.form())
+                                        ? "route.success-form-vague"
+                                        : "route.success-form",
                         context.truncate(context.text(form.shown()), 200)));
     }
 

@@ -20,7 +20,7 @@ import tallygate.gateway.task.EffectKeys;
 public final class FormRows {
     static final String COLUMNS = "is_step, sender, number, form, verdict, is_first, source";
 
-    /** How many deliveries or sagas are looked up when a success is called a failure. */
+    /** How many deliveries or sagas are looked up when a form ceases to be a success. */
     private static final int HISTORY_MAX = 10_000;
 
     private static final String OF_RESPONDER =
@@ -32,7 +32,8 @@ public final class FormRows {
             "UPDATE doubted_response FORCE INDEX (k_unreported) SET is_reported = TRUE WHERE form_id = ? AND"
                     + " is_reported = FALSE";
 
-    private static final String DECIDE = "UPDATE response_form SET verdict = ? WHERE id = ? AND verdict = ?";
+    private static final String DECIDE =
+            "UPDATE response_form SET verdict = ?, is_first = ? WHERE id = ? AND verdict = ?";
 
     /** A row is written just before its delivery's outcome. One that was sent again since has another epoch. */
     private static final String DELIVERIES = """
@@ -105,8 +106,8 @@ public final class FormRows {
     }
 
     /** Locks the responder's forms. Take this lock before that of a discrepancy. */
-    public void lock(Responder responder) throws SQLException {
-        session.prepare(OF_RESPONDER + " FOR UPDATE", responder.isStep(), responder.name())
+    public List<StoredForm> lock(Responder responder) throws SQLException {
+        return session.prepare(OF_RESPONDER + " FOR UPDATE", responder.isStep(), responder.name())
                 .list(FormRows::read);
     }
 
@@ -169,16 +170,22 @@ public final class FormRows {
         return report.isPresent();
     }
 
-    /** The caller holds the {@link #lock}. A success that becomes a failure gets the deliveries or sagas since. */
+    /** The caller holds the {@link #lock}. A form that ceases to be a success gets the deliveries or sagas since. */
     public void decide(StoredForm form, Verdict verdict) throws SQLException {
         if (form.verdict() == verdict) {
             return;
         }
         long id = id(form);
-        if (session.update(DECIDE, verdict.ordinal(), id, form.verdict().ordinal()) != 1) {
+        if (session.update(
+                        DECIDE,
+                        verdict.ordinal(),
+                        form.isFirst() && verdict != Verdict.SUCCESS,
+                        id,
+                        form.verdict().ordinal())
+                != 1) {
             throw new IllegalStateException("response form " + id + " changed under its lock, rolled back");
         }
-        if (form.verdict() == Verdict.SUCCESS && verdict == Verdict.FAILURE) {
+        if (form.verdict() == Verdict.SUCCESS) {
             if (form.responder().isStep()) {
                 session.update(SAGAS_OF_SUCCESS, id, HISTORY_MAX);
             } else {

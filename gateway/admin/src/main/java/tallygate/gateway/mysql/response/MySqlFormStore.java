@@ -83,6 +83,17 @@ public final class MySqlFormStore implements FormStore, FormReports {
     }
 
     @Override
+    public void doubt(StoredForm form) {
+        transactor.transaction("doubt response form", session -> {
+            var rows = new FormRows(session);
+            if (rows.lock(form.responder()).contains(form)) {
+                rows.decide(form, Verdict.DOUBTED);
+            }
+            return form;
+        });
+    }
+
+    @Override
     public boolean addDoubt(StoredForm form, Doubt doubt) {
         return transactor.transaction("record doubted response", session -> {
             Optional<Locked> doubted = lockShared(session, form).filter(row -> row.verdict() == Verdict.DOUBTED);

@@ -27,7 +27,6 @@ public record RetryPolicy(
         Duration step) {
     private static final Duration RETRY_AFTER_SPREAD_MAX = Duration.ofSeconds(10);
 
-    /** 1 s, 4 s, 16 s, 64 s, 5 min, 30 min, 2 h, 20 % shorter or longer: eight calls in all. */
     public static final RetryPolicy DEFAULT =
             of(new Backoff.Schedule(RetryConfig.DEFAULT_SCHEDULE), new Jitter.Share(20));
 

@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.SplittableRandom;
 import java.util.random.RandomGenerator;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -42,7 +43,11 @@ import tallygate.gateway.worker.queue.RouteQueue;
 import tallygate.gateway.worker.queue.SkippedTasks;
 
 class TransitionPolicyTest {
-    private static final RetryPolicy EXACT = RetryPolicy.of(RetryPolicy.DEFAULT.backoff(), new Jitter.Share(0));
+    private static final RetryPolicy EXACT = RetryPolicy.of(
+            new Backoff.Schedule(LongStream.of(1, 4, 16, 64, 300, 1800, 7200)
+                    .mapToObj(Duration::ofSeconds)
+                    .toList()),
+            new Jitter.Share(0));
     private static final Duration YOUNG = Duration.ofSeconds(2);
     private static final WorkRoute PROBED = new WorkRoute(
             "orders",

@@ -40,10 +40,12 @@ class RetryPolicyTest {
 
     @Test
     @Tag("O-113")
-    void defaultsToSevenScheduledRetries() {
+    void defaultsToFourDays() {
         assertThat(plannedSeconds(RetryPolicy.of(RetryPolicy.DEFAULT.backoff(), NONE)))
-                .containsExactly(1L, 4L, 16L, 64L, 300L, 1800L, 7200L);
-        assertThat(RetryPolicy.DEFAULT.delay(7, LastOutcome.REFUSED, NO_RETRY_AFTER, random))
+                .startsWith(1L, 4L, 16L, 60L)
+                .endsWith(43_200L)
+                .hasSize(38);
+        assertThat(RetryPolicy.DEFAULT.delay(38, LastOutcome.REFUSED, NO_RETRY_AFTER, random))
                 .isEmpty();
         assertThat(RetryPolicy.DEFAULT.jitter()).isEqualTo(new Jitter.Share(20));
     }
@@ -70,7 +72,7 @@ class RetryPolicyTest {
                     .delay(3, LastOutcome.REFUSED, NO_RETRY_AFTER, random)
                     .orElseThrow()
                     .toMillis();
-            perSlot[(int) ((millis - 51_200) * 20 / 25_601)]++;
+            perSlot[(int) ((millis - 48_000) * 20 / 24_001)]++;
         }
         assertThat(Arrays.stream(perSlot).boxed())
                 .allSatisfy(slot -> assertThat(slot).isBetween(350L, 650L));
