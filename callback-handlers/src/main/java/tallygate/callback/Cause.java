@@ -42,6 +42,9 @@ public record Cause(String code) {
     public static final Cause UNREACHABLE = new Cause("unreachable");
     /** An HTTP request was sent, and its response did not arrive in time. */
     public static final Cause TIMEOUT = new Cause("timeout");
+    /** An unchanged shop's script may still be working on the attempt. */
+    public static final Cause MAY_BE_RUNNING = new Cause("may-be-running");
+
     /** A server's certificate has expired or is not trusted. */
     public static final Cause CERTIFICATE = new Cause("certificate");
     /** The receiver's clock differs from the gateway's by more than a signature's timestamp may. */

@@ -30,6 +30,11 @@ public record FailedCall(String url, int status, long durationMillis, String bod
                 : status >= 400 && status <= 501 && status != 408 && status != 429;
     }
 
+    /** Whether a proxy has stopped waiting for the receiver. 524 is Cloudflare's status for that. */
+    public boolean isGatewayTimeout() {
+        return status == 504 || status == 524;
+    }
+
     /** Omits the body, which must not reach a log. */
     @Override
     public String toString() {

@@ -139,7 +139,9 @@ public final class Gateway {
                 responseForms,
                 restore::isOn);
         this.localHandlers = new LocalHandlers(
-                runtime, database -> DatabaseSource.withEmbeddedSchema(database, config, stores.settings()));
+                runtime,
+                stores.handlerNames(),
+                database -> DatabaseSource.withEmbeddedSchema(database, config, stores.settings()));
         this.clock =
                 new ClockGuard(config.work().clockSkewMax(), this::setSuspended, runtime.alerts(), this::serverChanged);
         this.node = new NodeMembership(

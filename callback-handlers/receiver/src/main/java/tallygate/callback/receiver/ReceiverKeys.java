@@ -135,11 +135,11 @@ public final class ReceiverKeys {
      *
      * @return false if that was recorded before
      */
-    boolean doubt(Connection transaction, String key) throws SQLException {
+    public boolean doubt(Connection transaction, String key) throws SQLException {
         return guard.add(transaction, digest("doubted", name, key));
     }
 
-    boolean isDoubted(Connection connection, String key) throws SQLException {
+    public boolean isDoubted(Connection connection, String key) throws SQLException {
         return guard.isApplied(connection, digest("doubted", name, key));
     }
 

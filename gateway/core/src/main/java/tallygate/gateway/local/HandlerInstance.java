@@ -9,7 +9,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -40,7 +39,8 @@ final class HandlerInstance {
     private final ReceiverKeys keys;
     private final FailureText text;
     private final OrderQueue orders = new OrderQueue();
-    private final AtomicBoolean hasBooked = new AtomicBoolean();
+    private final BookingApart apart;
+    private final Optional<String> formerName;
     private final ReentrantLock opening = new ReentrantLock();
 
     private volatile @Nullable HandlerDatabase database;
@@ -48,10 +48,13 @@ final class HandlerInstance {
     private volatile boolean hasNeighbours;
     private boolean isClosed;
 
-    HandlerInstance(String route, LocalHandlerConfig config) {
+    /** @param formerName under which the handler seems to have its keys; it is then not opened */
+    HandlerInstance(String route, LocalHandlerConfig config, Optional<String> formerName) {
+        this.formerName = formerName;
         this.route = route;
         this.config = config;
         this.keys = new ReceiverKeys(config.name().orElse(route));
+        this.apart = new BookingApart(keys);
         this.text = new FailureText(config);
         config.settings().forEach((name, value) -> settings.put(name, value.reveal()));
     }
@@ -78,7 +81,9 @@ final class HandlerInstance {
             }
             orders.awaitTurn(event.bizId(), call);
             return call.withConnection(
-                    pool, connection -> transact(opened, event, connection, pool.commitsOnDdl(), call));
+                    pool,
+                    connection ->
+                            transact(opened, event, delivery.isAutoRetry(), connection, pool.commitsOnDdl(), call));
         });
     }
 
@@ -109,24 +114,34 @@ final class HandlerInstance {
     }
 
     private Outcome transact(
-            CallbackHandler opened, Envelope event, Connection connection, boolean commitsOnDdl, HandlerCall call)
+            CallbackHandler opened,
+            Envelope event,
+            boolean isAutoRetry,
+            Connection connection,
+            boolean commitsOnDdl,
+            HandlerCall call)
             throws SQLException, InterruptedException {
         String key = event.idempotencyKey();
         boolean sharesLast = hasNeighbours;
+        BookingApart.Risk risk = apart.beforeCall(connection, event);
         if (!claim(connection, event, sharesLast)) {
             connection.rollback();
             return ALREADY_APPLIED;
         }
+        if (risk == BookingApart.Risk.REPEAT && isAutoRetry) {
+            connection.rollback();
+            return Outcome.Permanent.bookedApart();
+        }
         var guard = new TransactionGuard(connection, commitsOnDdl);
-        call.mayTakeEffect(guard::mayHaveCommitted);
+        call.mayTakeEffect(() -> guard.mayHaveCommitted() || (risk != BookingApart.Risk.NONE && !guard.wasUsed()));
         Outcome outcome;
         try {
             outcome = invoke(opened, event, HandlerContext.of(guard.lend(), settings), call);
         } finally {
             guard.end();
         }
+        apart.afterCall(connection, event, guard.wasUsed(), outcome instanceof Outcome.Done);
         if (outcome instanceof Outcome.Done) {
-            warnIfUnused(guard, event);
             outcome = checkIntact(guard, key, call);
         }
         if (outcome instanceof Outcome.Done) {
@@ -144,16 +159,6 @@ final class HandlerInstance {
         }
         // The handler may have refused just because a receiver of 0.4.0 had booked the event.
         return sharesLast && isBooked(connection, key) ? ALREADY_APPLIED : outcome;
-    }
-
-    /** Judges the first live money that the handler accepts. */
-    private void warnIfUnused(TransactionGuard guard, Envelope event) {
-        if (event.deltaMinor() != 0 && !event.isTest() && !hasBooked.getAndSet(true) && !guard.wasUsed()) {
-            log.warn(
-                    "route={} the handler accepted money without using its transaction. If it writes through a pool of"
-                            + " its own, a retry books twice: give it context.dataSource() instead",
-                    route);
-        }
     }
 
     /** Reads in a transaction of its own, so that the handler does not inherit its snapshot. */
@@ -210,6 +215,9 @@ final class HandlerInstance {
     }
 
     private CallbackHandler openOnce(HandlerCall call) throws Exception {
+        if (formerName.isPresent()) {
+            throw new HandlerSetupException(Sentence.of("outcome.handler-renamed", formerName.get(), route), null);
+        }
         opening.lockInterruptibly();
         try {
             if (isClosed) {

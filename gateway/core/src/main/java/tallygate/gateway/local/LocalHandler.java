@@ -49,12 +49,13 @@ final class LocalHandler implements NonBlockingHandler {
     /** Each configuration that uses the handler closes it once. */
     private final AtomicInteger users = new AtomicInteger(1);
 
-    LocalHandler(String route, LocalHandlerConfig config, int concurrency, LongSupplier nanos) {
+    LocalHandler(
+            String route, LocalHandlerConfig config, Optional<String> formerName, int concurrency, LongSupplier nanos) {
         this.route = route;
         this.config = config;
         this.concurrency = concurrency;
         this.nanos = nanos;
-        this.instance = new HandlerInstance(route, config);
+        this.instance = new HandlerInstance(route, config, formerName);
         this.slots = new Semaphore(concurrency, true);
         this.threads = Executors.newCachedThreadPool(
                 Thread.ofPlatform().daemon().name("handler-" + route + "-", 1).factory());

@@ -6,6 +6,7 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -22,6 +23,7 @@ import tallygate.gateway.alert.AlertKind;
 import tallygate.gateway.runtime.JobScheduler;
 import tallygate.gateway.runtime.RuntimeContext;
 import tallygate.gateway.runtime.TimeLeft;
+import tallygate.gateway.task.work.HandlerNames;
 import tallygate.signature.HashAlgorithm;
 
 /** A node's local handlers, across reloads. One job enforces their timeouts and reports calls that do not return. */
@@ -32,6 +34,7 @@ public final class LocalHandlers {
 
     private final RuntimeContext runtime;
     private final JobScheduler jobs;
+    private final HandlerNames names;
     private final UnaryOperator<HandlerDatabaseConfig> withEmbeddedSchema;
     /** Includes replaced handlers whose threads still run. */
     private final List<LocalHandler> handlers = new CopyOnWriteArrayList<>();
@@ -40,15 +43,22 @@ public final class LocalHandlers {
     private Set<String> alerted = Set.of();
 
     /** @param withEmbeddedSchema completes a database that has no URL */
-    public LocalHandlers(RuntimeContext runtime, UnaryOperator<HandlerDatabaseConfig> withEmbeddedSchema) {
+    public LocalHandlers(
+            RuntimeContext runtime, HandlerNames names, UnaryOperator<HandlerDatabaseConfig> withEmbeddedSchema) {
         this.runtime = runtime;
+        this.names = names;
         this.jobs = runtime.newScheduler();
         this.withEmbeddedSchema = withEmbeddedSchema;
     }
 
     /** The route's handler, which the caller closes. An unchanged one keeps its object, pool and slots. */
     public Handler handler(RouteConfig route, LocalHandlerConfig written, GatewayConfig config) {
-        LocalHandler handler = retainOrOpen(route, written);
+        Optional<String> formerName = formerName(route, written, config.routes());
+        if (written.database().isPresent() && formerName.isEmpty()) {
+            names.record(new HandlerNames.Name(
+                    route.name(), written.className(), written.name().orElse(route.name())));
+        }
+        LocalHandler handler = retainOrOpen(route, written, formerName);
         handler.setHasNeighbours(config.routes().values().stream()
                 .filter(other -> !other.name().equals(route.name()) && mayStoreKeys(other))
                 .anyMatch(other -> config.endpoints().stream()
@@ -76,7 +86,7 @@ public final class LocalHandlers {
         var opened = new Opened(new ArrayList<>(), new ArrayList<>());
         for (RouteConfig route : next.values()) {
             HandlerChecks.changedHandler(route, running).ifPresent(local -> {
-                LocalHandler handler = retainOrOpen(route, local);
+                LocalHandler handler = retainOrOpen(route, local, formerName(route, local, next));
                 opened.handlers().add(handler);
                 handler.awaitOpenFailure(OPEN_WAIT)
                         .ifPresent(error -> opened.failures().add("routes." + route.name() + ".handler: " + error));
@@ -85,7 +95,27 @@ public final class LocalHandlers {
         return opened;
     }
 
-    private LocalHandler retainOrOpen(RouteConfig route, LocalHandlerConfig written) {
+    /**
+     * The name of the keys that this class has stored, if the route's name would now take its place. Under the new name
+     * the handler has no keys, and would book a resent delivery again.
+     */
+    private Optional<String> formerName(
+            RouteConfig route, LocalHandlerConfig written, Map<String, RouteConfig> routes) {
+        if (written.database().isEmpty() || written.name().isPresent()) {
+            return Optional.empty();
+        }
+        List<HandlerNames.Name> stored = names.ofClass(written.className());
+        return stored.stream()
+                .filter(one -> one.route().equals(route.name()))
+                .findFirst()
+                .or(() -> stored.stream()
+                        .filter(one -> !routes.containsKey(one.route()))
+                        .findFirst())
+                .map(HandlerNames.Name::name)
+                .filter(name -> !name.equals(route.name()));
+    }
+
+    private LocalHandler retainOrOpen(RouteConfig route, LocalHandlerConfig written, Optional<String> formerName) {
         var config = new LocalHandlerConfig(
                 written.className(),
                 written.name(),
@@ -101,7 +131,7 @@ public final class LocalHandlers {
         if (isWatching.compareAndSet(false, true)) {
             jobs.schedule("local-handlers", INTERVAL, this::watch);
         }
-        var handler = new LocalHandler(route.name(), config, route.concurrency(), runtime.nanos());
+        var handler = new LocalHandler(route.name(), config, formerName, route.concurrency(), runtime.nanos());
         handlers.add(handler);
         handler.open();
         return handler;

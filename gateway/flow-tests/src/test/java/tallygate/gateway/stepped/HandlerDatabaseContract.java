@@ -19,6 +19,7 @@ import java.util.UUID;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.Semaphore;
@@ -535,22 +536,50 @@ abstract class HandlerDatabaseContract {
         assertDelivered("A", 2);
     }
 
+    /** Books outside its transaction, and then fails once for each order whose number starts with F. */
     public static final class OwnPoolHandler implements CallbackHandler {
+        private static final List<String> BOOKED = new CopyOnWriteArrayList<>();
+
         @Override
         public boolean handle(Envelope event, HandlerContext context) {
+            BOOKED.add(event.bizId());
+            if (event.bizId().startsWith("F") && Collections.frequency(BOOKED, event.bizId()) == 1) {
+                throw new IllegalStateException("the mail server is down");
+            }
             return true;
         }
     }
 
     @Test
-    void warnsOnceOfAHandlerThatAcceptsMoneyWithoutItsTransaction() throws Exception {
+    void aHandlerThatBooksWithoutItsTransactionIsRepeatedOnlyByAnOperator() throws Exception {
+        OwnPoolHandler.BOOKED.clear();
+        gateway.reload("approvals: off\n"
+                + config("").replace(ScriptedHandler.class.getName(), OwnPoolHandler.class.getName()));
         pay("A");
         gateway.runUntilIdle();
-        gateway.reload(config("").replace(ScriptedHandler.class.getName(), OwnPoolHandler.class.getName()));
-        payTwice("B");
-        gateway.runUntilIdle();
+        pay("F1");
+        gateway.restart();
+        pay("F2");
+        gateway.advance(RETRY).advance(RETRY);
 
-        assertThat(gateway.log()).containsOnlyOnce("accepted money without using its transaction");
+        assertThat(OwnPoolHandler.BOOKED).containsExactly("A", "F1", "F2");
+        List<String> failed =
+                gateway.column("SELECT id FROM async_task WHERE last_error LIKE '%booked-apart%' ORDER BY id");
+        assertThat(failed).hasSize(2);
+
+        assertThat(gateway.command("deliveries", "retry", failed.getFirst(), "--reason=undone in the shop")
+                        .err())
+                .doesNotContain("tallygate:");
+        gateway.runUntilIdle();
+        assertThat(OwnPoolHandler.BOOKED).containsExactly("A", "F1", "F2", "F1");
+
+        gateway.reload("approvals: off\n" + config(""));
+        ScriptedHandler.MISTAKES.put("B", new ConcurrentLinkedQueue<>(List.of(_ -> {
+            throw new IllegalStateException("a repaired handler fails");
+        })));
+        pay("B");
+        gateway.advance(RETRY).advance(RETRY);
+        assertDelivered("B", 1);
     }
 
     @Test

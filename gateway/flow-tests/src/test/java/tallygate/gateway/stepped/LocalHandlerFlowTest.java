@@ -191,6 +191,28 @@ class LocalHandlerFlowTest {
     }
 
     @Test
+    void aRenamedRouteRunsOnlyWithANameForItsKeys() throws Exception {
+        pay("A");
+        gateway.runUntilIdle();
+        String renamed = config.replace("route: orders", "route: payments").replace("  orders:", "  payments:");
+
+        gateway.writeConfig(renamed);
+        assertThat(gateway.command("reload").err()).contains("name: orders");
+        gateway.restart();
+        pay("B");
+        gateway.runUntilIdle();
+        assertThat(booked("B")).isEmpty();
+        assertThat(task("B", "last_error")).contains("name: orders");
+
+        gateway.reload(renamed.replace("kind: local", "kind: local\n      name: orders"));
+        gateway.advance(RETRY);
+        assertBookedOnce("B");
+
+        gateway.writeConfig(renamed);
+        assertThat(gateway.command("reload").err()).contains("name: orders");
+    }
+
+    @Test
     void theConsoleNamesAHandlerThatKeepsThrowing() throws Exception {
         Mistake down = thenThrow(_ -> {});
         for (String order : List.of("A", "B", "C")) {

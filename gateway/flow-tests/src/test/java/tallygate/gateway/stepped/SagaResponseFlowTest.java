@@ -6,6 +6,8 @@ import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -72,6 +74,20 @@ class SagaResponseFlowTest {
 
         gateway.advance(Duration.ofMinutes(3));
         assertThat(status("never")).isEqualTo(SagaStatus.COMPENSATION_FAILED);
+    }
+
+    /** A participant takes attempt 1 for an operator's retry, and runs a step again that it has booked apart. */
+    @Test
+    void aSendWhoseResponseAProxyHasReplacedCountsAsAnAttempt() throws Exception {
+        var statuses = new ConcurrentLinkedQueue<>(List.of(503, 502, 503, 504));
+        gateway.receiver().respond("/do", _ -> Reply.of(Objects.requireNonNullElse(statuses.poll(), 200)));
+        begin("slow", "A");
+        gateway.restart().advance(Duration.ofSeconds(20)).advance(Duration.ofSeconds(60));
+
+        assertThat(gateway.receiver().requests("/do"))
+                .extracting(call -> call.json().path("attempt").asInt())
+                .containsExactly(1, 1, 2, 2, 3);
+        assertThat(status("A")).isEqualTo(SagaStatus.COMPLETED);
     }
 
     @Test

@@ -43,7 +43,8 @@ record FaultCause(Type type, String code) {
             return new FaultCause(Type.CERTIFICATE, "certificate");
         }
         if (error.causes().anyMatch(OUTAGE::contains)) {
-            return new FaultCause(error.is(Cause.TIMEOUT) ? Type.TIMEOUT : Type.UNREACHABLE, "unavailable");
+            boolean isTimeout = error.is(Cause.MAY_BE_RUNNING) ? error.has(Cause.TIMEOUT) : error.is(Cause.TIMEOUT);
+            return new FaultCause(isTimeout ? Type.TIMEOUT : Type.UNREACHABLE, "unavailable");
         }
         Cause cause = error.causes()
                 .filter(one -> one.isSql() || one.isHttp() || one.isOther() || FormerErrors.isHashed(one))

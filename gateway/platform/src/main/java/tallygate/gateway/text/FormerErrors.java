@@ -4,7 +4,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import tallygate.callback.Cause;
 import tallygate.callback.Sentence;
 
@@ -172,7 +171,9 @@ public final class FormerErrors {
         return FORMS.stream()
                 .filter(form -> form.cause().equals(cause))
                 .map(form -> form.condition(column))
-                .collect(Collectors.joining(" OR ", "(", ")"));
+                .reduce((one, other) -> one + " OR " + other)
+                .map(any -> "(" + any + ")")
+                .orElse("FALSE");
     }
 
     /** An SQL condition for the one wording of {@link Cause#TOO_EARLY} that a result sent afterwards never had. */

@@ -11,6 +11,7 @@ import tallygate.callback.Sentence;
  * @param attempts committed sends since the last manual retry
  * @param misses sends that found the participant unavailable. It stays below {@code attempts} if a send of the step
  *     may have run, so it is -1 after a manual retry or an uncounted send
+ * @param uncountedSends sends since the last manual retry that may have run, and are not in {@code attempts}
  * @param queries status queries since the last send
  * @param sequence position of the last send among all sends of the saga
  * @param due time until the next action; zero or negative means now
@@ -24,6 +25,7 @@ public record SagaLogEntry(
         StepStatus status,
         int attempts,
         int misses,
+        int uncountedSends,
         int queries,
         int sequence,
         Duration due,
@@ -46,11 +48,17 @@ public record SagaLogEntry(
                 1,
                 0,
                 0,
+                0,
                 sequence,
                 due,
                 "",
                 "",
                 Sentence.EMPTY);
+    }
+
+    /** What the participant is told. It takes 1 to mean that no earlier send has run, or that an operator retries. */
+    public int attemptNumber() {
+        return attempts + uncountedSends;
     }
 
     /** The sends that count against the retry schedule. */
@@ -65,14 +73,14 @@ public record SagaLogEntry(
 
     /** Takes back the last send, which had no effect. It counts as queried, since there is no outcome to ask for. */
     public SagaLogEntry parked(Duration nextDue, Sentence why) {
-        return withCounts(attempts - 1, misses, 1, sequence).unknown(nextDue, why);
+        return withCounts(attempts - 1, misses, uncountedSends, 1, sequence).unknown(nextDue, why);
     }
 
     /**
      * Takes the last send out of the count. Misses stay below attempts, which records that the request may have run.
      */
     public SagaLogEntry uncounted() {
-        return withCounts(attempts - 1, Math.min(misses, attempts - 2), queries, sequence);
+        return withCounts(attempts - 1, Math.min(misses, attempts - 2), uncountedSends + 1, queries, sequence);
     }
 
     public boolean isDue() {
@@ -96,12 +104,12 @@ public record SagaLogEntry(
     }
 
     public SagaLogEntry sentAgain(int nextSequence, Duration nextDue) {
-        return withCounts(attempts + 1, misses, 0, nextSequence)
+        return withCounts(attempts + 1, misses, uncountedSends, 0, nextSequence)
                 .withState(StepStatus.SENT, nextDue, statusUrl, response, error);
     }
 
     public SagaLogEntry queried(Duration nextDue) {
-        return withCounts(attempts, misses, queries + 1, sequence)
+        return withCounts(attempts, misses, uncountedSends, queries + 1, sequence)
                 .withState(status, nextDue, statusUrl, response, error);
     }
 
@@ -114,7 +122,8 @@ public record SagaLogEntry(
     }
 
     public SagaLogEntry missed(Duration nextDue, Sentence why) {
-        return withCounts(attempts, misses + 1, queries, sequence).unknown(nextDue, why);
+        return withCounts(attempts, misses + 1, uncountedSends, queries, sequence)
+                .unknown(nextDue, why);
     }
 
     public SagaLogEntry queryAgain(Duration nextDue, Sentence why) {
@@ -129,14 +138,27 @@ public record SagaLogEntry(
         return withState(status, due.minus(elapsed), statusUrl, response, error);
     }
 
-    private SagaLogEntry withCounts(int sent, int missed, int queried, int position) {
+    private SagaLogEntry withCounts(int sent, int missed, int uncounted, int queried, int position) {
         return new SagaLogEntry(
-                requestId, seq, direction, status, sent, missed, queried, position, due, statusUrl, response, error);
+                requestId, seq, direction, status, sent, missed, uncounted, queried, position, due, statusUrl, response,
+                error);
     }
 
     private SagaLogEntry withState(StepStatus to, Duration nextDue, String url, String answer, Sentence why) {
         return new SagaLogEntry(
-                requestId, seq, direction, to, attempts, misses, queries, sequence, nextDue, url, answer, why);
+                requestId,
+                seq,
+                direction,
+                to,
+                attempts,
+                misses,
+                uncountedSends,
+                queries,
+                sequence,
+                nextDue,
+                url,
+                answer,
+                why);
     }
 
     /** Omits the response, which may contain personal data. */

@@ -163,6 +163,7 @@ public final class MemorySagas implements SagaStore {
                         entry.status(),
                         entry.attempts(),
                         entry.attempts(),
+                        entry.uncountedSends(),
                         entry.queries(),
                         entry.sequence(),
                         entry.due(),

@@ -68,6 +68,7 @@ import tallygate.gateway.task.intake.RejectedStore;
 import tallygate.gateway.task.intake.WebhookHistory;
 import tallygate.gateway.task.work.ArrivalStore;
 import tallygate.gateway.task.work.BackoffStore;
+import tallygate.gateway.task.work.HandlerNames;
 import tallygate.gateway.task.work.LaneStore;
 import tallygate.gateway.task.work.ProbeStore;
 import tallygate.gateway.task.work.WorkStore;
@@ -203,6 +204,10 @@ public class CoreStores implements AutoCloseable {
 
     public byte[] resultKey() {
         return ResultKey.of(pool);
+    }
+
+    public HandlerNames handlerNames() {
+        return new MySqlLaneStore(urgent, lanes, this::beforeResume);
     }
 
     public LaneStore lanes() {

@@ -51,11 +51,12 @@ public final class MySqlBackoffStore implements BackoffStore {
          LIMIT ?
         """.formatted(LANE, IN_BACKOFF);
 
-    private static final MultiRowSql MAKE_DUE = MultiRowSql.of("""
-        UPDATE async_task FORCE INDEX (PRIMARY)
-           SET retry_count = retry_count - (%s), next_retry_time = UTC_TIMESTAMP(3), updated_at = UTC_TIMESTAMP(3)
-         WHERE %s AND id IN ((…))
-        """.formatted(AFTER_FAILURE, IN_BACKOFF), "?");
+    private static final MultiRowSql MAKE_DUE = makeDue("UTC_TIMESTAMP(3)");
+
+    private static final MultiRowSql FOLLOW_UP =
+            makeDue("""
+                IF(%s, LEAST(next_retry_time, GREATEST(UTC_TIMESTAMP(3), updated_at + INTERVAL %d SECOND)), UTC_TIMESTAMP(3))
+                """.formatted(ErrorColumns.is("last_error", Cause.MAY_BE_RUNNING), SCRIPT_WAIT.toSeconds()));
 
     /** For a finished task next_retry_time is when it finished. One without attempts never reached the receiver. */
     private static final String SUCCESS = """
@@ -109,6 +110,14 @@ public final class MySqlBackoffStore implements BackoffStore {
 
     public MySqlBackoffStore(Transactor transactor) {
         this.transactor = transactor;
+    }
+
+    private static MultiRowSql makeDue(String time) {
+        return MultiRowSql.of("""
+            UPDATE async_task FORCE INDEX (PRIMARY)
+               SET retry_count = retry_count - (%s), next_retry_time = %s, updated_at = UTC_TIMESTAMP(3)
+             WHERE %s AND id IN ((…))
+            """.formatted(AFTER_FAILURE, time, IN_BACKOFF), "?");
     }
 
     @Override
@@ -182,7 +191,7 @@ public final class MySqlBackoffStore implements BackoffStore {
     public int followUp(Outage outage, int limit) {
         return transactor.transaction(
                 "follow up",
-                session -> Batches.updateAll(session, MAKE_DUE, followers(session, outage, Math.min(limit, CHUNK))));
+                session -> Batches.updateAll(session, FOLLOW_UP, followers(session, outage, Math.min(limit, CHUNK))));
     }
 
     private static List<Long> followers(JdbcSession session, Outage outage, int limit) throws SQLException {

@@ -14,10 +14,11 @@ import tallygate.gateway.mysql.jdbc.JdbcSession;
 import tallygate.gateway.mysql.jdbc.Row;
 import tallygate.gateway.mysql.jdbc.TextColumns;
 import tallygate.gateway.mysql.jdbc.Transactor;
+import tallygate.gateway.task.work.HandlerNames;
 import tallygate.gateway.task.work.LaneStore;
 
 /** Stores lane state. Each change commits with its audit entry. */
-public final class MySqlLaneStore implements LaneStore {
+public final class MySqlLaneStore implements LaneStore, HandlerNames {
     private static final String ALL = """
         SELECT lane, route, paused_at, paused_by, paused_why, ordered, retry_requests
           FROM lane
@@ -65,6 +66,10 @@ public final class MySqlLaneStore implements LaneStore {
          WHERE lane = ? AND ordered <> ?
         """;
 
+    private static final String HANDLER_NAMES =
+            "SELECT route, handler_name FROM lane WHERE handler_class = ? ORDER BY lane DESC";
+    private static final String NAME_HANDLER = "UPDATE lane SET handler_class = ?, handler_name = ? WHERE lane = ?";
+
     /** Runs in the transaction that resumes a route, while its locked row still shows any pause. */
     @FunctionalInterface
     public interface BeforeResume {
@@ -84,6 +89,20 @@ public final class MySqlLaneStore implements LaneStore {
     @Override
     public void register(Collection<String> routes) {
         routes.forEach(lanes::of);
+    }
+
+    @Override
+    public List<Name> ofClass(String className) {
+        return transactor.list(
+                "handler names",
+                row -> new Name(row.getString("route"), className, row.getString("handler_name")),
+                HANDLER_NAMES,
+                className);
+    }
+
+    @Override
+    public void record(Name name) {
+        transactor.update("record handler name", NAME_HANDLER, name.className(), name.name(), lanes.of(name.route()));
     }
 
     @Override

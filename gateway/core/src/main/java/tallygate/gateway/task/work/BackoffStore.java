@@ -1,5 +1,6 @@
 package tallygate.gateway.task.work;
 
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -10,6 +11,12 @@ import tallygate.gateway.audit.Actor;
  * sending tasks to a receiver that is still down cannot exhaust them.
  */
 public interface BackoffStore {
+    /**
+     * The least wait after an attempt that an unchanged shop's script may still be working on. A script that first
+     * checks whether the order is paid would book a second call too. Only an operator shortens it.
+     */
+    Duration SCRIPT_WAIT = Duration.ofMinutes(2);
+
     /**
      * A period in which a route had only failures, between two successes by the database's clock.
      *

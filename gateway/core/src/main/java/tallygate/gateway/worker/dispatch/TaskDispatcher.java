@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.function.BiPredicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import tallygate.callback.Cause;
 import tallygate.callback.FailedCall;
 import tallygate.callback.Outcome;
 import tallygate.callback.Sentence;
@@ -227,6 +228,13 @@ public final class TaskDispatcher {
                 && isAlwaysRefused.test(inFlight.task().route(), inFlight.task().eventType())) {
             transition = TransitionPolicy.rarely(
                     retry, inFlight.task(), inFlight.route().policy());
+        }
+        if (transition instanceof TaskTransition.Retry retry
+                && inFlight.task().payment().route().forwardsOriginal()
+                && outcome instanceof Outcome.Unknown unknown
+                && (call == null || call.isGatewayTimeout() || unknown.error().is(Cause.TIMEOUT))) {
+            // Without a call, the worker has abandoned or interrupted it.
+            transition = TransitionPolicy.afterScript(retry);
         }
         return call == null ? transition : transition.withCall(call);
     }

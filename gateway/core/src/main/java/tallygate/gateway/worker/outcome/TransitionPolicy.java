@@ -1,6 +1,8 @@
 package tallygate.gateway.worker.outcome;
 
 import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
 import java.util.Optional;
 import java.util.random.RandomGenerator;
 import tallygate.callback.Cause;
@@ -10,6 +12,7 @@ import tallygate.config.value.Jitter;
 import tallygate.gateway.task.LastOutcome;
 import tallygate.gateway.task.LeasedTask;
 import tallygate.gateway.task.WaitReason;
+import tallygate.gateway.task.work.BackoffStore;
 import tallygate.gateway.task.work.TaskTransition;
 import tallygate.gateway.text.ErrorText;
 import tallygate.gateway.worker.policy.ProbeRule;
@@ -90,6 +93,16 @@ public final class TransitionPolicy {
                         ErrorText.of(Sentence.of("outcome.permanent", failure.error())
                                 .causedBy(Cause.PERMANENT)));
         };
+    }
+
+    /** Puts off the retry after an attempt that may still be running, whatever the route's policy says. */
+    public static TaskTransition afterScript(TaskTransition.Retry retry) {
+        return new TaskTransition.Retry(
+                retry.lease(),
+                Collections.max(List.of(retry.delay(), BackoffStore.SCRIPT_WAIT)),
+                retry.outcome(),
+                ErrorText.of(
+                        Sentence.of("outcome.may-be-running", retry.error()).causedBy(Cause.MAY_BE_RUNNING)));
     }
 
     /** Puts off the retry of a type that the shop always refuses, but not beyond the route's deadline. */

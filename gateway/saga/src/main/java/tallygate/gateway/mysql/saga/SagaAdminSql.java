@@ -91,7 +91,7 @@ final class SagaAdminSql {
     /** Restarts the retry schedule. Misses stay below tries, which records that the request may have run. */
     static final String RETRY = """
         UPDATE saga_log
-           SET action_status = {step.unknown}, tries = 0, misses = -1, asks = 1, next_try_time = UTC_TIMESTAMP(3),
+           SET action_status = {step.unknown}, tries = 0, misses = -1, uncounted = 0, asks = 1, next_try_time = UTC_TIMESTAMP(3),
                %s
          WHERE request_id = ? AND action_status IN ({step.sent}, {step.failed}, {step.compensation_failed}, {step.unknown})
         """.formatted(JdbcSession.TOUCH);

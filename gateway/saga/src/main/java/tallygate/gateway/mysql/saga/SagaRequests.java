@@ -34,7 +34,7 @@ final class SagaRequests {
     }
 
     /** The values that the requests of one statement have in common. */
-    private record Change(State before, State after, int mark, String statusUrl, Sentence error) {}
+    private record Change(State before, State after, int uncounted, int mark, String statusUrl, Sentence error) {}
 
     private SagaRequests() {}
 
@@ -49,7 +49,12 @@ final class SagaRequests {
             SagaLogEntry after = write.after();
             write.before()
                     .map(before -> new Change(
-                            State.of(before), State.of(after), after.sequence(), after.statusUrl(), after.error()))
+                            State.of(before),
+                            State.of(after),
+                            after.uncountedSends(),
+                            after.sequence(),
+                            after.statusUrl(),
+                            after.error()))
                     .ifPresent(change -> changes.computeIfAbsent(change, _ -> new ArrayList<>())
                             .add(after));
         }
@@ -69,7 +74,7 @@ final class SagaRequests {
         Params params = session.prepare(SagaSql.UPDATE_ENTRIES.exactly(padded.size()));
         change.after().bind(params);
         var error = ErrorColumns.of(change.error());
-        params.addAll(change.mark(), change.statusUrl(), error.text(), error.sentence());
+        params.addAll(change.uncounted(), change.mark(), change.statusUrl(), error.text(), error.sentence());
         for (SagaLogEntry entry : padded) {
             params.addAll(entry.requestId(), due(entry));
         }

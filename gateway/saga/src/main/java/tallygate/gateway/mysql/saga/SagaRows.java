@@ -91,6 +91,7 @@ final class SagaRows {
                 StepStatus.of(rows.getInt("action_status")),
                 rows.getInt("tries"),
                 rows.getInt("misses"),
+                rows.getInt("uncounted"),
                 rows.getInt("asks"),
                 rows.getInt("mark"),
                 micros(rows.getLong("due_micros")),

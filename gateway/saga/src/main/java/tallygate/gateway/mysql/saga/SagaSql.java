@@ -88,7 +88,7 @@ public final class SagaSql {
         """;
 
     static final MultiRowSql ENTRIES = MultiRowSql.of("""
-        SELECT saga_id, request_id, step_seq, action_status, tries, misses, asks, mark,
+        SELECT saga_id, request_id, step_seq, action_status, tries, misses, uncounted, asks, mark,
                TIMESTAMPDIFF(MICROSECOND, UTC_TIMESTAMP(3), next_try_time) AS due_micros, status_url, COALESCE(response, '') AS response,
                last_error, last_error_sentence
           FROM saga_log FORCE INDEX (k_saga)
@@ -150,7 +150,7 @@ public final class SagaSql {
 
     static final MultiRowSql UPDATE_ENTRIES = new MultiRowSql(rows -> """
         UPDATE saga_log FORCE INDEX (PRIMARY)
-           SET action_status = ?, tries = ?, misses = ?, asks = ?, mark = ?, status_url = ?, last_error = ?, last_error_sentence = ?,
+           SET action_status = ?, tries = ?, misses = ?, asks = ?, uncounted = ?, mark = ?, status_url = ?, last_error = ?, last_error_sentence = ?,
                next_try_time = UTC_TIMESTAMP(3) + INTERVAL CASE request_id %s END MICROSECOND,
                response = CASE request_id %s END,
                %s

@@ -145,7 +145,7 @@ final class ParticipantInvoker {
                 entry.requestId(),
                 isForward ? "" : saga.id().request(Direction.FORWARD, step.seq()),
                 entry.sequence(),
-                entry.attempts(),
+                entry.attemptNumber(),
                 saga.bizId());
         return new StepCall(
                 request, operation, status, StepInput.of(definition, saga, step, entry.direction()), timeout, trace);

@@ -131,6 +131,7 @@ class SagaCommitterTest {
                 1,
                 0,
                 0,
+                0,
                 1,
                 Duration.ZERO,
                 "",

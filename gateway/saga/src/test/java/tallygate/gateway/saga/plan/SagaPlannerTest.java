@@ -261,6 +261,7 @@ class SagaPlannerTest {
                 StepStatus.UNKNOWN,
                 0,
                 -1,
+                0,
                 1,
                 1,
                 Duration.ZERO,
