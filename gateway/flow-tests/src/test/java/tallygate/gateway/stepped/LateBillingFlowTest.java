@@ -10,6 +10,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Stripe repeats a missed Checkout or invoice event after newer ones have reached a plugin. */
 @Tag("slow")
@@ -124,6 +126,32 @@ class LateBillingFlowTest {
         sendLate(recovered, other, failed);
 
         assertThat(reported()).containsExactly("sub_c");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"updated, deleted", "updated, paused", "created, deleted", "resumed, deleted", "invoice, deleted"})
+    void anEventThatIsSecondsLateDoesNotUndoACancellation(String late, String end) throws Exception {
+        String older = late.equals("invoice")
+                ? invoice("late", "paid", "sub_a", "")
+                : event("late", "customer.subscription." + late, "'id':'sub_a','status':'active'");
+        send(event("end", "customer.subscription." + end, "'id':'sub_a','status':'canceled'"));
+        send(older);
+
+        assertThat(received()).containsExactly("end", "late", "end");
+        assertThat(reported()).containsExactly("sub_a");
+    }
+
+    @Test
+    void otherPromptWebhooksMaySwapUnreported() throws Exception {
+        String created = event("created", "customer.subscription.created", "'id':'sub_a','status':'incomplete'");
+        String paid = invoice("paid", "paid", "sub_a", "");
+        send(event("active", "customer.subscription.updated", "'id':'sub_a','status':'active'"));
+        send(created, paid);
+        String end = event("end", "customer.subscription.deleted", "'id':'sub_a','status':'canceled'");
+        send(end, end.replace("\"end\"", "\"same-second\"").replace("deleted", "updated"));
+
+        assertThat(received()).hasSize(5).doesNotHaveDuplicates();
+        assertThat(reported()).isEmpty();
     }
 
     @Test

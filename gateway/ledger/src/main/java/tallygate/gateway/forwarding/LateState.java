@@ -7,10 +7,12 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import tallygate.callback.Announcement.Direction;
 import tallygate.gateway.forwarding.StripeEvents.Billing;
 import tallygate.gateway.task.TaskId;
+import tallygate.signature.LetterCase;
 
 /**
  * An event that reaches a plugin after a newer one and may set its state back, where a direct webhook might have come
@@ -21,6 +23,9 @@ import tallygate.gateway.task.TaskId;
 public record LateState(RelatedTask late, RelatedTask newest) {
     /** Providers reorder prompt webhooks every day, for a direct shop too. */
     private static final Duration PROMPT = Duration.ofMinutes(1);
+
+    private static final Pattern CANCELLATION =
+            Pattern.compile("(?i).*subscription[._](deleted|cancell?ed|paused|suspended|expired)");
 
     private static final Comparator<RelatedTask> BY_AGE = Comparator.comparing(
                     (RelatedTask one) -> one.event().time())
@@ -67,9 +72,21 @@ public record LateState(RelatedTask late, RelatedTask newest) {
         }
         boolean wasOvertaken =
                 wasDelayed && newer.stream().anyMatch(other -> next.arrival().isBefore(other.arrival()));
-        return wasOvertaken || arrivedLate(next.event().time(), next.arrival())
-                ? Optional.of(new LateState(next, Collections.max(newer, BY_AGE)))
+        RelatedTask newest = Collections.max(newer, BY_AGE);
+        boolean undoesCancellation = mayUndoCancellation(next.event().type())
+                && CANCELLATION.matcher(newest.event().type()).matches()
+                && newest.event().time().isAfter(next.event().time());
+        return wasOvertaken || undoesCancellation || arrivedLate(next.event().time(), next.arrival())
+                ? Optional.of(new LateState(next, newest))
                 : Optional.empty();
+    }
+
+    /** No event follows a cancellation that would put the shop right, so here even seconds count. */
+    static boolean mayUndoCancellation(String type) {
+        return type.startsWith("invoice.")
+                ? StripeEvents.setsSubscription(type)
+                : LetterCase.lower(type).contains("subscription")
+                        && !CANCELLATION.matcher(type).matches();
     }
 
     /** Whether sending the newest event again restores the state and involves no money. */

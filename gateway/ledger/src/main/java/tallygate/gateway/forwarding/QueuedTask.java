@@ -120,12 +120,13 @@ public record QueuedTask(
 
     /**
      * True if the next attempt cannot be a {@link LateState}, whatever the shop has had before: the event has no time,
-     * or it arrived within a minute and the gateway has not held it up.
+     * or it arrived within a minute, the gateway has not held it up, and it can undo no cancellation.
      */
     public boolean isPrompt() {
         return occurredAt.isEmpty()
                 || !(LateState.arrivedLate(occurredAt.get(), arrival)
-                        || LateState.wasDelayed(progress.leases(), progress.age()));
+                        || LateState.wasDelayed(progress.leases(), progress.age())
+                        || LateState.mayUndoCancellation(type));
     }
 
     /**
