@@ -84,7 +84,7 @@ public enum TaskEvent {
 
     /** A failed task starts again with all its retries. One that waits for a retry becomes due now. */
     RETRY(Cause.OPERATOR, move(List.of(PENDING, FAILED), PENDING)),
-    /** Ends it unsent. A suspect with money must be held, released or voided first. */
+    /** Ends it unsent. A suspect with money must be held, released or voided first. A genuine event is released first. */
     RESOLVE(Cause.OPERATOR, move(PENDING, CANCELLED), move(HELD, REJECTED), move(FAILED, RESOLVED)),
     /** Sends it once more. A replay, the outcome probe and the repair of a plugin's order of events do so too. */
     RESEND(Cause.OPERATOR, move(List.of(DELIVERED, SUPPRESSED), PENDING)),

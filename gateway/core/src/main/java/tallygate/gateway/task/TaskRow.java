@@ -86,6 +86,14 @@ public record TaskRow(
         return state == TaskState.HELD;
     }
 
+    /** Whether the hold only protects the receiver, so that resolving the task means "booked by hand". */
+    public boolean isHeldThoughGenuine() {
+        return suspicion != Suspicion.SUSPECT
+                && holdReason()
+                        .filter(reason -> reason == HoldReason.INCOMPLETE_COPY || reason == HoldReason.TOO_OLD)
+                        .isPresent();
+    }
+
     /** Whether it may be forged, and no operator has released, rejected or voided it yet. */
     public boolean awaitsVerdict() {
         boolean hasEndedWithoutMoney = status() == TaskStatus.COMPENSATED

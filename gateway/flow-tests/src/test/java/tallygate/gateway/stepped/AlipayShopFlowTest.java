@@ -2,6 +2,7 @@ package tallygate.gateway.stepped;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static tallygate.gateway.stepped.EarlierRows.REJECT_HELD;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.nio.file.Files;
@@ -205,8 +206,8 @@ class AlipayShopFlowTest {
     }
 
     @Test
-    void aRefundWhoseDeliveryWasResolvedIsBookedOnRequest() throws Exception {
-        post("/api/v1/tasks/" + holdRefundAsBefore() + "/settle");
+    void aRefundThatAnEarlierVersionRejectedIsBookedOnRequest() throws Exception {
+        gateway.execute(REJECT_HELD + holdRefundAsBefore());
         upgrade();
         reconcile();
 

@@ -15,6 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import tallygate.gateway.stepped.StubReceiver.Reply;
 import tallygate.imitation.StripeEvents;
 
@@ -252,6 +253,50 @@ class StuckEntryFlowTest {
 
         assertThat(gateway.receiver().orders("/orders")).isEqualTo(Map.of("A", 1200L));
         assertThat(open()).isEmpty();
+    }
+
+    private void resolveTheHeldDelivery() throws Exception {
+        String held = gateway.column("SELECT id FROM async_task WHERE wait_reason = 5")
+                .getFirst();
+        var result = gateway.command("deliveries", "resolve", held, "--reason", "booked in the shop");
+        assertThat(result.exit()).as(result.err()).isZero();
+        assertThat(result.out()).doesNotContain("rejected");
+        settle();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"plugin", "orders"})
+    void aHeldCopyThatWasBookedByHandCountsInTheLedgerAndIsNotSent(String route) throws Exception {
+        gateway.reload(config("opened: 2020-01-01,", "events: [payment_intent.succeeded],")
+                .replace("route: orders", "route: " + route));
+        reconcileARowOf("A");
+
+        resolveTheHeldDelivery();
+        reload("opened: 2020-01-01,", "");
+
+        assertThat(gateway.ledgerSum()).isEqualTo(1200);
+        assertThat(open()).isEmpty();
+        assertThat(gateway.receiver().requests("/")).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aVeryOldPaymentThatWasBookedByHandCountsOnceAndIsNotSent(boolean wasDelivered) throws Exception {
+        reload("", "");
+        String payment = gateway.payment("A", 1200);
+        if (wasDelivered) {
+            send(payment);
+        }
+        long now = gateway.now().getEpochSecond();
+        send(payment.replace("evt_A", "evt_old")
+                .replaceAll("\"created\":\\d+", "\"created\":" + (now - 500 * 86_400L)));
+
+        resolveTheHeldDelivery();
+        send(payment.replace("evt_A", "evt_again"));
+
+        assertThat(gateway.ledgerSum()).isEqualTo(1200);
+        assertThat(open()).isEmpty();
+        assertThat(gateway.receiver().requests("/")).hasSize(wasDelivered ? 1 : 0);
     }
 
     @Test

@@ -136,6 +136,16 @@ public final class MySqlAdminStore implements AdminStore {
             if (change.to() == TaskStatus.PENDING && seen.get().isEmptied()) {
                 return new ChangeResult.Emptied(find(session, change.task()).orElseThrow());
             }
+            if (change.to() == TaskStatus.COMPENSATED && seen.get().waitReason() == WaitReason.HELD) {
+                TaskRow held = find(session, change.task()).orElseThrow();
+                if (held.isHeldThoughGenuine() && !releaseCheck.needsApproval(session, held.id())) {
+                    if (held.isCopyHeldForShop()) {
+                        return releaseUnsent(session, releaseCheck, held.id(), change.actor(), change.reason());
+                    }
+                    // Ending it while held would keep its money out of the ledger.
+                    OperatorUpdates.release(session, held.id());
+                }
+            }
             boolean changed = change.to() == TaskStatus.PENDING
                     ? OperatorUpdates.reopen(session, change.task(), change.from())
                     : OperatorUpdates.resolve(session, change.task(), change.from());

@@ -1,6 +1,7 @@
 package tallygate.gateway.stepped.movein;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static tallygate.gateway.stepped.EarlierRows.REJECT_HELD;
 
 import java.time.Duration;
 import java.time.Instant;
@@ -93,12 +94,12 @@ class RefundedLostPaymentTest extends MovedInShop {
     }
 
     @Test
-    void aCancelledCopyStaysUnbookedAndIsReported() throws Exception {
+    void aCopyThatAnEarlierVersionRejectedStaysUnbookedAndIsReported() throws Exception {
         moveIn(new PayPal(), RefundedLostPaymentTest::withoutApi);
         Order order = order();
         provider.pay(order, gateway.now());
         importBill(day);
-        post("tasks/" + taskOf("A-1") + "/settle", "{\"reason\":\"not wanted\"}");
+        gateway.execute(REJECT_HELD + taskOf("A-1"));
 
         refund(order, PRICE);
         gateway.advance(Duration.ofMinutes(10));
