@@ -13,6 +13,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import tallygate.imitation.StripeCallback;
 
@@ -67,6 +68,19 @@ class RejectionAlertFlowTest {
         send(other, SteppedGateway.SECRET, 1);
         gateway.advance(ofMinutes(2)).advance(ofMinutes(5));
         assertThat(onCall.resolved()).containsExactly(KIND);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, 45", "0, 20"})
+    void allRejectionsAreKeptFromAnAddressThatHasSentAValidWebhook(int valid, int kept) throws Exception {
+        start(CONFIG);
+        send(gateway.node(), SteppedGateway.SECRET, valid);
+        gateway.restart();
+
+        send(gateway.node(), OTHER_SECRET, 45);
+        gateway.runUntilIdle();
+
+        assertThat(gateway.number("SELECT COUNT(*) FROM rejected_callback")).isEqualTo(kept);
     }
 
     @Test

@@ -6,7 +6,9 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -14,6 +16,7 @@ import tallygate.gateway.audit.Actor;
 import tallygate.gateway.mysql.audit.AuditSql;
 import tallygate.gateway.mysql.encryption.PayloadCipher;
 import tallygate.gateway.mysql.encryption.RequestBytes;
+import tallygate.gateway.mysql.jdbc.IdColumns;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
 import tallygate.gateway.mysql.jdbc.Params;
 import tallygate.gateway.mysql.jdbc.Row;
@@ -31,6 +34,14 @@ import tallygate.signature.Reason;
 public final class MySqlRejectedStore implements RejectedStore {
     private static final Logger log = LoggerFactory.getLogger(MySqlRejectedStore.class);
 
+    /**
+     * The quota of an address that has sent valid webhooks, whose rejected ones are probably payments. It has a limit
+     * because behind a proxy, forgeries may have that address too.
+     */
+    private static final int PER_PROVIDER_ADDRESS = 20_000;
+
+    private static final int USUAL_BYTES_MAX = 64 * 1024;
+
     private final Transactor transactor;
     private final PayloadCipher cipher;
 
@@ -43,18 +54,32 @@ public final class MySqlRejectedStore implements RejectedStore {
     public List<StoreResult> record(List<Rejection> batch, Quotas caps) {
         return transactor.transaction("store rejected", session -> {
             List<StoreResult> results = new ArrayList<>(batch.size());
+            Map<String, List<String>> providerAddresses = new HashMap<>();
             for (Rejection rejection : batch) {
-                results.add(record(session, rejection, caps));
+                results.add(record(session, rejection, caps, providerAddresses));
             }
             return results;
         });
     }
 
-    private StoreResult record(JdbcSession session, Rejection rejection, Quotas caps) throws SQLException {
+    private StoreResult record(
+            JdbcSession session, Rejection rejection, Quotas caps, Map<String, List<String>> providerAddresses)
+            throws SQLException {
         String address = TextColumns.truncate(rejection.request().remoteAddress(), 64);
         int ofEndpoint = lockStoredCount(session, rejection, RejectedSql.ALL_ADDRESSES);
         int ofSender = lockStoredCount(session, rejection, address);
         boolean isWithinQuota = ofSender < caps.perSender() && ofEndpoint < caps.perEndpoint();
+        if (!isWithinQuota
+                && ofSender < PER_PROVIDER_ADDRESS
+                && rejection.request().body().length <= USUAL_BYTES_MAX) {
+            List<String> known = providerAddresses.get(rejection.endpoint());
+            if (known == null) {
+                known = session.prepare(RejectedSql.RECENT_SENDERS, IdColumns.column(rejection.endpoint()))
+                        .list(row -> row.text("remote_address"));
+                providerAddresses.put(rejection.endpoint(), known);
+            }
+            isWithinQuota = known.contains(address);
+        }
         count(session, rejection, RejectedSql.ALL_ADDRESSES, isWithinQuota);
         count(session, rejection, address, isWithinQuota);
         return isWithinQuota ? new StoreResult.Stored(store(session, rejection, address)) : new StoreResult.Capped();

@@ -25,6 +25,12 @@ final class RejectedSql {
            FOR UPDATE
         """;
 
+    static final String RECENT_SENDERS = """
+        SELECT DISTINCT remote_address
+          FROM (SELECT endpoint, remote_address FROM async_task ORDER BY id DESC LIMIT 5000) recent
+         WHERE endpoint = ? AND remote_address <> ''
+        """;
+
     static final String COUNT = """
         UPDATE rejected_tally
            SET kept = kept + ?, capped = capped + ?

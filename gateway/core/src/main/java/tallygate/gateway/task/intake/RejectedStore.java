@@ -11,7 +11,7 @@ public interface RejectedStore {
     int NOT_KEPT_DAYS = 35;
 
     /**
-     * Storage quotas per UTC day. Further rejections are only counted.
+     * Storage quotas per UTC day. Further rejections are only counted, unless their address has sent valid webhooks.
      *
      * @param perSender of one endpoint, source address and reason
      * @param perEndpoint of one endpoint and reason, from all addresses
