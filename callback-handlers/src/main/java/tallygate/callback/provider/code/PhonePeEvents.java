@@ -59,6 +59,10 @@ final class PhonePeEvents {
         String order = notification.scalarAt("/data/merchantTransactionId");
         String transaction = notification.scalarAt("/data/transactionId");
         String state = notification.scalarAt("/data/state");
+        boolean isCompleted = code.equals("PAYMENT_SUCCESS") && state.equals("COMPLETED");
+        // A refund has the same code and state. It names neither an instrument nor its payment, so it is only reported.
+        boolean isRefund = isCompleted
+                && notification.scalarAt("/data/paymentInstrument/type").isEmpty();
         EventDraft draft = new EventDraft(EventIds.orDigest(order.isEmpty() ? "" : order + ":" + code, content))
                 .type(code)
                 .order(order)
@@ -66,10 +70,10 @@ final class PhonePeEvents {
                 .status(state)
                 .amount(notification.scalarAt("/data/amount"), AMOUNTS, "INR")
                 .digestField("data", notification.member("data"));
-        boolean isPaid = code.equals("PAYMENT_SUCCESS") && state.equals("COMPLETED");
-        return draft.movesNoMoneyIf(state.matches("PENDING|FAILED")
+        return draft.bizType(isRefund ? "refund" : "payment")
+                .movesNoMoneyIf(state.matches("PENDING|FAILED")
                         || code.matches("PAYMENT_(ERROR|PENDING|DECLINED|CANCELLED)|TIMED_OUT"))
-                .effectIf(isPaid, EffectKind.PAID, transaction)
+                .effectIf(isCompleted && !isRefund, EffectKind.PAID, transaction)
                 .build(content);
     }
 
@@ -82,7 +86,8 @@ final class PhonePeEvents {
     static String callbackSample(SampleEvent event) {
         return sample("""
             {"success":true,"code":%s,\
-            "data":{"merchantTransactionId":%s,"transactionId":%s,"amount":%s,"state":"COMPLETED"}}\
+            "data":{"merchantTransactionId":%s,"transactionId":%s,"amount":%s,"state":"COMPLETED",\
+            "paymentInstrument":{"type":"UPI"}}}\
             """, "PAYMENT_SUCCESS", event);
     }
 

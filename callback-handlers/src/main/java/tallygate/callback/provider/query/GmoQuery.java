@@ -168,10 +168,10 @@ final class GmoQuery implements StateQuery {
             // A changed amount replaces the earlier one.
             draft.effect(EffectKind.PAID, reference).basis(PaymentFacts.Basis.RUNNING_TOTAL);
         } else if (isReturned) {
-            // A cancelled authorisation has the same status, so the refund counts only if the payment was booked.
-            draft.reversal(EffectKind.REFUNDED, EffectKind.PAID, reference);
+            // A cancelled authorisation has the same status, so the refund takes back only what was booked.
+            draft.effect(EffectKind.REFUNDED, reference).reverses(EffectKind.PAID, "*");
         } else if (status.equals("CANCEL")) {
-            draft.reversal(EffectKind.PAYMENT_REVERSED, EffectKind.PAID, reference);
+            draft.effect(EffectKind.PAYMENT_REVERSED, reference).reverses(EffectKind.PAID, "*");
         }
         draft.movesNoMoneyIf(true);
         // Remove the passwords that GMO includes.

@@ -4,8 +4,8 @@ page:
   refunds: booked
   chargebacks: not-sent
   order: "OrderID"
-  booking-en: "`CAPTURE`, `SALES` and `PAYSUCCESS` are `paid`; `VOID`, `RETURN` and `RETURNX` of a paid trade are `refunded`. The amount is `Amount` plus `Tax`. `CANCEL` reverses a paid trade. A lowered amount is not booked. After a raised amount, a return takes back only the increase."
-  booking-zh: "`CAPTURE`、`SALES`、`PAYSUCCESS` 记为 `paid`；已支付交易的 `VOID`、`RETURN`、`RETURNX` 记为 `refunded`。金额为 `Amount` 加 `Tax`。`CANCEL` 冲销已支付的交易。金额调低不入账；金额调高后，退货只冲回增加的部分。"
+  booking-en: "`CAPTURE`, `SALES` and `PAYSUCCESS` are `paid`; `VOID`, `RETURN` and `RETURNX` of a paid trade are `refunded`. The amount is `Amount` plus `Tax`. `CANCEL` reverses a paid trade. A raised amount books the increase, and a lowered one is reported."
+  booking-zh: "`CAPTURE`、`SALES`、`PAYSUCCESS` 记为 `paid`；已支付交易的 `VOID`、`RETURN`、`RETURNX` 记为 `refunded`。金额为 `Amount` 加 `Tax`。`CANCEL` 冲销已支付的交易。金额调高时记入增加的部分，调低时产生差异。"
   dashboard-en: "GMO Payment Gateway shop administration › result notification programme: the URL. List GMO's addresses under allow-from."
   dashboard-zh: "GMO Payment Gateway 商店管理画面 › 結果通知プログラム：填写地址。请在 allow-from 中列出 GMO 的地址。"
   checked-en: "nothing is signed: the trade is queried before anything is delivered."

@@ -4,8 +4,8 @@ page:
   chargebacks: not-sent
   subscribe: "checkout.order.completed, pg.refund.completed"
   order: "merchantOrderId, originalMerchantOrderId, merchantTransactionId"
-  booking-en: "Completed orders are `paid` and completed refunds `refunded`. The older, signed callbacks need no opt-in: `PAYMENT_SUCCESS` is `paid`, so do not send their refund callbacks here."
-  booking-zh: "已完成的订单记为 `paid`，已完成的退款记为 `refunded`。旧版签名回调无需显式开启：`PAYMENT_SUCCESS` 记为 `paid`，因此不要把旧版退款回调发到这里。"
+  booking-en: "Completed orders are `paid` and completed refunds `refunded`. The older, signed callbacks need no opt-in: `PAYMENT_SUCCESS` with a `paymentInstrument` is `paid`. One without is a refund, and is reported because it does not name its payment."
+  booking-zh: "已完成的订单记为 `paid`，已完成的退款记为 `refunded`。旧版签名回调无需显式开启：带 `paymentInstrument` 的 `PAYMENT_SUCCESS` 记为 `paid`；不带的是退款，因未指明原支付，只会产生差异。"
   dashboard-en: "PhonePe business dashboard › Developer settings › Webhook: address, user name (5 to 20 characters) and password (8 to 20)."
   dashboard-zh: "PhonePe 商户后台 › Developer settings › Webhook：地址、用户名（5 至 20 位）与密码（8 至 20 位）。"
   checked-en: "today's webhooks: `Authorization` must be the SHA-256 of user name and password, which does not cover the body, so keep the URL secret and confirm. Older callbacks: SHA-256 over the response and the salt key that X-VERIFY names."

@@ -60,6 +60,8 @@ events:
     # A payment is sent again whenever a field changes. A bank debit completes days after its creation, so that update is news.
     - { when: { "event:type": payment.updated, "json:/data/object/payment/source_type": [CASH, EXTERNAL] }, value: "json:/data/object/payment/created_at", unit: iso }
     - { when: { "event:type": payment.updated }, value: "json:/data/object/payment/card_details/card_payment_timeline/captured_at", unit: iso }
+    # These have no time of capture, but their fee takes effect after it.
+    - { when: { "event:type": payment.updated, "json:/data/object/payment/source_type": [WALLET, BUY_NOW_PAY_LATER, SQUARE_ACCOUNT] }, value: "json:/data/object/payment/processing_fee/0/effective_at", unit: iso }
     - { when: { "json:/data/object/payment/refund_ids/0": "*" }, value: "json:/data/object/payment/created_at", unit: iso }
     # EVIDENCE_REQUIRED is news: an inquiry has become a chargeback.
     - { when: { "event:type": "dispute.state.*", "event:status": [PROCESSING, LOST, ACCEPTED] }, value: "json:/data/object/dispute/created_at", unit: iso }
@@ -80,8 +82,8 @@ page:
   refunds: booked
   chargebacks: booked
   subscribe: "payment.created, payment.updated, refund.created, refund.updated, dispute.created, dispute.state.updated"
-  booking-en: "The booked amount includes the tip. A refund takes the order of its payment. `payment.updated` books nothing for a card captured before the account's opening, or for older cash and external payments. That includes a capture whose webhook Square retries across the switch, so compare the last payments before it with your shop. An update of an older Cash App payment is booked as a new payment, so void it."
-  booking-zh: "入账金额含小费。退款沿用原支付的订单号。在账户启用之前请款的银行卡支付，以及更早的现金和外部支付，其 `payment.updated` 不入账。切换前请款、切换后才重发成功的回调也是如此，因此请与商城核对切换前的最后几笔支付。更早的 Cash App 支付若有更新，会被当作新的支付入账，请将其作废。"
+  booking-en: "The booked amount includes the tip. A refund takes the order of its payment. `payment.updated` books nothing for a card captured before the account's opening, or for older cash, wallet and external payments. That includes a capture whose webhook Square retries across the switch, so compare the last payments before it with your shop."
+  booking-zh: "入账金额含小费。退款沿用原支付的订单号。在账户启用之前请款的银行卡支付，以及更早的现金、钱包和外部支付，其 `payment.updated` 不入账。切换前请款、切换后才重发成功的回调也是如此，因此请与商城核对切换前的最后几笔支付。"
   key-secrets-zh: "webhook 订阅的签名密钥"
   retries-for: 72h
   statements-en: "Square lists a sale with several tenders as one row. If the ledger's entries for its payments add up to it, a run turns it into one row for each; otherwise, or beyond eight tenders, it is reported as not understood. A preview or dry run counts it as not understood until then. Its fee is not compared with the agreed one. If it names several deposits, it counts for none of them, so those payouts stay unchecked."

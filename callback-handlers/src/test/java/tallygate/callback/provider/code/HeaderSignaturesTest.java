@@ -23,8 +23,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import tallygate.callback.Announcement;
 import tallygate.callback.PaymentEvent;
 import tallygate.callback.provider.Judgement;
+import tallygate.callback.provider.read.JsonReader;
+import tallygate.callback.provider.read.UnreadableException;
 import tallygate.signature.DetachedJws;
 import tallygate.signature.Header;
 import tallygate.signature.PublicKeyAlgorithm;
@@ -196,6 +199,21 @@ class HeaderSignaturesTest {
     void aSaltIndexOfPhonePeMustBeOneThatIsConfigured(String header, Reason reason) {
         assertThat(PHONEPE_SALT.refusal(withHeader(PHONEPE_SALT.genuineRequest(), "X-VERIFY", header)))
                 .isEqualTo(reason);
+    }
+
+    /** The fields are those of PhonePe's reference for /pg/v1/refund. */
+    @Test
+    void anOlderRefundCallbackOfPhonePeIsReportedAndNotTakenForAPayment() throws UnreadableException {
+        byte[] refund = """
+            {"success":true,"code":"PAYMENT_SUCCESS","data":{"merchantTransactionId":"R-1","transactionId":"TR-1",
+             "amount":1000,"state":"COMPLETED","responseCode":"SUCCESS"}}
+            """.getBytes(StandardCharsets.UTF_8);
+
+        PaymentEvent event = PhonePeEvents.callback(JsonReader.read(refund), refund);
+
+        assertThat(event.effect()).isEmpty();
+        assertThat(event.bizType()).isEqualTo("refund");
+        assertThat(event.facts().announcement().direction()).isEqualTo(Announcement.Direction.OUT);
     }
 
     @Test

@@ -14,6 +14,8 @@ public record Gap(Fact fact, Cause cause) {
         FIRST_TOTAL,
         /** The event states a total that the payment's movements do not reach. */
         SHORT_OF_TOTAL,
+        /** The provider has lowered the amount of a booked payment. */
+        LOWERED_TOTAL,
         /** The provider has voided a refund that is still booked. */
         VOIDED_REFUND
     }

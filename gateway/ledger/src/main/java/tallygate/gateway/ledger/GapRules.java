@@ -57,6 +57,9 @@ public final class GapRules {
         if (fact.report().filter(this::voidsBookedRefund).isPresent()) {
             return Optional.of(Gap.Cause.VOIDED_REFUND);
         }
+        if (lowersTotal(fact)) {
+            return Optional.of(Gap.Cause.LOWERED_TOTAL);
+        }
         if (fact.report().filter(report -> report.reverses().isEmpty()).isPresent()
                 && fact.announcement().totalMinor() > 0) {
             return isShortOfTotal(fact) ? Optional.of(Gap.Cause.SHORT_OF_TOTAL) : Optional.empty();
@@ -68,6 +71,21 @@ public final class GapRules {
             case IN -> isMatched(fact, 1) ? Optional.empty() : Optional.of(Gap.Cause.MONEY_IN);
             case OUT -> isMatched(fact, -1) ? Optional.empty() : Optional.of(Gap.Cause.MONEY_OUT);
         };
+    }
+
+    /** A running total only adds, so the ledger keeps the higher amount until an operator enters the difference. */
+    private boolean lowersTotal(Fact fact) {
+        return isIncomingTotal(fact)
+                && admitted.stream().noneMatch(Fact::isAdjustment)
+                && admitted.stream()
+                        .anyMatch(other -> isIncomingTotal(other)
+                                && other.time().isBefore(fact.time())
+                                && other.report().orElseThrow().minor()
+                                        > fact.report().orElseThrow().minor());
+    }
+
+    private static boolean isIncomingTotal(Fact fact) {
+        return fact.collects() && fact.report().orElseThrow().basis() == Report.Basis.RUNNING_TOTAL;
     }
 
     /** Some providers send the same event for a voided payment and a voided refund. Only the payment's is booked. */

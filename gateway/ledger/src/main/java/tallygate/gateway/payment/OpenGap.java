@@ -20,7 +20,7 @@ public record OpenGap(
     public String group() {
         return switch (cause) {
             case EXCESS_REFUND -> "excess " + eventId;
-            case FIRST_TOTAL, SHORT_OF_TOTAL -> "total " + eventId;
+            case FIRST_TOTAL, SHORT_OF_TOTAL, LOWERED_TOTAL -> "total " + eventId;
             case VOIDED_REFUND -> "voided refund " + eventId;
             case THIN_EVENT -> endpoint + " thin events";
             case UNKNOWN_TYPE, MONEY_IN, MONEY_OUT -> typeGroup();

@@ -122,7 +122,7 @@
     - body: '{"transaction_id":"t1","order_id":"A-7","transaction_status":"partial_refund","status_code":"200","payment_type":"credit_card","gross_amount":"90.00","currency":"IDR","transaction_time":"2026-03-01 17:00:00","refunds":[{"refund_chargeback_id":1,"refund_amount":"10.00","created_at":"2026-03-01 17:00:00"}]}'
       expect: "refunded:t1:1 1000"
     - body: '{"transaction_id":"t1","order_id":"A-7","transaction_status":"partial_refund","status_code":"200","payment_type":"credit_card","gross_amount":"90.00","currency":"IDR","transaction_time":"2026-03-01 17:00:00","refunds":[{"refund_chargeback_id":1,"refund_amount":"10.00","created_at":"2026-03-01 17:00:00","bank_confirmed_at":"2026-03-04 09:00:00"}]}'
-      expect: "refunded:t1:1 1000"
+      expect: "refunded:t1:1 1000 restates 2026-03-01T10:00:00Z"
 
 - name: updated adjustments
   provider: paddle
@@ -147,6 +147,14 @@
     - body: '{"out_trade_no":"A-7","transaction_id":"W1","trade_state":"PAY_BACK","success_time":"2026-03-01T18:00:00+08:00","amount":{"total":800}}'
       type: "TRANSACTION.PAY_BACK"
       expect: "none 800 restates 2026-03-01T10:00:00Z"
+- name: the capture of a Cash App payment, and a later update
+  provider: square
+  net: {"A-7": 1000}
+  steps:
+    - body: '{"event_id":"e1","type":"payment.updated","data":{"id":"p1","object":{"payment":{"id":"p1","amount_money":{"amount":1000,"currency":"USD"},"status":"COMPLETED","reference_id":"A-7","created_at":"2026-03-01T10:00:00Z","source_type":"WALLET","wallet_details":{"brand":"CASH_APP","status":"CAPTURED"}}}}}'
+      expect: "paid:p1 1000"
+    - body: '{"event_id":"e2","type":"payment.updated","data":{"id":"p1","object":{"payment":{"id":"p1","amount_money":{"amount":1000,"currency":"USD"},"status":"COMPLETED","reference_id":"A-7","created_at":"2026-03-01T10:00:00Z","source_type":"WALLET","wallet_details":{"brand":"CASH_APP","status":"CAPTURED"},"processing_fee":[{"type":"INITIAL","effective_at":"2026-03-01T12:00:00Z"}]}}}}'
+      expect: "paid:p1 1000 restates 2026-03-01T12:00:00Z"
 - name: updates of a card payment, of cash and of a bank debit
   provider: square
   net: {"A-7": 3000}

@@ -125,6 +125,7 @@ public final class LedgerFindings {
             case MONEY_OUT -> "ledger.announced-out";
             case EXCESS_REFUND -> "ledger.excess-refund";
             case VOIDED_REFUND -> "ledger.voided-refund";
+            case LOWERED_TOTAL -> "ledger.lowered-total";
             case FIRST_TOTAL -> "ledger.first-total";
             case SHORT_OF_TOTAL -> "ledger.short-of-total";
         };
