@@ -243,7 +243,8 @@ class CheckoutSagaFlowTest {
         checkOut("A");
         gateway.advance(PAST_DEADLINE).advance(MINUTE);
         assertThat(sagas("A")).containsExactly(COMPLETED, COMPLETED, COMPENSATED);
-        assertThat(reported()).isEmpty();
+        // No route tells this shop of the refund.
+        assertThat(reported()).containsExactly("checkout-differs A -5000 USD");
     }
 
     @Test
@@ -377,7 +378,7 @@ class CheckoutSagaFlowTest {
 
         assertThat(sagas("left")).containsExactly(COMPLETED);
         assertThat(sagas("stayed")).containsExactly(COMPENSATED);
-        assertThat(reported()).isEmpty();
+        assertThat(reported()).containsExactly("checkout-differs left -5000 USD");
     }
 
     private JsonNode saga(String order) {

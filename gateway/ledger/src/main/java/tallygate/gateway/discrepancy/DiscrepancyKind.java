@@ -70,6 +70,8 @@ public enum DiscrepancyKind {
     /** A receiver or participant has done work that a person had resolved, cancelled, skipped or held. */
     LATE_RESULT("late-result", Group.ROUTES),
     PAID_BUT_UNDONE("paid-but-undone", Group.ROUTES),
+    /** A checkout's order or money has changed, and the shop may not know. */
+    CHECKOUT_DIFFERS("checkout-differs", Group.ROUTES),
     OUT_OF_ORDER("out-of-order", Group.ROUTES);
 
     /** An order has money that it should not have. Booking finds these too, without a statement. */

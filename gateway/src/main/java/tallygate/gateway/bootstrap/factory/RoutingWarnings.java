@@ -133,7 +133,7 @@ public final class RoutingWarnings {
     }
 
     /** A checkout's route hands money to the saga, which passes none of it on to the shop. */
-    private static Optional<String> unheardRefunds(EndpointConfig endpoint, GatewayConfig config) {
+    static Optional<String> unheardRefunds(EndpointConfig endpoint, GatewayConfig config) {
         List<RouteConfig> routes = config.routes().values().stream()
                 .filter(route -> endpoint.feeds(route.name()))
                 .toList();

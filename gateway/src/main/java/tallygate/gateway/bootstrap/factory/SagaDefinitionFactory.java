@@ -70,7 +70,8 @@ public final class SagaDefinitionFactory {
                         .filter(declares.negate())
                         .map(EndpointConfig::account)
                         .distinct()
-                        .toList());
+                        .toList(),
+                List.of());
     }
 
     public static SagaDefinition of(SagaConfig saga) {

@@ -63,7 +63,15 @@ public final class SagaFeeds {
         PaymentFeed mode = SagaDefinitionFactory.feed(routes, current.isEmpty() ? former : current);
         PaymentFeed all = SagaDefinitionFactory.feed(
                 routes, Stream.concat(present.stream(), former.stream()).toList());
-        return new PaymentFeed(routes, all.confirmationRoutes(), mode.hasLiveEndpoint(), mode.undeclaredAccounts());
+        List<String> withoutRefunds = present.stream()
+                .map(EndpointConfig::account)
+                .filter(account -> config.endpoints().stream()
+                        .filter(endpoint -> endpoint.account().equals(account))
+                        .allMatch(endpoint ->
+                                RoutingWarnings.unheardRefunds(endpoint, config).isPresent()))
+                .toList();
+        return new PaymentFeed(
+                routes, all.confirmationRoutes(), mode.hasLiveEndpoint(), mode.undeclaredAccounts(), withoutRefunds);
     }
 
     private static boolean isFed(RouteConfig route, List<EndpointConfig> endpoints) {

@@ -16,6 +16,8 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 @Tag("mysql")
 class CompletedCheckoutTest {
+    private static final String MORE = "asking: { open-orders: off }\napprovals: off";
+
     @TempDir
     private Path folder;
 
@@ -27,8 +29,7 @@ class CompletedCheckoutTest {
     void open() throws Exception {
         wechat = OrderProvider.of("wechatpay-v3", "wechat");
         alipay = OrderProvider.of("alipay", "alipay");
-        shop = new ReportingShop(
-                folder, List.of(wechat, alipay), "route: checkout", "asking: { open-orders: off }\napprovals: off");
+        shop = new ReportingShop(folder, List.of(wechat, alipay), "route: checkout, additional-routes: [orders]", MORE);
     }
 
     @AfterEach
@@ -111,6 +112,58 @@ class CompletedCheckoutTest {
         refund(alipay, "RETURNED");
         refund(wechat, "EARLY");
         shop.waits(ofMinutes(1));
+        assertThat(shop.discrepancies()).isEmpty();
+    }
+
+    @Test
+    void aRefundThatCameBeforeTheGoodsLeftIsReported() throws Exception {
+        ship("AFTER", 5000);
+        shop.gateway.receiver().respond("/shop/ship", 503);
+        List.of("PART", "UNNOTIFIED").forEach(order -> ship(order, 5000));
+        ship("TIP", 6000);
+        for (String order : List.of("AFTER", "PART", "TIP")) {
+            wechat.refundUpTo(order, 1000);
+            wechat.notifyRefund(order);
+        }
+        // The imitation gives a refund the time of its trade.
+        wechat.pay("UNNOTIFIED", 5000, shop.gateway.now());
+        wechat.refundInFull("UNNOTIFIED");
+        shop.waits(ofSeconds(10));
+        shop.gateway.receiver().respond("/shop/ship", 200);
+        shop.waits(ofMinutes(1));
+
+        wechat.notifyRefund("UNNOTIFIED");
+        shop.waits(ofMinutes(1));
+
+        assertThat(shop.discrepancies())
+                .containsExactlyInAnyOrder("checkout-differs PART", "checkout-differs UNNOTIFIED");
+    }
+
+    @Test
+    void aRefundThatNoRouteTakesToTheShopIsReported() throws Exception {
+        shop.gateway.reload(shop.config("route: checkout", MORE));
+        List.of("REFUNDED", "TWICE").forEach(order -> ship(order, 5000));
+        pay(alipay, "TWICE", 5000);
+        shop.waits(ofSeconds(10));
+
+        refund(wechat, "REFUNDED");
+        refund(alipay, "TWICE");
+        shop.waits(ofMinutes(1));
+
+        assertThat(shop.discrepancies()).containsExactly("checkout-differs REFUNDED");
+    }
+
+    @Test
+    void aPaymentThatGoesToACartWithANewerOneQueuedIsReportedUntilThatIsPaidToo() throws Exception {
+        shop.checkOut("CHANGED", "CNY");
+        shop.gateway.advance(ofSeconds(2));
+        shop.checkOut("second", "CHANGED", "CNY");
+        pay(wechat, "CHANGED", 5000);
+        shop.waits(ofSeconds(30));
+        assertThat(shop.discrepancies()).containsExactly("checkout-differs CHANGED");
+
+        pay(alipay, "CHANGED", 5000);
+        shop.waits(ofSeconds(30));
         assertThat(shop.discrepancies()).isEmpty();
     }
 

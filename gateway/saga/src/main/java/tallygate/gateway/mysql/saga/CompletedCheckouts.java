@@ -22,13 +22,15 @@ import tallygate.gateway.mysql.payment.DiscrepancyWriter;
 import tallygate.gateway.mysql.payment.MySqlLedgerStore;
 import tallygate.gateway.payment.Purchase;
 import tallygate.gateway.saga.PaymentFeed;
+import tallygate.gateway.saga.SagaSnapshot;
 import tallygate.gateway.saga.SagaStatus;
 import tallygate.gateway.saga.payment.OrderMoney;
 import tallygate.gateway.task.EffectKeys;
 
 /**
- * The table {@code checkout_check}: reports a completed checkout whose payment an operator has voided or moved, and a
- * further payment that no saga takes. Each row is about one delivery, so what happened before the upgrade is left alone.
+ * The table {@code checkout_check}: reports a completed checkout whose payment an operator has voided or moved, a refund
+ * that the shop may not know of, and a further payment that no saga takes. Each row is about one delivery, so what
+ * happened before the upgrade is left alone.
  */
 final class CompletedCheckouts {
     private static final int BATCH = 100;
@@ -56,6 +58,18 @@ final class CompletedCheckouts {
           FROM checkout_check c JOIN discrepancy d ON d.id = c.discrepancy_id WHERE c.payment_row = ?
         """;
 
+    /**
+     * Whether an entry came before a saga had completed. Providers date to the second, and some give a refund the time
+     * of its payment.
+     */
+    private static final String CAME_BEFORE = """
+        SELECT 1
+          FROM saga_instance s STRAIGHT_JOIN ledger_entry e FORCE INDEX (k_order) ON e.order_id = s.biz_id
+         WHERE s.id = ? AND e.effect_key = ?
+           AND (e.entered_at < s.updated_at OR e.occurred_at + INTERVAL 2 SECOND < s.updated_at AND e.occurred_at > (
+                SELECT MAX(p.occurred_at) FROM ledger_entry p FORCE INDEX (k_order) WHERE p.order_id = s.biz_id AND p.delta_minor > 0))
+        """;
+
     private static final String CHECK_AGAIN =
             "UPDATE checkout_check SET discrepancy_id = ?, check_at = UTC_TIMESTAMP(3) + INTERVAL ? MICROSECOND WHERE"
                     + " payment_row = ?";
@@ -73,9 +87,9 @@ final class CompletedCheckouts {
         this.discrepancies = discrepancies;
     }
 
-    /** Has a delivered payment or correction checked. Refunds and disputes are normal. */
+    /** Has a delivered entry checked, unless it only returns money that had gone back. */
     static void watch(OrderSagas order, String sagaType, String effectKey, long deltaMinor) throws SQLException {
-        if (OrderMoney.effectOf(effectKey).collects()) {
+        if (deltaMinor < 0 || OrderMoney.effectOf(effectKey).collects()) {
             order.session()
                     .update(
                             WATCH,
@@ -135,7 +149,9 @@ final class CompletedCheckouts {
         boolean isUnderWay = sagas.stream().anyMatch(saga -> !saga.status().isEnded());
         Optional<DiscrepancyFinding> finding = delivered.get().amount().minor() > 0
                 ? surplus(order, due, money, delivered.get(), OrderSagas.countsTestMoney(session, feed))
-                : shortfall(order, due, money, delivered.get());
+                : OrderMoney.effectOf(delivered.get().effectKey()).collects()
+                        ? shortfall(order, due, money, delivered.get())
+                        : unknownRefund(order, due, money, delivered.get(), feed);
         if (finding.isPresent()) {
             long id = reported.isPresent()
                     ? reported.get().id()
@@ -230,6 +246,76 @@ final class CompletedCheckouts {
             }
         }
         return Optional.empty();
+    }
+
+    /** A refund or dispute after the goods have left is normal, if a route tells the shop. */
+    private static Optional<DiscrepancyFinding> unknownRefund(
+            OrderSagas order, Due due, OrderMoney money, OrderMoney.Delivered refund, PaymentFeed feed)
+            throws SQLException {
+        String account = EffectKeys.account(refund.account());
+        for (OrderSagas.Saga saga : order.ofType(due.sagaType()).reversed()) {
+            Optional<OrderMoney.Claim> claim =
+                    money.claimOf(saga.row()).filter(_ -> saga.status() == SagaStatus.COMPLETED);
+            Optional<Money> left = claim.flatMap(money::rest);
+            if (left.isEmpty()) {
+                continue;
+            }
+            boolean cameBefore = order.session()
+                    .prepare(CAME_BEFORE, saga.row(), IdColumns.column(refund.ledgerKey()))
+                    .exists();
+            Sentence text = Sentence.of(
+                    cameBefore ? "saga.refunded-before" : "saga.refund-unheard",
+                    due.order(),
+                    saga.id().value(),
+                    claim.orElseThrow().amount().text(),
+                    left.get().text());
+            return Optional.of(DiscrepancyFinding.of(
+                                    DiscrepancyKind.CHECKOUT_DIFFERS.code(),
+                                    account,
+                                    saga.id() + " #" + due.row(),
+                                    Purchase.FOUND_BY_SAGA,
+                                    text)
+                            .about(refund.task(), due.order())
+                            .withOurs(
+                                    OptionalLong.of(refund.amount().minor()),
+                                    refund.amount().currency()))
+                    .filter(_ -> cameBefore || feed.accountsWithoutRefunds().contains(account));
+        }
+        return Optional.empty();
+    }
+
+    /**
+     * Call it when a saga takes its price. A newer saga that queues behind it may be the changed order that the customer
+     * has paid for. That is reported until the newer one takes a price too. An order with one saga costs no statement.
+     */
+    void reportQueued(OrderSagas order, SagaSnapshot saga, OrderMoney money) throws SQLException {
+        Optional<OrderMoney.Delivered> payment = money.delivered().stream()
+                .filter(one -> one.amount().minor() > 0)
+                .findFirst();
+        List<OrderSagas.Saga> sagas = order.ofType(saga.type());
+        if (payment.isEmpty() || sagas.size() == 1) {
+            return;
+        }
+        String kind = DiscrepancyKind.CHECKOUT_DIFFERS.code();
+        String account = EffectKeys.account(payment.get().account());
+        discrepancies
+                .resolver()
+                .resolve(order.session(), account, saga.id().value(), kind, Sentence.of("note.sagas-agree"));
+        for (OrderSagas.Saga queued : sagas) {
+            if (queued.row() > saga.lease().row() && queued.status() == SagaStatus.CREATED) {
+                Sentence text = Sentence.of(
+                        "saga.paid-older",
+                        saga.bizId(),
+                        saga.id().value(),
+                        queued.id().value());
+                discrepancies
+                        .opener()
+                        .open(
+                                order.session(),
+                                DiscrepancyFinding.of(kind, account, queued.id().value(), Purchase.FOUND_BY_SAGA, text)
+                                        .about(payment.get().task(), saga.bizId()));
+            }
+        }
     }
 
     /** The provider's own events correct a payment too, as a partial capture does. */

@@ -243,6 +243,9 @@ public final class MySqlSagaPaymentStore implements SagaPaymentStore {
             if (received.minor() >= price.minor() || hasClaimed || mayHaveHadIt) {
                 session.update(CLAIM, row, price.minor(), price.currency(), money.lastDelivered());
                 CompletedCheckouts.watchEarlier(order, saga.type(), money);
+                if (!hasClaimed) {
+                    completed.reportQueued(order, saga, money);
+                }
                 session.update(WAIT_UNTIL, Optional.empty(), row);
                 // With the claim made, an operator's retry lets the saga go on.
                 return !hasClaimed && wasPaidLateBeforeRestore(session, saga, money, price, deadline)

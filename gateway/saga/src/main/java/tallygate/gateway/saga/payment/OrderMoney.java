@@ -30,7 +30,7 @@ public record OrderMoney(
     public record Delivered(
             long id, String sagaType, String account, String effectKey, String paymentId, long task, Money amount) {
         /** The entry's key in the ledger, which is the same through every route. */
-        String ledgerKey() {
+        public String ledgerKey() {
             return EffectKeys.account(account) + ":" + EffectKeys.effect(effectKey);
         }
     }
@@ -79,6 +79,13 @@ public record OrderMoney(
         return Optional.of(renewed).filter(_ -> share == claim.amount().minor());
     }
 
+    /** How much of its amount the claim still has; empty if all of it, or if later payments make up for the rest. */
+    public Optional<Money> rest(Claim claim) {
+        long share = new MoneyShares(this, claim.sagaType(), claim.amount().currency()).of(claim);
+        return Optional.of(claim.amount().withMinor(share))
+                .filter(_ -> share < claim.amount().minor() && renewed(claim).isEmpty());
+    }
+
     /** How much of its amount the claim would have if nothing had been refunded or disputed; empty if all of it. */
     public Optional<Money> afterCorrections(Claim claim) {
         var collected = new OrderMoney(
@@ -88,10 +95,7 @@ public record OrderMoney(
                         .toList(),
                 claims,
                 List.of());
-        long share = new MoneyShares(collected, claim.sagaType(), claim.amount().currency()).of(claim);
-        return Optional.of(claim.amount().withMinor(share))
-                .filter(_ -> share < claim.amount().minor()
-                        && collected.renewed(claim).isEmpty());
+        return collected.rest(claim);
     }
 
     /**
